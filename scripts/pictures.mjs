@@ -117,7 +117,7 @@ async function repository(workbench, step) {
     applyEdit(workbench.folder, { file: 'shop/stack.yml', before: '[edge, default]', after: '[edge]' });
     await openAlone(workbench, 'shop/stack.yml');
     await workbench.runCommand('Swarmscope: Plan Stack');
-    await workbench.pick('Swarm for plans', /The current swarm/);
+    await workbench.pick('Choose the swarm to plan', /The current swarm/);
     await workbench.webview('figure svg');
     await takePicture(workbench, 'plan');
   });

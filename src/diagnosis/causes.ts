@@ -33,7 +33,7 @@ const pages = {
 export const traceCauses = {
   'node-unreachable': {
     page: pages.nodes,
-    explain: ({ from, to }) => say('{0} can’t reach {1} at all.', from, to),
+    explain: ({ from, to }) => say('The node {0} can’t reach the node {1} at all.', from, to),
     fix: () => say('Check the power, the engine and the network link of both nodes.'),
   },
   'data-port-closed': {
@@ -41,7 +41,7 @@ export const traceCauses = {
     page: pages.nodes,
     explain: ({ from, to, port }) =>
       say(
-        'Port {2}/udp (VXLAN) is closed between {0} and {1}. Names resolve, but requests hang. A ping to a virtual IP still works, because {0} answers it locally.',
+        'Port {2}/udp (VXLAN) is closed between {0} and {1}. Names resolve, but requests hang. A ping to a virtual IP still works, because {0} answers the ping locally.',
         from,
         to,
         port,
@@ -64,7 +64,7 @@ export const traceCauses = {
     page: pages.nodes,
     explain: ({ from, to, network }) =>
       say(
-        'The network {2} is encrypted, and its ESP packets don’t pass between {0} and {1}. A ping to a virtual IP still works, because {0} answers it locally.',
+        'The network {2} is encrypted, and its ESP packets don’t pass between {0} and {1}. A ping to a virtual IP still works, because {0} answers the ping locally.',
         from,
         to,
         network,
@@ -103,7 +103,7 @@ export const traceCauses = {
       ),
     fix: ({ node }: { node: string }) =>
       say(
-        'Load the modules on {0} (for an LXC container, on its host) with modprobe -a ip_vs ip_vs_rr xt_ipvs, and restart the engine, which stops its containers. Or use endpoint_mode: dnsrr, and publish ports with mode: host.',
+        'Load the kernel modules on {0} with modprobe -a ip_vs ip_vs_rr xt_ipvs. If the node is an LXC container, load them on its host. Then restart the engine, which stops its containers. To work without IPVS, use endpoint_mode: dnsrr, and publish ports with mode: host.',
         node,
       ),
   },
@@ -123,12 +123,13 @@ export const traceCauses = {
     page: pages.proxies,
     explain: ({ proxy, address, backend }) =>
       say(
-        '{0} keeps its connection to the virtual IP {1} open. A virtual IP balances connections, not requests, so the task at {2} gets all requests.',
+        'The client {0} keeps its connection to the virtual IP {1} open. A virtual IP balances connections, not requests, so the task at {2} gets all requests.',
         proxy,
         address,
         backend,
       ),
-    fix: ({ proxy, setting }) => say('To spread the requests, change the settings of {0}: {1}', proxy, setting),
+    fix: ({ proxy, setting }) =>
+      say('To spread the requests over all tasks, change the settings of {0}: {1}', proxy, setting),
   },
   'outdated-task-list': {
     page: pages.proxies,
@@ -140,7 +141,7 @@ export const traceCauses = {
         address,
       ),
     fix: ({ proxy, setting }) =>
-      say('Update with order: start-first, and let {0} use the virtual IP: {1}', proxy, setting),
+      say('Update with order: start-first, and let the proxy {0} use the virtual IP: {1}', proxy, setting),
   },
   'wrong-network': {
     check: ['proxy-network', 'wrong-network-label'],
@@ -169,7 +170,7 @@ export const traceCauses = {
         address,
       ),
     fix: ({ proxy, setting }) =>
-      say("Reload {0}, or let it look up the backend's name again at run time: {1}", proxy, setting),
+      say("Reload the proxy {0}, or let it look up the backend's name again at run time: {1}", proxy, setting),
   },
   'hidden-client': {
     check: ['hidden-client'],
@@ -189,7 +190,7 @@ export const traceCauses = {
     page: pages.addresses,
     explain: ({ address, subnet, network }) =>
       say(
-        'The address {0} is in the subnet {1} of the network {2}, but no container has it. Packets to this address never leave that network.',
+        'The address {0} is in the subnet {1} of the network {2}, but no container has this address. Packets to this address never leave that network.',
         address,
         subnet,
         network,
@@ -205,7 +206,7 @@ export const traceCauses = {
     page: pages.addresses,
     explain: ({ node, service, network, bridge }) =>
       say(
-        '{0} rejects tasks of {1}: the subnet of {2} overlaps its local network {3}.',
+        'The node {0} rejects tasks of {1}: the subnet of {2} overlaps its local network {3}.',
         node,
         service,
         network,
@@ -235,7 +236,7 @@ export const traceCauses = {
       ),
     fix: ({ name, services }) =>
       say(
-        'Use a full name such as {0}, or rename one of them. Tomcat and Django refuse an underscore in a host name, so give such a server a unique alias instead.',
+        'Use a full name such as {0}, or rename one of the services. If the server refuses underscores in host names, as Tomcat and Django do, give it a unique alias instead.',
         services.find((service) => service !== name) ?? name,
       ),
   },
@@ -243,7 +244,7 @@ export const traceCauses = {
     page: pages.addresses,
     explain: ({ node, image, service }) =>
       say(
-        '{0} can’t pull {1}: the registry requires a login, and the service {2} has no valid one.',
+        '{0} can’t pull {1}: the registry requires a login, and the service {2} has no valid login.',
         node,
         image,
         service,
@@ -271,7 +272,7 @@ export const traceCauses = {
     page: pages.addresses,
     explain: ({ fullName, name, ndots }) =>
       say(
-        "The name {0} exists, but Alpine's resolver (musl) doesn't add a search domain to {1} with ndots:{2}. Debian's resolver (glibc) does.",
+        "The name {0} exists, but Alpine's resolver (musl) doesn't add a search domain to {1} when the option ndots:{2} is set. Debian's resolver (glibc) does.",
         fullName,
         name,
         ndots,
@@ -296,11 +297,11 @@ function entry<Facts extends unknown[]>(
 const readOutput = say("Look for the error in the service's logs.");
 const tryAgain = say('Fix the error, and try again.');
 const addManagers = say(
-  'Run three managers. A promoted node can control the swarm and holds all its secrets, and tasks that are constrained to workers leave it.',
+  'Run three managers. Promote only nodes that you trust, because a manager controls the swarm and holds all its secrets. Tasks that are constrained to workers leave a promoted node.',
 );
 const startNode = (node: string) =>
   say(
-    'Start {0} and its engine, and check that it reaches the managers on 2377/tcp. If it is gone for good, remove it from the swarm.',
+    'Start the node {0} and its engine, and check that it reaches the managers on 2377/tcp. If it is gone for good, remove it from the swarm.',
     node,
   );
 
@@ -341,10 +342,10 @@ const observed = {
   ),
   'bind-path-missing': entry(
     (nodes: string, service: string, path: string) =>
-      say("{0} has a bind mount of {1}, which doesn't exist on {2}.", service, path, nodes),
+      say("The service {0} has a bind mount of {1}, which doesn't exist on {2}.", service, path, nodes),
     (nodes) =>
       say(
-        'Copy the file or folder to {0}, or constrain the service to the nodes that have it. Or use a Docker config, which is available on all nodes.',
+        'Copy the missing file or folder to {0}, or constrain the service to the nodes that have it. Or use a Docker config, which is available on all nodes.',
         nodes,
       ),
   ),
@@ -368,11 +369,13 @@ const observed = {
     { check: ['no-suitable-node', 'impossible-constraint', 'too-many-replicas'] },
   ),
   'no-address': entry(
-    (service: string, count: number) => say('{0} gets no network address for {1} of its tasks.', service, count),
+    (service: string, count: number) =>
+      say('The service {0} gets no network address for {1} of its tasks.', service, count),
     say("Look for a full or overlapping subnet. The engine's log on the leader shows why no address was assigned."),
   ),
   'tasks-missing': entry(
-    (service: string, count: number) => say('{0} has no task for {1} of its replicas.', service, count),
+    (service: string, count: number) =>
+      say('The service {0} is missing {1} of the tasks that it should have.', service, count),
     say('Restart the service. If it should always run, give it the restart condition "any".'),
   ),
   'mutual-wait': entry(
@@ -385,7 +388,7 @@ const observed = {
   'data-left-behind': entry(
     (service: string, volumes: string, home: string, node: string) =>
       say(
-        '{0} has moved from {2} to {3}, and its data in {1} stayed behind. On {3} the volume or folder was empty, or had other data.',
+        'The service {0} has moved from {2} to {3}, and its data in {1} stayed behind. On {3} the volume or folder was empty, or had other data.',
         service,
         volumes,
         home,
@@ -393,7 +396,7 @@ const observed = {
       ),
     (_service, _volumes, home, node) =>
       say(
-        'Constrain the service to {0}, or copy the data to {1}. Data that it has written on {1} since then stays there.',
+        'Constrain the service to {0}, or copy the data to {1}. If you move the service back, the data that it has written on {1} stays there.',
         home,
         node,
       ),
@@ -401,7 +404,7 @@ const observed = {
   'split-data': entry(
     (service: string, nodes: string) =>
       say(
-        '{0} runs several database servers under one name, on {1}, and each has its own data. Clients get different answers, because nothing in its spec sets up replication.',
+        'The service {0} runs several database servers under one name, on {1}, and each has its own data. Clients get different answers, because nothing in its spec sets up replication.',
         service,
         nodes,
       ),
@@ -420,7 +423,7 @@ const observed = {
   ),
   'update-paused': entry(
     (service: string) => say('The update of {0} is paused, because a new task failed.', service),
-    say('Roll back, or correct the cause and update again.'),
+    say('Roll back the service, or correct the cause of the failure and update again.'),
   ),
   'update-stuck': entry(
     (service: string, reason?: Message) =>
@@ -436,12 +439,13 @@ const observed = {
   ),
   'node-down': entry((node: string) => say('The node {0} is down.', node), startNode),
   'node-replaced': entry(
-    (node: string) => say('{0} has joined the swarm again, and its old entry is still in the node list.', node),
+    (node: string) =>
+      say('The node {0} has joined the swarm again, and its old entry is still in the node list.', node),
     say("Remove the node's old entry from the node list."),
   ),
   'labels-lost': entry(
     (node: string, labels: string) =>
-      say('{0} has left the swarm and joined again, so it has lost its labels: {1}.', node, labels),
+      say('The node {0} has left the swarm and joined again, so it has lost its labels: {1}.', node, labels),
     say('Add the labels to the rejoined node again. Then remove its old entry from the node list.'),
   ),
   'manager-down': entry(
@@ -455,7 +459,7 @@ const observed = {
         "The managers have lost their quorum. Tasks keep running, but the swarm can't replace failed tasks or accept changes.",
       ),
     say(
-      'Bring managers back until more than half reach each other on 2377/tcp. Only if they are gone for good, back up /var/lib/docker/swarm and make this manager the only one.',
+      'Bring managers back until more than half of them reach each other on 2377/tcp. If they are gone for good, back up /var/lib/docker/swarm, and as a last resort make this manager the only one.',
     ),
   ),
   'single-manager': entry(
@@ -491,25 +495,25 @@ const observed = {
   'vip-failed': entry(
     (nodes: string) => say('Requests from {0} to a virtual IP get lost.', nodes),
     say(
-      "Check whether net.ipv4.ip_forward is off in the network's load balancer, the kernel lacks xt_ipvs, or a DNS record is stale. Or use endpoint_mode: dnsrr.",
+      "There are three likely causes: net.ipv4.ip_forward is off in the network's load balancer, the kernel lacks the module xt_ipvs, or a DNS record is stale. To avoid the virtual IP, use endpoint_mode: dnsrr.",
     ),
   ),
   'mesh-failed': entry(
     (nodes: string) => say('The routing mesh fails on {0}.', nodes),
     say(
-      'Check whether a firewall removed the iptables chain DOCKER-INGRESS, your LAN overlaps the ingress subnet, or net.ipv4.ip_forward is off in the namespace ingress_sbox.',
+      'There are three likely causes: a firewall removed the iptables chain DOCKER-INGRESS, your LAN overlaps the ingress subnet, or net.ipv4.ip_forward is off in the network namespace ingress_sbox.',
     ),
   ),
   'probe-leftovers': entry(
-    (names: string) => say('An earlier probe has left objects behind: {0}.', names),
-    say('Remove the leftover objects, unless their probe is still running.'),
+    (names: string) => say('An earlier network probe has left these objects in the swarm: {0}.', names),
+    say('Remove the leftover objects, unless the network probe that created them is still running.'),
   ),
-  'probe-failed': entry(() => say("The probe didn't finish."), tryAgain),
+  'probe-failed': entry(() => say("The network probe didn't finish."), tryAgain),
   'wait-timeout': entry(
     (service: string, progress: Message) => say("{0} isn't ready yet: {1}.", service, [progress]),
     say("Look at the service's tasks. If it only needs more time, raise --timeout."),
   ),
-  'what-if-failed': entry(() => say("The swarm couldn't be copied."), tryAgain),
+  'what-if-failed': entry(() => say("Swarmscope couldn't make a simulated copy of the swarm."), tryAgain),
 };
 
 type Observed = typeof observed;

@@ -81,7 +81,7 @@ describe('the diagnosis of a failing service', () => {
     [
       'an unmet constraint',
       { task: { Placement: { Constraints: ['node.role==worker', 'node.labels.disk==ssd'] } } },
-      /^error no-suitable-node.*meets node.labels.disk==ssd\..*--label-add disk=ssd/,
+      /^error no-suitable-node.*meets the constraint node.labels.disk==ssd\..*--label-add disk=ssd/,
     ],
     ['global mode and an unmet constraint', { ...global, on: 'nowhere' }, /^warning runs-nowhere/],
     [
@@ -157,7 +157,10 @@ describe('the diagnosis of a failing service', () => {
     await swarm.pass(20);
     await swarm.create('app', reserve(2 ** 30));
     await swarm.pass(20);
-    await finds(swarm, /^error no-suitable-node.*needs 1GiB, but the best node, swarm-2, has only 300MiB free/);
+    await finds(
+      swarm,
+      /^error no-suitable-node.*needs 1GiB, but even the node with the most room, swarm-2, has only 300MiB free/,
+    );
   });
 
   it.each<[string, ServiceOptions, RegExp]>([

@@ -320,7 +320,7 @@ describe('suggested commands that repair the swarm', () => {
     ];
     const { swarm, command } = await commandOf({ steps, code, words: { SUBNET: '10.30.0.0/24', NAME: 'ingress' } });
     expect(troubles(diagnose(await readObservation(swarm.client)).findings).join()).toContain(
-      'off the routing mesh, and remove ingress',
+      'from all services, and then remove the network ingress',
     );
     expect((await swarm.run(command)).code).toBe(1);
     await take(swarm, [
@@ -368,7 +368,7 @@ describe('suggested edits of a stack file', () => {
     const file = { services: { app }, networks: { edge: { external: true } }, volumes: { data: {} } };
     const { swarm, command, fix } = await commandOf({ steps: [deploy('shop', file), ...steps], code }, site);
     expect(command).toBe('swarmscope plan --stack shop FILE');
-    const [, key, value] = /In the stack file, \w+ (\S+) of app(?: to (.+))?, and run plan/.exec(fix)!;
+    const [, key, value] = /In the stack file, \w+ (\S+) of app(?: to (.+))?, and run a plan/.exec(fix)!;
     const path = key!.split('.');
     let parent: Record<string, unknown> = app;
     for (const name of path.slice(0, -1)) {
@@ -414,7 +414,7 @@ describe('findings suggest no command that would do harm', () => {
           take(swarm, [`docker node update --availability drain ${(await containerOf(swarm.client, 'app')).node}`]),
         60,
       ],
-      /^error image-missing.*name is right.*registry is reachable.*\$ docker pull redis:7@sha256:\w+$/,
+      /^error image-missing.*name is correct.*registry is reachable.*\$ docker pull redis:7@sha256:\w+$/,
     ],
     [
       'no command is suggested that creates an empty folder if another node has the data',
@@ -425,7 +425,7 @@ describe('findings suggest no command that would do harm', () => {
         'docker node update --availability drain swarm-2',
         update('--constraint-rm node.hostname==swarm-2 --update-failure-action continue'),
       ],
-      /^error bind-path-missing.*used that folder on swarm-2.*\$ undefined$/,
+      /^error bind-path-missing.*has run on swarm-2, so its mounted folder.*\$ undefined$/,
     ],
   ])('doctor suggests no harmful command: %s', async (_, steps, pattern) => {
     const swarm = await swarmWithShell();

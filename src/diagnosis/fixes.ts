@@ -41,7 +41,7 @@ export const editFix = (fix: Message, stack: string | undefined): Advice =>
   stack === undefined
     ? { fix }
     : {
-        fix: joinSentences(fix, say('Edit the stack file, and run plan before you deploy.')),
+        fix: joinSentences(fix, say('Edit the stack file, and run a plan before you deploy.')),
         command: planCommand(stack),
       };
 
@@ -81,7 +81,7 @@ function replaceTasks(view: ServiceView, fix: Message, flags: string): Advice {
       fix: joinSentences(
         fix,
         say('A new task may start on another node, and local data in {0} stays behind.', data),
-        say('Constrain the service to the nodes that have the data, in the same update that sets {0}.', flags),
+        say('When you set {0}, also add a constraint that keeps the service on the nodes that have its data.', flags),
       ),
     };
 
@@ -110,8 +110,8 @@ export function changeFix(view: ServiceView, fix: Message, { flags, key, value, 
   const inFile = name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
   const edit =
     value === undefined
-      ? say('In the stack file, change {0} of {1}, and run plan before you deploy.', key, inFile)
-      : say('In the stack file, set {0} of {1} to {2}, and run plan before you deploy.', key, inFile, value);
+      ? say('In the stack file, change {0} of {1}, and run a plan before you deploy.', key, inFile)
+      : say('In the stack file, set {0} of {1} to {2}, and run a plan before you deploy.', key, inFile, value);
   return { fix: joinSentences(fix, edit, effect), command: planCommand(stack) };
 }
 
@@ -126,13 +126,14 @@ export const stopFirst = (flags: string): SpecChange => ({
 /** Extends a fix with a restart of all tasks, in a way that never lets two tasks use the same data at once. */
 export function restartFix(view: ServiceView, fix: Message): Advice {
   const { service, slots, swarm } = view;
-  if (isJob(service)) return replaceTasks(view, joinSentences(fix, say('The whole job runs again.')), '--force');
+  if (isJob(service))
+    return replaceTasks(view, joinSentences(fix, say('This change makes the whole job run again.')), '--force');
 
   const isRunning = slots.some(({ tasks }) => tasks.some((task) => runsNow(task, swarm)));
   if (!isRunning || !sharesDataInUpdates(service))
     return replaceTasks(
       view,
-      joinSentences(fix, isRunning && say("The service's running tasks are replaced too.")),
+      joinSentences(fix, isRunning && say("This change also replaces the service's running tasks.")),
       '--force',
     );
 

@@ -14,6 +14,6 @@ export function localhostAdvice({ Spec }: Task): Message | undefined {
   const { Image = '', Healthcheck } = Spec.ContainerSpec ?? {};
   if (!wgetOfLocalhost.test(Healthcheck?.Test?.join(' ') ?? '') || !mayBeAlpine(Image)) return undefined;
   return say(
-    "On Alpine, wget connects to ::1 for localhost, which fails if the server listens on IPv4 only. Use 127.0.0.1 in the health check. If it still fails, read its output on the task's node.",
+    "On Alpine, wget connects to ::1 for localhost, which fails if the server listens on IPv4 only. Use 127.0.0.1 in the health check. If the check still fails, read its output on the task's node.",
   );
 }

@@ -62,7 +62,7 @@ export async function readObservation(
   /** Reads a log or network, unless too many requests have hung already. */
   async function detail<T>(command: string, request: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
     if (hung <= maxConcurrency) return attempt(command, request, listTimeout / 3);
-    unread.push({ command, why: say('not sent, because too many other requests timed out') });
+    unread.push({ command, why: say("the request wasn't sent, because too many other requests timed out") });
     return undefined;
   }
   const get =

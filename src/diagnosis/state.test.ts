@@ -67,7 +67,9 @@ describe('the state of a service in a simulated swarm', () => {
     await swarm.pass(1_000);
     const seen = await readObservation(swarm.client);
     const [service] = seen.services!;
-    expect(english(stateOf(service!, seen.tasks!.slice(1), seen).findings[0]!.message)).toContain('lacks 1 of 3 tasks');
+    expect(english(stateOf(service!, seen.tasks!.slice(1), seen).findings[0]!.message)).toContain(
+      'is missing 1 of its 3 tasks',
+    );
     expect(stateOf(service!, undefined, seen).kind).toBe('unknown');
     expect(stateOf(service!, seen.tasks, { ...seen, nodes: undefined }).kind).toBe('unknown');
   });
@@ -136,6 +138,6 @@ describe("the cause and the fix in a service's finding", () => {
     await swarm.pass(10);
     expect(await found(swarm)).toMatch(/^error update-paused.*previous version failed too.*\$ undefined$/);
     await swarm.pass(60);
-    expect(await found(swarm)).toMatch(/^error update-paused.*task history doesn't show that.*\$ undefined$/);
+    expect(await found(swarm)).toMatch(/^error update-paused.*task history doesn't show whether.*\$ undefined$/);
   });
 });

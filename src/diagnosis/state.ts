@@ -74,7 +74,7 @@ export function stateOf(
   };
   // A plugin service's state is unknown, because the engine's task list omits its tasks.
   if (!tasks || service.Spec.TaskTemplate.PluginSpec)
-    return { ...counts, kind: 'unknown', findings: [], reason: say("its tasks couldn't be read") };
+    return { ...counts, kind: 'unknown', findings: [], reason: say("the service's tasks couldn't be read") };
   const findings = findingsOf(view);
   const sick = (all: readonly ServiceFinding[]): ServiceState => ({
     ...counts,
@@ -85,7 +85,7 @@ export function stateOf(
     isFinal: all[0]!.code === 'update-paused' || open.some(({ current }) => current.DesiredState === 'shutdown'),
   });
   if (findings[0]?.severity === 'error') return sick(findings);
-  if (!swarm.nodes) return { ...counts, kind: 'unknown', findings, reason: say("the nodes couldn't be read") };
+  if (!swarm.nodes) return { ...counts, kind: 'unknown', findings, reason: say("the list of nodes couldn't be read") };
 
   const waiting = open.filter(({ current }) => isJob(service) || !isLive(current) || !runsNow(current, swarm));
   const missing = Math.max(0, wanted - slots.length + waiting.length);
@@ -182,7 +182,12 @@ function stalled({ name, wanted }: ServiceView, missing: number, slot: Slot | un
     ...(missing > 0 && {
       code: 'tasks-missing',
       reason: say('tasks missing'),
-      message: say('{0} lacks {1} of {2} tasks, and makes no progress.', name, missing, wanted),
+      message: say(
+        "The service {0} is missing {1} of its {2} tasks, and isn't making progress.",
+        name,
+        missing,
+        wanted,
+      ),
     }),
   };
 }

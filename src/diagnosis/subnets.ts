@@ -102,7 +102,11 @@ export function networkReplacementFix(
   const command = `docker network create --driver overlay ${Ingress ? '--ingress ' : ''}--subnet SUBNET NAME`;
   if (Ingress)
     return {
-      fix: say('{0} First take all published ports off the routing mesh, and remove {1}.', [fix], Name),
+      fix: say(
+        '{0} First remove the published ingress ports from all services, and then remove the network {1}.',
+        [fix],
+        Name,
+      ),
       command,
     };
   const stack = Labels?.['com.docker.stack.namespace'];
@@ -111,7 +115,7 @@ export function networkReplacementFix(
     : {
         fix: joinSentences(
           fix,
-          say('In the stack file, give the network a new name and the new subnet, and run plan before you deploy.'),
+          say('In the stack file, give the network a new name and the new subnet, and run a plan before you deploy.'),
         ),
         command: planCommand(stack),
       };

@@ -143,7 +143,7 @@ export class DeploymentWatch {
     const task = live ?? recent[0];
     const lifetime = task && awaitsOneShots ? lifetimeOf(service, task, tasks, swarm) : undefined;
     if (live && lifetime?.runsOnce && state.running > 0 && (state.kind === 'well' || state.isYoung))
-      state = { ...state, kind: 'changing', isYoung: false, reason: say("runs once, and hasn't completed") };
+      state = { ...state, kind: 'changing', isYoung: false, reason: say("the one-shot task hasn't completed yet") };
     return { service, state, pause, lifetime, hasNewTask: live !== undefined };
   }
 

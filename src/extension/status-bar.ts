@@ -71,7 +71,7 @@ export function registerStatusBar(app: App): void {
     if (past) {
       lines.push(
         t(
-          'You are viewing the swarm’s **past**. You can look at it, but not change it. The current simulated time is {0}.',
+          'You are viewing an **earlier moment** of the swarm, which is read-only. The current simulated time is {0}.',
           markdownCode(formatDateTime(past)),
         ),
       );
@@ -85,7 +85,7 @@ export function registerStatusBar(app: App): void {
     }
     if (outage) lines.unshift(`**${escapeMarkdown(outage.text)}**`);
     else if (model.state === 'failed') lines.push(markdownCode(model.failure));
-    if (real === undefined) lines.push(t('Click to pause, step or change the speed.'));
+    if (real === undefined) lines.push(t('Click to pause the simulated time, advance it or change its speed.'));
     item.tooltip = new vscode.MarkdownString(lines.join('\n\n'));
     item.accessibilityInformation = { label: item.text.replace(/\$\([^)]*\)/g, '').trim(), role: 'button' };
     item.backgroundColor =

@@ -140,7 +140,7 @@ describe('swarmscope doctor', () => {
     await expect(doctor(['--host', host, '--probe'])).rejects.toThrow('--yes');
     expect(err).toContain('creates an overlay network and a global service');
     expect(await doctor(['--host', host, '--probe', '--yes', '--network', 'none'])).toBe(1);
-    expect(out).toMatch(/probe-failed.*none isn't an overlay network.*Only a probe/s);
+    expect(out).toMatch(/probe-failed.*none isn't an overlay network.*Only a network probe/s);
     expect(methods).not.toContain('POST');
   });
 });

@@ -61,7 +61,7 @@ describe('connection checks in swarmscope plan', () => {
     expect(out).toMatch(
       /^.*the tasks would start, .*but a connection would fail\n.*\n\nConnections that would fail:\n.*shop\.yml:1 {2}shop_api → db:6379 \(DB_URL\).*share no network.*\n {4}fix: /,
     );
-    expect(out).not.toMatch(/Wrong in the files|^ {2}db {2}from shop_api/m);
+    expect(out).not.toMatch(/Errors in the stack files|^ {2}db {2}from shop_api/m);
     const markdown = await planned(shop(apart), ['--format', 'markdown']);
     expect(markdown.status).toBe(0);
     expect(markdown.out).toMatch(/^.*\n\n\*\*Connections that would fail\*\*\n\n- `.*` shop_api → db:6379/);
@@ -95,7 +95,7 @@ describe('connection checks in swarmscope plan', () => {
     const left = await planned(shop({ ...silent, ...apart }));
     expect([left.status, left.out]).toEqual([
       1,
-      expect.stringMatching(/whether shop_api.* still works without the names.* db/),
+      expect.stringMatching(/whether shop_api.* needs these host names.* db/),
     ]);
     const pruned = { ...shop(), services: { api: shop(silent).services.api } };
     expect((await planned(pruned, ['--strict', '--prune'])).status).toBe(0);
@@ -126,7 +126,7 @@ describe('plan --strict', () => {
     const planned = await running(stack('Zq7-real'));
     // biome-ignore lint/suspicious/noTemplateCurlyInString: this is a variable of the file
     const { status, out } = await planned(stack('${SHOP_PASSWORD:-Zq7-default}'));
-    expect([status, out.split('\n')[1]]).toEqual([1, expect.stringMatching(/SHOP_PASSWORD .*default replaces/)]);
+    expect([status, out.split('\n')[1]]).toEqual([1, expect.stringMatching(/SHOP_PASSWORD .*default overwrites/)]);
     expect(out).not.toContain('Zq7');
   });
 
@@ -152,7 +152,7 @@ describe('plan --strict', () => {
     const planned = await running(stack('256M', []));
     expect((await planned(stack('512M', ['/etc/hostname:/etc/node:ro']))).status).toBe(0);
     const overlap = await planned(stack('512M', [], 'start-first'));
-    expect([overlap.status, overlap.out]).toEqual([1, expect.stringMatching(/can use shop_data .*start-first/)]);
+    expect([overlap.status, overlap.out]).toEqual([1, expect.stringMatching(/start-first.*can use shop_data /)]);
   });
 });
 

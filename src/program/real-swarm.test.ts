@@ -188,7 +188,9 @@ describe('commands that connect to a running swarm', () => {
     fs.writeFileSync(stack, pair.replace('x1', 'x2').replace('fast', "'a|`b'"));
     expect(await plan(['--cluster', file, '--show-values', '--format', 'markdown', stack])).toBe(0);
     expect(out).toContain('`` environment.MODE: fast → a\\|`b ``');
-    expect(out).toContain('- whether these values change, because the snapshot hides them: DB_PASSWORD (shop_web)\n');
+    expect(out).toContain(
+      '- Swarmscope doesn’t know whether these values change, because the snapshot hides them: DB_PASSWORD (shop_web).\n',
+    );
     await snapshot(['--host', host, '-o', file, '--with-env']);
     expect(fs.readFileSync(file, 'utf8')).toContain('"DB_PASSWORD=x1"');
   });

@@ -84,7 +84,7 @@ it.each([
 ])('plan warns that an unset variable in %s would empty a running value', async (environment, variable, name) => {
   const lines = (await planOf(`image: "nginx:1", environment: ${environment}`)).split('\n');
   expect(lines[1]).toContain(
-    `${variable} isn’t set, so a value of the running stack becomes empty: shop_db environment.${name}.`,
+    `${variable} isn’t set, so the deployment would clear these settings of the running stack: shop_db environment.${name}.`,
   );
   expect(output).not.toContain('hunter22');
 });
@@ -93,7 +93,7 @@ it.each(['{NONE: "$SHOP_X", NEW: "$SHOP_Y"}', '{DB_PASSWORD: "${SHOP_PW:-other}"
   "plan doesn't warn about an emptied value for %s",
   async (environment) => {
     expect(await planOf(`image: "nginx:1", environment: ${environment}`)).toMatch(
-      /would (work|start)(?![\s\S]*becomes empty)/,
+      /would (work|start)(?![\s\S]*would clear)/,
     );
   },
 );
@@ -101,7 +101,7 @@ it.each(['{NONE: "$SHOP_X", NEW: "$SHOP_Y"}', '{DB_PASSWORD: "${SHOP_PW:-other}"
 it("plan doesn't warn about an emptied value when a later stack file sets it", async () => {
   const later = write('later.yml', 'services: {db: {environment: {URL: other}}}');
   expect(await planOf('image: "nginx:1", environment: {URL: $SHOP_URL}', later)).toMatch(
-    /would work(?![\s\S]*becomes empty)/,
+    /would work(?![\s\S]*would clear)/,
   );
 });
 

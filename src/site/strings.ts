@@ -28,7 +28,7 @@ export function siteStrings(): Record<string, string> {
     shareTitle: t('Share This Swarm'),
     shareLink: t('Link to this swarm'),
     shareText: t(
-      'The link and the file leave out secrets and the credentials that Swarmscope recognizes. Configs, files of your images and the output of containers stay, and may contain other credentials. The swarm is in the link itself: it isn’t stored on any server.',
+      'The link and the file leave out secrets and the credentials that Swarmscope recognizes. Configs, the files in your images and the output of containers are included, and may contain other credentials. The link itself contains the swarm, so nothing is stored on a server.',
     ),
     shareLarge: t(
       'This swarm is too large for a link. Save it as a file, and open the file on this page or in the editor.',

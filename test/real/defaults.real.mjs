@@ -44,7 +44,10 @@ export default async function test(swarm, step, workbench) {
       await workbench.shot('own-file');
       await workbench.press('Enter');
       const text = await workbench.dialogText('The variable DB_PASSWORD isn’t set');
-      assert.match(text, /default replaces a different value in the running stack: shop_api environment\.DB_PASSWORD/);
+      assert.match(
+        text,
+        /default overwrites the current value in the running stack: shop_api environment\.DB_PASSWORD/,
+      );
       assert.doesNotMatch(text, new RegExp(`LEVEL|${password}`));
       await workbench.shot('default');
       await workbench.dialog('DB_PASSWORD', 'Cancel');
@@ -59,10 +62,10 @@ export default async function test(swarm, step, workbench) {
       await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
       await workbench.lens('Plan');
       await workbench.answer('Name of the stack', 'shop');
-      await page(/would replace running values with defaults/);
+      await page(/their defaults would overwrite values/);
       await workbench.shot('plan');
       await workbench.lens(/^Variables/);
-      await workbench.pick('Variables of production.yml', /prod\.env/);
+      await workbench.pick('Variables to use for the file production.yml', /prod\.env/);
       const outdated = await page(/This plan is outdated\. The variables have changed\./);
       await workbench.shot('outdated');
       await outdated.locator('a', { hasText: 'Plan Again' }).click();
@@ -96,7 +99,7 @@ export default async function test(swarm, step, workbench) {
       await workbench.shot('connections-light');
       await broken.getByText('Ask DNS').first().click();
       await broken.getByText('After this deployment, db doesn’t resolve').first().waitFor();
-      await broken.getByText('Compare with the swarm as it runs now').first().click();
+      await broken.getByText('Compare with the running swarm').first().click();
       await workbench.until(
         async () => (await (await workbench.webview('#name')).locator('#name').inputValue()) === 'db',
         'the question in the DNS panel',

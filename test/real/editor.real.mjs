@@ -143,7 +143,7 @@ async function compareArrows(swarm, workbench) {
   await answers('api');
   await arrow('store', 'fails');
   assert.match(await request('store'), /bad address/);
-  await map.locator('#map-note', { hasText: /^Tried on a copy of the swarm .* ago/ }).waitFor();
+  await map.locator('#map-note', { hasText: /^Tested on a copy of the swarm .* ago/ }).waitFor();
   await workbench.row('Services', /can't reach store/);
   await workbench.shot('arrows');
 

@@ -47,7 +47,10 @@ export default async function test(swarm, step, workbench) {
     const [survivor] = await running('shop_web');
     const text = await forecast('Roll Back Service', 'shop_web', 'Roll back the service shop_web?');
     await workbench.shot('rollback');
-    assert.match(text, /No service goes down.*running tasks 1 → 2.*acme\/web:3 → acme\/web:1/s);
+    assert.match(
+      text,
+      /No service goes down.*the number of running tasks changes from 1 to 2.*acme\/web:3 → acme\/web:1/s,
+    );
     await workbench.dialog('Roll back the service shop_web?', 'Continue');
     await until(async () => (await updateState()) === 'rollback_completed', 'the rollback');
     const tasks = await running('shop_web');

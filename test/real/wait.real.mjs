@@ -23,14 +23,14 @@ export default async function test(swarm, step) {
       await deploy('fine', { web: checked });
       const { out } = await wait(0, 'fine', '--min-uptime', '1h');
       assert.doesNotMatch(out, /after 2m/);
-      assert.match(lastLine(out), /is based on passed health checks \(fine_web\)/);
+      assert.match(lastLine(out), /based on health checks that passed \(fine_web\)/);
       assert.match(await states('fine_web'), /^Running[^\n]*$/);
     },
     async 'doctor --wait passes running tasks when the timeout is shorter than the minimum uptime'() {
       await deploy('short', { web: { image: 'acme/web:1' } });
       await swarm.replicas('short_web', '1/1');
       const { out } = await wait(0, 'short', '--timeout', '8s', '--min-uptime', '1h');
-      assert.match(lastLine(out), /is based on \w+ without a crash \(short_web/);
+      assert.match(lastLine(out), /based on tasks that ran for \w+ without a crash \(.* short_web/);
     },
     async 'doctor --wait fails a release that crashes after 20 seconds'() {
       await deploy('late', { api: sh('echo ready; sleep 20; echo panic: nil pointer; exit 1') });

@@ -57,7 +57,7 @@ export default async function test(swarm, step, workbench) {
     assert.match(await workbench.dialogText('Nothing was sent'), /shop_web image: acme\/web:2 → acme\/web:1/);
     await workbench.shot('conflict');
     await workbench.dialog('Nothing was sent', 'Forecast Again');
-    await workbench.notification('nothing is left to change');
+    await workbench.notification('already has the requested state');
     assert.deepEqual([await image('shop_web'), await field('shop_web', '.Version.Index')], ['acme/web:1', version]);
   });
 

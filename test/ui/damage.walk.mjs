@@ -92,7 +92,7 @@ export default async function walk(workbench, step) {
       fs.writeFileSync(`${journal()}.opening`, `${t} ${crc32(JSON.stringify(entries[0]))}`.padEnd(32));
     });
     const leaveOut = async () => {
-      const toast = await workbench.notification('got stuck at this change: POST /services/create');
+      const toast = await workbench.notification('got stuck while it replayed this change: POST /services/create');
       await workbench.shot('stuck');
       await toast.getByText('Skip This Change').click();
     };
@@ -123,7 +123,9 @@ export default async function walk(workbench, step) {
       page.locator('.statusbar .statusbar-item', { hasText: /nodes/ }).filter({ hasText: text }).first();
     await status(workbench.page, '10×').waitFor();
     await status(second, 'READ ONLY').click();
-    await second.locator('.quick-input-list .monaco-list-row', { hasText: 'Take over from the other window' }).click();
+    await second
+      .locator('.quick-input-list .monaco-list-row', { hasText: 'Take control of the swarm from the other window' })
+      .click();
     await status(second, '10×').waitFor();
     await status(workbench.page, 'READ ONLY').waitFor();
     assert.notEqual(owner(), before, 'only the second one writes');

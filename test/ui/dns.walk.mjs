@@ -312,14 +312,16 @@ async function queryRealSwarm(workbench, step) {
             'api',
           );
           await ask('api', 'which forwards to 2 tasks');
-          await frame.locator('#findings h2', { hasText: 'Expected answer, from a simulated copy of' }).waitFor();
+          await frame.locator('#findings h2', { hasText: 'Expected DNS answer, from a simulated copy of' }).waitFor();
           await frame.locator('#age', { hasText: /Answered \d+ s ago/ }).waitFor();
           await workbench.until(async () => (await button.isDisabled()) === (access === 'Read only'), 'the button');
           await workbench.shot('expected');
         }
         await button.click();
-        await workbench.dialog('Ask the DNS of the real swarm', 'Ask the Real Swarm');
-        await frame.locator('#real-answer', { hasText: 'The real answer matches the expected one' }).waitFor();
+        await workbench.dialog('Send a DNS query on the real swarm', 'Ask the Real Swarm');
+        await frame
+          .locator('#real-answer', { hasText: 'The real swarm’s DNS answer matches the simulated one' })
+          .waitFor();
         assert.equal((await docker.listServices()).length, 1, 'the job is removed');
         await workbench.shot('real');
         await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');

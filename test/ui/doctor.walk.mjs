@@ -29,12 +29,12 @@ export default async function walk(workbench, step) {
     page = await workbench.webview('#report');
     await shows('No errors or warnings');
     await press('Probe the Network');
-    await workbench.pick('Choose the network to probe', 'A temporary network');
+    await workbench.pick('Choose the network to test', 'A temporary network');
     await shows('From / to');
     assert.equal(await page.getByRole('cell', { name: '✓✓✓' }).count(), 9);
     assert.equal(await page.getByRole('cell', { name: 'works' }).count(), 3);
     await press('What If');
-    await shows('no task moves');
+    await shows('no task can be rescheduled');
     await workbench.shot('healthy');
   });
 
@@ -71,7 +71,7 @@ export default async function walk(workbench, step) {
         await shows('The task needs 64GiB');
         assert.ok(await page.getByRole('button', { name: 'Probe the Network' }).isDisabled());
         await press('What If');
-        await shows('db: waits for swarm-2');
+        await shows('db: waits for the node swarm-2');
         await press('Show search');
         await workbench.until(
           async () => (await (await workbench.row('Services', 'search')).getAttribute('aria-selected')) === 'true',
@@ -102,9 +102,9 @@ export default async function walk(workbench, step) {
         await press('Diagnose Again');
         await press('Show Logs');
         await press('Probe the Network');
-        await workbench.pick('Choose the network to probe', 'A temporary network');
+        await workbench.pick('Choose the network to test', 'A temporary network');
         await workbench.dialog('without root', 'Start the Probe');
-        await shows('Starting a task on each node');
+        await shows('Starting a test task on each node');
         await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
         await shows(/Cancelled|another swarm/);
         await workbench.until(() => !run('docker service ls; docker network ls').includes('probe'), 'the clean-up');

@@ -56,14 +56,14 @@ export default async function walk(workbench, step) {
       await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
       await workbench.lens('Plan');
       await workbench.answer('Name of the stack', 'shop');
-      await workbench.question('Swarm for plans');
+      await workbench.question('Choose the swarm to plan');
       await workbench.shot('choice');
-      await workbench.pick('Swarm for plans', /prod$/);
+      await workbench.pick('Choose the swarm to plan', /prod$/);
       const page = await plannedFor('prod');
       assert.match(await page.locator('.changes').innerText(), /shop_web/);
       await workbench.shot('plan');
       await page.locator('a', { hasText: 'Another Swarm…' }).click();
-      await workbench.pick('Swarm for plans', /A saved snapshot/);
+      await workbench.pick('Choose the swarm to plan', /A saved snapshot/);
       await workbench.question('Choose a snapshot');
       // The file dialog opens on a folder, and accepts another path only after it has read that folder.
       const typed = workbench.quickInput;

@@ -24,10 +24,10 @@ export default async function walk(workbench, step) {
       await shows('#name', 'Lose a worker');
       await (await page()).locator('#break').click();
       await shows('#outcomes .seen', 'mark it as Down');
-      await shows('#outcomes .seen', 'has all its tasks again');
+      await shows('#outcomes .seen', 'runs all its replicas again');
       await workbench.shot('worker');
       await (await page()).locator('#heal').click();
-      await shows('#healed', 'The fault is healed');
+      await shows('#healed', 'The simulated fault has ended');
     },
   );
 
@@ -45,8 +45,8 @@ export default async function walk(workbench, step) {
 
   await step('a chaos run with a given seed ends with a report', async () => {
     await (await page()).locator('#chaos').click();
-    await workbench.pick('Duration in simulated time', '10 minutes');
-    await workbench.answer('Seed', '7');
+    await workbench.pick('duration in simulated time', '10 minutes');
+    await workbench.answer('Enter a random seed', '7');
     const report = await workbench.webview('td');
     await report.locator('h2', { hasText: 'Faults' }).waitFor();
     await workbench.shot('chaos');
@@ -61,7 +61,7 @@ export default async function walk(workbench, step) {
       try {
         await workbench.page.locator('.tabs-container .tab', { hasText: 'Guided Experiments' }).click();
         await connect(workbench, socket);
-        await shows('#refusal', 'is a real swarm. Experiments run on the simulation only');
+        await shows('#refusal', 'is a real swarm. Experiments run only on the simulated swarm');
         assert.ok(await (await page()).locator('#break').isDisabled());
         await workbench.shot('real');
         assert.ok(!(await workbench.commands('Swarmscope: ')).includes('Swarmscope: Guided Experiments'));

@@ -40,7 +40,7 @@ export default async function walk(workbench, step) {
     'a node cut off from gossip is listed under Faults, and differs from the others in Compare Nodes',
     async () => {
       await breakFromMenu('Nodes', 'swarm-3', /^Cut Node Off/);
-      await workbench.pick('Traffic to block on swarm-3', 'Gossip (port 7946)');
+      await workbench.pick('Choose the traffic to block on swarm-3', 'Gossip (port 7946)');
       await workbench.notification('swarm-3 is cut off: Gossip (port 7946)');
       await workbench.row('Faults', 'swarm-3 is cut off');
       await workbench.rowAction('Services', /^web/, 'Scale Service…');
@@ -79,10 +79,10 @@ export default async function walk(workbench, step) {
   await step('the Faults view lists slow and failing pulls, and Heal Everything clears all faults', async () => {
     await workbench.runCommand('Swarmscope: Break Something…');
     await workbench.pick('Choose a fault', 'Slow down image pulls…');
-    await workbench.pick('Speed of image pulls', '10 times as slow');
+    await workbench.pick('Choose how much to slow down image pulls', '10 times slower than normal');
     await workbench.row('Faults', 'Image pulls are slow');
     await workbench.runCommand('Swarmscope: Break Something…', /^Make pulls/);
-    await workbench.pick('Image whose pulls fail', /^nginx/);
+    await workbench.pick('Enter the image that nodes should fail to pull', /^nginx/);
     await workbench.row('Faults', /Pulls of nginx.* fail/);
     await workbench.shot('pulls');
     await workbench.runCommand('Swarmscope: Heal Everything');

@@ -30,8 +30,8 @@ export default async function walk(workbench, step) {
       await keyboard.press('Enter');
       await grown('web 501/501');
       await workbench.runCommand('Swarmscope: More…', 'Run Chaos on a Copy…');
-      await workbench.pick('Duration in simulated time', '10 minutes');
-      await workbench.answer('Seed', '7');
+      await workbench.pick('duration in simulated time', '10 minutes');
+      await workbench.answer('Enter a random seed', '7');
       await workbench.question('Choose the services to copy, with up to 500 tasks in total');
       await workbench.shot('asked');
       await workbench.pick('too large to copy', 'web');

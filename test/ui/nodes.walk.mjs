@@ -87,7 +87,7 @@ export default async function walk(workbench, step) {
       await (await workbench.statusItem(/nodes.*paused/)).click();
       await workbench.question('Simulated time');
       await workbench.shot('time-actions');
-      await workbench.quickRow(/Step by/).click();
+      await workbench.quickRow(/Advance time by/).click();
       await workbench.answer('Duration, such as', '20s');
       await rowLike(workbench, 'Services', /^web 5\/5/);
       await workbench.runCommand('Swarmscope: Swarm Time…', /Speed/);

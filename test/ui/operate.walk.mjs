@@ -100,8 +100,8 @@ async function manageSecrets(workbench, step) {
   await step('Update Settings adds a secret, a volume and a health check to a service', async () => {
     await run('Create Secret…');
     await workbench.answer('Name that services use to refer to the secret or config', 'key');
-    await workbench.pick('Choose the source', 'Type one line');
-    await workbench.answer('Content, as one line', 'one');
+    await workbench.pick('Choose the source', 'Type the content as one line');
+    await workbench.answer('Enter the content as one line', 'one');
     await workbench.row(data, /^key\s*no service uses it/);
     await run('Update Settings…', 'web');
     await setting('Environment');
@@ -110,7 +110,7 @@ async function manageSecrets(workbench, step) {
     await workbench.pick('Add an entry', 'Done');
     await setting('Secrets');
     await workbench.pick('Add an entry', 'Add…');
-    await workbench.pick('Choose entries', 'key');
+    await workbench.pick('Choose secrets or configs', 'key');
     await workbench.pick('Add an entry', 'Done');
     await changeSettings(workbench, { Mounts: 'files:/files', 'Health command': 'true' });
     await workbench.question(
@@ -129,8 +129,8 @@ async function manageSecrets(workbench, step) {
     await workbench.question('docker secret create key_v2');
     await workbench.shot('rotate');
     await workbench.press('Enter');
-    await workbench.pick('Choose the source', 'Type one line');
-    await workbench.answer('Content, as one line', 'two');
+    await workbench.pick('Choose the source', 'Type the content as one line');
+    await workbench.answer('Enter the content as one line', 'two');
     await workbench.expand(data, /^key_v2\s*used by web/);
     await workbench.row(data, /^web\s*\/run\/secrets\/key$/);
     await workbench.shot('rotating');
@@ -183,7 +183,7 @@ async function labelNodes(workbench, step) {
       await workbench.pick('Choose a node', 'swarm-1');
       await workbench.question('--label-add zone=a swarm-1');
       await workbench.quickInput.fill('rack=2');
-      await workbench.quickRow('Add the typed entry').waitFor();
+      await workbench.quickRow('Add the text that you typed').waitFor();
       await workbench.shot('typed-label');
       await workbench.press('Enter');
       await workbench.question('--label-add rack=2');

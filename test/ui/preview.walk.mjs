@@ -99,7 +99,7 @@ export default async function walk(workbench, step) {
     await workbench.openFile('shop/stack.yml');
     await removeNetwork();
     await workbench.runCommand('Swarmscope: Plan Stack');
-    await workbench.pick('Swarm for', /The current swarm/);
+    await workbench.pick('Choose the swarm to plan', /The current swarm/);
 
     const plan = await workbench.webview('figure svg');
     assert.match(await plan.locator('figure').textContent(), /cache:6379/);
@@ -107,7 +107,7 @@ export default async function walk(workbench, step) {
     await plan.getByText('Ask DNS').first().click();
     await plan.getByText('After this deployment, cache doesn’t resolve from shop_web.').waitFor();
     assert.deepEqual(await workbench.accessibility('main', plan), []);
-    await plan.getByText('Compare with the swarm').first().scrollIntoViewIfNeeded();
+    await plan.getByText('Compare with the running swarm').first().scrollIntoViewIfNeeded();
     await shots('plan-dns');
 
     await plan.getByRole('link', { name: 'stack.yml:5' }).click();

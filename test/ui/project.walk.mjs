@@ -55,9 +55,9 @@ export default async function walk(workbench, step) {
       await workbench.until(async () => (await workbench.lenses()).includes('Plan'), 'the lenses');
       await workbench.runCommand('Swarmscope: Deploy Stack');
       await workbench.dialog('The variable DOMAIN isn’t set', 'Choose a File…');
-      await workbench.question('Variables of prod.yml');
+      await workbench.question('Variables to use for the file prod.yml');
       await workbench.shot('variables');
-      await workbench.pick('Variables of prod.yml', /The project’s variables/);
+      await workbench.pick('Variables to use for the file prod.yml', /Use the variables from swarmscope.yml/);
 
       const text = await workbench.dialogText('Deploy the stack shop');
       assert.match(text, /shop\/stack.yml, shop\/prod.yml[\s\S]*common.env/);

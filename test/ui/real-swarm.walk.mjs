@@ -51,7 +51,7 @@ export default async function walk(workbench, step) {
         await workbench.dialogText('The variable DB_PASSWORD isn’t set');
         await workbench.shot('unset');
         await workbench.dialog('The variable DB_PASSWORD isn’t set', 'Choose a File…');
-        await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
+        await workbench.pick('Variables to use for the file vault-stack.yml', /prod\.env/);
         await workbench.dialog('Variables: vault/prod.env', 'Deploy');
         await workbench.notification('The stack vault is deployed');
         await hasLens('Variables: vault/prod.env');
@@ -63,16 +63,16 @@ export default async function walk(workbench, step) {
       'a plan warns that an unset variable empties the password, and lets the user choose a variables file',
       async () => {
         await workbench.lens('Variables:');
-        await workbench.pick('Variables of vault-stack.yml', /Use.only.the.editor/);
+        await workbench.pick('Variables to use for the file vault-stack.yml', /Use.only.the.editor/);
         await hasLens('Variables: environment only');
         await workbench.lens('Plan');
         const page = await workbench.webview('.verdict');
-        await page.locator('p.bad', { hasText: 'DB_PASSWORD isn’t set, so a value of the running stack' }).waitFor();
+        await page.locator('p.bad', { hasText: 'DB_PASSWORD isn’t set, so the deployment would clear' }).waitFor();
         await workbench.shot('plan');
         await page.getByText('Variables: environment only').click();
-        await workbench.pick('Variables of vault-stack.yml', /prod\.env/);
+        await workbench.pick('Variables to use for the file vault-stack.yml', /prod\.env/);
         const again = await workbench.webview('a:has-text("Variables: vault/prod.env")');
-        assert.doesNotMatch(await again.locator('main').innerText(), /becomes empty/);
+        assert.doesNotMatch(await again.locator('main').innerText(), /would clear/);
       },
     );
 
@@ -124,7 +124,7 @@ export default async function walk(workbench, step) {
   await step('Edit Aliases doesn’t copy the workspace’s aliases into the user’s settings', async () => {
     await workbench.runCommand('Swarmscope: Edit Aliases…', /New alias/);
     await workbench.answer('Name of the alias, as you will type it', 'mine');
-    await workbench.answer('Command that mine runs', 'docker ps');
+    await workbench.answer('the command that the alias mine runs', 'docker ps');
     await workbench.quickRow('mine').waitFor();
     await workbench.press('Escape');
     const settings = JSON.parse(fs.readFileSync(path.join(workbench.dataDir, 'data/User/settings.json'), 'utf8'));

@@ -19,7 +19,7 @@ export default async function walk(workbench, step) {
     await workbench.runCommand('Swarmscope: Open Swarm Terminal');
     await workbench.terminalShows(/of the simulated swarm[\s\S]*\$$/); // A prompt alone isn't enough, because an earlier walk's terminal has one too.
     await workbench.terminalType(`perl -e 'print 1' | tee dump.sql unlock.key made.txt`);
-    await workbench.terminalShows(/Perl in its own interpreter[\s\S]*Existing files changed: 2/);
+    await workbench.terminalShows(/Perl in its own interpreter[\s\S]*changed existing files \(2\)/);
     await shots('remark');
   });
 

@@ -16,7 +16,7 @@ export default async function walk(workbench, step) {
     await makeWeb(workbench);
     await workbench.clearNotifications();
     await workbench.rowMenu('Services', 'web', 'Plan or Watch Rolling Update');
-    await shows('.verdict', /Done after .* running tasks drop from 3 to 2/);
+    await shows('.verdict', /Done after .* the number of running tasks drops from 3 to 2/);
     await workbench.shot('plan');
   });
 
@@ -25,7 +25,7 @@ export default async function walk(workbench, step) {
     async () => {
       const frame = await page();
       await frame.locator('#compare').click();
-      await shows('.side:nth-child(2) .verdict', 'running tasks stay at 3 or more');
+      await shows('.side:nth-child(2) .verdict', 'the number of running tasks stays at 3 or more');
       await frame.locator('.side:nth-child(1) .image input').fill('nginx:1.28');
       await frame.locator('.side:nth-child(1) .check input').check();
       await shows('.side:nth-child(1) .verdict', 'Paused after');

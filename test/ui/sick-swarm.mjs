@@ -37,9 +37,9 @@ export async function serveSickSwarm(socket) {
 
 /** Turns the window's new simulated swarm into the unhealthy swarm. */
 export async function simulateSickSwarm(workbench) {
-  await workbench.runCommand('Swarmscope: Use Your Own Docker Command…', /Use the swarm in/);
+  await workbench.runCommand('Swarmscope: Use Your Own Docker Command…', /new terminals to the simulated swarm/);
   const socket = await workbench.until(() => workbench.sockets()[0], 'the socket of the simulation');
   await fixture.makeSickSwarm((wanted) => request(socket, wanted));
-  await workbench.runCommand('Swarmscope: Use Your Own Docker Command…', /Stop using the swarm/);
+  await workbench.runCommand('Swarmscope: Use Your Own Docker Command…', /Disconnect terminals/);
   await workbench.clearNotifications();
 }

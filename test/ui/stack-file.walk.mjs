@@ -90,7 +90,7 @@ async function fixProblems(workbench, step) {
     await workbench.press('Control+1');
     await workbench.activeTab('faulty-stack.yml');
     await workbench.goTo(6, 17);
-    const fix = await offered(workbench, 'Join the network "back" with "web"');
+    const fix = await offered(workbench, 'Add "web" to the network "back"');
     await workbench.shot('quick-fixes');
     await fix.click();
     await workbench.until(

@@ -51,7 +51,7 @@ export default async function walk(workbench, step) {
     await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
     await workbench.lens('Plan');
     await workbench.answer('Name of the stack', 'shop');
-    await workbench.pick('Swarm for plans', /The current swarm/);
+    await workbench.pick('Choose the swarm to plan', /The current swarm/);
     const page = await workbench.webview('.verdict');
     assert.match(await page.locator('.verdict').innerText(), /All services would be ready after/);
     assert.equal(await page.locator('.changes tr').count(), 4);
@@ -105,7 +105,7 @@ export default async function walk(workbench, step) {
     await workbench.press('Control+1');
     await workbench.goTo(6, 17);
     await workbench.press('Control+K', 'Control+I');
-    await workbench.page.locator('.monaco-hover:visible', { hasText: 'Runs now on' }).first().waitFor();
+    await workbench.page.locator('.monaco-hover:visible', { hasText: 'Currently runs on' }).first().waitFor();
     await workbench.shot('hover-light');
     await workbench.press('Escape', 'F2');
     await workbench.page.locator('.rename-box input').fill('store');

@@ -108,7 +108,7 @@ async function compareEndpointModes(workbench, step) {
 
   await step('TALK-10: Create Service refuses a name that already exists', async () => {
     await workbench.runCommand('Swarmscope: Create Service…');
-    await workbench.question('Type a name and choose an image');
+    await workbench.question('Type a service name and choose an image');
     await workbench.quickInput.fill('wordpressapp nginx');
     await workbench.quickRow('nginx').click();
     await workbench.quick.getByText('exists already').waitFor();

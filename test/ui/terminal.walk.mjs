@@ -93,7 +93,7 @@ async function manageAccess(workbench, step) {
   await step("the status bar item's menu switches the docker command to another node", async () => {
     await workbench.clearNotifications();
     await (await workbench.statusItem('swarm-1')).click();
-    await workbench.quickRow(/Docker clients on this machine can use swarm-1/).click();
+    await workbench.quickRow(/Docker clients on this machine can connect to swarm-1/).click();
     await workbench.question('The docker command in new terminals uses swarm-1');
     await workbench.shot('terminal-actions');
     await workbench.quickRow(/Choose another node/).click();
@@ -133,7 +133,7 @@ async function manageAccess(workbench, step) {
   });
 
   await step('"Stop using the swarm" closes all sockets', async () => {
-    await ownDocker(/Stop using the swarm/);
+    await ownDocker(/Disconnect terminals/);
     await workbench.until(() => workbench.sockets().length === 0, 'the sockets to go');
     await workbench.shot('stopped');
   });

@@ -77,18 +77,18 @@ export default async function walk(workbench, step) {
       await workbench.themeOfShots('light');
       await workbench.shot('past-light');
       await page.locator('#fork').click();
-      await workbench.notification('The swarm continues from');
+      await workbench.notification('The simulation continues from');
       assert.deepEqual(await services(), []);
       await workbench.shot('forked');
-      await workbench.notificationButton('The swarm continues from', 'Return to the Previous History');
+      await workbench.notificationButton('The simulation continues from', 'Return to the Previous History');
       await workbench.row('Services', /^web/);
     },
   );
 
   await step('an old history can be removed from the timeline', async () => {
-    await (await panel()).locator('#branches').selectOption({ label: 'Remove old histories…' });
-    await workbench.pick('Choose the histories to remove', /^ends at/);
-    await workbench.dialog('Remove this history?', 'Remove');
+    await (await panel()).locator('#branches').selectOption({ label: 'Remove earlier versions of the swarm…' });
+    await workbench.pick('Choose the earlier versions of the swarm to remove', /^earlier version/);
+    await workbench.dialog('Remove this earlier version of the swarm', 'Remove');
     await (await panel()).locator('#branches').waitFor({ state: 'hidden' });
     await workbench.row('Services', /^web/);
   });
@@ -116,7 +116,7 @@ export default async function walk(workbench, step) {
       await workbench.shot('file');
       // This page has no accessibility check, because it allows no scripts.
       await page.locator('a', { hasText: 'Open as My Swarm' }).click();
-      await workbench.notification('bug.swarmscope is your swarm now');
+      await workbench.notification('now uses bug.swarmscope as your simulated swarm');
       await workbench.row('Services', /^web/);
       await workbench.shot('taken-over');
     },

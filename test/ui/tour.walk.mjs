@@ -37,7 +37,7 @@ async function createServicesAndNetworks(workbench, step) {
     await workbench.question('Press Enter to finish');
     await workbench.shot('create-more');
     await workbench.quick.locator('[aria-label^="Back"]').click();
-    await workbench.question('Type a name and choose an image');
+    await workbench.question('Type a service name and choose an image');
     assert.equal(await workbench.quickInput.inputValue(), 'site nginx:1.27');
     await workbench.quickInput.fill('web nginx:1.27');
     await openMore(workbench);
@@ -50,7 +50,7 @@ async function createServicesAndNetworks(workbench, step) {
 
   await step('Create Service refuses a port that another service publishes, and accepts a free one', async () => {
     await workbench.runCommand('Swarmscope: Create Service…');
-    await workbench.question('Type a name and choose an image');
+    await workbench.question('Type a service name and choose an image');
     await workbench.quickInput.fill('other nginx');
     await workbench.question('--name other ');
     await openMore(workbench);

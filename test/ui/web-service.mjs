@@ -17,7 +17,7 @@ export async function makeNetwork(workbench, name) {
  */
 export async function createService(workbench, { name, image = 'nginx', networks, settings = {} }) {
   await workbench.runCommand('Swarmscope: Create Service…');
-  await workbench.question('Type a name and choose an image');
+  await workbench.question('Type a service name and choose an image');
   await workbench.quickInput.fill(`${name} ${image}`);
   // Waits for the list to update, because the list for the empty input may have the same image in another row.
   await workbench.question(`--name ${name} `);

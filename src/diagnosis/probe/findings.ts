@@ -63,7 +63,7 @@ export function pathFindings(
         ...adviceFor(step, plan, node, [where]),
         severity: 'error',
         subject: isEverywhere ? theSwarm : aboutNode(node),
-        evidence: [say('The probe failed on these paths: {0}', shortList(seen, 6))],
+        evidence: [say('The network probe failed between these nodes: {0}', shortList(seen, 6))],
       });
       failed = isEverywhere ? [] : failed.filter(({ ends }) => !ends.includes(node));
     }
@@ -98,9 +98,10 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
           'An unencrypted network works {0}, but the encrypted one carries no traffic: ESP is blocked.',
           where,
         ),
-        fix: say('{0}. The command accepts ESP from any address, until the next boot.', [
-          traceCauses['esp-blocked'].fix(),
-        ]),
+        fix: say(
+          '{0}. The suggested command lets the firewall accept ESP packets from any address, until the next boot.',
+          [traceCauses['esp-blocked'].fix()],
+        ),
         command: 'sudo iptables -I INPUT -p esp -j ACCEPT',
       };
     case 'engines':
@@ -122,8 +123,10 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
           mtu,
         ),
         fix: orInEditor(
-          say('{0}. Repeat this for each overlay network, and then probe one of them with --network.', [lower]),
-          say('{0}. Do so for each overlay network, and then probe one of them.', [lower]),
+          say('{0}. Repeat this for each overlay network, and then test one of them with --probe and --network.', [
+            lower,
+          ]),
+          say('{0}. Repeat this for each overlay network, and then run the network probe on one of them.', [lower]),
         ),
         command: `docker network create --driver overlay --opt com.docker.network.driver.mtu=${mtu - 100} NAME`,
       };
@@ -161,22 +164,21 @@ type Advice = Omit<Finding, 'severity' | 'subject'>;
 
 const noIpvs = (names: string): Advice => ({
   code: 'no-ipvs',
-  message: say('Virtual IPs refuse connections from {0}: IPVS is missing there, or its table was emptied.', names),
-  evidence: [
-    say("On that node, the probe's service name resolves, and its task responds at the task's own IP address."),
-  ],
+  message: say(
+    "Virtual IPs refuse connections from {0}: the kernel's load balancer (IPVS) is missing on that node, or has lost its rules.",
+    names,
+  ),
+  evidence: [say('On the affected node, DNS works and the test task responds at its own IP address.')],
   fix: traceCauses['no-ipvs'].fix({ node: names }),
   command: 'sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker',
 });
 
 const lostAtVirtualIP = (names: string): Advice => ({
   ...causeOf('vip-failed', names),
-  evidence: [
-    say("On that node, the probe's service name resolves, and its task responds at the task's own IP address."),
-  ],
+  evidence: [say('On the affected node, DNS works and the test task responds at its own IP address.')],
 });
 
 const lostInMesh = (names: string, port: number): Advice => ({
   ...causeOf('mesh-failed', names),
-  evidence: [say('Requests to port {0} failed on that node, although virtual IPs work there.', port)],
+  evidence: [say('Requests to port {0} failed on the affected node, although virtual IPs work there.', port)],
 });

@@ -102,19 +102,22 @@ export const probeableNetworks = ({ networks = [] }: Observation): NetworkResour
 /** Returns the sentences that the user reads before agreeing to a probe. */
 export const announcementOf = ({ name, image, nodes, network, published }: ProbePlan): Message[] => [
   network
-    ? say('The probe creates the global service {0} on the existing network {1}.', name, network.Name)
-    : say('The probe creates an overlay network and a global service, both named {0}.', name),
-  ...(isEncrypted(network) ? [say('For comparison, the probe also creates an unencrypted network.')] : []),
+    ? say('The network probe creates the global service {0} on the existing network {1}.', name, network.Name)
+    : say('The network probe creates an overlay network and a global service, both named {0}.', name),
+  ...(isEncrypted(network) ? [say('For comparison, the network probe also creates an unencrypted network.')] : []),
   published === undefined
-    ? say('The probe publishes no port.')
-    : say('The probe publishes port {0}/tcp on all nodes, which hides any other server on that port.', published),
+    ? say('The network probe publishes no port.')
+    : say(
+        'The network probe publishes port {0}/tcp on all nodes. Any other server on that port is unreachable while the probe runs.',
+        published,
+      ),
   say(
-    'The probe runs the image {0} on {1}, without root, capabilities or mounts.',
+    'The network probe runs the image {0} on {1}, without root, capabilities or mounts.',
     image,
     shortList(nodes.map(hostnameOf)),
   ),
   say(
-    'The probe removes its objects afterwards. If the probe is killed, its tasks exit by themselves after {0} minutes.',
+    'The network probe removes the service and networks that it created. If the probe is killed, its tasks exit by themselves after {0} minutes.',
     probeLifetime / 60,
   ),
 ];
@@ -137,18 +140,19 @@ export type ProbeOptions = Omit<RunOptions, 'image'> & { readonly progress?: ((s
 export async function probe(client: EngineClient, plan: ProbePlan, options: ProbeOptions = {}): Promise<ProbeResult> {
   const run = new TemporaryRun(client, plan.name, { ...options, image: plan.image });
   try {
-    options.progress?.(say('Starting a task on each node'));
+    options.progress?.(say('Starting a test task on each node'));
     const service = await deploy(run, plan);
     const members = await awaitTasks(client, run, plan, service);
-    options.progress?.(say('Testing the paths between the nodes'));
+    options.progress?.(say('Testing the network between the nodes'));
     await collectRounds(client, run, plan, members, options.signal);
     // Ignore tasks that have ended in the meantime, because they would look like a blocked port.
     const running = new Set((await client.tasks.list({ service: [service] })).filter(isRunning).map(({ ID }) => ID));
     for (const member of members)
-      if (!running.has(member.task?.ID ?? '')) member.trouble ??= say("the probe's task exited early");
+      if (!running.has(member.task?.ID ?? ''))
+        member.trouble ??= say('the test task exited before the network test ended');
     return resultOf(plan, members);
   } finally {
-    options.progress?.(say("Removing the probe's objects"));
+    options.progress?.(say("Removing the network probe's service and networks"));
     await run.remove();
   }
 }
@@ -206,7 +210,7 @@ async function awaitTasks(
         ? await withTimeout(5_000, (signal) => rawLogOf(client, task, 1, signal)).catch(() => [])
         : [];
     const said = log[0] ?? task?.Status.Err;
-    member.trouble = said ? verbatim(said) : say("the probe's task didn't start within a minute");
+    member.trouble = said ? verbatim(said) : say("the task that tests the network didn't start within a minute");
   });
   return members;
 }
@@ -249,9 +253,9 @@ async function collectRounds(
     });
   }
   for (const member of peers) {
-    if (waiting.has(member)) member.trouble = say("the probe's log has no result");
+    if (waiting.has(member)) member.trouble = say('the task that tests the network logged no result');
     else if (member.round?.failedStep(member.address))
-      member.trouble ??= say("the probe's task can't connect to itself");
+      member.trouble ??= say("the task that tests the network can't connect to its own address");
   }
 }
 
@@ -274,7 +278,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   );
   const unchecked = silent.map((group) =>
     say(
-      "Traffic to and from {0} wasn't tested: {1}. Fix that, and probe again.",
+      "Traffic to and from {0} wasn't tested: {1}. Fix that problem, and run the network probe again.",
       shortList(group.map(({ node }) => hostnameOf(node))),
       [group[0]!.trouble!],
     ),
@@ -282,20 +286,22 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   if (plan.leftOut.length > 0)
     unchecked.push(
       say(
-        "Traffic to and from {0} wasn't tested. The probe runs only on Linux nodes that are ready and active.",
+        "Traffic to and from {0} wasn't tested. The network probe runs only on Linux nodes that are ready and active.",
         shortList(plan.leftOut),
       ),
     );
   if (cells.flat().includes('name'))
     unchecked.push(
       say(
-        "Port {0}/udp wasn't tested between nodes where names don't resolve. Probe again when gossip works.",
+        "Port {0}/udp wasn't tested between nodes where names don't resolve. Run the network probe again after you have fixed the gossip traffic.",
         plan.port,
       ),
     );
   if (cells.flat().includes('small'))
     unchecked.push(
-      say("The MTU wasn't tested between nodes that can't reach each other. Probe again when small requests work."),
+      say(
+        "The MTU wasn't tested between nodes that can't reach each other. Run the network probe again after you have fixed that connection.",
+      ),
     );
   const through = (balancer: Balancer) =>
     members.map(({ trouble, round }): BalancerOutcome => (trouble ? 'unknown' : round!.through(balancer)));
@@ -305,7 +311,7 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   if (unasked.length > 0)
     unchecked.push(
       say(
-        "Load balancing on {0} wasn't tested, because the probe's task there found no address to connect to. Probe again.",
+        "Load balancing on {0} wasn't tested, because the test task on that node found no address to connect to. Run the network probe again.",
         shortList(unasked.map(({ node }) => hostnameOf(node))),
       ),
     );
@@ -313,18 +319,18 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
     unchecked.push(
       orInEditor(
         say(
-          "The routing mesh wasn't tested, because the probe published no port. Choose a free port with --probe-port.",
+          "The routing mesh wasn't tested, because the network probe published no port. Choose a free port with --probe-port.",
         ),
-        say('The routing mesh wasn’t tested, because the probe published no port.'),
+        say('The routing mesh wasn’t tested, because the network probe published no port.'),
       ),
     );
   unchecked.push(
     orInEditor(
       say(
-        "Other networks with their own MTU or encryption weren't tested: probe them with --network. Test the virtual IPs and ports of your own services with curl.",
+        "Other networks with their own MTU or encryption weren't tested. To test one, pass its name with --network. Test the virtual IPs and ports of your own services with curl.",
       ),
       say(
-        'Other networks with their own MTU or encryption weren’t tested: probe again, and choose one of them. Test the virtual IPs and ports of your own services with curl.',
+        'Other networks with their own MTU or encryption weren’t tested. To test one, run the network probe again and choose that network. Test the virtual IPs and ports of your own services with curl.',
       ),
     ),
   );

@@ -33,7 +33,7 @@ export function ambiguousName(swarm: Observation): Finding[] {
         subject: aboutNetwork(network),
         host: name,
         message,
-        evidence: [say('Each of these services has the name or alias {0} on that network.', name)],
+        evidence: [say('Each of these services has the name or alias {0} on the shared network.', name)],
         ...editFix(
           joinSentences(
             fix,

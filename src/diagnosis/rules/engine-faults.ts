@@ -51,7 +51,7 @@ const lostPeers: EngineFault = {
       'After a service update, some engine versions lose track of tasks on other nodes. Affected networks: {0}.',
       networks,
     ),
-  fix: say('Upgrade these engines to 28.3.0 or later, or from 25.0.11 to 25.0.15.'),
+  fix: say('Upgrade these engines to 28.3.0 or later. If an engine runs 25.0.11, you can also upgrade it to 25.0.15.'),
 };
 
 /** This engine release resolves no names on local networks. Fixed by moby/moby#51515. */

@@ -48,7 +48,7 @@ export function gossip(swarm: Observation): Finding[] {
     if (absent.has(node))
       evidence.push(
         say(
-          "{0} ({1}) is ready, but isn't a peer of the ingress network.",
+          "The node {0} ({1}) is ready, but isn't a peer of the ingress network.",
           hostnameOf(node),
           addressesOf(node).join(', '),
         ),
@@ -59,7 +59,7 @@ export function gossip(swarm: Observation): Finding[] {
       );
       evidence.push(
         say(
-          '{0} has no DNS record of tasks that run on {1}: {2}.',
+          'The node {0} has no DNS record of tasks that run on {1}: {2}.',
           hostnameOf(self),
           hostnameOf(node),
           shortList(names),
@@ -70,7 +70,7 @@ export function gossip(swarm: Observation): Finding[] {
     const finding = gossipBlocked(node, evidence);
     if (absent.has(node) || missing.length === expected.length) return [finding];
     const message = say(
-      "The names of some tasks on {0} haven't reached this manager through gossip.",
+      "This manager hasn't received the DNS records of some tasks on {0}, which nodes normally share through gossip.",
       hostnameOf(node),
     );
     return [
@@ -88,7 +88,7 @@ export function gossip(swarm: Observation): Finding[] {
   return [
     gossipBlocked(self, [
       say(
-        '{0} receives no gossip from the other nodes: {1}. They may be cut off from each other too.',
+        '{0} receives no gossip from the other nodes: {1}. Those nodes may be cut off from each other too.',
         hostnameOf(self),
         shortList(others.map(hostnameOf).sort()),
       ),
@@ -121,7 +121,7 @@ function gossipBlocked(node: Node, evidence: readonly Message[]): Finding {
     severity: 'error',
     subject: aboutNode(node),
     message: say(
-      "{0} is cut off from gossip traffic, so its tasks and those of other nodes can't find each other.",
+      "The node {0} is cut off from gossip traffic, so its tasks and those of other nodes can't find each other.",
       hostnameOf(node),
     ),
     evidence,

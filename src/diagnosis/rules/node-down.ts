@@ -23,7 +23,9 @@ function findingOf(node: Node, swarm: Observation): Finding {
   const state = [addressesOf(node)[0], node.Status.State, node.Status.Message, node.ManagerStatus?.Reachability];
   const evidence = [verbatim(state.filter(Boolean).join(', '))];
   if (isDown(node) && stranded.length > 0)
-    evidence.push(say('The node ran tasks of {0}.', shortList(stranded.map(({ Spec }) => Spec.Name).sort())));
+    evidence.push(
+      say('The node ran tasks of these services: {0}.', shortList(stranded.map(({ Spec }) => Spec.Name).sort())),
+    );
 
   const successor = successorOf(node, swarm);
   const command = isDown(node) && !successor ? 'sudo systemctl start docker' : undefined;

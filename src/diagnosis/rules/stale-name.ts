@@ -34,7 +34,7 @@ export function staleName(swarm: Observation): Finding[] {
         evidence: stale
           .slice(0, 5)
           .map(({ EndpointIP, Name }, index) =>
-            say('The address {0} belonged to the task {1} on {2}.', EndpointIP, Name, hosts[index]!),
+            say('The IP address {0} belonged to the task {1} on {2}.', EndpointIP, Name, hosts[index]!),
           ),
         ...restartEngine(swarm),
         services: (swarm.services ?? []).filter(({ Spec }) => names.has(Spec.Name)).map(({ ID }) => ID),

@@ -51,7 +51,7 @@ function adviceFor({ last, count }: Failures, status: number, view: ServiceView)
   if (host && log?.some((line) => line.includes('exec format error'))) return { fix: platformFix(last, host) };
   if (status === 255 && count === 1) {
     const fix = say(
-      'Either the process failed, or {0} rebooted, which also gives exit code 255. After a reboot, you have to restart a service with the restart condition "none" yourself.',
+      'Exit code 255 means that the process failed, or that the node {0} rebooted. If the service has the restart condition "none", you have to restart it yourself after a reboot.',
       node,
     );
     return !hasError && last.Spec.RestartPolicy?.Condition === 'none' ? restartFix(view, fix) : { fix };
@@ -83,7 +83,7 @@ function overlapOf(last: Task, { service, slots, swarm }: ServiceView): Message[
   return old && data && sharesDataInUpdates(service)
     ? [
         say(
-          'With start-first, the old task on {0} still uses {1}. The update order stop-first avoids that.',
+          'With start-first, the old task on {0} still uses {1} when the new task starts. The update order stop-first avoids that.',
           nodeNameOf(swarm, old),
           data,
         ),

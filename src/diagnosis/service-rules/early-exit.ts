@@ -61,7 +61,7 @@ export const prunedEnds: ServiceRule = (view) => {
       severity: found.severity,
       reason: say('restarts'),
       message: say('The swarm restarts the tasks of {0}, and its task history is too short to show why.', view.name),
-      evidence: [say('Restarts seen while waiting: at least {0}', found.count), ...found.evidence],
+      evidence: [say('Restarts that Swarmscope saw while it waited: at least {0}', found.count), ...found.evidence],
       fix: say(
         'Raise the task history limit, so that the swarm keeps stopped tasks and their logs. Then diagnose again.',
       ),
@@ -82,7 +82,7 @@ function unclearEnds({ name, history, slots, swarm }: ServiceView): Symptom | un
     severity: ends.length > 1 && !suggestsRepeats(last) ? 'warning' : 'note',
     reason: say('exits and restarts'),
     message: say(
-      "{0} exits with 0 and starts again. The swarm doesn't show whether it is a periodic job, or whether its image's health check stops it.",
+      "The service {0} exits with 0 and starts again. The swarm doesn't show whether it is a periodic job, or whether its image's health check stops it.",
       name,
     ),
     evidence: taskEvidence(last, swarm),
@@ -110,7 +110,7 @@ function repeats({ name, slots }: ServiceView): Symptom | undefined {
     severity: 'note',
     reason: say('repeats'),
     message: say(
-      '{0} exits and restarts within a minute. That is normal for a periodic job, but not for a server.',
+      'The service {0} exits and restarts within a minute. That is normal for a periodic job, but not for a server.',
       name,
     ),
     evidence: [],

@@ -21,9 +21,9 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
       ...symptom,
       evidence: [
         ...symptom.evidence,
-        say('The service depends on {0}, which has started since the service last tried to run.', returned),
+        say("The service depends on {0}, which started only after the service's last attempt to run.", returned),
       ],
-      ...restartFix(view, say('The service probably failed while {0} was down. Start it again.', returned)),
+      ...restartFix(view, say('The service probably failed while {0} was down. Start the service again.', returned)),
     };
   const attempts = last.Spec.RestartPolicy?.MaxAttempts;
   if (!attempts || isJob(view.service)) return symptom;

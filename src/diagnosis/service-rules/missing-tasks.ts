@@ -44,7 +44,7 @@ export const missingTasks: ServiceRule = (view) => {
     ...(task &&
       history.runOf(task).outcome === 'interrupted' && {
         message: say(
-          "{0} stopped when {1} rebooted or its engine restarted, and the swarm doesn't start it again.",
+          "The service {0} stopped when {1} rebooted or its engine restarted, and the swarm doesn't start it again.",
           name,
           nodeNameOf(swarm, task),
         ),
@@ -95,7 +95,7 @@ const quitSymptom = (task: Task, view: ServiceView): Symptom => ({
   severity: 'error',
   reason: say('exited with {0}', 0),
   message: say(
-    "{0} should keep running, but it exited with 0 soon after its start, and the swarm doesn't restart it.",
+    "The service {0} should keep running, but it exited with 0 soon after its start, and the swarm doesn't restart it.",
     view.name,
   ),
   evidence: [...taskEvidence(task, view.swarm), ...ranBeforeEvidence(task, view)],
@@ -127,7 +127,7 @@ export const runsNowhere: ServiceRule = (view) => {
     // An unmet platform constraint gets only a note, because stacks often include one agent for each platform.
     severity:
       isJob(service) || constraints.some((constraint) => constraint.includes('node.platform.')) ? 'note' : 'warning',
-    reason: say('no node meets {0}', constraints.join(', ')),
+    reason: say('no node meets the constraint {0}', constraints.join(', ')),
     evidence: constraints.map(verbatim),
     ...unpinFix(view, cause.fix, unmet),
   };

@@ -80,21 +80,21 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
       allowed.map(({ node }) => node),
     );
     return {
-      reason: say('its image is only for {0}', platforms),
+      reason: say('its image is built only for {0}', platforms),
       fix: say('Build the image for {0}, or add a node with the platform {1}.', targets, platforms),
     };
   }
   const { node, failed } = nearest;
   const hostname = hostnameOf(node);
   if (failed.has('Ready') && failed.size === 1) {
-    const reason = say('waits for {0}', hostname);
+    const reason = say('waits for the node {0}', hostname);
     return node.Status.State === 'ready'
       ? {
           reason,
           fix: say('Set the availability of {0} to active.', hostname),
           command: `docker node update --availability active ${quoteIfNeeded(hostname)}`,
         }
-      : { reason, fix: say('Start {0} and its engine.', hostname), cause: node.ID };
+      : { reason, fix: say('Start the node {0} and its engine.', hostname), cause: node.ID };
   }
   if (failed.has('HostPort')) {
     return {
@@ -113,7 +113,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
       return {
         reason,
         fix: say(
-          'Add a node, or run fewer replicas. With a higher limit of replicas per node, tasks on one node would write to {0} at once, which corrupts a database.',
+          "Add a node, or run fewer replicas. Don't allow more replicas per node, because several tasks would then write to {0} at once, which corrupts a database.",
           shared,
         ),
       };
@@ -133,7 +133,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
 
 function unmetConstraint(all: readonly string[], candidates: readonly Candidate[], view: ServiceView): Obstacle {
   const unmet = all.find((constraint) => !candidates.some(({ node }) => nodeMeetsConstraints([constraint], node)));
-  const reason = say('no node meets {0}', unmet ?? all.join(', '));
+  const reason = say('no node meets the constraint {0}', unmet ?? all.join(', '));
   const [, key, value] = /^\s*node\.labels\.(\S+?)\s*==\s*(.+)/.exec(unmet ?? '') ?? [];
   if (!key)
     return {
@@ -193,22 +193,22 @@ function shortage(
     if (kind && nodes.every(({ info }) => describedGeneric(info.node, kind) === 0))
       return {
         reason: task.NodeID
-          ? say("{0} doesn't offer {1}", hostnameOf(best.node), kind)
-          : say('no node offers {0}', kind),
+          ? say("{0} doesn't offer the resource {1}", hostnameOf(best.node), kind)
+          : say('no node offers the resource {0}', kind),
         fix: say(
-          'List {0} under node-generic-resources in daemon.json of a node that has it, or remove the reservation.',
+          'On a node that has the resource {0}, list it under node-generic-resources in daemon.json. Or remove the reservation from the service.',
           kind,
         ),
       };
     const hostname = hostnameOf(best.node);
     return {
       ...(task.NodeID
-        ? { reason: say("{0} doesn't have {1} free", hostname, text(need)) }
+        ? { reason: say("the node {0} doesn't have {1} free", hostname, text(need)) }
         : {
             reason: say('no node has {0}', text(need)),
             evidence: [
               say(
-                'The task needs {0}, but the best node, {1}, has only {2} free.',
+                'The task needs {0}, but even the node with the most room, {1}, has only {2} free.',
                 text(need),
                 hostname,
                 text(Math.max(0, free(best.info))),

@@ -44,7 +44,7 @@ export const rejected: ServiceRule = (view) => {
     return {
       ...common,
       ...causeOf('start-failed', name, nodes),
-      reason: say("its image isn't for {0}", nodePlatform(node)),
+      reason: say("its image isn't built for {0}", nodePlatform(node)),
       fix: say("The image isn't built for {0}. Build it for {1}.", nodePlatform(node), buildTargets(last, [node])),
     };
   if (/No such image|pull access denied|manifest (for .* not found|unknown)|failed to resolve reference/i.test(error))
@@ -113,23 +113,29 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
   const holders = running || nodesOf(started, swarm);
   const fix = !digest
     ? say(
-        "The image has no digest, so it may exist only on {0}. Otherwise {1} has a full disk, can't reach the registry, or has no registry login.",
+        "The image has no digest, so it may exist only on {0}. If it is in a registry, then {1} has a full disk, can't reach the registry, or has no registry login.",
         holders,
         nodes,
       )
     : say(
-        "The image name is right, because the registry once had this digest. Check that the registry is reachable and still has the image, that the nodes have a login (--with-registry-auth), and that the disk of {0} isn't full.",
+        "The image name is correct, because Docker found this image in the registry before. Check that the registry is reachable and still has the image. Also check that the nodes have a login (--with-registry-auth), and that the disk of {0} isn't full.",
         nodes,
       );
   return {
     ...usual,
     ...pull(fix),
     cause: `${task.Status.Err} ${nodes}`,
-    reason: say("{0} can't pull", nodes),
+    reason: say("{0} can't pull the image", nodes),
     ...(holders && {
       message: running
-        ? say("{0} can't pull the image {1} of {2}, although it runs on {3}.", nodes, tagged, name, holders)
-        : say("{0} can't pull the image {1} of {2}, although it has run on {3}.", nodes, tagged, name, holders),
+        ? say("{0} can't pull the image {1} of {2}, although the same image runs on {3}.", nodes, tagged, name, holders)
+        : say(
+            "{0} can't pull the image {1} of {2}, although the same image has run on {3}.",
+            nodes,
+            tagged,
+            name,
+            holders,
+          ),
     }),
   };
 }
@@ -143,7 +149,7 @@ function nameFix(image: string, fix: Message, view: ServiceView): Advice & Pick<
   );
   if (!meant) return changeFix(view, fix, { flags: '--with-registry-auth --image IMAGE', key: 'image' });
 
-  const advice = changeFix(view, say('The name is probably a typo for {0}.', meant), {
+  const advice = changeFix(view, say('The image name is probably a typo for {0}.', meant), {
     flags: `--image ${quoteIfNeeded(meant)}`,
     key: 'image',
     value: meant,
@@ -165,7 +171,7 @@ function vxlanFix({ Status, NetworksAttachments }: Task, nodes: string, { networ
   const link = network && id ? `vx-${id.toString(16).padStart(6, '0')}-${network.Id.slice(0, 5)}` : 'INTERFACE';
   return {
     fix: say(
-      'Delete the leftover VXLAN interface on {0}. "ip -d link show type vxlan" lists it there; its name starts with "vx-".',
+      'Delete the leftover VXLAN interface on {0}. To find it, run "ip -d link show type vxlan" on that node, and look for a name that starts with "vx-".',
       nodes,
     ),
     command: `sudo ip link del ${quoteIfNeeded(link)}`,
@@ -204,14 +210,14 @@ function pathFix(path: string, last: Task, nodes: string, view: ServiceView): Pa
   if (lost)
     return {
       fix: say(
-        "The service has used that folder on {0} before. Look there for a disk that isn't mounted, or restore the data from a backup.",
+        "The service has used the mounted folder on {0} before. Check whether that node has a disk that isn't mounted, or restore the data from a backup.",
         lost,
       ),
     };
   if (users.length > 0 && !isGlobal(service))
     return {
       fix: say(
-        'The service has used that folder on {0}. Copy the data to {1}, or constrain the service to the nodes that have it.',
+        'The service has run on {0}, so its mounted folder should be there. Copy the folder to {1}, or constrain the service to the nodes that have it.',
         nodesOf(users, swarm),
         nodes,
       ),
@@ -245,7 +251,7 @@ function pathFix(path: string, last: Task, nodes: string, view: ServiceView): Pa
   };
 }
 
-const startsEmpty = say('The service then starts with an empty folder.');
+const startsEmpty = say('If you create the folder, the service starts without data.');
 
 const createFolder = (path: string, nodes: string): Advice => ({
   fix: joinSentences(

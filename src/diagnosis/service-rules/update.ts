@@ -57,7 +57,7 @@ function whyEnded(task: Task, view: ServiceView): Message[] {
   if (history.runOf(task).outcome !== 'unhealthy')
     return isClean && !healthCheckTimes(task)
       ? [
-          say("The task exited with 0: its command ended, or its image's health check failed."),
+          say("The task exited with code 0: its command ended, or its image's health check failed."),
           ...evidence,
           ...ranBeforeEvidence(task, view),
         ]
@@ -116,26 +116,30 @@ function rollBack(view: ServiceView, fix: Message): Advice {
   )
     return {
       fix: say(
-        "Correct the cause and update again. The previous version has the same task settings, so a rollback won't help.",
+        "Correct the cause of the failure, and update again. The previous version has the same task settings, so a rollback won't help.",
       ),
     };
 
   const { kind, proofs } = previousRecord(view);
   if (kind === 'failed' && !proofs.some(({ task }) => runsNow(task, view.swarm)))
     return {
-      fix: say("Correct the cause and update again. The previous version failed too, so a rollback won't help."),
+      fix: say(
+        "Correct the cause of the failure, and update again. The previous version failed too, so a rollback won't help.",
+      ),
     };
   if (proofs.some(({ outcome }) => outcome !== 'done')) return { fix, command: `docker service rollback ${view.name}` };
   if (proofs.length > 0)
     return {
       mayRollBack: true,
-      fix: say('Correct the cause and update again. A rollback would run the job of the previous version again.'),
+      fix: say(
+        'Correct the cause of the failure, and update again. A rollback would run the job of the previous version again.',
+      ),
     };
 
   return {
     mayRollBack: true,
     fix: say(
-      "Correct the cause and update again. Roll back only if you know that the previous version worked, because the task history doesn't show that.",
+      "Correct the cause of the failure, and update again. The task history doesn't show whether the previous version worked, so roll back only if you know that it did.",
     ),
   };
 }
@@ -173,10 +177,14 @@ function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Adv
 
 function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): Advice {
   if (sharesDataInUpdates(view.service))
-    return changeFix(view, say('With start-first, two tasks use the same data at once. Stop the old task first.'), {
-      ...stopFirst('--rollback-order stop-first'),
-      key: 'deploy.update_config.order, deploy.rollback_config.order',
-    });
+    return changeFix(
+      view,
+      say('With start-first, two tasks use the same data at once. Use stop-first, which stops the old task first.'),
+      {
+        ...stopFirst('--rollback-order stop-first'),
+        key: 'deploy.update_config.order, deploy.rollback_config.order',
+      },
+    );
   if (symptom) return { fix: symptom.fix, command: symptom.command };
   if (hasSoundNewTasks(view)) return resume(view);
   return { fix: say('It is too early to tell whether the new tasks keep running. Check again in a minute.') };
@@ -216,7 +224,7 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
         : changeFix(
             view,
             say(
-              'With start-first, the new task needs free capacity on a node while the old one still runs. Stop the old task first.',
+              'With start-first, the new task needs free capacity on a node while the old one still runs. Use stop-first, which stops the old task first.',
             ),
             stopFirst('--force'),
           ))),

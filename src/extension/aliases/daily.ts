@@ -42,10 +42,22 @@ export function dailyAliases(): DailyAlias[] {
         powershell: `param($service, $shell = 'sh') $id = ${container('$service')}; if ($id) { docker exec -it $id $shell } else { ${notHere}; ${places} $service }`,
       },
     ),
-    alias('drrestart SERVICE', t('Restarts the tasks, one after another'), 'docker service update --force "$@"'),
-    alias('drscale SERVICE NUMBER', t('Sets the number of tasks'), 'docker service scale "${@:3}" "$1=$2"'),
-    alias('drimage SERVICE IMAGE', t('Rolls out another image'), 'docker service update --image "$2" "${@:3}" "$1"'),
-    alias('drrollback SERVICE', t('Undoes the last update'), 'docker service rollback "$@"'),
+    alias(
+      'drrestart SERVICE',
+      t('Restarts the tasks of a service, one after another'),
+      'docker service update --force "$@"',
+    ),
+    alias(
+      'drscale SERVICE NUMBER',
+      t('Sets the number of replicas of a service'),
+      'docker service scale "${@:3}" "$1=$2"',
+    ),
+    alias(
+      'drimage SERVICE IMAGE',
+      t('Updates a service to another image'),
+      'docker service update --image "$2" "${@:3}" "$1"',
+    ),
+    alias('drrollback SERVICE', t('Undoes the last update of a service'), 'docker service rollback "$@"'),
     alias(
       'drvip SERVICE',
       t('Prints the virtual IPs of a service'),

@@ -101,7 +101,7 @@ it('the alias dialog adds, changes and removes aliases until the user closes it'
 it("the alias dialog refuses a name that isn't valid in a shell", async () => {
   void editAliases();
   await choose('New alias…', 'a b', undefined);
-  expect(editor.refused).toEqual(['Letters, digits, and . _ + - only']);
+  expect(editor.refused).toEqual(['Use only letters, digits and these characters: . _ + -']);
 });
 
 it("TALK-23: the alias dialog offers the talk's aliases, and warns about `docker images -a` without -q", async () => {

@@ -36,7 +36,7 @@ async function confirmAliasText(text: string): Promise<string | undefined> {
   const mistake = findMissingQuietFlag(text);
   if (!mistake) return text;
   const right = t('Use {0}', mistake.right);
-  const keep = t('Keep It as It Is');
+  const keep = t('Keep My Command');
   const why = t(
     '"{0}" prints a table, so "{1}" receives every word of it as an argument, such as REPOSITORY. Add -q to print only the IDs.',
     mistake.list,
@@ -55,12 +55,16 @@ async function edit(name: string | undefined): Promise<void> {
       title,
       prompt: t('Name of the alias, as you will type it'),
       placeHolder: 'drit',
-      validateInput: (value) => (/^[\w.+-]+$/.test(value) ? undefined : t('Letters, digits, and . _ + - only')),
+      validateInput: (value) =>
+        /^[\w.+-]+$/.test(value) ? undefined : t('Use only letters, digits and these characters: . _ + -'),
     }));
   if (called === undefined) return;
   const text = await vscode.window.showInputBox({
     title,
-    prompt: t('Command that {0} runs. If it contains "$1" or "$@", the alias becomes a shell function.', called),
+    prompt: t(
+      'Enter the command that the alias {0} runs. If it contains "$1" or "$@", the alias becomes a shell function.',
+      called,
+    ),
     placeHolder: 'docker exec -it',
     value: new Map(Object.entries({ ...suggestedAliases(), ...own })).get(called) ?? '',
     validateInput: (value) => (value.trim() === '' ? t('Enter a command, such as docker exec -it') : undefined),
@@ -93,7 +97,7 @@ function rows(): Row[] {
 /** Shows the list in which the user adds, changes and removes aliases. Resolves when it closes. */
 export function editAliases(): Promise<void> {
   const list = vscode.window.createQuickPick<Row>();
-  list.title = t('Aliases of the Swarm terminal');
+  list.title = t('Command aliases for the Swarm terminal');
   list.placeholder = t('Choose an alias to change it');
   list.matchOnDescription = true;
   list.items = rows();

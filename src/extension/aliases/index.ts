@@ -39,7 +39,7 @@ async function pickAliases(): Promise<readonly string[] | undefined> {
     description: alias.text,
     detail:
       findMissingQuietFlag(alias.talk) &&
-      `$(warning) ${t('-q matters: without it, docker images -a prints a table, and docker rmi gets words like REPOSITORY and latest.')}`,
+      `$(warning) ${t('The option -q prints only the image IDs. Without it, docker images -a prints a table, and docker rmi gets words like REPOSITORY and latest.')}`,
     picked: true,
   }));
   const daily = dailyAliases()

@@ -183,10 +183,16 @@ async function restore(
       return settled;
     });
     if (stopped) {
-      const text = t('Last time, restoring the swarm got stuck at this change: {0}.', stopped.name);
+      const text = t(
+        'The last attempt to restore the saved swarm got stuck while it replayed this change: {0}.',
+        stopped.name,
+      );
       void notify('warning', text, skip).then((chosen) => {
         if (chosen && isOpen)
-          void notify('information', t('The swarm has finished loading in the meantime, so no change was skipped.'));
+          void notify(
+            'information',
+            t('The saved swarm has loaded in the meantime, so none of your changes were skipped.'),
+          );
         else if (chosen) abort.abort(skip);
       });
     }
@@ -298,9 +304,9 @@ async function claim(
     return undefined;
   }
   const over = t('Take Over');
-  const startNew = t('New Swarm Here');
+  const startNew = t('Use a New Swarm in This Window');
   const text = t(
-    'Another window controls this swarm. This window only shows it, and takes over when the other window is closed.',
+    'Another window controls this swarm. This window is read-only, and takes control when you close the other window.',
   );
   void notify('information', text, over, startNew).then((chosen) => {
     if (chosen === over) void vscode.commands.executeCommand('swarmscope.takeOver');

@@ -75,7 +75,9 @@ export const simulationOpener: typeof machine.simulationOpener = ({ context, log
       isSaving = false;
       void notify(
         'warning',
-        t('Another tab has this folder open and saves its swarm. This tab shows a copy, which it doesn’t save.'),
+        t(
+          'This folder is already open in another tab. This tab shows a copy of the swarm, and changes to the copy aren’t saved.',
+        ),
       );
     }
     const make = (lines: readonly string[]) =>

@@ -68,7 +68,9 @@ export const presentTime = (): string =>
 
 /** Shows a whole forecast. Its button closes the page, and calls `apply`. */
 export function showChangePage(app: App, question: string, findings: Findings, apply: () => Promise<unknown>): void {
-  const panel = openPlanPanel(t('Forecast for {0}', findings.swarm), { viewColumn: vscode.ViewColumn.Active });
+  const panel = openPlanPanel(t('Forecast of the change to {0}', findings.swarm), {
+    viewColumn: vscode.ViewColumn.Active,
+  });
   const offer = offerChange(() => {
     panel.dispose();
     return apply();

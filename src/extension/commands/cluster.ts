@@ -42,7 +42,7 @@ export async function initSwarm(app: App, input: CommandInput): Promise<string |
     return id;
   }
 
-  const forecast = t('there is no swarm to copy yet.');
+  const forecast = t('the change can’t be tested on a copy, because the swarm doesn’t exist yet.');
   return runChange<string, string>(app, client, {
     question: t('Create a swarm on {0}?', app.real),
     warning: t('The engine becomes the manager of a new swarm.'),

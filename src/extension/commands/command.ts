@@ -132,7 +132,9 @@ export async function actOnEach<T extends { readonly name: string }>(
     });
   }
   if (refusals.length > 0)
-    throw new Error(t('{0} of {1} failed. {2}', refusals.length, objects.length, refusals.join('; ')));
+    throw new Error(
+      t('The action failed for {0} of {1} items. {2}', refusals.length, objects.length, refusals.join('; ')),
+    );
 }
 
 /** Returns the command's object, followed by the other selected objects of its type. */

@@ -352,7 +352,7 @@ it("after a conflict, the new forecast has only the user's own edit", async () =
 it("a rollback that comes second doesn't bring the bad release back, not even with a new forecast", async () => {
   const theirs = () => edit('own', (spec) => spec, { rollback: 'previous' });
   expect(await eventsOf(() => command('own')('rollbackService'), acceptAfter(theirs), accept, accept)).toEqual(stopped);
-  expect(editor.notices).toEqual(['Nothing was sent, because nothing is left to change.']);
+  expect(editor.notices).toEqual(['Nothing was sent, because the swarm already has the requested state.']);
   expect(await imageOf('own')).toBe('nginx:1.27');
 });
 
@@ -481,5 +481,5 @@ it('the user can go on without a forecast that takes long', async () => {
   editor.progress.abort();
   expect((await created)?.Id).toBe((await engine.networks.inspect('late')).Id);
   expect((await signal).aborted).toBe(true);
-  expect(editor.detail).toMatch(/^Not checked: you stopped the forecast\..*late is created$/s);
+  expect(editor.detail).toMatch(/^Not checked: you cancelled the test of this change\..*late is created$/s);
 });

@@ -131,7 +131,7 @@ class ChangeRun<T, R> {
 
 function unlessEmpty<T>(proposal: Proposal<T> | undefined): Proposal<T> | undefined {
   if (proposal?.change.steps.length !== 0) return proposal;
-  void notify('information', t('Nothing was sent, because nothing is left to change.'));
+  void notify('information', t('Nothing was sent, because the swarm already has the requested state.'));
   return undefined;
 }
 
@@ -141,10 +141,10 @@ const maxConflictLines = 10;
 export function wantsNewForecast({ real }: App, changed: readonly string[]): Promise<boolean> {
   const list = truncate(changed, maxConflictLines).join('\n');
   if (real === undefined)
-    return confirm(t('Nothing was sent, because of these changes in the meantime:'), t('Try Again'), list);
+    return confirm(t('Nothing was sent, because the swarm has changed in the meantime:'), t('Try Again'), list);
 
-  const question = t('Nothing was sent to {0}, because of these changes in the meantime:', real);
-  const offer = t('A new forecast shows what your change would do now.');
+  const question = t('Nothing was sent to {0}, because the swarm has changed in the meantime:', real);
+  const offer = t('Choose Forecast Again to test your change against the swarm’s current state.');
   return confirm(question, t('Forecast Again'), `${list}\n\n${offer}`);
 }
 

@@ -73,7 +73,11 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
       title: t('Driver'),
       prompt: t('Driver that connects the containers'),
       items: () => [
-        { label: 'overlay', value: 'overlay', detail: t('Spans all nodes of the swarm; services can use it') },
+        {
+          label: 'overlay',
+          value: 'overlay',
+          detail: t('The network spans all nodes of the swarm, so services can use it'),
+        },
         {
           label: 'bridge',
           value: 'bridge',

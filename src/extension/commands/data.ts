@@ -78,7 +78,10 @@ async function createVolume(app: App, input: CommandInput) {
   const finish = ({ name }: { name: string }) =>
     sendWrite(app, client, input.asking(t('Create {0}?', name), t('Create')), ({ volumes }) => volumes.create(name));
   if (input.form) return finish({ name: input.text('name') ?? '' });
-  const prompt = t('Name of the volume on {0}. Other nodes create their own when a task needs it.', app.model.nodeName);
+  const prompt = t(
+    'Name of the volume on {0}. Any other node creates its own volume when a task needs it.',
+    app.model.nodeName,
+  );
   return thenRevealData(
     runWizard(quickInput, {
       title: formTitle(app, t('Create Volume')),
@@ -97,7 +100,7 @@ const remove = (type: DataType) => async (app: App, input: CommandInput) => {
   const names = joinObjectNames(objects);
   const question =
     type === 'volume' ? t('Remove {0} from the node {1}?', names, app.model.nodeName) : t('Remove {0}?', names);
-  const confirmation = input.askingToRemove(question, t('The content is deleted. You can’t undo this.'));
+  const confirmation = input.askingToRemove(question, t('The stored data is deleted. You can’t undo this.'));
   return sendWrite(app, client, { ...confirmation, deletesData: true }, async (to) => {
     await actOnEach(objects, ({ id }) => to[`${type}s`].remove(id));
     return { [type]: objects[0].id };
@@ -158,19 +161,24 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
   const old = await commandTarget(app, kind, input);
   if (!old) return undefined;
   const spec: SecretSpec = (await client[`${kind}s`].inspect(old.id)).Spec;
-  if (spec.Driver) throw new Error(t('The driver {0} supplies this secret. Rotate it there.', spec.Driver.Name ?? ''));
+  if (spec.Driver)
+    throw new Error(
+      t('The driver {0} supplies this secret. Rotate the secret in that driver’s store.', spec.Driver.Name ?? ''),
+    );
   const taken = await takenNames(app, kind);
   const users = await usersOf(client, kind, old);
   const specs = [...(users?.keys() ?? [])].map(({ Spec }) => Spec);
   const inStack = specs.some(({ Labels }) => Labels?.[stackLabel])
-    ? t('Put the new name into the stack file, or its next deployment goes back to the old name.')
+    ? t(
+        'Put the new name of the secret or config into the stack file. Otherwise the next deployment uses the old version again.',
+      )
     : '';
 
   const track: AfterWrite<Rotation> = ({ name, services }, sent) => {
     // Undo keeps the new version, because a secret's content can't be read back.
     const updates = sent.filter(({ action }) => action === 'update');
     const undo = {
-      text: `${t('{0} replaces {1}, which is kept so that you can roll back.', name, old.name)} ${inStack}`.trim(),
+      text: `${t('The new version {0} replaces {1}. The old version is kept so that you can roll back.', name, old.name)} ${inStack}`.trim(),
       run: () =>
         undoWrite(app, client, updates, (ids) => trackChange(app, input, ids, t('Rolling back {0}', old.name))),
     };

@@ -60,12 +60,15 @@ export function requestsProposal<T>(change: PreparedChange<T>, registry?: Regist
 
 /** If the trial fails or the user doesn't wait for it, the result has the reason in place of a forecast. */
 export function forecastChange<T>(app: App, client: EngineClient, prepare: Prepare<T>) {
-  const title = t('Forecasting the change to {0}. Press Cancel to continue without the forecast.', app.real ?? '');
+  const title = t(
+    'Testing the change on a copy of {0}. Press Cancel to continue without this forecast.',
+    app.real ?? '',
+  );
   // The editor keeps a notification for a moment, so that of a quick forecast would stand beside its dialog.
   const options = { title, cancellable: true, delay: 500 };
   return notifyProgress(options, async (_, signal): Promise<Forecasted<T> | undefined> => {
     const skipped = new Promise<string>((resolve) =>
-      signal.addEventListener('abort', () => resolve(t('you stopped the forecast.'))),
+      signal.addEventListener('abort', () => resolve(t('you cancelled the test of this change.'))),
     );
     trials.prepare();
     const proposal = await prepare(signal);

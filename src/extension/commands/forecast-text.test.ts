@@ -98,7 +98,7 @@ it('the forecast shows an outage for rolling back a completed update, but not a 
   await make([update('web', contain({ Image: 'acme/broken' }))]);
   expect((await swarm.client.services.inspect('web')).UpdateStatus?.State).toBe('paused');
   expect(await dialog(rollback)).toMatch(
-    /^No service goes down\.\nweb: running tasks 1 → 2\..*web image: acme\/broken:latest → nginx:latest/s,
+    /^No service goes down\.\nweb: the number of running tasks changes from 1 to 2\..*web image: acme\/broken:latest → nginx:latest/s,
   );
   expect(await make([rollback])).toEqual({ web: 1 });
   await make([update('web', contain({ Env: ['MODE=fast'] }))]);
@@ -112,7 +112,7 @@ it('the forecast describes scaling to 0, scaling down and a new password, and hi
     /^web goes down: its 3 tasks stop\..*volume pgdata on swarm-1, swarm-2, swarm-3.*web replicas: 3 → 0/s,
   );
   expect(await dialog(update('web', (spec) => withReplicaCount(spec, 2)))).toMatch(
-    /No service goes down\.\nweb: running tasks 3 → 2\..*volume pgdata on swarm-\d\n/s,
+    /No service goes down\.\nweb: the number of running tasks changes from 3 to 2\..*volume pgdata on swarm-\d\n/s,
   );
   const text = await dialog(update('web', contain({ Env: ['DB_PASSWORD=hunter33'] })));
   expect(text).toMatch(
@@ -138,7 +138,7 @@ it('the forecast runs an update with long delays to its end, and reports an upda
     ...spec,
     TaskTemplate: service('web', 2, {}, 'node.labels.a == b').TaskTemplate,
   }));
-  expect(await dialog(nowhere)).toMatch(/no node meets.*web: running tasks 2 → 1/s);
+  expect(await dialog(nowhere)).toMatch(/no node meets.*web: the number of running tasks changes from 2 to 1/s);
 });
 
 it("the forecast shows downtime for draining, unlabelling or removing a service's only node, not for pausing", async () => {
@@ -147,7 +147,9 @@ it("the forecast shows downtime for draining, unlabelling or removing a service'
     service('db', 1, volume, 'node.labels.disk == ssd'),
     service('bad', 1, { Image: 'acme/broken' }, 'node.role == manager'),
   ]);
-  expect(await dialog(node('swarm-2', { Labels: { disk: 'ssd' } }))).toContain('db: running tasks 0 → 1.');
+  expect(await dialog(node('swarm-2', { Labels: { disk: 'ssd' } }))).toContain(
+    'db: the number of running tasks changes from 0 to 1.',
+  );
   await make([node('swarm-2', { Labels: { disk: 'ssd' } })]);
   const remove: Write = async ({ nodes }) => nodes.remove((await nodes.inspect('swarm-2')).ID, true);
   for (const write of [node('swarm-2', { Labels: {} }), node('swarm-2', { Availability: 'drain' }), remove]) {
@@ -162,8 +164,8 @@ it('the forecast warns that a stopped service leaves its data behind only if it 
   await open([service('db', 1, volume, 'node.labels.disk == ssd')]);
   await make([node('swarm-2', { Labels: { disk: 'ssd' } })]);
   await make([node('swarm-2', { Availability: 'drain' })]);
-  expect(await dialog(node('swarm-3', { Labels: { disk: 'ssd' } }))).toMatch(/volume pgdata on swarm-2.*0 → 1/s);
-  expect(await dialog(node('swarm-2', { Availability: 'active' }))).toMatch(/0 → 1.*No data stays behind/s);
+  expect(await dialog(node('swarm-3', { Labels: { disk: 'ssd' } }))).toMatch(/volume pgdata on swarm-2.*from 0 to 1/s);
+  expect(await dialog(node('swarm-2', { Availability: 'active' }))).toMatch(/from 0 to 1.*No data stays behind/s);
 });
 
 it('the forecast for demoting a manager counts the remaining ones, and shows a refusal for the last one', async () => {
@@ -171,7 +173,7 @@ it('the forecast for demoting a manager counts the remaining ones, and shows a r
   expect(await dialog(node('swarm-2', { Role: 'worker' }))).toMatch(
     /managers: 4 → 3\nThe swarm keeps its quorum[^\n]*\nNo service/,
   );
-  expect(await dialog(node('swarm-1', { Role: 'worker' }))).toContain('The editor is connected to this node');
+  expect(await dialog(node('swarm-1', { Role: 'worker' }))).toContain('The editor is connected through this node');
   await swarm.client.lab.power('swarm-4', 'off');
   await make([]);
   expect(await dialog(node('swarm-2', { Role: 'worker' }))).toContain('loses its quorum if one manager fails');
@@ -192,7 +194,9 @@ it("a forecast's requests can use objects that earlier ones create, and can remo
     const { TaskTemplate, ...spec } = service('shop_web', 2, { Secrets });
     await services.create({ ...spec, Labels, TaskTemplate: { ...TaskTemplate, Networks: [{ Target: Id }] } });
   };
-  expect(await dialog(create)).toMatch(/shop_web: running tasks 0 → 2\..*shop_back is created/s);
+  expect(await dialog(create)).toMatch(
+    /shop_web: the number of running tasks changes from 0 to 2\..*shop_back is created/s,
+  );
   expect(await swarm.client.services.list()).toEqual([]);
   await make([create]);
   expect(await dialog(async ({ networks }) => networks.remove((await networks.inspect('shop_back')).Id))).toMatch(
@@ -266,7 +270,7 @@ it("the forecast says that it can't check a bind-mounted folder on the task's ne
   await swarm.client.lab.addNode({});
   await make([]);
   expect(await dialog(node('swarm-1', { Availability: 'drain' }))).toMatch(
-    /folder \/srv\/site on swarm-1.*web is down until.*whether web can start on swarm-2 with the path \/srv\/site/s,
+    /folder \/srv\/site on swarm-1.*web is down until.*Swarmscope doesn’t know whether web can start on swarm-2 with the path \/srv\/site/s,
   );
 });
 
@@ -276,7 +280,7 @@ it("a large swarm's forecast includes the affected services, and shortens long l
   );
   await open(many);
   expect(await dialog(node('swarm-2', { Availability: 'drain' }))).toContain(
-    'doesn’t come back.\n… and 7 more, of s3, s4, s5, s6, s7, s8, s9',
+    'doesn’t come back.\n… and 7 more for these services: s3, s4, s5, s6, s7, s8, s9',
   );
 });
 

@@ -51,7 +51,10 @@ function harmLines(facts: readonly Fact[]): Section {
   const rest = facts.slice(maxLines);
   const services = rest.flatMap(({ service }) => service ?? []);
   if (rest.length <= 1 || services.length === 0) return truncate(lines);
-  return [...lines.slice(0, maxLines), t('… and {0} more, of {1}', rest.length, shortList(services, maxNames))];
+  return [
+    ...lines.slice(0, maxLines),
+    t('… and {0} more for these services: {1}', rest.length, shortList(services, maxNames)),
+  ];
 }
 
 const titled = (title: string, lines: Section): Section => (lines.length > 0 ? [title, ...lines] : []);
@@ -186,7 +189,7 @@ const outageFact = (outage: Outage, plan: Plan): Fact => ({
 function outageLine({ service, milliseconds }: Outage, { rollouts }: Plan): string {
   if (milliseconds !== undefined)
     return t(
-      '{0} is down until a new task runs: {1} s in the simulation.',
+      '{0} is down until a new task runs, which took {1} s in the simulation.',
       service,
       Math.max(1, Math.round(milliseconds / 1_000)),
     );
@@ -201,9 +204,9 @@ function outageLine({ service, milliseconds }: Outage, { rollouts }: Plan): stri
 function countLine(rollout: PlannedRollout): string[] {
   const { service, before, lowest, capacity } = rollout;
   const after = capacity.at(-1)?.running ?? before;
-  if (before !== after) return [t('{0}: running tasks {1} → {2}.', service, before, after)];
+  if (before !== after) return [t('{0}: the number of running tasks changes from {1} to {2}.', service, before, after)];
   return startsTasks(rollout) && before > 0
-    ? [t('{0} gets new tasks, and keeps at least {1} of {2} running.', service, lowest, before)]
+    ? [t('{0} gets new tasks, and keeps at least {1} of {2} running during the update.', service, lowest, before)]
     : [];
 }
 
@@ -217,6 +220,8 @@ export function quorumLines({ quorum, losesManager }: Plan): string[] {
       t('The swarm loses its quorum if one manager fails.'),
       t('The swarm keeps its quorum if one manager fails.'),
     ][Math.max(0, spare + 1)] ?? t('The swarm keeps its quorum if {0} managers fail.', spare),
-    ...(losesManager ? [t('The editor is connected to this node, so it can’t show the swarm after this change.')] : []),
+    ...(losesManager
+      ? [t('The editor is connected through this node, and loses access to the swarm after this change.')]
+      : []),
   ];
 }

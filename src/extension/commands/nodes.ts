@@ -86,7 +86,7 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
   const list = {
     flag: 'label',
     title: t('Labels'),
-    prompt: t('One label, such as {0}', 'disk=ssd'),
+    prompt: t('Enter one label, such as {0}', 'disk=ssd'),
     write: checked,
   } as const;
   return runWizard(quickInput, {
@@ -239,8 +239,10 @@ export function power(to: 'off' | 'on') {
     if (!input.form) {
       if (to === 'on') void notify('information', t('{0} is starting.', object.name));
       else {
-        notifyWithUndo(app.log, t('{0} is off. The swarm notices this when the heartbeats stop.', object.name), () =>
-          app.client.lab.power(object.name, 'on'),
+        notifyWithUndo(
+          app.log,
+          t('The node {0} is off. The swarm notices this when the heartbeats stop.', object.name),
+          () => app.client.lab.power(object.name, 'on'),
         );
       }
     }

@@ -15,7 +15,7 @@ async function openCopy(
 ): Promise<{ name: string; doubts: readonly string[] } | undefined> {
   const name = app.real;
   if (name === undefined) throw new Error(t('Connect to a real swarm first, to open a copy of it.'));
-  const title = t('Copying {0}. The swarm itself isn’t changed.', name);
+  const title = t('Creating a simulated copy of {0}. The real swarm isn’t changed.', name);
   const copy = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
     const cluster = await readCluster(app.client);
     const profile = await profileOf(app.client);

@@ -119,7 +119,7 @@ async function askAndConnect(app: App): Promise<{ label: string } | undefined> {
             label: t('Read only'),
             value: 'read',
             icon: 'lock',
-            detail: t('View the swarm, follow logs and run plans. Swarmscope changes nothing.'),
+            detail: t('You can view the swarm, follow logs and preview deployments. Swarmscope changes nothing.'),
           },
           {
             label: t('Allow changes'),
@@ -157,7 +157,9 @@ function checkHost(host: string): string | undefined {
 async function allowChanges(app: App, input: CommandInput): Promise<void> {
   const { real } = app;
   if (real !== undefined && !input.form) {
-    const detail = t('Commands, forms and Swarm terminals can then change this real swarm.');
+    const detail = t(
+      'If you allow changes, the editor’s commands, forms and Swarm terminals can modify this real swarm.',
+    );
     if (!(await confirm(t('Allow changes to {0}?', real), t('Allow Changes'), detail))) return;
   }
   if (app.real === real) app.setReadOnly(false);

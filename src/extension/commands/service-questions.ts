@@ -78,7 +78,7 @@ const modeRow = (): Row => {
       {
         label: 'replicated',
         value: 'replicated',
-        detail: t('The number of tasks that you set, spread over the nodes'),
+        detail: t('Runs the number of replicas that you set, spread over the nodes'),
       },
       { label: 'global', value: 'global', detail: t('One task on every node') },
     ],
@@ -215,7 +215,7 @@ function summary(app: App, spec: ServiceSpec): string {
   return [
     mainSettings.image.read(spec),
     count === undefined ? t('one task on every node') : count === 1 ? t('1 replica') : t('{0} replicas', count),
-    networks ? t('network {0}', networks) : t('no network: other services can’t find it'),
+    networks ? t('network {0}', networks) : t('no network: other services can’t find this service'),
     mainSettings.publish.read(spec),
   ]
     .filter(Boolean)
@@ -265,7 +265,7 @@ export function createQuestions(app: App) {
     title: '',
     prompt: '',
     placeholder: t(
-      'Type a name and choose an image. Or type "web nginx --replicas 3", or paste a docker service create command.',
+      'Type a service name and choose an image. You can also type "web nginx --replicas 3", or paste a docker service create command.',
     ),
     value: () => accepted?.text ?? '',
     async items(text) {

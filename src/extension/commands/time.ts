@@ -40,7 +40,7 @@ async function askSpeed(app: App): Promise<LabClock | undefined> {
 
 async function askStep(app: App): Promise<LabClock | undefined> {
   return runWizard(quickInput, {
-    title: t('Step Time'),
+    title: t('Advance Simulated Time'),
     questions: [
       {
         kind: 'input',
@@ -68,14 +68,14 @@ async function timeActions(app: App): Promise<void> {
   const actions: (vscode.QuickPickItem & { run: () => Promise<unknown> })[] = [
     ...statusActions(),
     ...(app.session.guest
-      ? [{ label: `$(lock) ${t('Take over from the other window')}`, run: run('takeOver') }, separator]
+      ? [{ label: `$(lock) ${t('Take control of the swarm from the other window')}`, run: run('takeOver') }, separator]
       : []),
     ...(clock.present
       ? [
           { label: `$(debug-continue) ${t('Back to now')}`, run: run('backToNow') },
           {
-            label: `$(repo-forked) ${t('Continue from here')}`,
-            description: t('the timeline keeps the later events'),
+            label: `$(repo-forked) ${t('Continue the simulation from this moment')}`,
+            description: t('you can still return to the later events from the timeline'),
             run: run('continueFromHere'),
           },
           separator,
@@ -84,16 +84,21 @@ async function timeActions(app: App): Promise<void> {
     stands
       ? { label: `$(play) ${t('Resume')}`, run: () => setPace(app, { paused: false }) }
       : { label: `$(debug-pause) ${t('Pause')}`, run: () => setPace(app, { paused: true }) },
-    { label: `$(debug-step-over) ${t('Step to the next event')}`, run: () => step(app, undefined) },
-    { label: `$(debug-step-over) ${t('Step by…')}`, run: () => askStep(app) },
+    { label: `$(debug-step-over) ${t('Advance time to the next event')}`, run: () => step(app, undefined) },
+    { label: `$(debug-step-over) ${t('Advance time by a duration…')}`, run: () => askStep(app) },
     { label: `$(dashboard) ${t('Speed…')}`, description: speedText(speedOf(app)), run: () => askSpeed(app) },
     { label: `$(history) ${t('Timeline')}`, run: run('showTimeline') },
     { label: `$(history) ${t('History of a service, node or task…')}`, run: run('showHistory') },
-    ...(app.readOnly ? [] : [{ label: `$(trash) ${t('Remove old histories…')}`, run: run('removeHistories') }]),
+    ...(app.readOnly
+      ? []
+      : [{ label: `$(trash) ${t('Remove earlier versions of the swarm…')}`, run: run('removeHistories') }]),
     separator,
     ...(hasMachine
       ? [
-          { label: `$(terminal) ${t('Use your own docker command…')}`, run: run('terminalActions') },
+          {
+            label: `$(terminal) ${t('Use your installed docker command with this swarm…')}`,
+            run: run('terminalActions'),
+          },
           { label: `$(plug) ${t('Connect to a real swarm…')}`, run: run('connectReal') },
         ]
       : []),

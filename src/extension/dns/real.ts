@@ -25,10 +25,10 @@ export function realSwarm(app: App, name: string): RealSwarm {
     },
     async ask(question, signal) {
       isConfirmed ||= await confirm(
-        t('Ask the DNS of the real swarm {0}?', name),
+        t('Send a DNS query on the real swarm {0}?', name),
         t('Ask the Real Swarm'),
         t(
-          'Each DNS query runs as a short job with the image {0}, on the node and networks of the chosen task. The job is removed afterwards. You confirm this once each time you connect.',
+          'Each DNS query runs as a short job with the image {0}, on the node and networks of the chosen task. The job is removed afterwards. Swarmscope won’t ask again until you reconnect.',
           probeImage,
         ),
       );

@@ -154,7 +154,7 @@ export class DoctorTab implements Tab {
     const networks = probeableNetworks(swarm).map(({ Name }) => ({ label: Name, network: Name }));
     const picked = await vscode.window.showQuickPick(
       [{ label: t('A temporary network'), network: undefined }, ...networks],
-      { placeHolder: t('Choose the network to probe') },
+      { placeHolder: t('Choose the network to test') },
     );
     if (!picked) return undefined;
     const plan = planProbe(swarm, picked);
@@ -162,7 +162,7 @@ export class DoctorTab implements Tab {
     if (real === undefined)
       return trials.run('probeCopy', { ...options, plan, state: await client.lab.state(), host: timers });
     const agrees = await confirm(
-      t('Probe the real swarm {0}?', real),
+      t('Run a network probe on the real swarm {0}?', real),
       t('Start the Probe'),
       announcementOf(plan).map(messageLine).join(' '),
     );
@@ -189,7 +189,7 @@ export class DoctorTab implements Tab {
     } catch (error) {
       // Show a notification, because the tab may be closed by now.
       if (error instanceof LeftBehind) void showError(this.app.log, error);
-      if (!signal.aborted) failure = t("That didn't work: {0}", (error as Error).message);
+      if (!signal.aborted) failure = t('The action failed: {0}', (error as Error).message);
     }
     this.#running = undefined;
     this.#setStatus(failure || (signal.aborted ? t('Cancelled.') : ''), failure !== '');
@@ -263,7 +263,9 @@ export class DoctorTab implements Tab {
           id: 'probe',
           label: t('Probe the Network…'),
           isOff: isOff || !this.#mayProbe,
-          hint: this.#mayProbe ? '' : t('The probe creates a service, and this connection is read-only.'),
+          hint: this.#mayProbe
+            ? ''
+            : t('The network probe needs to create a service, but the connection to this swarm is read-only.'),
         },
         { id: 'copy', label: t('Copy as Markdown'), isOff },
         ...(this.#running ? [{ id: 'cancel', label: t('Cancel') }] : []),

@@ -52,9 +52,9 @@ export class EventChannel {
     this.#following = following;
     const { signal } = following;
     channel.replace(
-      `-- ${t('Events of {0}. Container and volume events come only from {1}.', real ?? t('the simulated swarm'), model.nodeName)} --\n`,
+      `-- ${t('Events of {0}. Container and volume events come only from the node {1}.', real ?? t('the simulated swarm'), model.nodeName)} --\n`,
     );
-    let end = t('end of the events');
+    let end = t('the event stream has ended');
     try {
       // With `since`, the engine first replays its recent events.
       for await (const event of client.system.events({ since: '1', signal })) {

@@ -91,7 +91,7 @@ export async function offerSteps(app: App, text: string, steps: readonly Step[],
     if (step) await takeStep(app, steps, step);
     else if (last && chosen === undo) {
       await last.undo?.();
-      await offerSteps(app, t('The last step was undone. Try another step.'), [last, ...steps]);
+      await offerSteps(app, t('Your last change to the example was undone. Try another action.'), [last, ...steps]);
     }
   } catch (error) {
     void showError(app.log, error);

@@ -50,13 +50,15 @@ export function chaosCommand(app: App): Command {
 async function askMinutes(): Promise<{ readonly minutes: number } | undefined> {
   const items = [10, 30, 120].map((minutes) => ({ label: t('{0} minutes', minutes), minutes }));
   return vscode.window.showQuickPick(items, {
-    placeHolder: t('Duration in simulated time. The chaos test runs on a copy, so your swarm stays as it is.'),
+    placeHolder: t(
+      'Choose the test’s duration in simulated time. The chaos test runs on a copy, so your swarm stays as it is.',
+    ),
   });
 }
 
 async function askSeed(): Promise<string | undefined> {
   return vscode.window.showInputBox({
-    prompt: t('Seed: the same number repeats the same failures'),
+    prompt: t('Enter a random seed. The same number repeats the same failures.'),
     value: String(Math.floor(Math.random() * 1_000)),
     ignoreFocusOut: true, // Keep the prompt open on focus loss: the page that started the command regains the focus between two prompts.
     validateInput: (text) => (/^\d{1,9}$/.test(text) ? undefined : t('Enter a whole number.')),

@@ -18,18 +18,18 @@ import { askContainer, askImage, askNumber, askPlane, askSide } from './question
 /** Prompts for a fault's missing parameters and returns its request, or undefined if the user cancels. */
 type FaultPrompt = (app: App, input: CommandInput) => Promise<LabFaultRequest | undefined>;
 
-const times = (factor: number): string => t('{0} times as slow', factor);
+const times = (factor: number): string => t('{0} times slower than normal', factor);
 
 const cut: FaultPrompt = async (app, input) => {
   const node = await commandTarget(app, 'node', input);
-  const plane = node && (await askPlane(t('Traffic to block on {0}', node.name)));
+  const plane = node && (await askPlane(t('Choose the traffic to block on {0}', node.name)));
   return node && plane && { kind: 'cut', node: node.name, ...(plane.plane && { plane: plane.plane }) };
 };
 
 const closePort: FaultPrompt = async (app, input) => {
   const node = await commandTarget(app, 'node', input);
   const { plane } =
-    (node && (await askPlane(t('Traffic to block on {0}', node.name), ['data', 'gossip', 'esp']))) || {};
+    (node && (await askPlane(t('Choose the traffic to block on {0}', node.name), ['data', 'gossip', 'esp']))) || {};
   return node && plane && { kind: 'cut', node: node.name, plane };
 };
 
@@ -38,7 +38,7 @@ const dropLargePackets: FaultPrompt = async (app, input) => {
   const largest =
     node &&
     (await askNumber(t('Choose which packets are dropped'), [1_450, 1_400, 1_280], (bytes) =>
-      t('Above {0} bytes', bytes),
+      t('Packets larger than {0} bytes', bytes),
     ));
   return node && largest ? { kind: 'large packets', node: node.name, largest } : undefined;
 };
@@ -52,7 +52,7 @@ const ofNode =
 
 const slowNode: FaultPrompt = async (app, input) => {
   const node = await commandTarget(app, 'node', input);
-  const factor = node && (await askNumber(t('Speed of {0}', node.name), [2, 5, 10, 60], times));
+  const factor = node && (await askNumber(t('Choose how much to slow down {0}', node.name), [2, 5, 10, 60], times));
   return node && factor ? { kind: 'slow node', node: node.name, factor } : undefined;
 };
 
@@ -60,7 +60,7 @@ const losePackets: FaultPrompt = async (app, input) => {
   const node = await commandTarget(app, 'node', input);
   const share = t('Percentage of packets to drop');
   const percent = node && (await askNumber(share, [5, 20, 50, 80, 99], (value) => `${value} %`));
-  const plane = percent && (await askPlane(t('Kind of packets'), [undefined, 'gossip', 'data']));
+  const plane = percent && (await askPlane(t('Choose the kind of packets to drop'), [undefined, 'gossip', 'data']));
   if (!node || !percent || !plane) return undefined;
   const lossy = plane.plane === 'gossip' || plane.plane === 'data' ? { plane: plane.plane } : {};
   return { kind: 'packet loss', percent, node: node.name, ...lossy };
@@ -68,7 +68,7 @@ const losePackets: FaultPrompt = async (app, input) => {
 
 const split: FaultPrompt = async (app) => {
   const side = await askSide(app);
-  const plane = side && (await askPlane(t('Traffic to block between the two groups of nodes')));
+  const plane = side && (await askPlane(t('Choose the traffic to block between the two groups of nodes')));
   if (!side || !plane) return undefined;
   const rest = app.model.objects.nodes
     .values()
@@ -78,7 +78,7 @@ const split: FaultPrompt = async (app) => {
 };
 
 const slowPulls: FaultPrompt = async () => {
-  const factor = await askNumber(t('Speed of image pulls'), [2, 10, 60], times);
+  const factor = await askNumber(t('Choose how much to slow down image pulls'), [2, 10, 60], times);
   return factor ? { kind: 'slow pulls', factor } : undefined;
 };
 
@@ -126,7 +126,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
     const { label, detail } = list.text(fault);
     const message = detail ? `${label}: ${detail}` : label;
     if (fault.kind === 'crash' && ofTask) {
-      void notify('information', t('{0}: the swarm starts another task in its place', label));
+      void notify('information', t('{0}. The swarm replaces the task with a new one', label));
     } else notifyWithUndo(app.log, message, () => app.client.lab.removeFault(fault.id));
     return fault;
   };
@@ -146,7 +146,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
       const items = Object.keys(prompts)
         .filter((id) => id !== 'storeDown' || store)
         .map((id) => ({ label: promptTitle(id), id }));
-      if (list.faults.length > 0) items.push({ label: t('Heal a fault…'), id: 'healFault' });
+      if (list.faults.length > 0) items.push({ label: t('Heal a simulated fault…'), id: 'healFault' });
       const picked = await vscode.window.showQuickPick(items, { placeHolder: t('Choose a fault') });
       return picked && vscode.commands.executeCommand(`swarmscope.${picked.id}`);
     },
@@ -158,7 +158,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
       let id = input.text('id');
       if (id === undefined) {
         const items = list.faults.map((fault) => ({ ...pickOf(list.text(fault)), id: fault.id }));
-        id = (await vscode.window.showQuickPick(items, { placeHolder: t('Choose a fault to heal') }))?.id;
+        id = (await vscode.window.showQuickPick(items, { placeHolder: t('Choose the simulated fault to end') }))?.id;
       }
       if (id !== undefined) await app.client.lab.removeFault(id);
       await list.read();
@@ -197,7 +197,7 @@ function pickOf({ label, detail }: { readonly label: string; readonly detail: st
 function promptTitle(id: string): string {
   switch (id) {
     case 'cutNode':
-      return t('Cut a node off…');
+      return t('Cut a node off from the network…');
     case 'closePort':
       return t('Close a port in a node’s firewall…');
     case 'dropLargePackets':

@@ -126,11 +126,11 @@ export class ExperimentsPanel implements vscode.Disposable {
   #blocked(): string | undefined {
     const { real, model } = this.#app;
     if (real !== undefined)
-      return t('{0} is a real swarm. Experiments run on the simulation only: return to it first.', real);
+      return t('{0} is a real swarm. Experiments run only on the simulated swarm, so disconnect first.', real);
     if (this.#app.session.guest)
       return t('Another window controls this swarm. Take over the swarm in this window first.');
     return model.clock?.present
-      ? t('You can’t cause a fault while you view the past. Choose Back to Now first.')
+      ? t('You can’t cause a fault while the timeline shows an earlier moment. Choose Back to Now first.')
       : undefined;
   }
 
@@ -159,10 +159,10 @@ function pageStrings(): Record<string, string> {
     break: t('Break It'),
     again: t('Break It Again'),
     heal: t('Heal'),
-    healed: t('The fault is healed. The swarm recovers by itself.'),
+    healed: t('The simulated fault has ended. The swarm recovers by itself.'),
     expected: t('Expected result'),
     waits: t('not yet'),
-    seen: t('seen after {0}', '{0}'),
+    seen: t('happened after {0}', '{0}'),
     missed: t('didn’t happen within {0}', '{0}'),
     ended: t('ended after {0}', '{0}'),
     faster: t('Let Time Run Faster'),

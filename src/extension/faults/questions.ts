@@ -47,10 +47,13 @@ export async function askImage(app: App): Promise<string | undefined> {
     .map((service) => (service.Spec.TaskTemplate.ContainerSpec?.Image ?? '').replace(/@.*/, ''));
   const other = t('Another image…');
   const picked = await vscode.window.showQuickPick([...new Set(images.filter(Boolean))].sort().concat(other), {
-    placeHolder: t('Image whose pulls fail'),
+    placeHolder: t('Enter the image that nodes should fail to pull'),
   });
   if (picked !== other) return picked;
-  const typed = await vscode.window.showInputBox({ prompt: t('Image whose pulls fail'), placeHolder: 'nginx:1.29' });
+  const typed = await vscode.window.showInputBox({
+    prompt: t('Enter the image that nodes should fail to pull'),
+    placeHolder: 'nginx:1.29',
+  });
   return typed?.trim() || undefined;
 }
 

@@ -56,7 +56,7 @@ export function contentQuestions(kind: ContentKind): WizardQuestion<ContentForm>
       title: t('Content'),
       prompt: t('Choose the source of the content for the secret or config'),
       items: () => [
-        { label: t('Type one line'), value: 'typed', icon: 'edit' },
+        { label: t('Type the content as one line'), value: 'typed', icon: 'edit' },
         { label: t('Choose a file…'), value: 'file', icon: 'folder-opened' },
         ...(open
           ? [
@@ -79,7 +79,7 @@ export function contentQuestions(kind: ContentKind): WizardQuestion<ContentForm>
     {
       kind: 'input',
       title: t('Content'),
-      prompt: t('Content, as one line. No newline is added.'),
+      prompt: t('Enter the content as one line. Swarmscope adds no newline at its end.'),
       password: kind === 'secret',
       when: ({ source }) => source === 'typed',
       value: ({ text }) => text,

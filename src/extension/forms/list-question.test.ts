@@ -12,7 +12,7 @@ it('a list question adds a typed entry or replaces the one with its name, and re
   const answers = [[typedValue, 'disk=ssd'], [typedValue, 'zone="a b"'], ['done']];
   const pick = async ({ check, typed }: PickRequest) => {
     expect([typed, check([typedValue, '=x']), check([typedValue, 'a=b'])]).toEqual([
-      'Add the typed entry',
+      'Add the text that you typed',
       'Enter NAME=value.',
       undefined,
     ]);
@@ -47,7 +47,7 @@ const refusalOf = (flag: string) =>
   );
 
 it('the error for a bad number in a typed service command names the option', async () => {
-  expect(await refusalOf('--replicas three')).toBe('--replicas: Enter a whole number from 0 up, such as 3.');
+  expect(await refusalOf('--replicas three')).toBe('--replicas: Enter 0 or a positive whole number, such as 3.');
   expect(await refusalOf('--limit-memory lots')).toBe('--limit-memory: Enter a size, such as 100m or 1g.');
 });
 

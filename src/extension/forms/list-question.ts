@@ -56,7 +56,7 @@ export function listQuestion<S>(list: List<S>, done = t('Done')): MenuQuestion<S
     return {
       ...several,
       title: t('Add'),
-      prompt: t('Choose entries, or create them first in the view "Secrets, Configs and Volumes"'),
+      prompt: t('Choose secrets or configs, or create them first in the view "Secrets, Configs and Volumes"'),
       async items() {
         const names = await choices();
         return names.filter((name) => !entries.includes(name)).map((name) => ({ label: name, value: name }));
@@ -93,7 +93,7 @@ export function listQuestion<S>(list: List<S>, done = t('Done')): MenuQuestion<S
       ...(list.read(state).length > 0 ? [{ label: t('Remove…'), value: 'remove', icon: 'trash' }] : []),
       ...rows(state).map((row) => ({ ...row, icon: 'edit', group: title })),
     ],
-    typed: (state) => typed(t('Add the typed entry'), list.read(state)),
+    typed: (state) => typed(t('Add the text that you typed'), list.read(state)),
     choose(value, state) {
       const entries = list.read(state);
       if (value === 'done') return [];

@@ -44,14 +44,17 @@ export function serviceLists(data: DataListing, folder: string) {
     env: {
       flag: 'env',
       title: t('Environment'),
-      prompt: t('One variable, such as DB=go-demo-db'),
+      prompt: t('Enter one environment variable, such as DB=go-demo-db'),
       read: (spec) => serviceContainerSpec(spec).Env ?? [],
       write: (entries, spec) => withContainerFields(spec, { Env: checkedPairs(entries) }),
     },
     secrets: {
       flag: 'secret',
       title: t('Secrets'),
-      prompt: t('A name, or the long syntax with options, such as {0}', 'source=db_key,target=key,mode=0400'),
+      prompt: t(
+        'Enter the name of a secret or config, or use the long syntax, such as {0}',
+        'source=db_key,target=key,mode=0400',
+      ),
       choices: choices('secret'),
       read: (spec) => (serviceContainerSpec(spec).Secrets ?? []).map(referenceText),
       write: (entries, spec) =>
@@ -65,7 +68,10 @@ export function serviceLists(data: DataListing, folder: string) {
     configs: {
       flag: 'config',
       title: t('Configs'),
-      prompt: t('A name, or the long syntax with options, such as {0}', 'source=site,target=/etc/nginx/nginx.conf'),
+      prompt: t(
+        'Enter the name of a secret or config, or use the long syntax, such as {0}',
+        'source=site,target=/etc/nginx/nginx.conf',
+      ),
       choices: choices('config'),
       read: (spec) => (serviceContainerSpec(spec).Configs ?? []).map(referenceText),
       write: (entries, spec) =>
@@ -79,7 +85,7 @@ export function serviceLists(data: DataListing, folder: string) {
     mounts: {
       flag: 'mount',
       title: t('Mounts'),
-      prompt: t('One mount, such as data:/var/lib/data, /srv/site:/site:ro or type=tmpfs,target=/tmp'),
+      prompt: t('Enter one mount, such as data:/var/lib/data, /srv/site:/site:ro or type=tmpfs,target=/tmp'),
       read: (spec) => (serviceContainerSpec(spec).Mounts ?? []).map(mountText),
       write(entries, spec) {
         const Mounts = parseChanged(entries, serviceContainerSpec(spec).Mounts, mountText, (entry) =>
@@ -92,7 +98,7 @@ export function serviceLists(data: DataListing, folder: string) {
     labels: {
       flag: 'label',
       title: t('Labels'),
-      prompt: t('One label, such as {0}', 'team=web'),
+      prompt: t('Enter one label, such as {0}', 'team=web'),
       read: (spec) => toKeyValueStrings(spec.Labels),
       write: (entries, spec) => ({ ...spec, Labels: parsePairs(checkedPairs(entries)) }),
     },

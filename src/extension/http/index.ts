@@ -64,7 +64,7 @@ async function askUrl(app: App, { id, name }: Sender): Promise<string | undefine
     prompt:
       id === ''
         ? t('URL, such as http://swarm-1:8080/')
-        : t('URL that {0} requests, such as http://web:80/', name.replace(/\.[0-9a-z]{25}$/, '')),
+        : t('Enter the URL to request from {0}, such as http://web:80/', name.replace(/\.[0-9a-z]{25}$/, '')),
     ignoreFocusOut: true,
     value: id === '' ? 'http://swarm-1/' : `http://${service}/`,
     validateInput: (text) =>

@@ -26,7 +26,7 @@ export function registerStatus(activeLesson: ActiveLesson): vscode.Disposable {
         return made;
       };
       if (step < progress.done)
-        return [item(`$(pass-filled) ${t('Done')}`, t('The swarm meets the goal of this step.'))];
+        return [item(`$(pass-filled) ${t('Done')}`, t('You have completed this step of the lesson.'))];
       const missing = progress.missing ?? t('Swarmscope is checking the swarm.');
       // Drop the label when a hint is offered: a narrow cell has no room for three texts.
       const state = item(`$(circle-large-outline)${progress.offersHint ? '' : ` ${t('Not done yet')}`}`, missing);

@@ -109,7 +109,7 @@ export class RolloutPanel implements vscode.Disposable {
     const service = this.#currentService;
     this.#hasService = service !== undefined;
     if (!service) {
-      const message = t('The current swarm has no such service at this moment.');
+      const message = t('This service doesn’t exist in the swarm that the editor shows now.');
       this.#post({ kind: 'gone', message });
       this.#panel.title = t('Rollout');
       return;
@@ -278,7 +278,7 @@ export class RolloutPanel implements vscode.Disposable {
   async #showApplied(service: Service, update: boolean): Promise<void> {
     const { Name } = service.Spec;
     if (!update) {
-      void notify('information', t('{0} uses these settings from now on.', Name));
+      void notify('information', t('The service {0} uses these settings for its future updates.', Name));
       return;
     }
     showConvergence(this.#app, service.ID, t('Updating {0}', Name));

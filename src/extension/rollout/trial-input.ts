@@ -37,11 +37,15 @@ export async function trialInputOf(
     state: app.real === undefined && !alone ? await app.client.lab.state() : undefined,
     profile: await profileOf(app.client),
     notes: [
-      ...(alone ? [t('This test leaves out other services. The real swarm may have less free capacity.')] : []),
+      ...(alone
+        ? [t('This simulated update leaves out the other services, so the real swarm may have less free capacity.')]
+        : []),
       ...(app.real === undefined
         ? []
         : [
-            t('The order of steps follows the engine’s rules. The times to pull images and start tasks are estimates.'),
+            t(
+              'The simulated update runs its steps in the same order as Docker. The times to pull images and start tasks are estimates.',
+            ),
           ]),
     ],
   };

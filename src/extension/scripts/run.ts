@@ -85,7 +85,8 @@ class Scripts implements vscode.CodeLensProvider {
   async #run(name: string, text: string): Promise<number | undefined> {
     const { real } = this.#app;
     const start = text.length > maxPreviewLength ? `${text.slice(0, maxPreviewLength)}…` : text;
-    if (real && !(await confirm(t('Run this on the real swarm {0}?', real), t('Run'), start))) return undefined;
+    if (real && !(await confirm(t('Run these commands on the real swarm {0}?', real), t('Run'), start)))
+      return undefined;
     const terminal = await this.#terminals.latest();
     // The editor may have switched swarms while the terminal was opening, so ask for confirmation again.
     if (terminal.real !== real) return this.#run(name, text);

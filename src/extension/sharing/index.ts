@@ -72,6 +72,9 @@ async function openAsOwn(app: App, editor: SharedEditor, input: CommandInput): P
   const { branch } = await app.client.lab.loadJournal(document.file.lines.join('\n'), { keep: true });
   await app.model.reload();
   const back = t('Return to My Swarm');
-  const text = t('{0} is your swarm now. Your previous swarm is kept: return to it from the timeline.', document.name);
+  const text = t(
+    'The editor now uses {0} as your simulated swarm. You can return to your previous swarm from the timeline.',
+    document.name,
+  );
   if ((await notify('information', text, back)) === back && branch) await app.travel.returnTo(branch);
 }

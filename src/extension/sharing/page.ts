@@ -55,7 +55,7 @@ export function summaryPage(
     title,
     style,
     cspSource,
-    html`<p>${t('A simulated swarm with its history. You can look at it, but not change it.')}</p>
+    html`<p>${t('This file holds a simulated swarm and its history. You can look at it, but not change it.')}</p>
 <p class="actions"><a class="primary" role="button" href="${command('openShared')}">${t('Open as My Swarm')}</a>
 <a role="button" href="${command(shown ? 'hideShared' : 'showShared')}">${shown ? t('Back to My Swarm') : t('Show in the Side Bar')}</a>
 <a role="button" href="command:swarmscope.showTimeline">${t('Timeline')}</a></p>

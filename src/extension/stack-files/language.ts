@@ -158,7 +158,7 @@ export class StackLanguage
   async prepareRename(document: vscode.TextDocument, position: vscode.Position) {
     const symbols = await this.#symbols(document);
     const found = symbols?.at(document.offsetAt(position));
-    if (!symbols || !found) throw new Error(t('You can’t rename this.'));
+    if (!symbols || !found) throw new Error(t('You can’t rename the text at the cursor.'));
     const fixed = whyNotRenamable(symbols, found);
     if (fixed) throw new Error(say(fixed));
     return { range: rangeOf(document, found.range), placeholder: found.name };
@@ -170,7 +170,7 @@ export class StackLanguage
     const result = rename(symbols, document.offsetAt(position), to);
     if (result.refusal) throw new Error(say(result.refusal));
     const edit = new vscode.WorkspaceEdit();
-    const label = t('This occurrence of the name may refer to something else');
+    const label = t('This text matches the old name, but it may refer to something other than what you are renaming');
     for (const { isSure, text, ...range } of result.edits) {
       const needsConfirmation = !isSure;
       edit.replace(document.uri, rangeOf(document, range), text, isSure ? undefined : { needsConfirmation, label });

@@ -53,7 +53,7 @@ async function chooseDeclared(names: string[], file: vscode.Uri, call: StackCall
   if (call.isProgram) throw new Error(`"stack" is missing: the project uses this file for ${names.join(', ')}`);
 
   const items = names.map((label) => ({ label }));
-  const title = t('Several stacks use {0}. Choose one', baseName(file));
+  const title = t('Several stacks use the file {0}. Choose one of them', baseName(file));
   return (await vscode.window.showQuickPick(items, { title }))?.label;
 }
 
@@ -164,7 +164,7 @@ export async function renameStack({ names }: StackDocuments, file: vscode.Uri): 
     await vscode.window.showTextDocument(fileBeside(file, project.file));
     void notify(
       'information',
-      t('The project file sets the stack name for {0}. Change it under "stacks" in swarmscope.yml.', baseName(file)),
+      t('The stack name for {0} is set in swarmscope.yml. Change it there, under "stacks".', baseName(file)),
     );
     return undefined;
   }

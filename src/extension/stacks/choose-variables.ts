@@ -31,7 +31,7 @@ export async function chooseVariables(
   const title = titleOf(stack, swarm);
   const projectFiles = projectVariablesOf(stack);
   const ofProject = {
-    label: `$(repo) ${t('The project’s variables')}`,
+    label: `$(repo) ${t('Use the variables from swarmscope.yml')}`,
     description: projectFiles.map((uri) => vscode.workspace.asRelativePath(vscode.Uri.parse(uri))).join(' + '),
     run: () => store.choose(stack, swarm, { values: source.values, projectFiles }).then(() => true),
   };
@@ -53,7 +53,7 @@ export async function chooseVariables(
       run: () => enterValues(store, stack, swarm, [...defaulted, ...Object.keys(source.values)]),
     },
     {
-      label: `$(clear-all) ${t('Use only the editor’s environment')}`,
+      label: `$(clear-all) ${t('Use only the editor’s environment variables')}`,
       description: t('Stops using the chosen variables file and the values that you entered'),
       run: () => store.choose(stack, swarm, { values: {} }).then(() => true),
     },
@@ -64,7 +64,7 @@ export async function chooseVariables(
 }
 
 const titleOf = (stack: StackSource, { name = t('the simulated swarm') }: SwarmIdentity): string =>
-  t('Variables of {0} for {1}', baseName(originOf(stack).file), name);
+  t('Variables to use for the file {0} on {1}', baseName(originOf(stack).file), name);
 
 /** Prompts for each unset variable, and for those in `more`. Returns false if the user cancels. */
 async function enterValues(

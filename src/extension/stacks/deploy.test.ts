@@ -314,7 +314,9 @@ it("a deployment to a real swarm stops at an unset variable, and doesn't read .e
   await expect(deploy(on('prod'), documents, { ...vault, isProgram: true })).rejects.toThrow("aren't set: VAULT_PW");
   editor.answers = ['Leave Empty'];
   await deploy(on('prod'), documents, vault);
-  expect(editor.asked.at(-1)).toContain('a value of the running stack becomes empty: vault_db environment.DB_PASSWORD');
+  expect(editor.asked.at(-1)).toContain(
+    'the deployment would clear these settings of the running stack: vault_db environment.DB_PASSWORD',
+  );
   expect(editor.asked.join()).not.toContain('development');
   expect(await passwordOf('vault')).toBe('DB_PASSWORD=development');
 });
@@ -361,7 +363,7 @@ it("a deployment to a real swarm asks about a variable's default only if it repl
   expect(await passwordOf('safe')).toBe('DB_PASSWORD=Zq7xKv9w');
   editor.answers = ['Use the Default', 'Deploy'];
   await deploy(on('prod'), documents, call);
-  expect(editor.asked.at(-1)).toContain('its default replaces a different value');
+  expect(editor.asked.at(-1)).toContain('its default overwrites the current value');
   expect(editor.asked.join()).not.toMatch(/Zq7xKv9w|SAFE_USER/);
   expect(await passwordOf('safe')).toBe('DB_PASSWORD=changeme');
 

@@ -202,6 +202,6 @@ async function askPrune({ file, stack, loaded }: StackInputs, running: readonly 
     { label: t('Keep them'), description: names, prune: false },
     { label: t('Remove them'), description: names, prune: true },
   ];
-  const title = t('Some services of the deployed stack are no longer in {0}', baseName(file));
+  const title = t('Some services of the deployed stack are no longer in the file {0}', baseName(file));
   return (await vscode.window.showQuickPick(items, { title }))?.prune;
 }

@@ -46,7 +46,7 @@ export class StackDifferences implements vscode.TextDocumentContentProvider, vsc
     const running = vscode.Uri.from({ scheme: runningScheme, path: file.path, query: stack });
     this.#texts.set(running.toString(), text);
     this.#changed.fire(running);
-    const title = t('{0}: deployed ↔ file', baseName(file));
+    const title = t('{0}: deployed stack ↔ stack file', baseName(file));
     await vscode.commands.executeCommand('vscode.diff', running, file, title);
     return text;
   }

@@ -61,7 +61,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       t('Run It Here (add what is missing)'),
       'runHere',
       t(
-        'Add the networks, secrets and other resources that this file needs to the simulated swarm, and deploy it there',
+        'Deploy this file to the simulated swarm, after creating any networks, secrets and other resources that it needs',
       ),
     );
     const deploy = this.app.real === undefined ? t('Deploy (as written)') : t('Deploy');
@@ -87,7 +87,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
             lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the swarm', stack)),
             new vscode.CodeLens(range, {
               title: joinDescription(
-                t('{0} tasks run', stackCount(this.app.model, services)),
+                t('{0} tasks running', stackCount(this.app.model, services)),
                 outageText(this.app.model),
               ),
               command: 'swarmscope.revealRow',

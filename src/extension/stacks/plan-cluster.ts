@@ -60,13 +60,18 @@ export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
     [
       item('server-environment', t('The current swarm'), { kind: 'shown' }),
       ...clusters.map((name) =>
-        item('repo', t('The project’s swarm'), { kind: 'file', name }, vscode.workspace.asRelativePath(name)),
+        item(
+          'repo',
+          t('The swarm described in swarmscope.yml'),
+          { kind: 'file', name },
+          vscode.workspace.asRelativePath(name),
+        ),
       ),
       ...contexts.map(({ name, endpoint }) => item('plug', name, { kind: 'context', name }, endpoint.host)),
       item('file', t('A saved snapshot…'), 'open', t('A JSON or YAML file that describes a swarm')),
     ],
     {
-      title: t('Swarm for plans'),
+      title: t('Choose the swarm to plan deployments for'),
       placeHolder: t('Swarmscope remembers your choice for this workspace. A plan never changes a real swarm.'),
     },
   );

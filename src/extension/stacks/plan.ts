@@ -133,7 +133,8 @@ export class StackPlans implements vscode.Disposable {
     const key = keyOf({ file, stack: plan.stack });
     const panel = this.#panels.get(key) ?? this.#open(key);
     const { name, snapshot } = inputs.target;
-    const cluster = name ?? app.real ?? (app.file ? t('the swarm of {0}', app.file) : t('the simulated swarm'));
+    const cluster =
+      name ?? app.real ?? (app.file ? t('the swarm in the file {0}', app.file) : t('the simulated swarm'));
     const time = presentTime();
     const offer = prepared && offerChange(() => deployPlanned(app, this.documents, prepared));
     const link = (command: string) =>

@@ -43,7 +43,9 @@ type ReadStack = ReadStacks['stacks'][number];
 /** A program passes `{ wait? }`, and gets example values for everything that is missing. */
 export async function runAll(app: App, documents: StackDocuments, call: StackCall): Promise<RunAllResult | undefined> {
   if (app.real !== undefined)
-    throw new Error(t('Run All Stacks uses the simulated swarm. Disconnect from {0} first.', app.real));
+    throw new Error(
+      t('The command "Run All Stacks" works only on the simulated swarm. Disconnect from {0} first.', app.real),
+    );
 
   // Bind the client now, because the editor may connect to a real swarm while the form is open.
   const client = app.session.clientForCommand();

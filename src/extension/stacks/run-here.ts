@@ -26,7 +26,9 @@ import { askInForm } from './run-form/panel';
  */
 export async function runHere(app: App, documents: StackDocuments, call: StackCall): Promise<DeployResult | undefined> {
   if (app.real !== undefined)
-    throw new Error(t('Run It Here uses the simulated swarm. Disconnect from {0} first.', app.real));
+    throw new Error(
+      t('The command "Run It Here" works only on the simulated swarm. Disconnect from {0} first.', app.real),
+    );
   // Bind the client now, because the editor may connect to a real swarm while the form is open.
   const client = app.session.clientForCommand();
   const chosen = await chooseStack(documents, call, { asksName: false });

@@ -27,7 +27,7 @@ export async function workspaceStacks(
       // A file that already runs under a name of the user's choice must not run twice.
       const stack = project.file === undefined ? (names.known(file) ?? name) : name;
 
-      if (names.choiceFor(file) === false) leave(t('you marked it as not being a stack file'));
+      if (names.choiceFor(file) === false) leave(t('you chose "This Isn’t a Stack File" for it'));
       else if (chosen.has(stack)) leave(t('another stack has the name {0}', stack));
       else chosen.set(stack, { ...originInProject(project, file, name), stack });
     }

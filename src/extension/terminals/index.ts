@@ -48,7 +48,12 @@ export function registerTerminals(app: App): { close(): Promise<void> } {
       async run(_app, input) {
         await terminals.stop();
         if (!input.form) {
-          void notify('information', t('New terminals no longer use the swarm, and all sockets are closed.'));
+          void notify(
+            'information',
+            t(
+              'The docker command in new terminals no longer uses the simulated swarm. The swarm’s sockets are closed.',
+            ),
+          );
         }
       },
     },
@@ -143,20 +148,26 @@ async function terminalActions(terminals: Terminals): Promise<void> {
   const picked = await vscode.window.showQuickPick(
     [
       ...(node === undefined
-        ? [act('terminal', t('Use the swarm in new terminals'), 'swarmscope.useInTerminals')]
+        ? [act('terminal', t('Connect docker in new terminals to the simulated swarm'), 'swarmscope.useInTerminals')]
         : [
             act('terminal', t('Open Terminal'), 'workbench.action.terminal.new'),
             act('server', t('Choose another node…'), 'swarmscope.chooseTerminalNode'),
           ]),
       ...(node === undefined
-        ? [act('server', t('Use one node in new terminals…'), 'swarmscope.useNodeInTerminals')]
+        ? [act('server', t('Connect docker in new terminals to one node…'), 'swarmscope.useNodeInTerminals')]
         : []),
       act('server', t('Open a terminal for one node…'), 'swarmscope.openTerminalHere'),
       act('copy', t('Copy DOCKER_HOST'), 'swarmscope.copyDockerHost'),
       act('plug', t('Create a Docker context'), 'swarmscope.createDockerContext'),
       act('trash', t('Remove the Docker context'), 'swarmscope.removeDockerContext'),
       ...(node !== undefined || terminals.nodes.length > 0
-        ? [act('debug-disconnect', t('Stop using the swarm in terminals'), 'swarmscope.stopUsingInTerminals')]
+        ? [
+            act(
+              'debug-disconnect',
+              t('Disconnect terminals from the simulated swarm'),
+              'swarmscope.stopUsingInTerminals',
+            ),
+          ]
         : []),
     ],
     {
@@ -172,7 +183,7 @@ function showState(app: App, terminals: Terminals): void {
   const show = (): void => {
     const text = terminals.node ?? terminals.nodes.join(', ');
     void vscode.commands.executeCommand('setContext', 'swarmscope.terminals', text !== '');
-    const title = t('Docker clients on this machine can use {0}…', text);
+    const title = t('Docker clients on this machine can connect to {0}…', text);
     const command = { command: 'swarmscope.terminalActions', title };
     setStatusPart('terminals', text === '' ? undefined : { icon: 'terminal', text, command });
   };

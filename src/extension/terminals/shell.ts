@@ -101,7 +101,9 @@ class ContainerShell implements vscode.Pseudoterminal {
       this.#write.fire(`\x1b[31m${text.replaceAll('\n', '\r\n')}\x1b[0m\r\n`);
       const next =
         isRefusal(error) && error.status === 403
-          ? t('This shell has ended. Open a new one after you allow changes to the swarm.')
+          ? t(
+              'This shell has ended, because the connection is read-only. Allow changes to the swarm, and open a new shell.',
+            )
           : t('Close this terminal, and try again once the container runs.');
       this.#write.fire(`${next}\r\n`);
     });

@@ -106,7 +106,9 @@ async function privateFolder(): Promise<string> {
   // Reserve 40 bytes of the socket's path for the workspace's ten-character key, the window's number and the node's
   // name.
   const fits = candidates.filter((folder) => Buffer.byteLength(folder) + 40 <= longestSocketPath);
-  let refusal = new Error(t('No temporary folder has a path that is short enough for a socket.'));
+  let refusal = new Error(
+    t('Swarmscope can’t create a Docker socket, because the paths of all temporary folders are too long.'),
+  );
   for (const folder of fits) {
     try {
       makeFolder(folder, 0o700);

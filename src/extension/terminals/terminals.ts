@@ -126,7 +126,7 @@ export class Terminals implements vscode.Disposable {
   #exportHost(node: string, host: string): void {
     const { environmentVariableCollection: collection } = this.#app.context;
     collection.persistent = true;
-    collection.description = t('The docker command uses {0} of the simulated swarm.', node);
+    collection.description = t('The docker command connects to the node {0} of the simulated swarm.', node);
     const everywhere = { applyAtProcessCreation: true, applyAtShellIntegration: true };
     collection.clear();
     collection.replace('DOCKER_HOST', host, everywhere);

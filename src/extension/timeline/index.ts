@@ -55,7 +55,7 @@ async function continueHere(app: App): Promise<unknown> {
   }
   const clock = await app.travel.continueHere();
   const text = t(
-    'The swarm continues from {0}. Later events are kept: return to them from the timeline.',
+    'The simulation continues from {0}. You can still return to the later events from the timeline.',
     clockTime(moment),
   );
   void notify('information', text, t('Return to the Previous History')).then(async (chosen) => {
@@ -74,7 +74,7 @@ async function showHistory(app: App, panel: TimelinePanel, input: Parameters<Com
   if (!object) return undefined;
   const { events } = await app.client.lab.timeline({ of: object.id, limit: 100, detail: object.type === 'task' });
   if (input.form) return events;
-  const all = { label: `$(list-flat) ${t('Show all in the timeline')}`, moment: '' };
+  const all = { label: `$(list-flat) ${t('Show all events in the timeline')}`, moment: '' };
   const picked = await vscode.window.showQuickPick(
     [
       ...[...events].reverse().map((event) => ({

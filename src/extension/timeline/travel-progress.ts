@@ -29,7 +29,7 @@ export function showTravelProgress({ travel, client }: Pick<App, 'travel' | 'cli
   const show = (): void => {
     if (isShowing || !travel.following) return;
     isShowing = true;
-    const title = t('Showing this moment’s nodes, services and tasks. DNS records and containers are still loading');
+    const title = t('Loading the DNS records and containers of the selected moment');
     void notifyProgress({ title, cancellable: true }, (progress, signal) => {
       signal.addEventListener('abort', () =>
         travel.stopLoading(t('Loading of DNS records and containers was cancelled.')),
@@ -49,7 +49,7 @@ export function showTravelProgress({ travel, client }: Pick<App, 'travel' | 'cli
     if (changing && changing !== reported)
       timer = setTimeout(() => {
         reported = changing;
-        const title = t('Loading the other history…');
+        const title = t('Loading the selected version of the swarm…');
         void notifyProgress({ title }, () => changing);
       }, progressDelay);
   });

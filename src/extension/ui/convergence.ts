@@ -82,7 +82,7 @@ export function showProgress(app: App, ids: readonly string[], title: string, op
     }
     if (signal.aborted || ending.outcome === 'removed') return { ...ending, broken: '' };
 
-    report(t('trying the connections'));
+    report(t('testing the connections'));
     return { ...ending, broken: await brokenSince(app, before, ids) };
   });
   Promise.resolve(vscode.window.withProgress({ location: { viewId: 'swarmscope.services' } }, () => ended))

@@ -20,7 +20,7 @@ export async function notifySimulationEnded(
     limit === undefined
       ? t('The simulation has stopped: {0}.', message)
       : t('The swarm needs more memory than its limit of {0} MB. Raise the setting swarmscope.memoryLimit.', limit);
-  const text = kept ? `${why} ${t('The swarm’s history is kept.')}` : why;
+  const text = kept ? `${why} ${t('Swarmscope has kept the swarm’s history, so you can open the swarm again.')}` : why;
   // After running out of memory, reopening would fail again, so offer Undo first.
   const buttons = !kept ? [again] : limit === undefined ? [again, undo] : [undo, again];
   const chosen = await notify('error', text, ...buttons, startOver);

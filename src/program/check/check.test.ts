@@ -135,7 +135,7 @@ describe('swarmscope check', () => {
     const node = { ID: 'n1', Spec: { Role: 'worker', Availability: 'drain' }, Description: { Hostname: 'one' } };
     const printed = write('cluster.json', `${JSON.stringify([node], null, 4)}\n${JSON.stringify([node], null, 4)}\n`);
     expect(await check([file, '--cluster', printed])).toBe(1);
-    expect(out).toContain('one is set to drain; one is set to drain');
+    expect(out).toContain('the availability of one is drain; the availability of one is drain');
     expect(await check([file, '--cluster', write('bad.yml', 'nodes: [{name: a, cpu: 4}]')])).toBe(2);
     expect(err).toContain('"cpu" is not known here');
   });

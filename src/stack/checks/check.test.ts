@@ -85,7 +85,7 @@ describe('the checks of a stack file', () => {
       'services: {db: {image: mysql, volumes: ["data:/var/lib/mysql", "./files:/files"]}}\nvolumes: {data: {}}\n';
     const found = diagnose(text).filter(({ code }) => code === 'local-data');
     expect(found.map(({ message }) => english(message))).toEqual([
-      'Each node has its own "data", "./files". A task of "db" that moves to another node finds different data there, or doesn’t start.',
+      'Each node has its own copy of "data", "./files". A task of "db" that moves to another node finds different data there, or doesn’t start.',
     ]);
   });
 

@@ -66,7 +66,7 @@ describe('settings that are lost when two stack files are merged', () => {
 
   it('a finding about a mount in merged files points to the file that declares the mount', () => {
     expect(messagesOf('local-data', base('volumes: ["./z:/z"]'), web('volumes: ["/mnt/a:/a"]'))).toEqual([
-      expect.stringMatching(/^a ".\/z:\/z": Each node has its own ".\/z"/),
+      expect.stringMatching(/^a ".\/z:\/z": Each node has its own copy of ".\/z"/),
     ]);
   });
 });

@@ -50,7 +50,7 @@ function networks({ view }: StackSymbols): Name[] {
   return Object.entries(view.config.networks).map(([label, { external, driver = 'overlay' }]) => ({
     label,
     kind: 'network',
-    detail: external ? say('existing network') : say('{0} network of this stack', driver),
+    detail: external ? say('existing network') : say('network in this stack (driver: {0})', driver),
   }));
 }
 
@@ -86,7 +86,11 @@ function hosts({ view }: StackSymbols, service: string): Name[] {
   return view.services.flatMap(([name, other]): Name[] => {
     const shared = view.networksOf(other).filter((network) => near.includes(network));
     if (shared.length === 0) return [];
-    const all: Name = { label: `tasks.${name}`, kind: 'service', detail: say('the addresses of all tasks') };
+    const all: Name = {
+      label: `tasks.${name}`,
+      kind: 'service',
+      detail: say('resolves to the addresses of all tasks'),
+    };
     if (name === service) return view.replicasOf(other) === 1 ? [] : [all];
     const byName: Name = { label: name, kind: 'service', detail: say('on the network {0}', shared.join(', ')) };
     return view.replicasOf(other) === 1 ? [byName] : [byName, all];
@@ -115,7 +119,7 @@ function hostTyped({ keys, typed, isKey, isItem }: Cursor, rest: readonly string
 function constraints(nodes: readonly Node[]): Name[] {
   const hostnames = nodes.map(({ Description, ID }): Name => {
     const hostname = Description?.Hostname ?? ID;
-    return { label: `node.hostname == ${hostname}`, kind: 'node', detail: say('only this node') };
+    return { label: `node.hostname == ${hostname}`, kind: 'node', detail: say('matches only this node') };
   });
   const count = (role: string) => nodes.filter(({ Spec }) => Spec.Role === role).length;
   const roles = ['manager', 'worker'].map(

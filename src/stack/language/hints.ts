@@ -24,7 +24,7 @@ export function hints({ view }: StackSymbols, cluster?: LiveCluster): Hint[] {
   };
   for (const name of Object.keys(view.config.networks)) {
     const use = view.config.networks[name]?.external ? undefined : addressUse(view, name, cluster);
-    if (use && use.needs > 0) add(['networks', name], say('{0} of {1} addresses', use.needs, use.has));
+    if (use && use.needs > 0) add(['networks', name], say('needs {0} of {1} addresses', use.needs, use.has));
   }
   for (const [name, service] of view.services) {
     const path = ['services', name, 'deploy', 'replicas'];

@@ -82,12 +82,16 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
     lines.push(
       others.length > 0
         ? say(
-            'On the network {0}, the names {1} resolve from {2}',
+            'On the network {0}, the names {1} resolve from these services: {2}',
             network,
             names,
             others.map(([other]) => other).join(', '),
           )
-        : say('On the network {0}, the names {1} resolve, but no other service is on this network', network, names),
+        : say(
+            'On the network {0}, this service has the names {1}, but no other service is on this network',
+            network,
+            names,
+          ),
     );
     const id = deployedNetwork(view, network, cluster)?.Id;
     const address = live?.Endpoint.VirtualIPs?.find((virtualIP) => virtualIP.NetworkID === id)?.Addr;
@@ -101,7 +105,7 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
   const places = live && cluster && taskCountsByNode(cluster.tasksOf(live.ID), cluster);
   if (places) {
     const where = places.map(([node, count]) => (count > 1 ? `${node} (${count})` : node)).join(', ');
-    lines.push(where ? say('Runs now on {0}', where) : say('No task is running'));
+    lines.push(where ? say('Currently runs on {0}', where) : say('No task is running'));
   } else {
     const room = capacityOf(service, cluster);
     const fitting = room?.filter(({ tasks }) => tasks > 0).map(({ hostname }) => hostname);
@@ -124,7 +128,7 @@ function describeNetwork(symbols: StackSymbols, { name }: Occurrence, cluster?: 
   if (subnets) lines.push(say('Subnet {0}', subnets));
   else if (!network?.external) lines.push(say('The swarm gives this network the next free /24 of its address pool.'));
   if (use) {
-    lines.push(say('These services need {0} of {1} addresses', use.needs, use.has));
+    lines.push(say('These services need {0} of the network’s {1} addresses', use.needs, use.has));
   }
   const members = view.services
     .filter(([, service]) => view.networksOf(service).includes(name))
@@ -188,7 +192,9 @@ function describeFile(symbols: StackSymbols, { kind, name }: Occurrence, cluster
 
 function describeAlias({ names }: StackSymbols, { name }: Occurrence): Description {
   const places = names.find(name).filter(({ kind }) => kind !== 'service');
-  const lines = places.map(({ service, network }) => say('A DNS name of {0} on the network {1}', service, network));
+  const lines = places.map(({ service, network }) =>
+    say('This is a DNS name of the service {0} on the network {1}', service, network),
+  );
   return { title: name, lines };
 }
 

@@ -6,11 +6,11 @@ const notes: Readonly<Record<string, Message>> = {
   // The notes on restarts follow ORCH-50, ORCH-52, ORCH-53, ORCH-54 and ORCH-55.
   'deploy.restart_policy': say('Without a restart policy, the swarm restarts every task 5 seconds after it exits.'),
   'deploy.restart_policy.condition': say(
-    '"any" restarts every task that ends, "on-failure" only failed ones, and "none" no task at all, not even after a node goes down.',
+    '"any" restarts every task that ends, and "on-failure" restarts only failed tasks. "none" never restarts a task, even after its node goes down.',
   ),
   'deploy.restart_policy.delay': say('Time between the end of a task and the start of the next; 5 seconds by default.'),
   'deploy.restart_policy.max_attempts': say(
-    'Maximum number of restarts of each replica, including those after a node goes down. With a window, only recent restarts count.',
+    'Maximum number of restarts of each replica, including those after a node goes down. If you set "window", only recent restarts count.',
   ),
   'deploy.restart_policy.window': say('Only restarts within this time window count towards max_attempts.'),
   // The notes on updates follow ORCH-85 to ORCH-91 and ORCH-93.
@@ -56,8 +56,8 @@ const notes: Readonly<Record<string, Message>> = {
     'With "vip", the name resolves to one virtual IP that balances connections across the tasks. With "dnsrr", it resolves to the addresses of all tasks, as "tasks.NAME" always does.',
   ),
   // The notes on labels follow API-101.
-  'deploy.labels': say('Labels of the service. Labels next to "image" are on its containers.'),
-  labels: say('Labels of the containers. Labels under "deploy" are on the service.'),
+  'deploy.labels': say('Labels of the service. To label its containers, use "labels" outside "deploy".'),
+  labels: say('Labels of the containers. To label the service, use "labels" under "deploy".'),
   // The notes on health checks follow ORCH-119 and ORCH-120.
   healthcheck: say(
     'A task receives requests only after its health check passes. The swarm replaces a task that becomes unhealthy.',
@@ -66,7 +66,7 @@ const notes: Readonly<Record<string, Message>> = {
     'Startup time during which failed health checks don’t count. It ends early when a check succeeds.',
   ),
   stop_grace_period: say(
-    'Time between the stop signal and the kill; 10 seconds by default. The task leaves the DNS 2 seconds before the signal. Open connections last until the task ends.',
+    'Time that Docker waits after the stop signal before it kills the container; 10 seconds by default. Docker removes the task from the DNS 2 seconds before the signal. Open connections last until the task ends.',
   ),
   hostname: say(
     'Host name of the containers, which also resolves on all networks of the service. You can use templates such as "{{.Task.Slot}}".',

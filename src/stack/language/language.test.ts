@@ -137,7 +137,7 @@ describe('navigating and renaming the names in a stack file', () => {
     };
     expect(refusal(text, at('web:'), 'db')).toBe('"db" exists already.');
     expect(refusal(text, at('web:'), 'a b')).toMatch(/isn’t a valid name/);
-    expect(refusal(text, at('image'), 'x')).toMatch(/can’t rename this/);
+    expect(refusal(text, at('image'), 'x')).toMatch(/can’t rename the text/);
     const open = `services:\n  a: {image: x, networks: ["\${N:-n}"]}\nnetworks:\n  n:\n`;
     expect(refusal(open, open.lastIndexOf('n:'), 'm')).toBe(
       'Line 2 spells "n" with a variable or an escape sequence. Write the plain name there before you rename it.',
@@ -287,7 +287,7 @@ describe('hovers in a stack file', () => {
   it('the hover of a service shows which services can resolve it, and where its tasks would run', () => {
     const web = said(at('web:'), symbolsOf(text, 'shop'))!;
     expect(web.title).toBe('shop_web');
-    expect(web.text).toContain('On the network back, the names web, tasks.web resolve from db, api');
+    expect(web.text).toContain('On the network back, the names web, tasks.web resolve from these services: db, api');
     expect(web.text).toContain('Tasks would run on one, three');
   });
 
@@ -308,7 +308,7 @@ describe('hovers in a stack file', () => {
     } as unknown as LiveCluster;
     const shop = symbolsOf(text, 'shop');
     expect(said(at('db\n      API'), shop, live)!.text).toMatch(
-      /Virtual IP on back: 10\.0\.7\.2\n(?:.*\n)*Runs now on two/,
+      /Virtual IP on back: 10\.0\.7\.2\n(?:.*\n)*Currently runs on two/,
     );
     expect(said(at('back:\n    ipam'), shop, live)!.text).toContain('Subnet 10.0.7.0/24');
   });
@@ -320,7 +320,7 @@ describe('hovers in a stack file', () => {
 
   it('the hover of a network shows how many addresses it needs (ALLOC-30, ALLOC-40, ALLOC-42)', () => {
     // Needed: 5 tasks, 3 virtual IPs and 3 nodes. The network, broadcast and gateway addresses take 3 of the 16.
-    expect(said(at('back:\n    ipam'))?.text).toContain('These services need 11 of 13 addresses');
+    expect(said(at('back:\n    ipam'))?.text).toContain('These services need 11 of the network’s 13 addresses');
   });
 });
 
@@ -331,8 +331,8 @@ it('inlay hints show the fitting nodes after "replicas", and the used addresses 
   ]);
   expect(found).toEqual([
     ['replicas: 3', 'fits on 2 of 3 nodes'],
-    ['front:', '7 of 253 addresses'],
-    ['back:', '11 of 13 addresses'],
+    ['front:', 'needs 7 of 253 addresses'],
+    ['back:', 'needs 11 of 13 addresses'],
   ]);
 });
 

@@ -13,7 +13,7 @@ export type RenameResult =
 
 export function rename(symbols: StackSymbols, offset: number, to: string): RenameResult {
   const found = symbols.at(offset);
-  if (!found) return { refusal: say('You can’t rename this.') };
+  if (!found) return { refusal: say('You can’t rename the text at the cursor.') };
   const refusal = refusalOf(symbols, found, to);
   if (refusal) return { refusal };
   const same = symbols.occurrencesOf(found);
@@ -26,7 +26,7 @@ export function whyNotRenamable(symbols: StackSymbols, found: Occurrence): Messa
     return say('This file doesn’t declare "{0}", so you can’t rename it here.', name);
   }
   if (kind === 'network' && name === 'default') {
-    return say('You can’t rename "default": services without a network join this one.');
+    return say('You can’t rename the network "default", because services without a "networks" key join it.');
   }
   const hidden = symbols.occurrencesOf(found).find((occurrence) => !occurrence.isVerbatim);
   if (!hidden) return undefined;

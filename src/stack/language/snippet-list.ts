@@ -118,7 +118,7 @@ function objectSnippets(names: FileNames): StackSnippet[] {
     },
     {
       prefix: 'swarm-subnet',
-      detail: say('The range of addresses of this network'),
+      detail: say('The IP address range (subnet) of this network'),
       under: ['networks', '*'],
       lines: ['ipam:', '\tconfig:', `\t\t- subnet: \${1:10.20.${names('networks').length % 256}.0/24}`],
     },
@@ -142,7 +142,7 @@ function serviceKeySnippets(names: FileNames): StackSnippet[] {
   return [
     {
       prefix: 'swarm-use-network',
-      detail: say('Puts the service on a network of this file'),
+      detail: say('Attaches the service to a network that this file declares'),
       under: service,
       lines: ['networks:', `\t- ${choiceField(names, 1, 'networks', 'default')}`],
     },

@@ -52,7 +52,12 @@ export async function readCandidates(
     else if (hasStackName && (text === undefined || isDamagedStack(text)))
       singles.set(path, { ...single(path, ''), isForSwarm: true });
     else if (text !== undefined) leaveOther(path);
-    else leftOut.push({ path, kind: 'unread', reason: say('unreadable, or larger than {0} MB', maxMegabytes) });
+    else
+      leftOut.push({
+        path,
+        kind: 'unread',
+        reason: say('the file is unreadable, or larger than {0} MB', maxMegabytes),
+      });
   }
 
   const paired = await pairOverrides(singles);

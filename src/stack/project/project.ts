@@ -111,7 +111,7 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
       path,
       kind: 'variant',
       reason: say(
-        'it looks like a variant of {0}; choose one in swarmscope.yml',
+        'the file looks like another version of {0}; choose which one to use in swarmscope.yml',
         relativePath(scope.folder, used.path),
       ),
       stack: { name: names.get(used) ?? '', files, variables: [] },
@@ -136,7 +136,7 @@ function withSettings(root: string, file: ProjectFile, searched: Found): Project
   const found = file.stacks.length > 0 ? listedStacks(file, searched) : searched;
   const stacks = found.stacks.map(withVariables);
   const used = new Set([cluster, images, ...stacks.flatMap(({ files }) => files)]);
-  const reason = say('swarmscope.yml lists it, but it is missing and covered by .gitignore');
+  const reason = say('swarmscope.yml lists the file, but the file doesn’t exist here and is covered by .gitignore');
   const leftOut = [...[...absent].map((path): LeftOut => ({ path, kind: 'unread', reason })), ...found.leftOut]
     .filter((entry) => !used.has(entry.path))
     .map((entry) => ({ ...entry, stack: entry.stack && withVariables(entry.stack) }));

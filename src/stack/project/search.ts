@@ -41,9 +41,9 @@ export async function searchYamlFiles(
 
   async function visitFolder(folder: string, above: readonly IgnoreRules[]): Promise<void> {
     const entries = await disk.list(folder).catch(() => undefined);
-    if (!entries) return leave(folder, 'unread', say('it can’t be read'));
+    if (!entries) return leave(folder, 'unread', say('the folder can’t be read'));
     if (folder !== start && entries.some(isProjectFile))
-      return leave(folder, 'project', say('it has its own swarmscope.yml'));
+      return leave(folder, 'project', say('the folder has its own swarmscope.yml'));
 
     seen += entries.length;
     if (seen > searchLimits.entries) throw tooMany(start, searchLimits.entries, 'files and folders');
@@ -66,9 +66,9 @@ export async function searchYamlFiles(
 
     if (isIgnoredBy(rules, path, isFolder)) return leave(path, 'ignored', say('covered by .gitignore'));
     if (isIgnoredBy(excluded, path, isFolder)) return leave(path, 'excluded', say('excluded by swarmscope.yml'));
-    if (isLink && isFolder) return leave(path, 'unread', say('a link to a folder'));
+    if (isLink && isFolder) return leave(path, 'unread', say('a symbolic link to a folder'));
     if (isLink && !(await staysInRepository(root, path, disk)))
-      return leave(path, 'unread', say('a link that leads out of the repository'));
+      return leave(path, 'unread', say('a symbolic link that leads out of the repository'));
     if (isFolder) return visitFolder(path, rules);
 
     files.push(path);

@@ -179,7 +179,7 @@ const outsideDoubt = (service: string): Doubt => ({
   kind: 'specific',
   code: 'uncopied',
   services: [service],
-  message: say('what happens to {0}, whose tasks don’t run in the simulated copy', service),
+  message: say('Swarmscope doesn’t know what happens to {0}, whose tasks don’t run in the simulated copy.', service),
 });
 
 /** A running image without a digest may exist only on the nodes that have run it. */
@@ -197,7 +197,7 @@ function digestDoubts({ cluster, state, registry }: ChangeContext, services: rea
   if (doubted.length === 0) return [];
 
   const message = say(
-    'whether each node can pull the image {0}, which has no digest',
+    'Swarmscope doesn’t know whether each node can pull the image {0}, which has no digest.',
     shortList(doubted.map(({ image }) => image)),
   );
   return [{ kind: 'standing', code: 'no-digest', services: doubted.map(({ name }) => name), message }];

@@ -150,9 +150,13 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
   const stranger = strangerIn(earlier, tried, old, now);
   if (stranger && tried.result === 'fails') return changeOf('taken', tried);
   if (stranger) {
-    const cause = say('{0} of another stack answers in place of {1}.', stranger, former);
+    const cause = say(
+      'Requests meant for {1} go to the service {0}, which belongs to another stack.',
+      stranger,
+      former,
+    );
     const fix = say(
-      'Keep {0} reachable under this host name. If you do want to reach {1}, use its full name.',
+      'Make sure that the host name still resolves to {0}. If you do want to reach {1}, use its full name.',
       former,
       stranger,
     );
@@ -173,7 +177,11 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
 
   if (!tried.isPartial || earlier.isPartial) return undefined;
 
-  const message = say('{0} worked before, but is now only partly checked. {1}', title, causeOf(tried));
+  const message = say(
+    '{0} worked before the change. With the change, it can be only partly checked. {1}',
+    title,
+    causeOf(tried),
+  );
   return { ...changeOf('unchecked', tried, message), level: undefined };
 }
 
@@ -202,7 +210,11 @@ function hasLostServer(earlier: TriedConnection, { code, host }: TriedConnection
 }
 
 function uncheckedChange(tried: TriedConnection): Change {
-  const message = say('{0} worked before, but can no longer be checked. {1}', [connectionTitle(tried)], causeOf(tried));
+  const message = say(
+    '{0} worked before the change, but can no longer be checked. {1}',
+    [connectionTitle(tried)],
+    causeOf(tried),
+  );
   const change = changeOf('unchecked', tried, message);
 
   // The trial itself judges a service without tasks, which may have been stopped on purpose.
@@ -227,7 +239,9 @@ function changeOfMissing(earlier: TriedConnection, now: CopyView): Change {
   return changeOf(
     'vanished',
     earlier,
-    say('{0} worked before, but is no longer declared after this change.', [connectionTitle(earlier)]),
+    say("{0} worked before, but after this change the services' settings no longer mention this connection.", [
+      connectionTitle(earlier),
+    ]),
   );
 }
 

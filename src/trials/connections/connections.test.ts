@@ -50,7 +50,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, RegExp]>> = 
   'a Traefik router without a port label': [
     { proxy: traefik({}, { ...board, 'traefik.http.services.board.loadbalancer.server.port': '9999' }) },
     { proxy: traefik({}, board) },
-    /^Route board → s_proxy: s_proxy drops the route: .*port is missing/,
+    /^Route board → s_proxy: The proxy s_proxy drops the route: .*port is missing/,
   ],
   'a published port on which nginx does not listen': [
     { site: nginx('listen 80;', { ports: ['8089:80'] }) },

@@ -88,7 +88,7 @@ export function judgeUnpublished(copy: CopyView, { proxy, route }: ListedRoute, 
 
   const isForOutside = port === 80 || port === 443 || wasPublished || (isLabelled && route.servers.length > 0);
   if (hasPorts && isForOutside && !hasInsideClient(copy, service, port)) {
-    const cause = say("{0} expects the request on port {1}, but doesn't publish that port.", service, port);
+    const cause = say("The proxy {0} expects the request on port {1}, but doesn't publish that port.", service, port);
     const isTaken = publishedPorts(proxy).some(({ published }) => published === port);
     const fix = isTaken
       ? say('Change the published port {0} of {1} to "{0}:{0}".', port, service)
@@ -98,7 +98,7 @@ export function judgeUnpublished(copy: CopyView, { proxy, route }: ListedRoute, 
 
   return partly(
     'unpublished-port',
-    say("{0} doesn't publish port {1}, so the test request was sent from inside the swarm.", service, port),
+    say("The proxy {0} doesn't publish port {1}, so the test request was sent from inside the swarm.", service, port),
   );
 }
 

@@ -32,7 +32,7 @@ export const noTaskOutcome = (service: string): Outcome =>
 export const unknownSetup = (service: string): Outcome =>
   notChecked(say("Swarmscope doesn't know the configuration of {0}.", service));
 export const maybeUnused = (service: string, host: string): Outcome =>
-  notChecked(say("It isn't certain that {0} ever connects to {1}.", service, host));
+  notChecked(say("Swarmscope can't tell whether the service {0} really uses the host name {1}.", service, host));
 
 /** Ranks outcomes from the best to the worst. */
 export function rankOf({ result, isPartial }: Outcome): number {

@@ -20,7 +20,7 @@ export function confirmReplicaPaths(copy: CopyView, { kind, service }: Connectio
   for (const { client, host, server } of pathsOf(copy, outcome.proxy ?? service, outcome.leadsTo ?? [])) {
     if (++count > maxPaths) {
       const cause = say(
-        'The swarm has simulated faults, and Swarmscope tested only {0} of the network paths between the replicas.',
+        'Swarmscope tested only {0} of the network paths between the replicas. A simulated fault may affect the other paths.',
         maxPaths,
       );
       return { ...outcome, ...partly('too-many', cause) };

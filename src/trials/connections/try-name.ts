@@ -78,7 +78,10 @@ function followName(copy: CopyView, task: RunningTask, { host, port = 0, protoco
     const outcome = outcomeOfTrace(copy, trace, target, port);
     if (outcome.result !== 'works' || asked === 0 || fitsProtocol(target.container, port, protocol)) return outcome;
 
-    return partly('other-protocol', say('{0} might not use the protocol {1} on port {2}.', service, protocol, port));
+    return partly(
+      'other-protocol',
+      say('The server {0} might not use the protocol {1} on port {2}.', service, protocol, port),
+    );
   });
   return { ...shared, ...worstOf(outcomes), leadsTo };
 }
@@ -179,7 +182,10 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
   const networks = copy.networksOf(client);
   const { DNSConfig, Hosts = [] } = client.Spec.TaskTemplate.ContainerSpec ?? {};
   const unknown = notChecked(
-    say('No service has the name {0}. A container or a host outside the swarm may have it.', host),
+    say(
+      'No service has the name {0}. It may be the name of a standalone container, or of a host outside the swarm.',
+      host,
+    ),
     'unknown-name',
   );
   if (networks.some(({ DriverState }) => (DriverState?.Name ?? 'overlay') !== 'overlay')) return unknown;

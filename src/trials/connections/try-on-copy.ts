@@ -52,7 +52,9 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
   }
   const found = new Map(tried.filter(({ service }) => clients.has(service)).map((own) => [connectionKey(own), own]));
   for (const [{ Spec }, connections] of declared) {
-    const missed = clients.has(Spec.Name) ? notChecked(say("{0} couldn't be copied.", Spec.Name)) : tooMany;
+    const missed = clients.has(Spec.Name)
+      ? notChecked(say("The service {0} couldn't be copied to the simulation.", Spec.Name))
+      : tooMany;
     for (const connection of connections)
       if (!found.has(connectionKey(connection))) found.set(connectionKey(connection), withOutcome(connection, missed));
   }

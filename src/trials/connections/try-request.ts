@@ -33,7 +33,10 @@ export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
   if (!best)
     return partly(
       'no-request',
-      say('No request was sent through the proxy {0}. Only its connection to the backend was tested.', proxy.service),
+      say(
+        "No request was sent through the proxy {0}. Only the proxy's connection to the backend was tested.",
+        proxy.service,
+      ),
     );
 
   const worst = worstOf(outcomes);
@@ -129,7 +132,11 @@ function judgeSilence(copy: CopyView, trial: RouteTrial, exchange: Exchange, isR
   }
   if (!isRedirected) return noKnownCause;
 
-  const cause = say("{0} redirects to {1}, which it doesn't serve itself.", proxy.service, shownUrl(exchange));
+  const cause = say(
+    "The proxy {0} redirects to {1}, but doesn't serve that address.",
+    proxy.service,
+    shownUrl(exchange),
+  );
   const isForOutside = judgeUnpublished(copy, trial, request.port).result === 'fails';
   if (!isForOutside || intended.length === 0 || mayHaveFront(copy, proxy, request.port))
     return partly('no-route', cause);
@@ -156,7 +163,7 @@ function judgeVisit(
   const onlyRedirects = wasTaken && intended.length === 0;
 
   if (visit.end === 'no route') {
-    const cause = say('{0} has no route for {1}.', proxy.service, shownUrl(exchange));
+    const cause = say('The proxy {0} has no route for {1}.', proxy.service, shownUrl(exchange));
     const fix = request.isTls
       ? say('Give {0} a route with TLS for {1} on port {2}.', proxy.service, request.host, request.port)
       : say('Give {0} a route without TLS for {1} on port {2}.', proxy.service, request.host, request.port);
@@ -210,7 +217,12 @@ function judgeRivals(
       return failure(
         name,
         other,
-        say('The route {0} matches {1} with the same priority as this route, so {2} may answer.', name, url, other),
+        say(
+          'The route {0} also matches {1}, with the same priority, so the request may reach {2} instead.',
+          name,
+          url,
+          other,
+        ),
       );
   }
 

@@ -28,7 +28,10 @@ export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly s
   const hop = hopTo(copy, server, leadsTo?.[0]);
   if (server.isBackup && lastHop.result !== 'works' && lastHop.cause) {
     return {
-      ...notChecked(say('This backend is only a backup server. {0}', [lastHop.cause]), 'backup-server'),
+      ...notChecked(
+        say('The proxy uses this backend only if its other backends fail. {0}', [lastHop.cause]),
+        'backup-server',
+      ),
       leadsTo,
     };
   }
@@ -83,7 +86,10 @@ function withoutProxy(copy: CopyView, service: string): Outcome {
     if (hasUnknownSetup(task.container)) return { ...unknownSetup(Spec.Name), code: 'no-proxy' };
   }
 
-  return notChecked(say('None of the proxies whose configuration Swarmscope knows serves this route.'), 'no-proxy');
+  return notChecked(
+    say("Swarmscope found no proxy that serves this route. A proxy whose configuration it can't read may serve it."),
+    'no-proxy',
+  );
 }
 
 const isConstrained = ({ route }: ListedRoute): boolean => route.dropped?.reason === 'constraints';
@@ -162,7 +168,7 @@ function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: re
   if (!stranger) return works;
 
   const cause = say(
-    '{0} sends some of the requests to {1}, whose labels define a service of the same name.',
+    'The proxy {0} sends some of the requests to {1}, whose labels use the same Traefik service name.',
     proxy.service,
     stranger,
   );
@@ -175,20 +181,20 @@ function droppedOutcome(proxy: string, service: string, dropped: DroppedRoute): 
     case 'not enabled':
       return fails(
         'proxy-error',
-        say("{0} ignores {1}, because the service isn't enabled for Traefik.", proxy, service),
+        say("The proxy {0} ignores {1}, because the service isn't enabled for Traefik.", proxy, service),
         say('Add the label traefik.enable=true below "deploy".'),
       );
     case 'no access':
       return fails(
         'proxy-error',
-        say("{0} doesn't read the labels of the swarm's services.", proxy),
+        say("The proxy {0} doesn't read the labels of the swarm's services.", proxy),
         say("Enable Traefik's swarm provider, and mount the Docker socket of a manager."),
       );
     case 'constraints':
       return fails(
         'proxy-error',
         say(
-          "{0} ignores {1}, whose labels don't meet its constraint {2}.",
+          "The proxy {0} ignores {1}, whose labels don't meet the proxy's constraint {2}.",
           proxy,
           service,
           shownText(dropped.constraints),
@@ -201,9 +207,11 @@ function droppedOutcome(proxy: string, service: string, dropped: DroppedRoute): 
 }
 
 function errorOutcome(proxy: string, service: string, error: string): Outcome {
-  const cause = say('{0} drops the route: {1}.', proxy, shownText(error));
+  const cause = say('The proxy {0} drops the route: {1}.', proxy, shownText(error));
   if (error.endsWith('port is missing')) {
-    const fix = say('Add the label traefik.http.services.NAME.loadbalancer.server.port, even if no request uses it.');
+    const fix = say(
+      'Add the label traefik.http.services.NAME.loadbalancer.server.port. In a swarm, Traefik requires it on every service that has a route.',
+    );
     return fails('missing-port-label', cause, fix);
   }
 

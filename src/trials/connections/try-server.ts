@@ -28,7 +28,7 @@ export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): 
   const { service, container } = proxy;
   if (trouble) return failsBy(trouble);
   if (error !== undefined) {
-    const cause = say('{0} drops the route: {1}.', service, shownText(error));
+    const cause = say('The proxy {0} drops the route: {1}.', service, shownText(error));
     return fails('proxy-error', cause, fix ?? say('Correct the settings of {0}.', service));
   }
   if (isOwnHost(host)) return tryOwnContainer(proxy, server);
@@ -64,7 +64,12 @@ function tryOwnContainer({ service, engine, container }: RunningTask, { host, po
 
   return fails(
     'own-localhost',
-    say('{0} points to the container of {1} itself, where nothing listens on port {2}.', host, service, port),
+    say(
+      'The backend address {0} points to the container of {1} itself, where nothing listens on port {2}.',
+      host,
+      service,
+      port,
+    ),
     say("Use the backend's service name instead of {0}.", host),
   );
 }
@@ -84,12 +89,18 @@ function judgeLateName(
   servers: readonly string[],
 ): Outcome {
   const { earlier, trial } = copy;
-  const cause = say("{0} looks up {1} only at startup, and the name didn't resolve then.", proxy.service, host);
+  const cause = say(
+    "The proxy {0} looks up {1} only at startup, and the name didn't resolve then.",
+    proxy.service,
+    host,
+  );
   const isLate = servers.every((name) => earlier?.tasksOf(name).length === 0);
   const isSure = earlier ? ranBefore(copy, proxy) && (isLate || trial.isExact) : trial.isExact;
   if (isSure && fix) return fails('proxy-error', cause, fix);
 
-  return notChecked(say('{0} can resolve {1} only if that server starts first.', proxy.service, host));
+  return notChecked(
+    say('The proxy {0} can resolve {1} only if that server starts before the proxy.', proxy.service, host),
+  );
 }
 
 /**
@@ -150,7 +161,12 @@ const isErrorStatus = (status: number): boolean => status >= 400 && status !== 4
 export const errorAnswer = (service: string, path: string, status: number): Outcome =>
   partly(
     'other-answer',
-    say('{0} itself answers the request for {1}, with status {2}.', service, shownPath(path), status),
+    say(
+      "The proxy {0} doesn't forward the request for {1}, but answers it with status {2}.",
+      service,
+      shownPath(path),
+      status,
+    ),
   );
 
 function judgeLogin(copy: CopyView, proxy: RunningTask, { server }: ProxyCall): Outcome {
@@ -159,9 +175,12 @@ function judgeLogin(copy: CopyView, proxy: RunningTask, { server }: ProxyCall): 
 
   return {
     ...outcome,
-    cause: say('{0} calls the authentication server {1} before each request. {2}', proxy.service, server.host, [
-      outcome.cause,
-    ]),
+    cause: say(
+      'The proxy {0} calls the authentication server {1} before each request. {2}',
+      proxy.service,
+      server.host,
+      [outcome.cause],
+    ),
     question: { from: proxy.service, name: server.host, port: server.port },
   };
 }
@@ -188,12 +207,12 @@ function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, i
   return fails(
     'proxy-health-check',
     say(
-      '{0} sends no requests to {1}, because its health check of {2} gets status {3}.',
+      'The proxy {0} sends no requests to {1}, because its health check of {2} gets status {3}.',
       proxy.service,
       target.service,
       path,
       answer.status,
     ),
-    say('Point the health check of {0} at a path that {1} serves.', proxy.service, target.service),
+    say('Change the health check of the proxy {0} to a path that {1} serves.', proxy.service, target.service),
   );
 }

@@ -217,6 +217,6 @@ it('doctor warns of database replicas with separate data, unless their spec sets
 
   const found = reportOfSnapshot(cluster).findings.filter(({ code }) => code === 'split-data');
   expect(found.map(({ severity, message }) => `${severity} ${english(message)}`)).toEqual([
-    expect.stringMatching(/^warning s_split .* swarm-\d, swarm-\d/),
+    expect.stringMatching(/^warning The service s_split .* swarm-\d, swarm-\d/),
   ]);
 });

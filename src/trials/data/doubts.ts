@@ -43,11 +43,11 @@ export function* writerDoubts(
   const sources = shortList(contested.map((data) => data.name));
   const message = overlaps
     ? say(
-        'whether the new task of {0} can use {1} while the old one still does, which start-first requires',
+        'With start-first, the old and the new task run at the same time. Swarmscope doesn’t know whether the new task of {0} can use {1} while the old one still does.',
         name,
         sources,
       )
-    : say('whether two tasks of {0} can use {1} at the same time', name, sources);
+    : say('Swarmscope doesn’t know whether two tasks of {0} can use {1} at the same time.', name, sources);
   yield { kind: 'specific', code: 'shared-data', services: [name], message };
 }
 
@@ -77,7 +77,7 @@ export function* passwordDoubts(
   if (changed.length === 0) return;
 
   const message = say(
-    'whether {0} accepts the new {1}: its image reads the password only at the first start, and the existing data in {2} keeps the old password. If the two differ, change the password in the database first',
+    'Swarmscope doesn’t know whether {0} accepts the new {1}. Its image reads the password only at the first start, and the existing data in {2} keeps the old password. If the two differ, change the password in the database first.',
     name,
     shortList(changed),
     existing.name,

@@ -28,7 +28,7 @@ export function separationMessage(service: string, data: StoredData, separation:
 
   const command = data.mount.Type === 'bind' ? 'findmnt -T' : 'docker volume inspect';
   return say(
-    'If {0} starts on another node, its {1} stays behind on {2}, unless the nodes share that storage. Run "{3}" there to find out.',
+    'If {0} starts on another node, its {1} stays behind on {2}, unless the nodes share that storage. Run "{3}" on that node to see whether they do.',
     service,
     [nounOf(data)],
     shortList(separation.nodes),
@@ -43,15 +43,15 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
   switch (separation.kind) {
     case 'lost':
       return say(
-        '{0} loses its data in {1}, because no named volume holds it. Back it up first, and mount a named volume there.',
+        'The service {0} loses its data in {1}, because no named volume holds it. Back it up first, and mount a named volume there.',
         service,
         data.name,
       );
     case 'dropped':
-      return say('{0} starts without the {1}. Its data stays behind in that storage.', service, noun);
+      return say('The service {0} no longer mounts the {1}. Its data stays behind in that storage.', service, noun);
     case 'exchanged':
       return say(
-        '{0} now mounts {1} at {2}, which may be empty. Its data stays behind in the {3}.',
+        'The service {0} now mounts {1} at {2}, which may be empty. Its data stays behind in the {3}.',
         service,
         separation.next,
         data.mount.Target ?? '',
@@ -59,37 +59,37 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
       );
     case 'bypassed':
       return say(
-        '{0} starts empty, because it has no volume at {1}. Its data stays behind in the {2}.',
+        'The service {0} starts empty, because it has no volume at {1}. Its data stays behind in the {2}.',
         service,
         separation.folder,
         noun,
       );
     case 'unused':
-      return say('{0} no longer runs on {1}, and its {2} stays behind.', service, nodes, noun);
+      return say('The service {0} no longer runs on {1}, and its {2} stays behind.', service, nodes, noun);
     case 'moves':
       return say(
-        '{0} leaves {1}, and its {2} stays behind. On another node that storage is empty, or has different data.',
+        'The service {0} moves away from {1}, but its {2} stays behind. On another node, the service finds no data or different data.',
         service,
         nodes,
         noun,
       );
     case 'may-move':
       return say(
-        '{0} may start on another node, with an empty volume or folder: {1} stays behind on {2}. A placement constraint keeps it there.',
+        '{0} may start on another node, with an empty volume or folder: {1} stays behind on {2}. Add a placement constraint to keep the service on that node.',
         service,
         data.name,
         nodes,
       );
     case 'forgotten':
       return say(
-        '{0} may start empty while its {1} stays behind on another node, because the task history no longer shows where it ran. Look for the data on {2}, and constrain the service to that node.',
+        'The task history no longer shows where {0} ran, so it may start empty while its {1} stays behind on another node. Look for the data on {2}, and constrain the service to the node that has it.',
         service,
         noun,
         nodes,
       );
     case 'split':
       return say(
-        'A new replica of {0} may start as a second, empty database under the same name: the {1} stays behind on {2}. Run one replica, or set up replication.',
+        'A new replica of {0} may start as a second, empty database, because the {1} stays behind on {2}. Run one replica, or set up replication.',
         service,
         noun,
         nodes,
@@ -100,13 +100,17 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
 export function separationSummary(service: string, data: StoredData, separation: Separation): Message {
   const { kind, nodes } = separation;
   if (kind === 'lost')
-    return say('{0} in {1} is lost: an anonymous volume is deleted with its task', data.name, service);
+    return say(
+      'the data at {0} in {1} is lost, because an anonymous volume is deleted with its task',
+      data.name,
+      service,
+    );
   if (kind === 'split') return sureMessage(service, data, separation);
   if (data.place === 'shared') return nounOf(data);
 
   let summary =
     kind === 'forgotten'
-      ? say('{0} on one of {1}', [nounOf(data)], shortList(nodes))
+      ? say('{0} on one of several nodes ({1})', [nounOf(data)], shortList(nodes))
       : say('{0} on {1}', [nounOf(data)], shortList(nodes));
   if (kind === 'may-move' || kind === 'forgotten')
     summary = say('{0}, if {1} starts on another node', [summary], service);

@@ -48,7 +48,7 @@ describe("broken connections in the doctor's report", () => {
     expect(findings).toMatchObject([{ code: 'crash-loop', question: { from: 'api', name: 'db' } }]);
     expect(
       findings[0]!.evidence.map(english).filter((line) => line.includes('DB_URL') || line.includes('network')),
-    ).toEqual([expect.stringContaining('fails on a simulated copy: api → db:80')]);
+    ).toEqual([expect.stringContaining('fails on a simulated copy of the swarm: api → db:80')]);
   });
 
   it("doctor suggests plan for a stack's broken connection, and omits it from another stack's report", async () => {

@@ -50,7 +50,9 @@ export function withBrokenConnections(
     if (own.length + down.length === 0) return finding;
     const evidence = [
       ...finding.evidence,
-      ...own.map((connection) => say('A connection fails on a simulated copy: {0}', [connectionLine(connection)])),
+      ...own.map((connection) =>
+        say('A connection fails on a simulated copy of the swarm: {0}', [connectionLine(connection)]),
+      ),
       ...down.map((connection) => say('A server that the service needs is down: {0}', [connectionTitle(connection)])),
     ];
     return { ...finding, evidence, fix: joinSentences(finding.fix, own[0]?.fix), question: own[0]?.question };

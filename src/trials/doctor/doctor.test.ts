@@ -27,7 +27,7 @@ describe("the doctor's report", () => {
     const report = reportOf(seen);
     expect(codes(report)).toEqual(['crash-loop', 'single-manager', 'local-data']);
     expect(reportText(report)).toMatch(
-      /Log: error +<b>.*#\\u0023.*Notes\n.*shop_a: .*The same goes for shop_b\.\n\nNot checked/s,
+      /Log: error +<b>.*#\\u0023.*Notes\n.*shop_a: .*The same problem affects shop_b\.\n\nNot checked/s,
     );
     expect(reportMarkdown(report)).toMatch(/- `` Log: error +<b>\|`x/);
     expect(reportText(report) + reportMarkdown(report)).not.toMatch(/[^\P{Cc}\n]/u);
@@ -91,18 +91,20 @@ describe('the what-if analysis of node failures', () => {
         node: 'swarm-2',
         quorumHolds: true,
         down: [{ service: 'db', seconds: null }],
-        noPlace: [{ service: 'db', reason: 'waits for swarm-2' }],
+        noPlace: [{ service: 'db', reason: 'waits for the node swarm-2' }],
         dataLeft: [{ service: 'db', sources: ['data'] }],
       },
       {
         node: 'swarm-3',
         quorumHolds: true,
         down: [{ service: 'third', seconds: moved }],
-        noPlace: [{ service: 'third', reason: 'tools:local has no digest, and may exist only on this node' }],
+        noPlace: [{ service: 'third', reason: 'the image tools:local has no digest, and may exist only on this node' }],
         dataLeft: [],
       },
     ]);
-    expect(reportText(report)).toMatch(/swarm-2 +holds +db until the node is back +db: waits for swarm-2 +db: data/);
+    expect(reportText(report)).toMatch(
+      /swarm-2 +holds +db is down until the node is back +db: waits for the node swarm-2 +db: data/,
+    );
   });
 });
 

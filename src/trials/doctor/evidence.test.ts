@@ -45,7 +45,7 @@ describe("the doctor's advice for an image that no node can pull", () => {
     [
       'trusts a digest that the registry has resolved',
       { container: pinned, task: { Placement: { Platforms } } },
-      /name is right.*registry is reachable.*\$ docker pull/,
+      /name is correct.*registry is reachable.*\$ docker pull/,
     ],
   ])('doctor explains a failed image pull: it %s', async (_, options, pattern) => {
     const swarm = await testSwarm();
@@ -60,7 +60,7 @@ describe("the doctor's advice for an image that no node can pull", () => {
     const { tasks } = await readAfter(30, swarm);
     await swarm.client.lab.addFault({ kind: 'registry down' });
     await swarm.changeNode(tasks![0]!.NodeID!, { Availability: 'drain' });
-    finds(await readAfter(12, swarm), /although it has run on swarm-\d.*may exist only on/);
+    finds(await readAfter(12, swarm), /although the same image has run on swarm-\d.*may exist only on/);
   });
 });
 
@@ -76,12 +76,12 @@ describe("the doctor's advice for a task without a suitable node", () => {
           ],
         },
       },
-      /its image is only for linux\/arm64\..* Build the image for amd64, or add a node/,
+      /its image is built only for linux\/arm64\..* Build the image for amd64, or add a node/,
     ],
     [
       'names the missing generic resource',
       { Resources: { Reservations: { GenericResources: [{ DiscreteResourceSpec: { Kind: 'GPU', Value: 1 } }] } } },
-      /no node offers GPU\..*node-generic-resources/,
+      /no node offers the resource GPU\..*node-generic-resources/,
     ],
   ])('for a task without a suitable node, doctor %s', async (_, task, pattern) => {
     const swarm = await testSwarm();
@@ -177,7 +177,7 @@ describe("the doctor's warning about a task that moves away from its volume", ()
     finds(
       seen,
       new RegExp(
-        `^warning data-left-behind db: db has moved from ${home}.*First set the availability of ${home}.*undefined$`,
+        `^warning data-left-behind db: The service db has moved from ${home}.*First set the availability of ${home}.*undefined$`,
       ),
     );
     await swarm.changeNode(home, { Availability: 'active' });

@@ -79,13 +79,13 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
 function unknownStorage({ name, swarm }: ServiceView, { from, to, volumes }: Move, fix: Message) {
   return {
     message: say(
-      '{0} has moved from {1} to {2}. Its data in {3} stayed behind, unless the nodes share that storage.',
+      'The service {0} has moved from {1} to {2}. Its data in {3} stayed behind, unless the nodes share that storage.',
       name,
       nodeNameOf(swarm, from),
       nodeNameOf(swarm, to),
       shortList(volumes),
     ),
-    fix: say('Compare the data on both nodes. If it differs: {0}', [fix]),
+    fix: say('Compare the data on both nodes. If the data differs, do this: {0}', [fix]),
   };
 }
 

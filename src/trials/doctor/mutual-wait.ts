@@ -45,7 +45,7 @@ export function withMutualWaits(
         const failure = failures.get(member.ID);
         const awaited = namesOf(waits.get(member)!.filter((other) => members.includes(other)));
         return [
-          say('{0} waits for {1}.', member.Spec.Name, awaited),
+          say('The service {0} waits for {1}.', member.Spec.Name, awaited),
           ...(failure ? [failure.message, ...failure.evidence.slice(0, 1)] : []),
         ];
       }),

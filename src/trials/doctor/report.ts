@@ -44,13 +44,13 @@ export const stackServiceFilter = (stack: string | undefined) =>
 
 const traffic = orInEditor(
   say(
-    "Traffic between nodes wasn't tested. Only a probe (--probe) can find a blocked VXLAN port or an MTU that is too small.",
+    "Traffic between nodes wasn't tested. Only a network probe (--probe) can find a blocked VXLAN port or an MTU that is too small.",
   ),
   say('Traffic between nodes wasn’t tested. Press "Probe the Network…" to find a blocked VXLAN port or a small MTU.'),
 );
 const powerLoss = orInEditor(
   say("The loss of a node wasn't tested. Simulate it on a copy of the swarm with --what-if."),
-  say('The loss of a node wasn’t tested. Press "What If a Node Fails?" to try it on a copy of the swarm.'),
+  say('The loss of a node wasn’t tested. Press "What If a Node Fails?" to test it on a copy of the swarm.'),
 );
 
 /** Builds the doctor's report. Throws if the swarm has no such stack. */
@@ -94,7 +94,7 @@ export function reportOf(
     traffic,
     powerLoss,
     say(
-      'Free disk space wasn\'t checked: run "df" on the nodes. Services without a health check may run but not respond: add a health check.',
+      'Free disk space wasn\'t checked, so run "df" on the nodes. A service without a health check may run but not respond, so add one.',
     ),
   );
   const examined = nodes &&
@@ -134,7 +134,7 @@ export function withoutIgnored(report: Report, spellings: readonly string[], { k
   return {
     ...report,
     findings,
-    unchecked: [...report.unchecked, say('Findings that --ignore leaves out: {0}.', count)],
+    unchecked: [...report.unchecked, say('Number of findings that --ignore hides: {0}.', count)],
   };
 }
 
@@ -159,7 +159,7 @@ export function reportOfSnapshot(
     ...(unknown.length > 0
       ? [
           say(
-            'Services that have too few tasks, and may have finished or failed: {0}. Take a new snapshot.',
+            "These services have too few tasks, and the snapshot doesn't show whether they finished or failed: {0}. Take a new snapshot.",
             shortList(unknown.map(({ subject }) => subject.name)),
           ),
         ]

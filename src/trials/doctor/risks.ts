@@ -174,13 +174,13 @@ function notesOf(risks: readonly Risk[]): Finding[] {
       severity: 'note',
       subject: service ? aboutService(service) : theSwarm,
       message: others
-        ? say('{0}: {1} The same goes for {2}.', name, [message], others)
+        ? say('{0}: {1} The same problem affects {2}.', name, [message], others)
         : say('{0}: {1}', name, [message]),
       evidence: group.map((risk) => say('{0}: {1}', risk.name, [risk.message])),
       fix: orInEditor(
         say('Run "swarmscope check" on the stack file. If you don\'t have the file, export the running stack first.'),
         stack
-          ? say('Open the stack file, where the editor underlines the risk.')
+          ? say('Open the stack file, where the editor underlines the risky setting.')
           : say('Change the settings of the service.'),
       ),
       command: stack ? `swarmscope export ${quoteIfNeeded(stack)}` : undefined,

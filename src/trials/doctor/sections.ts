@@ -56,33 +56,41 @@ function lossTable(losses: readonly PowerLoss[]): Table {
       quorumHolds ? plain(say('holds')) : bad([say('is lost')]),
       bad([...down.map(downLine), ...clients.map(clientLine)]),
       bad(
-        quorumHolds ? noPlace.map(({ service, reason }) => say('{0}: {1}', service, [reason])) : [say('no task moves')],
+        quorumHolds
+          ? noPlace.map(({ service, reason }) => say('{0}: {1}', service, [reason]))
+          : [say('no task can be rescheduled')],
       ),
       bad(dataLeft.map(dataLine)),
     ]),
     legend: say(
-      'Simulated on a copy of the swarm. A service is down while none of its tasks runs. A client that loses its server may go down too.',
+      'These results come from a copy of the swarm. A service counts as down while none of its tasks runs. Services that depend on it may go down too.',
     ),
   };
 }
 
 function withDuration(name: string, { seconds, neverReturns }: Downtime): Message {
-  if (neverReturns) return say('{0} until you restart it', name);
-  return seconds === null ? say('{0} until the node is back', name) : say('{0} for {1} s', name, seconds);
+  if (neverReturns) return say('{0} is down until you restart it', name);
+  return seconds === null
+    ? say('{0} is down until the node is back', name)
+    : say('{0} is down for {1} s', name, seconds);
 }
 
 function downLine(downtime: Downtime): Message {
   const { service, needs } = downtime;
   if (!needs) return withDuration(service, downtime);
-  return say("{0} goes down, and can't reach {1}", service, [withDuration(needs.join(', '), downtime)]);
+  return say("{0} goes down, and can't reach a service that it needs: {1}", service, [
+    withDuration(needs.join(', '), downtime),
+  ]);
 }
 
 const clientLine = (client: Downtime): Message =>
-  say('{0} loses {1}', client.service, [withDuration(client.needs?.join(', ') ?? '', client)]);
+  say("{0} can't reach a service that it needs: {1}", client.service, [
+    withDuration(client.needs?.join(', ') ?? '', client),
+  ]);
 
 function dataLine({ service, sources, lost, mayBeShared }: PowerLoss['dataLeft'][number]): Message {
   const parts = sources.map((source) => {
-    if (lost?.includes(source)) return say('{0} is lost (no named volume)', source);
+    if (lost?.includes(source)) return say('the data in {0} is lost (no named volume)', source);
     return mayBeShared?.includes(source) ? unlessShared(verbatim(source)) : verbatim(source);
   });
   return say('{0}: {1}', service, parts);
@@ -94,7 +102,7 @@ function matrixTable({ network, nodes, cells }: Matrix): Table {
   // With many nodes, the columns are numbered so that the table fits.
   const isWide = nodes.length > 6;
   return {
-    title: say('Probe of {0}', network),
+    title: say('Network probe of {0}', network),
     header: [say('From / to'), ...nodes.map((node, index) => verbatim(isWide ? String(index + 1) : node))],
     rows: cells.map((row, index) => [
       plain(verbatim(isWide ? `${index + 1} ${nodes[index]}` : nodes[index]!)),
@@ -123,6 +131,6 @@ const balancerTable = ({ nodes, virtualIP, mesh }: Matrix): Table => ({
     outcomes[mesh?.nodes[at] ?? 'unknown'],
   ]),
   legend: say(
-    "On each node, a task sends requests to the probe's virtual IP and to the published port of its own node.",
+    "On each node, a test task sends requests to the test service's virtual IP, and to its published port on the same node.",
   ),
 });

@@ -86,7 +86,12 @@ function failed(finding: ServiceFinding, { grace }: Failure): Finding {
   const limit =
     grace === undefined
       ? []
-      : [say('The service had {0} to recover. If a dependency needs longer, raise --grace-period.', durationOf(grace))];
+      : [
+          say(
+            "The service didn't recover within {0}. If it waits for a slow dependency, raise --grace-period.",
+            durationOf(grace),
+          ),
+        ];
   return { ...finding, severity: 'error', evidence: [...finding.evidence, ...limit] };
 }
 
@@ -129,15 +134,21 @@ function basisOf(services: readonly WatchedService[], swarm: Observation): Messa
     .filter(isRunning)
     .reduce((least, task) => Math.min(least, timeInState(task, swarm)), swarm.now);
   const facts = [
-    ...(checked.length > 0 ? [say('passed health checks ({0})', namesOf(checked))] : []),
-    ...(completed.length > 0 ? [say('tasks that exited with 0 ({0})', namesOf(completed))] : []),
+    ...(checked.length > 0 ? [say('health checks that passed ({0})', namesOf(checked))] : []),
+    ...(completed.length > 0 ? [say('tasks that finished with exit code 0 ({0})', namesOf(completed))] : []),
     ...(timed.length > 0
-      ? [say('{0} without a crash ({1}: no health check in the spec)', durationOf(Math.max(0, uptime)), namesOf(timed))]
+      ? [
+          say(
+            'tasks that ran for {0} without a crash (no health check is set in the spec of {1})',
+            durationOf(Math.max(0, uptime)),
+            namesOf(timed),
+          ),
+        ]
       : []),
   ];
   return say(
-    'Services may still fail later. Exit status 0 is based on {0}.',
-    facts.length > 0 ? facts : [say('a stack with no desired tasks')],
+    'Services may still fail later. This command reports success (exit status 0) based on {0}.',
+    facts.length > 0 ? facts : [say('the fact that the stack has no tasks to run')],
   );
 }
 

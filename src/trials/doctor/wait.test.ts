@@ -35,7 +35,7 @@ async function wait(swarm: TestSwarm, client: EngineClient = swarm.client, each?
 
 describe("waiting for a stack's deployment", () => {
   it.each<[string, ServiceOptions, boolean, RegExp, number]>([
-    ['a server', { replicas: 2 }, false, /is well after 3\ds.*is based on 30s without a crash/s, 40],
+    ['a server', { replicas: 2 }, false, /is well after 3\ds.*based on tasks that ran for 30s without a crash/s, 40],
     ['a job', { script: 'sleep 30', Mode: { ReplicatedJob: {} } }, false, /is well after 3\ds/, 40],
     [
       'a one-shot service',
@@ -52,7 +52,7 @@ describe("waiting for a stack's deployment", () => {
       40,
     ],
     ['a crash loop', crash, true, /has failed.*crash-loop.*Log: FATAL: no table.*raise --grace-period/s, 30],
-    ['a task without a node', { on: 'gone' }, true, /no node meets node.hostname==gone/, 15],
+    ['a task without a node', { on: 'gone' }, true, /no node meets the constraint node.hostname==gone/, 15],
     [
       'a job that takes too long',
       { script: 'sleep 999', Mode: { ReplicatedJob: {} } },
@@ -93,7 +93,7 @@ describe("waiting for a stack's deployment", () => {
       UpdateConfig: { Parallelism: 1, FailureAction: 'rollback' } as const,
     });
     await swarm.create('app', checking('true'));
-    expect((await wait(swarm)).text).toMatch(/is based on passed health checks \(app\)\.\n$/);
+    expect((await wait(swarm)).text).toMatch(/based on health checks that passed \(app\)\.\n$/);
     await swarm.update('app', checking('test -e /ready'));
     const { text } = await wait(swarm);
     expect(text).toMatch(
@@ -183,7 +183,7 @@ describe("waiting for a stack's deployment", () => {
     };
     const report = await waitForStack(client, 'shop', { timeout: 600_000, clock: { now: () => polls * 1_000, sleep } });
     expect(reportText(report)).toMatch(
-      /^The stack shop is well[^\n]*\n\nNot checked\n[^\n]*exited with 0 \(app\)\.\n$/,
+      /^The stack shop is well[^\n]*\n\nNot checked\n[^\n]*finished with exit code 0 \(app\)\.\n$/,
     );
     expect(await leaderOf(client)).not.toBe(old);
   });

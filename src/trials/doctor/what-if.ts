@@ -108,13 +108,13 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
 
   const unchecked = [
     say(
-      "The simulation doesn't cover real pull and start times, undeclared connections, or clients that use the node's own address. Drain a node before you reboot it.",
+      "The simulation doesn't know how long real pulls and starts take. It also misses connections that no service declares, and clients that connect to the node's own address. Drain a node before you reboot it.",
     ),
   ];
   if (uncopied.length > 0)
     unchecked.push(
       say(
-        'The effect on {0} is unknown, because their tasks don\'t run in the simulated copy. Find their nodes with "docker service ps".',
+        'The effect on these services is unknown, because their tasks don\'t run in the simulated copy: {0}. Find their nodes with "docker service ps".',
         shortList(uncopied, 20),
       ),
     );
@@ -185,11 +185,11 @@ async function powerOff(
     const image = mayLackImage && localImageOf(stopped[0]!, cluster);
 
     const report = (reason: Message) => noPlace.push({ service: name, reason });
-    if (neverReturns) report(say('its restart policy allows no new task'));
-    else if (image) report(say('{0} has no digest, and may exist only on this node', image));
+    if (neverReturns) report(say("the service's restart policy allows no new task"));
+    else if (image) report(say('the image {0} has no digest, and may exist only on this node', image));
     else if (isReal && finding?.code === 'bind-path-missing')
-      report(say('unless another node has the folders that it mounts (not checked)'));
-    else if (isShort) report(finding?.reason ?? say('still starting at the end of the simulation'));
+      report(say('the service can move only if another node has the folders that it mounts (not checked)'));
+    else if (isShort) report(finding?.reason ?? say('the service was still starting when the simulation ended'));
   }
   return { down, noPlace };
 }

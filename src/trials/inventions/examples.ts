@@ -35,7 +35,7 @@ export async function withExampleDoubts(plan: Plan, options: PlanOptions): Promi
     if (!example) return [];
 
     const message = say(
-      'whether a node can run {0} with the real {1}: no node can run it with the plan’s example value',
+      'Swarmscope doesn’t know whether a node can run {0} with the real {1}. The plan used an example value instead, which no node matches.',
       service,
       [example.what],
     );
@@ -63,7 +63,7 @@ const constraintSeparator = /[\s=!:]+|node\.labels\./;
 function untried(plan: Plan, variables: readonly string[], options: PlanOptions): Plan {
   const { stack, refusal = '', assumed } = plan;
   const message = say(
-    'whether Docker accepts the stack with the real value of {0}. It refuses the plan’s example: {1}',
+    'Swarmscope doesn’t know whether Docker accepts the stack with the real value of {0}. The plan used an example value instead, which Docker refuses: {1}',
     shortList(variables),
     refusal.trim().replaceAll('\n', ' '),
   );

@@ -55,7 +55,7 @@ export async function deploy(
     const isOver = (service.UpdateStatus?.State ?? 'completed') === 'completed';
     const part = cluster?.tasks && !trial.isExact ? rewrittenPart(stored, wanted, names) : undefined;
     if (was !== is && withoutDigest(was) === image && is.includes('@')) {
-      reasons.set(Name, say('the tag now has the digest {0}', is.replace(/.*@(.{19}).*/, '$1')));
+      reasons.set(Name, say('the image’s tag now has the digest {0}', is.replace(/.*@(.{19}).*/, '$1')));
     } else if (was !== is && withoutDigest(was) === is && queriesRegistry(options, image, stored)) {
       const answer = options.registry?.get(image);
       const isPrivate =
@@ -64,14 +64,17 @@ export async function deploy(
         Name,
         isPrivate
           ? say(
-              'without --with-registry-auth, Docker gets no digest for this private image, and removes the digest that the service has now',
+              'without --with-registry-auth, Docker can’t look up this private image’s digest, so it removes the digest from the service',
             )
-          : say('Docker gets no digest for the image, and removes the digest that the service has now'),
+          : say('Docker can’t look up the image’s digest, so it removes the digest from the service'),
       );
     } else if (part && sameSpec({ ...spec.TaskTemplate, Placement: {} }, { ...stored.TaskTemplate, Placement: {} })) {
       reasons.set(
         Name,
-        say('the swarm stores "{0}" in a different form or order, which Docker treats as a change', part),
+        say(
+          'the setting "{0}" is the same, but the swarm has stored it in a different format or order, so Docker treats it as changed',
+          part,
+        ),
       );
       spec = {
         ...spec,

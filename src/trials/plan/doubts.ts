@@ -66,7 +66,7 @@ export function* doubtsOf(
   for (const service of starting) {
     const { name, after, rollout } = service;
     if (isJob(after) && rollout!.capacity.at(-1)!.running > 0)
-      yield specificDoubt('job', name, say('whether the job {0} completes', name));
+      yield specificDoubt('job', name, say('Swarmscope doesn’t know whether the job {0} completes.', name));
     yield* writerDoubts(service, options, rollout!.updates.length > 0);
     yield* passwordDoubts(service, options);
     if (state) continue;
@@ -78,14 +78,14 @@ export function* doubtsOf(
       yield specificDoubt(
         'earlier-failure',
         name,
-        say('whether the new tasks of {0} fail in the same way as its earlier tasks', name),
+        say('Swarmscope doesn’t know whether the new tasks of {0} fail in the same way as its earlier tasks.', name),
       );
     if (cluster && hasUnclearExits(name, cluster))
       yield specificDoubt(
         'earlier-failure',
         name,
         say(
-          "whether {0} is a periodic job, or its image's health check stops it. Set the label swarmscope.one-shot to true for a job, or to false for a server",
+          "Swarmscope doesn’t know whether {0} is a periodic job, or its image's health check stops it. Set the label swarmscope.one-shot to true for a job, or to false for a server.",
           name,
         ),
       );
@@ -101,7 +101,7 @@ export function* doubtsOf(
       'programs',
       programs,
       say(
-        'whether the applications in {0} work: the simulation only imitates {1}',
+        'Swarmscope doesn’t know whether the applications in {0} work, because the simulation only imitates {1}.',
         namesOf(programs),
         imagesOf(programs),
       ),
@@ -118,7 +118,10 @@ export function* doubtsOf(
       yield specificDoubt(
         'history',
         name,
-        say('why tasks of {0} failed or ended: the snapshot has no ended tasks, so take a new one', name),
+        say(
+          'Swarmscope doesn’t know why tasks of {0} failed or ended, because the snapshot has no ended tasks. Take a new snapshot.',
+          name,
+        ),
       );
   }
 }
@@ -171,22 +174,27 @@ export function* settingDoubts(
     yield specificDoubt(
       'program-settings',
       name,
-      say('whether {0} ({1}) works with {2}', name, image, ofProgram.join('; ')),
+      say('Swarmscope doesn’t know whether {0} (image {1}) works with {2}.', name, image, ofProgram.join('; ')),
     );
   const removed = risks.flatMap((risk) => risk.without ?? []);
   if (removed.length > 0)
     yield specificDoubt(
       'removed-settings',
       name,
-      say('whether {0} ({1}) works without {2}', name, image, removed.join('; ')),
+      say('Swarmscope doesn’t know whether {0} (image {1}) works without {2}.', name, image, removed.join('; ')),
     );
   if (ofNodes.length === 0) return;
   yield specificDoubt(
     'node-settings',
     name,
     unproven.size > 0
-      ? say('whether {0} can start on {1} with {2}', name, hostnamesOf([...unproven]), ofNodes.join('; '))
-      : say('whether the nodes can start {0} with {1}', name, ofNodes.join('; ')),
+      ? say(
+          'Swarmscope doesn’t know whether {0} can start on {1} with {2}.',
+          name,
+          hostnamesOf([...unproven]),
+          ofNodes.join('; '),
+        )
+      : say('Swarmscope doesn’t know whether the nodes can start {0} with {1}.', name, ofNodes.join('; ')),
   );
 }
 
@@ -210,7 +218,12 @@ function* healthMountDoubts(
   yield specificDoubt(
     'health-check',
     name,
-    say('whether the health check of {0} passes: it reads {1} in {2}', name, mount.Target!, mount.Source!),
+    say(
+      'Swarmscope doesn’t know whether the health check of {0} passes, because the check reads {1}, which is mounted from {2}.',
+      name,
+      mount.Target!,
+      mount.Source!,
+    ),
   );
 }
 
@@ -228,7 +241,12 @@ export function* portDoubts(
       yield specificDoubt(
         'host-port',
         name,
-        say('whether the host port {0} of {1} is free on {2}', port.PublishedPort, name, hostnamesOf(others)),
+        say(
+          'Swarmscope doesn’t know whether the host port {0} of {1} is free on {2}.',
+          port.PublishedPort,
+          name,
+          hostnamesOf(others),
+        ),
       );
   }
 }
@@ -243,7 +261,11 @@ export function* targetPortDoubts({ name, before, wanted }: ChangedService): Gen
     const isMoved =
       old.some((port) => port.PublishedPort === PublishedPort) && !old.some((port) => port.TargetPort === TargetPort);
     if (isMoved && !mentions(wanted.TaskTemplate.ContainerSpec ?? {}, String(TargetPort)))
-      yield specificDoubt('target-port', name, say('whether {0} listens on the port {1}', name, TargetPort ?? 0));
+      yield specificDoubt(
+        'target-port',
+        name,
+        say('Swarmscope doesn’t know whether {0} listens on the port {1}.', name, TargetPort ?? 0),
+      );
   }
 }
 
@@ -260,13 +282,17 @@ function* imageDoubts(options: ChangeContext, services: readonly TrialService[])
       yield specificDoubt(
         'local-image',
         name,
-        say('whether each node already has the image {0} for {1}, because the registry doesn’t have it', image, name),
+        say(
+          'The registry doesn’t have the image {0} for {1}, and Swarmscope doesn’t know whether each node already has it.',
+          image,
+          name,
+        ),
       );
     if (starts && answer?.kind === 'found' && answer.needsLogin && !options.withRegistryAuth)
       yield specificDoubt(
         'private-image',
         name,
-        say('whether the nodes have a login to pull {0} for {1}', image, name),
+        say('Swarmscope doesn’t know whether the nodes have a login to pull {0} for {1}.', image, name),
       );
     if (answer && answer.kind !== 'unknown') continue;
     if (isPresent && !image.includes('@')) {
@@ -279,7 +305,12 @@ function* imageDoubts(options: ChangeContext, services: readonly TrialService[])
       yield specificDoubt(
         'new-image',
         name,
-        say('whether the registry has {0} for {1}: it answered "{2}"', image, name, answer.why),
+        say(
+          'Swarmscope doesn’t know whether the registry has {0} for {1}. The registry answered "{2}".',
+          image,
+          name,
+          answer.why,
+        ),
       );
     else added!.push(service);
   }
@@ -287,14 +318,14 @@ function* imageDoubts(options: ChangeContext, services: readonly TrialService[])
     yield standing(
       'new-images',
       added!,
-      say('whether the registry has {0}, for the platforms of the nodes', imagesOf(added!)),
+      say('Swarmscope doesn’t know whether the registry has {0} for the platforms of the nodes.', imagesOf(added!)),
     );
   if (present!.length === 0) return;
   const moved = say(
-    'whether a tag now points to a different image in the registry, which would replace the tasks: {0}',
+    'Swarmscope doesn’t know whether these tags now point to different images in the registry: {0}. If one does, the deployment replaces the tasks that use it.',
     imagesOf(present!),
   );
-  yield standing('moved-tags', present!, why ? say('{0} (the registry gave no answer: {1})', [moved], why) : moved);
+  yield standing('moved-tags', present!, why ? say('{0} The registry gave no answer: {1}', [moved], why) : moved);
 }
 
 function* contentDoubts({ stack, loaded, cluster }: ChangeContext): Generator<Doubt> {
@@ -312,7 +343,7 @@ function* contentDoubts({ stack, loaded, cluster }: ChangeContext): Generator<Do
       'contents',
       [],
       say(
-        'whether a file differs from the deployed {0}, in which case Docker refuses the deployment',
+        'Swarmscope doesn’t know whether your files still match the contents of the deployed {0}. If they don’t, Docker refuses the deployment.',
         shortList(unread, maxNames),
       ),
     );
@@ -323,7 +354,10 @@ export function hiddenValueDoubts(hidden: ReadonlyMap<string, string>): Doubt[] 
   const values = [...hidden].slice(0, maxNames).map(([service, names]) => verbatim(`${names} (${service})`));
   const services = [...hidden.keys()].map((name) => ({ name }));
   if (hidden.size > maxNames) values.push(say('and {0} more', hidden.size - maxNames));
-  const message = say('whether these values change, because the snapshot hides them: {0}', values);
+  const message = say(
+    'Swarmscope doesn’t know whether these values change, because the snapshot hides them: {0}.',
+    values,
+  );
   return hidden.size > 0 ? [standing('hidden-values', services, message)] : [];
 }
 
@@ -341,6 +375,11 @@ export const spellingDoubts = (services: readonly TrialService[], meant: Readonl
       specificDoubt(
         'image-name',
         name,
-        say('whether there is an image {0} (did you mean {1}?) for {2}', image, meant[image]!, name),
+        say(
+          'Swarmscope doesn’t know whether there is an image {0} for {2}. Did you mean {1}?',
+          image,
+          meant[image]!,
+          name,
+        ),
       ),
     );

@@ -62,7 +62,7 @@ describe('how plan judges the settings of a service', () => {
     const found = await plan(web(service), await swarmWith(web()));
     expect([planSucceeds(found), found.failures!.length]).toEqual([false, 1]);
     expect(planText(found).split(error)).toHaveLength(2);
-    expect(planText(found)).not.toMatch(/Wrong in the files|Correct the cause|fix its cause/);
+    expect(planText(found)).not.toMatch(/Errors in the stack files|Correct the cause|fix its cause/);
   });
 
   it('plan lists a new sysctl as unchecked for the nodes on which no task runs with it yet', async () => {
@@ -72,7 +72,7 @@ describe('how plan judges the settings of a service', () => {
     });
     const cluster = await swarmWith(stack({}));
     expect(specificOf(await plan(stack({ sysctls }), cluster))).toEqual([
-      'whether shop_api can start on swarm-2 with sysctls: net.core.somaxconn=1024',
+      'Swarmscope doesn’t know whether shop_api can start on swarm-2 with sysctls: net.core.somaxconn=1024.',
     ]);
     expect(isCertain(await plan(stack({ sysctls, ...on('swarm-1'), ...changed }), cluster))).toBe(true);
   });
@@ -91,7 +91,10 @@ describe('how plan judges the settings of a service', () => {
       'standing moved-tags',
     ]);
     const other = await plan(stack({ user: '1000' }), cluster);
-    expect([other.doubts[0], isCertain(other)]).toEqual(['whether shop_a (acme/a:1) works with user: 1000', false]);
+    expect([other.doubts[0], isCertain(other)]).toEqual([
+      'Swarmscope doesn’t know whether shop_a (image acme/a:1) works with user: 1000.',
+      false,
+    ]);
   });
 
   it('plan trusts a log driver that a running task uses, and still reports another certain failure', async () => {
@@ -141,7 +144,7 @@ describe("plan's verdict agrees with its details", () => {
         web(proxy, { networks, configs: { site: { file: 'site.conf' } } }),
         await swarmWith(web({}, { networks })),
       );
-      expect([planSucceeds(found), /legacy.*assumes that a standalone/.test(planText(found))]).toEqual([
+      expect([planSucceeds(found), /legacy.*assumes that it is a standalone/.test(planText(found))]).toEqual([
         attachable,
         attachable,
       ]);
@@ -164,13 +167,13 @@ describe("plan's verdict agrees with its details", () => {
     const flaws = unlinked.flaws!.map((flaw) => ({ ...flaw, isRepeated: false }));
     expect(verdictText({ ...unlinked, brokenConnections: [], flaws })).toMatch(/but the files have an error$/);
     const guess = await plan(web({ environment: { DB_URL: 'postgres://legacy:5432/x' } }), cluster);
-    expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This is a guess/s);
+    expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This finding may be wrong/s);
     const deploy = { mode: 'global', update_config: { order: 'start-first' } };
     const later = {
       services: { edge: { image: 'nginx', ports: [{ target: 80, published: 80, mode: 'host' }], deploy } },
     };
     expect(planText(await plan(later, cluster))).toMatch(
-      /would work.*a later one can be: Updates of "edge" never finish/s,
+      /would work.*it can affect a later one: Updates of "edge" never finish/s,
     );
   });
 
@@ -201,7 +204,7 @@ describe("plan's warnings about data that is left behind", () => {
     const cluster = await swarmWith(stack(on('swarm-1')));
     const moved = await plan(stack(on('swarm-2')), cluster);
     expect(planText(moved)).toMatch(
-      /but data stays behind\n.*leaves swarm-1, and its volume shop_data stays behind.*Goes down/s,
+      /but data stays behind\n.*moves away from swarm-1, but its volume shop_data stays behind.*Goes down/s,
     );
     expect([planSucceeds(moved), isCertain(moved)]).toEqual([true, false]);
     const left = async (next: object) =>
@@ -268,7 +271,9 @@ describe("plan's queries to an image registry", () => {
     expect(dropped.services).toMatchObject([
       { change: 'replace', reason: expect.stringContaining('--with-registry-auth') },
     ]);
-    expect(specificOf(dropped)).toEqual(['whether the nodes have a login to pull acme/web:1 for shop_web']);
+    expect(specificOf(dropped)).toEqual([
+      'Swarmscope doesn’t know whether the nodes have a login to pull acme/web:1 for shop_web.',
+    ]);
     expect((await planned(cluster, web(), answer, true)).services![0]!.change).toBe('none');
   });
 

@@ -38,7 +38,9 @@ function doubts(old: string, now: string, { on = ['a'], isReplaced = true } = {}
     ...writerDoubts(service, { cluster }, isReplaced),
     ...targetPortDoubts(service),
   ]
-    .map(({ message }) => english(message).replace(/^whether (api (\(IMAGE\) works )?)?/, ''))
+    .map(({ message }) =>
+      english(message).replace(/^Swarmscope doesn’t know whether (api (\(image IMAGE\) works )?)?|\.$/g, ''),
+    )
     .join(' | ');
 }
 
@@ -174,8 +176,8 @@ describe('plan lists a changed setting as a risk only if the change can break th
   it('plan lists a health check that reads a volume as a risk, unless it already passes on every node', () => {
     const reads = (file: string) => `volumes: ["data:/data"], healthcheck: {test: "test -f /data/${file}"}`;
     expect(doubts(reads('a'), reads('a'), { on: ['a', 'b'] })).toBe('');
-    expect(doubts(reads('a'), reads('a'))).toMatch(/reads \/data in s_data/);
-    expect(doubts(reads('a'), reads('b'), { on: ['a', 'b'] })).toMatch(/reads \/data in s_data/);
+    expect(doubts(reads('a'), reads('a'))).toMatch(/reads \/data, which is mounted from s_data/);
+    expect(doubts(reads('a'), reads('b'), { on: ['a', 'b'] })).toMatch(/reads \/data, which is mounted from s_data/);
   });
 
   it('plan lists an unchanged bind mount as a risk on the nodes where no task uses it yet', () => {
@@ -191,7 +193,7 @@ describe("plan's risk of two tasks that write to the same files", () => {
   const first = (more = '') => `deploy: {update_config: {order: start-first}, ${more}}`;
 
   it.each([
-    ['data:/data', first(), /new task of api can use s_data .*start-first/],
+    ['data:/data', first(), /start-first.*new task of api can use s_data /],
     ['slot:/data', first(), /start-first/],
     ['/srv/db:/data', first(), /can use \/srv\/db/],
     ['data:/data', 'deploy: {replicas: 3}', /two tasks of api can use s_data/],

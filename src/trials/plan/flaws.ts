@@ -164,15 +164,16 @@ function adjustSeverity({ code, severity, message }: Diagnostic, plan: Plan): Pi
   if (code === 'unknown-name')
     return {
       severity: 'warning',
-      message: say('{0} This is a guess: a standalone container or a DNS server may provide this host name.', [
-        message,
-      ]),
+      message: say(
+        '{0} This finding may be wrong, because a standalone container or a DNS server may provide this host name.',
+        [message],
+      ),
     };
   if (plan.isUntried && isStartError({ severity, code })) return { severity: 'warning', message };
   if (planSucceeds(plan) && isStartError({ severity, code }))
     return {
       severity: 'warning',
-      message: say('This deployment isn’t affected, but a later one can be: {0}', [message]),
+      message: say('This problem doesn’t affect this deployment, but it can affect a later one: {0}', [message]),
     };
   return { severity, message };
 }

@@ -80,16 +80,16 @@ describe("deciding whether a simulated program's exit is certain", () => {
     ["this isn't simulated", {}, /^runs program: .*keeps running/],
     ['connect: timed out', {}, /^runs program/],
     ['cat: /proc/x: No such file', {}, /^runs program: .*finds \/proc\/x/],
-    ["cat: can't open '/data/x': No such file", { Mounts }, /^runs program: .*finds \/data\/x:/],
+    ["cat: can't open '/data/x': No such file", { Mounts }, /^runs program: .*finds \/data\/x\./],
     ["cat: can't open '/database/x': No such file", { Mounts }, /^sure/],
     ['cat: /data/x: No such file', { Mounts: [{ Type: 'tmpfs', Target: '/data' }] }, /^sure/],
     ['bad certificate', { Configs }, /^runs program/],
     ['bad certificate', {}, /^sure/],
     [missing, { Configs }, /^sure/],
-    [missing, { Configs, Image: 'acme/nginx' }, /finds \/certs\/a\.pem:/],
-    [missing, { Configs, Args: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
-    [missing, { Configs, Command: ['make-certificate'] }, /finds \/certs\/a\.pem:/],
-    [missing, { Configs: [script], Mounts }, /finds \/certs\/a\.pem:/],
+    [missing, { Configs, Image: 'acme/nginx' }, /finds \/certs\/a\.pem\./],
+    [missing, { Configs, Args: ['make-certificate'] }, /finds \/certs\/a\.pem\./],
+    [missing, { Configs, Command: ['make-certificate'] }, /finds \/certs\/a\.pem\./],
+    [missing, { Configs: [script], Mounts }, /finds \/certs\/a\.pem\./],
   ])('guessFor decides whether an exit with the output "%s" is certain for %j', (output, container, expected) => {
     expect(guess({ output }, of(container))).toMatch(expected);
   });
@@ -108,8 +108,8 @@ describe("deciding whether a simulated program's exit is certain", () => {
     ['tasks.other_api', 'open', 'sure'],
     ['db.open', 'open', 'sure'],
     ['legacy', 'closed', 'sure'],
-    ['legacy', 'open', 'runs name: whether api can resolve legacy and a warning'],
-    ['api.example.com', 'closed', 'runs name: whether api can resolve api.example.com'],
+    ['legacy', 'open', 'runs name: Swarmscope doesn’t know whether api can resolve legacy. and a warning'],
+    ['api.example.com', 'closed', 'runs name: Swarmscope doesn’t know whether api can resolve api.example.com.'],
   ])(
     'guessFor decides whether the unresolved name %s on the network %s is a certain failure',
     (host, Target, expected) => {

@@ -60,9 +60,11 @@ function guessForInvention(
 
   const invention = inventionBehind(task, inventions);
   if (invention) {
-    const doubt = say('whether {0} works with the real {1}: it fails with the plan’s example value', name, [
-      invention.what,
-    ]);
+    const doubt = say(
+      'Swarmscope doesn’t know whether {0} works with the real {1}. The plan used an example value instead, and the service fails with it.',
+      name,
+      [invention.what],
+    );
     return { service: name, kind, waives, doubt: specificDoubt('stand-in', name, doubt) };
   }
 
@@ -74,7 +76,7 @@ function guessForInvention(
   if (!program) return undefined;
 
   const doubt = say(
-    'whether {0} has the command {1}, which the simulation of the image {2} lacks',
+    'Swarmscope doesn’t know whether {0} has the command {1}. The simulation of the image {2} lacks it.',
     name,
     program,
     image,
@@ -120,12 +122,16 @@ function guessForGap(
     if (!isAttachable && !host.includes('.')) return undefined;
     const warning = isAttachable
       ? say(
-          '{0} needs the name {1}, which no service has. The plan assumes that a standalone container has it.',
+          '{0} connects to the host {1}, but no service has that name. The plan assumes that it is a standalone container.',
           name,
           host,
         )
       : undefined;
-    return { ...guess, warning, doubt: specificDoubt('name', name, say('whether {0} can resolve {1}', name, host)) };
+    return {
+      ...guess,
+      warning,
+      doubt: specificDoubt('name', name, say('Swarmscope doesn’t know whether {0} can resolve {1}.', name, host)),
+    };
   }
   const file = missingFileIn(output);
   const isGap =
@@ -134,13 +140,20 @@ function guessForGap(
   if (!isGap) return undefined;
   const doubt = isUnhealthy
     ? say(
-        'whether the health check of {0} passes: it doesn’t pass in the simulation, which only imitates {1}',
+        'Swarmscope doesn’t know whether the health check of {0} passes. It doesn’t pass in the simulation, which only imitates {1}.',
         name,
         image,
       )
     : file
-      ? say('whether {0} finds {1}: in the simulation, its process exits because that file is missing', name, file)
-      : say('whether {0} keeps running: its process needs something that the simulation doesn’t have', name);
+      ? say(
+          'Swarmscope doesn’t know whether {0} finds {1}. In the simulation, its process exits because that file is missing.',
+          name,
+          file,
+        )
+      : say(
+          'Swarmscope doesn’t know whether {0} keeps running, because its process uses a feature that isn’t simulated.',
+          name,
+        );
   return { ...guess, doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', name, doubt) };
 }
 

@@ -46,7 +46,12 @@ export function explainPortRace(refusal: string, options: PlanOptions): { doubt:
   const move = moves.find(({ port }) => refusal.includes(`port '${port}' is already in use`));
   if (!move || !hasWorkingOrder(moves)) return undefined;
   const [from, to] = [scopedName(options.stack, move.from), scopedName(options.stack, move.to)];
-  const message = say('whether {0} frees the port {1} before {2} asks for it', from, move.port, to);
+  const message = say(
+    'Swarmscope doesn’t know whether {0} frees the port {1} before {2} asks for it.',
+    from,
+    move.port,
+    to,
+  );
   return {
     doubt: { kind: 'specific', code: 'service-order', services: [from, to], message },
     advice: say(

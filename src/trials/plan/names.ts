@@ -88,7 +88,7 @@ export function lostNameDoubts(trial: TrialCluster, before: KnownNames, lost: re
     ...new Set(open.map((each) => each[key])),
   ]);
   const message = say(
-    'whether {0} still works without the names that no longer resolve: {1}',
+    'Swarmscope doesn’t know whether {0} needs these host names, which no longer resolve after the deployment: {1}.',
     shortList(services),
     shortList(names),
   );

@@ -135,7 +135,7 @@ const emptied = (cluster: ClusterView, loaded: LoadedStack, stack: string, env: 
     variable,
     services,
     message: say(
-      'The variable {0} isn’t set, so a value of the running stack becomes empty: {1}. docker stack deploy doesn’t read .env.',
+      'The variable {0} isn’t set, so the deployment would clear these settings of the running stack: {1}. docker stack deploy doesn’t read .env.',
       variable,
       places,
     ),
@@ -182,7 +182,7 @@ export const defaultedValues = (
     variable,
     services,
     message: say(
-      'The variable {0} isn’t set, so its default replaces a different value in the running stack: {1}. docker stack deploy doesn’t read .env.',
+      'The variable {0} isn’t set, so its default overwrites the current value in the running stack: {1}. docker stack deploy doesn’t read .env.',
       variable,
       places,
     ),

@@ -185,7 +185,7 @@ describe('the verdict of a plan', () => {
     const cluster = await swarmAfter(web(service, { secrets, volumes: { data: {} } }));
     const found = await plan(web({ ...service, healthcheck: { test: 'test -f /data/ready' } }, edits), cluster);
     expect(planSucceeds(found)).toBe(true);
-    expect(found.doubts.join()).toMatch(/reads \/data in shop_data.*secret shop_key/);
+    expect(found.doubts.join()).toMatch(/reads \/data, which is mounted from shop_data.*secret shop_key/);
     expect(found.warnings!.map(({ code }) => code)).toEqual(['ignored-network-edit', 'ignored-volume-edit']);
   });
 

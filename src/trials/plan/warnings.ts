@@ -59,7 +59,7 @@ function* ignoredNetworkEdits({ stack = '', loaded, cluster }: ChangeContext): G
     ];
     if (edits.length === 0) continue;
     const message = say(
-      'The network {0} exists, so Docker ignores these edits: {1}. Give the network a new name to apply them.',
+      'The network {0} already exists, so Docker ignores changes to these settings: {1}. Give the network a new name to apply the changes.',
       wanted.Name,
       edits.join(', '),
     );
@@ -100,7 +100,7 @@ function* ignoredVolumeEdits(
     ];
     if (edits.length === 0) continue;
     const message = say(
-      'Nodes that have the volume {0} ignore these edits: {1}. Give the volume a new name to apply them.',
+      'Nodes that already have the volume {0} ignore changes to these settings: {1}. Give the volume a new name to apply the changes.',
       name,
       edits.join(', '),
     );
@@ -135,7 +135,7 @@ function* heldPorts({ cluster }: ChangeContext, services: readonly TrialService[
       yield {
         code: 'held-port',
         message: say(
-          '{0} publishes the port {1}, which the container {2} already uses on the manager.',
+          'The service {0} publishes the port {1}, which the container {2} already uses on the manager.',
           name,
           held.port,
           held.container,
@@ -171,7 +171,7 @@ function* staleProxies(
         ? 'docker.lbswarm'
         : 'swarm.lbswarm';
     const message = say(
-      'Requests to {0} can fail during the update: Traefik ({1}) refreshes its task list every {2}, and sends requests to stopped tasks until then. With the label traefik.{3}=true it uses the virtual IP.',
+      'Requests to {0} can fail during the update: Traefik ({1}) refreshes its task list every {2}, and sends requests to stopped tasks until then. To avoid that, add the label traefik.{3}=true, which makes Traefik use the virtual IP.',
       name,
       proxy.Name,
       period.replace(/\d$/, '$&s'),

@@ -47,7 +47,7 @@ it.each([false, true])('an idle swarm causes no trials (real: %s)', async (isRea
   await pass(3_600_000);
   expect(runTrial).not.toHaveBeenCalled();
   expect(connections.state.status).toBe('current');
-  expect(connections.state.note).toBe(isReal ? 'Tried on a copy of the swarm 2 min ago.' : '');
+  expect(connections.state.note).toBe(isReal ? 'Tested on a copy of the swarm 2 min ago.' : '');
 
   await deploy(sound);
   expect(runTrial).toHaveBeenCalled();
@@ -177,7 +177,10 @@ it("the results are outdated while a real swarm's manager doesn't answer", async
   const { deploy, direct, connections } = await openLiveSwarm(true);
   await deploy(sound);
   await direct.lab.power('swarm-1', 'off');
-  expect(await connections.whenCurrent()).toMatchObject({ status: 'outdated', note: expect.stringMatching(/be read/) });
+  expect(await connections.whenCurrent()).toMatchObject({
+    status: 'outdated',
+    note: expect.stringMatching(/can't read the swarm/),
+  });
 });
 
 it('a failed trial drops the old results and says why', async () => {

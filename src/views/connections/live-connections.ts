@@ -330,7 +330,7 @@ export class LiveConnections {
 
     const origin = model.simulated ? '' : originText(began);
     const outdated = (why: string) => ({ status: 'outdated', tried, note: `${why} ${origin}`.trim() }) as const;
-    if (model.connection.outage) return outdated(t("Outdated: the swarm can't be read."));
+    if (model.connection.outage) return outdated(t("Outdated: Swarmscope can't read the swarm right now."));
     if (revision !== this.#revision) return outdated(t('Outdated: testing the connections again…'));
     return { status: 'current', tried, note: origin };
   }
@@ -350,6 +350,6 @@ export class LiveConnections {
 }
 
 function originText(began: number): string {
-  if (Date.now() - began < 60_000) return t('Tried on a copy of the swarm less than a minute ago.');
-  return t('Tried on a copy of the swarm {0} ago.', age(new Date(began).toISOString(), new Date().toISOString()));
+  if (Date.now() - began < 60_000) return t('Tested on a copy of the swarm less than a minute ago.');
+  return t('Tested on a copy of the swarm {0} ago.', age(new Date(began).toISOString(), new Date().toISOString()));
 }

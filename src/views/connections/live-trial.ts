@@ -41,7 +41,7 @@ export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Pr
   const confirmSuccess = (connection: TriedConnection) =>
     isExact || trial.faults.length === 0
       ? connection
-      : withdrawn(connection, say('The swarm is too large to be copied with its faults.'));
+      : withdrawn(connection, say('The swarm is too large to test its connections while simulated faults are active.'));
 
   const confirmFailure = (connection: TriedConnection) => {
     const waiting = servicesOn(connection).find((name) => unsettled.has(name));

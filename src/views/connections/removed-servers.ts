@@ -49,6 +49,10 @@ const containerOf = ({ services }: TriedSwarm, { service }: TriedConnection): st
 function withoutServer(connection: TriedConnection): TriedConnection {
   const { service, host, port, leadsTo = [] } = connection;
   const cause = say('The name {0} belonged to {1}, which was removed.', host, leadsTo.join(', '));
-  const fix = say('Create that service again, or remove the name {0} from {1}.', host, service);
+  const fix = say(
+    'Create the removed service again, or remove the host name {0} from the settings of {1}.',
+    host,
+    service,
+  );
   return { ...connection, ...fails('unknown-name', cause, fix), isPartial: undefined, hops: [{ host, port }] };
 }

@@ -21,10 +21,12 @@ it("the DNS panel shows a service's virtual IP, and the tasks behind it with the
 it('the DNS panel does a reverse lookup of an IP address, and names its owner', async () => {
   const [vip] = (await panel.ask('web')).targets;
   const { address, node } = vip!.behind![1]!;
-  expect((await panel.ask(address)).sentence).toBe(`${address} belongs to web.2 on ${node}.`);
+  expect((await panel.ask(address)).sentence).toBe(`The address ${address} belongs to web.2 on ${node}.`);
   expect((await panel.ask(vip!.address)).sentence).toBe(`${vip!.address} is the virtual IP of web.`);
-  expect((await panel.ask(address, { from: 'shop_db' })).causes[0]?.text).toMatch(/is on front, and shop_db.1 isn’t/);
-  expect((await panel.ask('10.0.1.200')).sentence).toContain('no known owner on front');
+  expect((await panel.ask(address, { from: 'shop_db' })).causes[0]?.text).toMatch(
+    /is on the network front, and shop_db.1 isn’t/,
+  );
+  expect((await panel.ask('10.0.1.200')).sentence).toContain('an address on front that belongs to no known container');
   expect((await panel.ask('2001:db8::1')).sentence).toContain('outside the swarm');
 });
 
@@ -41,8 +43,8 @@ it.each([
   ['shop-api-1', 'The stack shop', 'Look Up shop_api'],
   ['api.shop', 'The stack shop', 'Look Up shop_api'],
   ['prod_api', 'The stack shop', 'Look Up shop_api'],
-  ['web.shop_back', 'On front, the network that both share', 'Look Up web'],
-  ['web.2', 'ends in its ID', expect.stringMatching(/^Look Up web\.2\.\w{25}$/)],
+  ['web.shop_back', 'On the shared network front', 'Look Up web'],
+  ['web.2', 'ends in the task’s ID', expect.stringMatching(/^Look Up web\.2\.\w{25}$/)],
   ['mailserver', 'No service, alias or container', undefined],
 ])("the DNS panel explains why %s doesn't resolve, and offers a fix if there is one", async (name, cause, label) => {
   const { isGood, causes } = await panel.ask(name);

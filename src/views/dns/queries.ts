@@ -117,7 +117,7 @@ export async function askDns(
     trace: traceText(first.trace, t),
     outcome: isOpen ? t('unknown') : dnsOutcome(first.reply),
     distribution: question.times > 1 ? countDnsReplies(replies) : undefined,
-    ...(held && { note: t('The client caches this answer {0}.', lifetimeText(held, held.at)) }),
+    ...(held && { note: cachingNote(held) }),
     replies,
   };
 }
@@ -130,8 +130,15 @@ export function answerWithoutAsker(question: Question, service: Service, directo
   return { question, asker: '', answeredAt: Date.now(), finding, text: '', trace: [], outcome: '' };
 }
 
-function lifetimeText({ until }: CachedReply, now: Micros): string {
-  return Number.isFinite(until) ? t('for {0} s', Math.ceil((until - now) / second)) : t('forever');
+function cachingNote({ at, until }: CachedReply): string {
+  if (!Number.isFinite(until)) return t('The client caches this answer forever.');
+  return t('The client caches this answer for {0} s.', Math.ceil((until - at) / second));
+}
+
+function cacheAgeText({ at, until }: CachedReply, now: Micros): string {
+  const age = Math.floor((now - at) / second);
+  if (!Number.isFinite(until)) return t('cached {0} s ago, never expires', age);
+  return t('cached {0} s ago, still valid for {1} s', age, Math.ceil((until - now) / second));
 }
 
 /** Builds the answer from the client's cache, which may be stale, without a new query. */
@@ -148,8 +155,7 @@ async function fromCache(
   const present = await textWithOwners(truth, view);
   const stale = answerText(truth) !== answerText(kept.reply);
   const finding = await explainDnsReply(question, kept, view);
-  const age = Math.floor((now - kept.at) / second);
-  const detail = t('cached {0} s ago, still valid {1}', age, lifetimeText(kept, now));
+  const detail = cacheAgeText(kept, now);
   const place = t('Container {0}', shortName(asker));
   const replies = Array.from({ length: question.times }, () => kept.reply);
   return {
@@ -170,8 +176,12 @@ async function fromCache(
     outcome: dnsOutcome(kept.reply),
     distribution: question.times > 1 ? countDnsReplies(replies) : undefined,
     note: stale
-      ? t('From the client’s cache ({0}). It is out of date: the DNS now answers {1}.', detail, present)
-      : t('From the client’s cache ({0}). The DNS gives the same answer.', detail),
+      ? t(
+          'This answer comes from the client’s cache ({0}). It is out of date: the DNS now answers {1}.',
+          detail,
+          present,
+        )
+      : t('This answer comes from the client’s cache ({0}). The DNS gives the same answer.', detail),
     stale,
     replies,
   };
@@ -210,7 +220,7 @@ async function askEach(
       if (error instanceof EngineApiError && error.status === 404) return undefined;
       throw error;
     });
-  const absent = by === 'node' ? t('no container on these networks') : t('no running task');
+  const absent = by === 'node' ? t('the node has no container on these networks') : t('no running task');
   const answers: Omit<NodeAnswer, 'differs'>[] = [];
   const rows = [...askers].sort(([a], [b]) => byName(a, b));
   const fromCopy = resolver.real && (await Promise.all(rows.map(([, asker]) => asker && ask(asker))));

@@ -25,7 +25,7 @@ it("on a real swarm, the DNS panel predicts the answer with the swarm's addresse
   const { answers } = await panel.client.lab.lookUp({ from: 'client', name: 'web' });
   expect(answer).toMatchObject({ expectedOn: 'prod', finding: { targets: [{ address: answers[0]!.data }] } });
   expect(answer!.finding!.targets[0]!.behind).toHaveLength(3);
-  expect(answer!.finding!.causes[0]?.text).toContain('No connection to web:80 was tried');
+  expect(answer!.finding!.causes[0]?.text).toContain('No connection to web:80 was tested');
   expect(JSON.stringify(answer!.trace)).not.toContain('learned');
   expect(await panel.client.lab.journal()).toBe(before);
 });
@@ -58,7 +58,7 @@ it("the DNS panel compares a real swarm's answer with the predicted one", async 
     job.mockResolvedValueOnce({ rcode: 'NOERROR', answers, text: '' });
     return (await panel.press('askForReal', 'tasks.web')).history[0]?.real?.verdict.text;
   };
-  expect(await verdict(all.reverse())).toBe('The real answer matches the expected one.');
+  expect(await verdict(all.reverse())).toBe('The real swarm’s DNS answer matches the simulated one.');
   expect(await verdict(all.slice(1))).toMatch(/differs/);
 });
 

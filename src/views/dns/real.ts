@@ -104,7 +104,7 @@ export async function compareWithExpected(
 
 function verdictOf(expected: DnsReply, real: Reply, { node }: Asker): Cause {
   if (answerText(expected) === answerText(real))
-    return { text: t('The real answer matches the expected one.'), isNote: true };
+    return { text: t('The real swarm’s DNS answer matches the simulated one.'), isNote: true };
   if (expected.answers.length === 0)
     return {
       text: t('The simulated copy doesn’t know this name, so it can’t confirm the real DNS answer.'),
@@ -116,14 +116,14 @@ function verdictOf(expected: DnsReply, real: Reply, { node }: Asker): Cause {
   if (isFull && real.answers.length > 0 && real.answers.every(({ data }) => known.has(data)))
     return {
       text: t(
-        'The returned addresses are as expected. The remaining addresses weren’t checked, because long DNS answers are truncated over UDP.',
+        'The real swarm returned expected addresses, but only some of them, because long DNS answers are truncated over UDP. The remaining addresses weren’t checked.',
       ),
       isNote: true,
     };
   return {
-    text: t('The real answer differs from the expected one.'),
+    text: t('The real swarm’s DNS answer differs from the simulated one.'),
     advice: t(
-      'If no task has changed meanwhile, {0} has missing or stale DNS records. Check port 7946 between the nodes.',
+      'Unless a task has just started or stopped, the node {0} has missing or stale DNS records. Check port 7946 between the nodes.',
       node,
     ),
   };

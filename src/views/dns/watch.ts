@@ -126,7 +126,11 @@ export class NameWatch {
     const { name, type, cache } = this.question;
     const look = await this.#options.findAsker();
     if (!look) {
-      this.#addLine('', t('Waiting, because the container that sent the DNS query no longer exists.'), true);
+      this.#addLine(
+        '',
+        t('The DNS query can’t be repeated right now, because the container that sent it no longer exists.'),
+        true,
+      );
       return undefined;
     }
     const { resolver, view } = look;

@@ -67,12 +67,14 @@ const rules: readonly Rule[] = [
   },
   {
     match: /service update paused|service rollback paused/,
-    advice: () => ({ text: t('Check the failed tasks, then update again to continue, or roll back.') }),
+    advice: () => ({ text: t('Check the failed tasks. Then update the service again to continue, or roll it back.') }),
   },
   {
     match: /^this is the past/,
     advice: () => ({
-      text: t('If you continue from this moment, the timeline still keeps the later events.'),
+      text: t(
+        'If you continue the simulation from this earlier moment, you can still return to the later events from the timeline.',
+      ),
       command: { title: t('Back to Now'), id: 'swarmscope.backToNow' },
     }),
   },
@@ -82,7 +84,7 @@ const rules: readonly Rule[] = [
   },
   {
     match: /Cannot connect to the Docker daemon/,
-    advice: () => ({ text: t('The node is off, or no node has this name. Power it on.') }),
+    advice: () => ({ text: t('The node is off, or no node has this name. Check the name, and power the node on.') }),
     onReal: () => ({
       text: t('Check that Docker is running on that host and is reachable from this machine, then reconnect.'),
       command: { title: t('Reconnect'), id: 'swarmscope.reconnect' },

@@ -15,9 +15,9 @@ export function explanationPage(name: string, explanation: TaskExplanation, isRe
     rankTable(explanation),
     isReal &&
       t(
-        'This is a real swarm. Swarmscope ran the scheduler’s filters on the nodes as they are now, without cluster volumes.',
+        'Docker doesn’t record its scheduling decisions, so Swarmscope ran the scheduler’s filters on the current nodes of this real swarm. It didn’t check cluster volumes.',
       ),
-    `*${escapeMarkdown(t('As of {0} (simulated time).', formatDateTime(explanation.at)))}*`,
+    `*${escapeMarkdown(t('This page shows the state at {0} (simulated time).', formatDateTime(explanation.at)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')
@@ -27,11 +27,11 @@ export function explanationPage(name: string, explanation: TaskExplanation, isRe
 function verdict({ outcome, chosen }: TaskExplanation, isReal: boolean, hostname = ''): string {
   const bold = `**${escapeMarkdown(hostname)}**`;
   if (outcome === 'pending')
-    return t('No node passes all of the scheduler’s filters. The task waits until something changes.');
+    return t('No node passes all of the scheduler’s filters. The task waits until a suitable node is available.');
   if (outcome === 'not scheduled') return t('The scheduler has not placed this task.');
   if (outcome === 'confirmed' || chosen?.by === 'preassigned') {
     return t(
-      'This task of a global service belongs to {0}. The scheduler only checked that this node can run the task.',
+      'The service is global, so this task was created for the node {0}. The scheduler only checked that this node can run it.',
       bold,
     );
   }
@@ -46,7 +46,7 @@ function verdict({ outcome, chosen }: TaskExplanation, isReal: boolean, hostname
       return t('The scheduler chose {0}, because it ran the fewest tasks in total.', bold);
     case 'spread preference':
       return t(
-        'The scheduler chose {0}, because the spread preference groups the nodes by label, and this node’s group had the fewest tasks.',
+        'The scheduler chose {0} because of the spread preference, which groups the nodes by a label. This node’s group had the fewest tasks.',
         bold,
       );
     default:
@@ -85,7 +85,7 @@ function rankTable({ nodes, chosen }: TaskExplanation): string {
     String(node.rank?.totalTasks),
   ]);
   const header = [t('Node'), t('Recent failures'), t('Tasks of this service'), t('All tasks')];
-  return `## ${t('Ranking')}\n\n${t('The scheduler compares the columns from left to right, and prefers the node with the smaller number.')}\n\n${table(header, rows)}`;
+  return `## ${t('Ranking')}\n\n${t('The scheduler compares the columns of this table from left to right, and prefers the node with the smaller number.')}\n\n${table(header, rows)}`;
 }
 
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string {

@@ -75,7 +75,7 @@ export async function followServices(
       return {
         outcome: 'unknown',
         text: t(
-          '{0} isn’t ready after ten minutes without progress. The Services view shows the state.',
+          '{0} isn’t ready, and has made no progress for ten minutes. The Services view shows its state.',
           service.Spec.Name,
         ),
         service,

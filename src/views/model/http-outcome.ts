@@ -3,7 +3,8 @@ import { t } from './l10n';
 
 /** Describes the outcome of an HTTP request in a few words. */
 export function outcomeText({ outcome, status = 0, raw, broken, isOfBalancer }: LabHttpResponse): string {
-  if (broken) return broken === 'reset' ? t('the connection was reset') : t('connected, but no answer arrives');
+  if (broken)
+    return broken === 'reset' ? t('the connection was reset') : t('connected, but the server sends no answer');
   switch (outcome) {
     case 'answer':
       return raw === undefined ? t('status {0}', status) : t('connected, but the server doesn’t answer in HTTP');

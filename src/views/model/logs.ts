@@ -20,7 +20,7 @@ export function splitLine(line: string): { readonly time?: string; readonly task
 export function whyNoLog(model: ClusterModel, type: 'service' | 'task', id: string): string {
   const { objects } = model;
   const tasks = type === 'service' ? objects.tasksOfService(id) : [objects.tasks.get(id) ?? []].flat();
-  if (tasks.length === 0) return t('There is no log, because there is no task.');
+  if (tasks.length === 0) return t('There is no log, because the service has no task.');
   const started = tasks.filter(({ Status }) => Status.ContainerStatus?.ContainerID && Status.State !== 'rejected');
   if (started.length === 0) {
     const finding = type === 'service' ? model.health.of(id) : undefined;

@@ -269,7 +269,7 @@ export class TopologyHost {
     const showMessage = (message: string): void => this.#environment.post({ kind: 'told', message });
     // The key 0 means outside the swarm. Another key may name a task that doesn't exist at this moment.
     if (from !== 0 && asker === undefined) {
-      showMessage(t('The request’s sender has no running container at this moment.'));
+      showMessage(t('The service that sends the request has no running container at this moment.'));
       return;
     }
     try {
@@ -284,7 +284,7 @@ export class TopologyHost {
     } catch (error) {
       const isGone = asker !== undefined && error instanceof EngineApiError && error.status === 404;
       const why = error instanceof Error ? error.message : String(error);
-      showMessage(isGone ? t('The request’s sender has no running container at this moment.') : why);
+      showMessage(isGone ? t('The service that sends the request has no running container at this moment.') : why);
     }
   }
 }
@@ -306,6 +306,6 @@ export function emptyStateOf({ model, real }: ViewContext): EmptyState | undefin
       text: t('No manager answers, and workers can’t list the swarm’s nodes and services.'),
       action: { id: 'startNodes', title: t('Start Nodes') },
     };
-  const text = t('{0} isn’t a manager of a swarm, so there is nothing to show.', model.nodeName);
+  const text = t('The node {0} isn’t a manager of a swarm, so there is nothing to show.', model.nodeName);
   return real === undefined ? { text, action: { id: 'initSwarm', title: t('Create a Swarm') } } : { text };
 }

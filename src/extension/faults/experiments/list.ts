@@ -41,7 +41,7 @@ const down = (within: number): Expectation => ({
 });
 
 const elsewhere = (within: number): Expectation => ({
-  text: t('The service has all its tasks again, on other nodes'),
+  text: t('The service runs all its replicas again, on other nodes'),
   within,
   holds: (snapshot, target) =>
     isReplaced(snapshot, target) &&
@@ -68,7 +68,9 @@ function powerExperiments(): Experiment[] {
       id: 'leader',
       title: t('Lose the leader'),
       does: t('The leader loses its power.'),
-      watch: t('The managers elect a new leader. Services keep running, but you can’t change them meanwhile.'),
+      watch: t(
+        'The managers elect a new leader. Services keep running, but you can’t change them during the election.',
+      ),
       about: 'leader',
       missing: ({ nodes }) =>
         nodes.filter(({ ManagerStatus }) => ManagerStatus?.Reachability === 'reachable').length < 3
@@ -83,7 +85,7 @@ function powerExperiments(): Experiment[] {
             nodes.some(({ ID, ManagerStatus }) => ManagerStatus?.Leader && ID !== nodeID),
         },
         {
-          text: t('The service has all its tasks'),
+          text: t('The service runs all its replicas'),
           within: 3 * minute,
           holds: (snapshot, target) => runningShare(snapshot, target) >= 1,
         },
@@ -97,7 +99,7 @@ function networkExperiments(): Experiment[] {
   return [
     {
       id: 'cable',
-      title: t('Pull a cable'),
+      title: t('Unplug a node’s network cable'),
       does: t('A node keeps running, but can’t reach the other nodes.'),
       watch: t(
         'The node’s containers keep running while the swarm starts new ones elsewhere. For a while more replicas run than you asked for.',
@@ -129,7 +131,7 @@ function networkExperiments(): Experiment[] {
     },
     {
       id: 'data',
-      title: t('Cut the data plane'),
+      title: t('Block overlay network traffic'),
       does: t('A node no longer receives overlay network traffic (VXLAN, port 4789).'),
       watch: t('Names still resolve, but some requests fail. Use Trace in the topology to see where they stop.'),
       breaks: ({ node }) => ({ faults: [{ kind: 'cut', node, plane: 'data' }] }),
@@ -143,7 +145,7 @@ function taskExperiments(): Experiment[] {
   return [
     {
       id: 'registry',
-      title: t('Lose the registry'),
+      title: t('Lose access to the image registry'),
       does: t('No image can be pulled, and a container crashes.'),
       watch: t(
         'The task starts again because the node still has the image. A node without the image couldn’t start it.',
@@ -166,7 +168,9 @@ function taskExperiments(): Experiment[] {
       id: 'image',
       title: t('Roll out a bad image'),
       does: t('An update changes the service to an image that nodes can’t pull.'),
-      watch: t('The update stops before it reaches the other tasks, unless the service has a different update policy.'),
+      watch: t(
+        'The update pauses before it replaces the remaining tasks, unless the service has a different failure action.',
+      ),
       breaks: ({ service }) => {
         const before = service.Spec.TaskTemplate.ContainerSpec?.Image ?? '';
         const image = `${before.replace(/@.*/, '').replace(/:[^:/]*$/, '')}:broken`;
@@ -188,7 +192,7 @@ function taskExperiments(): Experiment[] {
     {
       id: 'slow',
       title: t('Slow a node down'),
-      does: t('A node takes 20 times as long for everything, and a container crashes there.'),
+      does: t('A node becomes 20 times slower, and one of its containers crashes.'),
       watch: t(
         'The new task stays in the state Starting for a long time. Meanwhile, the service runs one task too few.',
       ),

@@ -13,15 +13,15 @@ it('the chaos report starts with the verdict, lists services and probes, and esc
     violations: [{ kind: 'down' as const, service: 'web_1', lasted: 12_000, allowed: 0 }],
   };
   const page = chaosPage(report);
-  expect(page).toMatch(/^# The chaos test exceeded some limits\n/);
-  expect(page).toContain('- ✕ `web_1` had no task for 12s');
+  expect(page).toMatch(/^# The swarm failed the chaos test\n/);
+  expect(page).toContain('- ✕ `web_1` had no running task for 12s');
   expect(page).toContain('| `web_1` | 0/3 | 1m10s | 40s | 12s |');
   expect(page).toContain('| `http://NODE:80/` | outside the swarm | 30/120 |');
   expect(page.indexOf('An update restarts')).toBeLessThan(page.indexOf('has no power'));
   expect(page).toContain('- service odd\\_1\\: name conflicts');
-  expect(page).toContain('1 of 1 DNS lookups and requests failed at times.');
+  expect(page).toContain('1 of 1 DNS lookups and requests failed at least once during the test.');
   const calm = chaosPage({ ...report, violations: [], probes: [], doubts: [] });
-  expect(calm).toMatch(/^# The chaos test stayed within all limits\n/);
+  expect(calm).toMatch(/^# The swarm passed the chaos test\n/);
   expect(calm).toContain('There was nothing to test');
   expect(calm).not.toContain('copied');
 });

@@ -27,7 +27,7 @@ export function chaosPage(report: ChaosResult): string {
   ].sort((a, b) => a.at - b.at);
   const failing = probes.filter(({ failed }) => failed > 0);
   return [
-    `# ${violations.length === 0 ? t('The chaos test stayed within all limits') : t('The chaos test exceeded some limits')}`,
+    `# ${violations.length === 0 ? t('The swarm passed the chaos test') : t('The swarm failed the chaos test')}`,
     '',
     t(
       'The chaos test ran for {0} on a copy of the swarm, with seed {1}. Use the same seed to repeat it.',
@@ -38,7 +38,7 @@ export function chaosPage(report: ChaosResult): string {
     ...violations.map((violation) => `- ✕ ${violationText(violation)}`),
     '',
     violations.some(({ kind }) => kind === 'ill')
-      ? t('The simulated copy only knows common images. Your own images may behave differently there.')
+      ? t('Swarmscope simulates only common images. Your own images may behave differently on a real swarm.')
       : '',
     '',
     ...(doubts.length > 0 ? [t('The simulated copy lacks some parts of the swarm:'), ''] : []),
@@ -47,14 +47,20 @@ export function chaosPage(report: ChaosResult): string {
     `## ${t('Services')}`,
     '',
     ...table(
-      [t('Service'), t('Fewest tasks'), t('Time with too few tasks'), t('Longest shortage'), t('Time without tasks')],
+      [
+        t('Service'),
+        t('Fewest tasks'),
+        t('Time with too few running tasks'),
+        t('Longest shortage'),
+        t('Time without a running task'),
+      ],
       services.map(({ service, wanted, lowest, below, longest, down }) => [
         markdownCode(service),
         `${lowest}/${wanted}`,
         ...[below, longest, down].map((time) => (time > 0 ? duration(time) : '–')),
       ]),
     ),
-    `## ${t('Names and Requests')}`,
+    `## ${t('DNS Lookups and Requests')}`,
     '',
     probeSummary(probes),
     '',
@@ -81,12 +87,12 @@ function probeSummary(probes: readonly Probe[]): string {
     return t('There was nothing to test: no two services share a network, and no published port answers.');
   if (failed > 0)
     return t(
-      '{0} of {1} DNS lookups and requests failed at times. All of them worked before the faults.',
+      '{0} of {1} DNS lookups and requests failed at least once during the test. All of them worked before the faults.',
       failed,
       probes.length,
     );
   return probes.length === 1
-    ? t('Only one DNS lookup or request worked before the faults, and it never failed.')
+    ? t('The chaos test repeated one DNS lookup or request, and it never failed.')
     : t('All {0} DNS lookups and requests that worked before the faults kept working.', probes.length);
 }
 
@@ -96,9 +102,9 @@ const from = (probe: Probe): string => (probe.from === undefined ? t('outside th
 function violationText(violation: Violation): string {
   switch (violation.kind) {
     case 'down':
-      return t('{0} had no task for {1}', markdownCode(violation.service), duration(violation.lasted));
+      return t('{0} had no running task for {1}', markdownCode(violation.service), duration(violation.lasted));
     case 'below':
-      return t('{0} had too few tasks for {1}', markdownCode(violation.service), duration(violation.lasted));
+      return t('{0} had too few running tasks for {1}', markdownCode(violation.service), duration(violation.lasted));
     case 'update':
       return t('The last update of {0} is stuck: {1}', markdownCode(violation.service), violation.state);
     case 'ill':

@@ -55,7 +55,7 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
     case 'large packets':
       return {
         label: t('The path to {0} drops large packets', fault.node),
-        detail: t('Above {0} bytes', fault.largest),
+        detail: t('Packets larger than {0} bytes', fault.largest),
       };
     case 'checksum offload':
       return {
@@ -70,9 +70,9 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
     case 'stale record':
       return { label: t('{0} left a stale DNS record', containerName(fault.container)), detail: fault.node ?? '' };
     case 'slow node':
-      return { label: t('{0} is slow', fault.node), detail: t('{0} times as slow', fault.factor) };
+      return { label: t('{0} is slow', fault.node), detail: t('{0} times slower than normal', fault.factor) };
     case 'slow pulls':
-      return { label: t('Image pulls are slow'), detail: t('{0} times as slow', fault.factor) };
+      return { label: t('Image pulls are slow'), detail: t('{0} times slower than normal', fault.factor) };
     case 'failing pull':
       return { label: t('Pulls of {0} fail', fault.image), detail: fault.message ?? '' };
     case 'crash':
@@ -86,9 +86,7 @@ export function faultText(fault: LabFault, containerName: (id: string) => string
     case 'key-value store down':
       return {
         label: t('The key-value store is off'),
-        detail: t(
-          'Other nodes don’t learn new container names on multi-host networks, but existing names still resolve',
-        ),
+        detail: t('Nodes can’t resolve the names of new containers on other nodes, but existing names still resolve'),
       };
   }
 }

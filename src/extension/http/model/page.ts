@@ -23,7 +23,7 @@ export function httpPage(request: LabHttpRequest, from: string, response: LabHtt
         traceText(response.dns, t).map(({ title, detail }) => `**${escapeMarkdown(title)}** ${escapeMarkdown(detail)}`),
       )}`,
     answerText(response),
-    `*${escapeMarkdown(t('As of {0} (simulated time).', formatDateTime(now)))}*`,
+    `*${escapeMarkdown(t('This page shows the state at {0} (simulated time).', formatDateTime(now)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')

@@ -32,7 +32,9 @@ describe("comparing the nodes' network databases", () => {
   it('TALK-12: nodes that learned the same version of an entry at different times count as agreeing', () => {
     const [network] = compareNetworkDbs([node('swarm-1', [entry('3', 1)]), node('swarm-2', [entry('3', 2)])]);
     expect(network!.entries.map(({ name, differs }) => [name.slice(0, 5), differs])).toEqual([['web.3', false]]);
-    expect(page([node('swarm-1', [entry('3', 1)]), node('swarm-2', [entry('3', 2)])])).toContain('✓ All nodes agree.');
+    expect(page([node('swarm-1', [entry('3', 1)]), node('swarm-2', [entry('3', 2)])])).toContain(
+      '✓ All nodes have the same DNS records.',
+    );
   });
 
   it("a NetworkDB entry that a node deleted or lacks is flagged, unless the node isn't on that network", () => {
@@ -56,8 +58,8 @@ describe("comparing the nodes' network databases", () => {
       node('swarm-1', [entry('4', 1)]),
       node('swarm-2', [tombstone], [{ node: 'swarm-1', since: start + 30e6 }]),
     ]);
-    expect(text).toContain('since 00\\:00\\:01, version 1');
-    expect(text).toContain('deleted at 00\\:00\\:09, purged at 00\\:30\\:00');
+    expect(text).toContain('received at 00\\:00\\:01, version 1');
+    expect(text).toContain('marked as deleted at 00\\:00\\:09, will be removed at 00\\:30\\:00');
     expect(text).toContain('swarm\\-2 has considered the node swarm\\-1 dead since 00\\:00\\:30');
     expect(text).toContain('**≠** web\\.4');
     // A non-breaking hyphen keeps the name on one line, and needs no escape.

@@ -24,7 +24,7 @@ export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptio
   const differing = networks.flatMap(({ entries }) => entries).filter(({ differs }) => differs).length;
   return [
     `# ${escapeMarkdown(options.title)}`,
-    t('Nodes share their DNS records through gossip. The time shows when the node received the entry.'),
+    t('Nodes share their DNS records through gossip. Each entry shows when the node received it.'),
     nodes.length > 1 && networks.length > 0 && verdict(differing),
     deadText(nodes),
     networks.length === 0 && t('No overlay network has entries yet. Run a service on one.'),
@@ -32,7 +32,7 @@ export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptio
       .map((network) => ({ network, name: options.networkName(network.id) }))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map(({ network, name }) => networkTable(name, network, nodes)),
-    `*${escapeMarkdown(t('As of {0} (simulated time).', formatDateTime(options.now)))}*`,
+    `*${escapeMarkdown(t('This page shows the state at {0} (simulated time).', formatDateTime(options.now)))}*`,
   ]
     .filter((part) => part)
     .join('\n\n')
@@ -40,7 +40,7 @@ export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptio
 }
 
 function verdict(differing: number): string {
-  if (differing === 0) return `✓ ${t('All nodes agree.')}`;
+  if (differing === 0) return `✓ ${t('All nodes have the same DNS records.')}`;
   return `**${DIFFERENT} ${t('Entries that differ between nodes: {0}. They are marked with {1}.', differing, DIFFERENT)}**`;
 }
 
@@ -48,7 +48,7 @@ function deadText(nodes: readonly NodeDatabase[]): string {
   const lines = nodes.flatMap(({ node, failed }) =>
     failed.map(
       (dead) =>
-        `- ${escapeMarkdown(t('{0} has considered the node {1} dead since {2}', node, dead.node, time(dead.since)))}`,
+        `- ${escapeMarkdown(t('The node {0} has considered the node {1} dead since {2}', node, dead.node, time(dead.since)))}`,
     ),
   );
   return lines.join('\n');
@@ -85,9 +85,9 @@ function knownText(known: KnownEntry | undefined, member: boolean): string {
   if (!known) return member ? t('no entry') : t('not on this network');
   if (!known.record) {
     return known.reapAt === undefined
-      ? t('deleted at {0}', time(known.since))
-      : t('deleted at {0}, purged at {1}', time(known.since), time(known.reapAt));
+      ? t('marked as deleted at {0}', time(known.since))
+      : t('marked as deleted at {0}, will be removed at {1}', time(known.since), time(known.reapAt));
   }
-  const since = t('since {0}, version {1}', time(known.since), known.lamport);
+  const since = t('received at {0}, version {1}', time(known.since), known.lamport);
   return known.record.serviceDisabled ? `${since}, ${t('shutting down')}` : since;
 }

@@ -66,15 +66,19 @@ export class PreviewRuns {
       this.show({
         ...mapOf(this.#last),
         isOld: true,
-        note: t('This map is old, because the stack has an error: {0}', result),
+        note: t('This map is old. It shows your last valid edit, because the stack has an error: {0}', result),
       });
     } else {
-      this.show({ ...emptyMap, isOld: true, note: t('The map appears once this error is fixed: {0}', result) });
+      this.show({
+        ...emptyMap,
+        isOld: true,
+        note: t('The map of connections appears after you fix this error: {0}', result),
+      });
     }
   }
 
   #showWaiting(): void {
-    if (this.#last) this.show({ ...mapOf(this.#last), isOld: true, note: t('Trying your edit…') });
+    if (this.#last) this.show({ ...mapOf(this.#last), isOld: true, note: t('Testing your edit…') });
     else this.show({ ...emptyMap, isPending: true });
   }
 }
@@ -87,7 +91,8 @@ function noteOf({ refused, failures, examples }: Preview): string {
   const [first, ...others] = refused;
   if (failures.length > 0)
     lines.push(t('These services wouldn’t run: {0}.', shortList(failures.map(({ service }) => service))));
-  if (examples.length > 0) lines.push(t('These variables have example values: {0}.', shortList(examples)));
+  if (examples.length > 0)
+    lines.push(t('These variables aren’t set, so the preview uses example values: {0}.', shortList(examples)));
   if (others.length > 0)
     lines.push(t('Docker would refuse these stacks: {0}.', shortList(refused.map(({ stack }) => stack))));
   else if (first) lines.push(t('The stack {0} can’t run: {1}', first.stack, first.error));

@@ -42,7 +42,7 @@ describe("the deployment plan's page", () => {
       /verdict bad">The tasks would start, but a connection would fail.*&#60;true.*fail already.*&#60;false.*1 connection works.*to db/s,
     );
     expect(page.match(/href="ask:db"/g)).toHaveLength(3);
-    expect(planPage(plan, options)).not.toContain('as it runs now');
+    expect(planPage(plan, options)).not.toContain('Compare with the running swarm');
     expect(planPage({ ...plan, brokenConnections: [broken(false)] }, options)).toContain('verdict warn');
   });
 
@@ -115,7 +115,7 @@ describe("the deployment plan's page", () => {
       ['stopping', 15.36, 7.36],
       ['running', 44.8, 55.2],
     ]);
-    expect(page).toContain('0 at the lowest');
+    expect(page).toContain('at least 0 during it');
     expect(page).toContain('>web:2026-12-24-build-12… · two</text>');
   });
 

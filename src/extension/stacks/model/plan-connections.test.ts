@@ -29,7 +29,9 @@ it('the map has new, lost and broken arrows, and Ask DNS answers for the planned
     'db broken',
     'old:80 lost',
   ]);
-  expect(page).toMatch(/class="bad">After this deployment, db doesn’t resolve from s_web.*s_default: does not know db/);
+  expect(page).toMatch(
+    /class="bad">After this deployment, db doesn’t resolve from s_web.*s_default: has no DNS record for db/,
+  );
   expect(page).toContain('After this deployment, s_web resolves api to s_api.');
   expect(page).toContain('<a href="open:s.yml#1"><code>s.yml:1</code></a>');
   expect(JSON.stringify(planReport(plan))).not.toMatch(/"(compared|lookups|mountedLines)"/);

@@ -18,7 +18,7 @@ export function mapPart(laidOut: PlanLayout): string {
 
   const { map, layout, total } = laidOut;
   const note = t(
-    'The map shows {0} of {1} arrows. Broken and lost connections have priority.',
+    'The map has room for only {0} of {1} connections. It shows the broken and removed ones first.',
     map.arrows.length,
     total,
   );
@@ -82,7 +82,7 @@ function lookupPart(lookup: PlannedLookup, fails: boolean, panelUrl: string | un
     `<summary>${htmlText(t('Ask DNS'))}</summary>`,
     `<p class="${fails ? 'bad' : ''}">${htmlText(answerText(lookup, fails))}</p>`,
     htmlList(steps),
-    panelUrl && `<a href="${htmlText(panelUrl)}">${htmlText(t('Compare with the swarm as it runs now'))}</a>`,
+    panelUrl && `<a href="${htmlText(panelUrl)}">${htmlText(t('Compare with the running swarm'))}</a>`,
   ];
   return `<details class="lookup">${parts.join('')}</details>`;
 }

@@ -67,10 +67,12 @@ export function planPage(plan: Plan, options: PageOptions): string {
   const isOutdated = changes.length > 0;
   const verdict = verdictOf(plan);
   const origin = [
-    t('Tested with {0} on a copy of {1}. The swarm itself stays as it is.', file, cluster),
-    time && t('The simulated copy is from {0}.', time),
+    t('Swarmscope tested {0} on a copy of {1}. The swarm itself stays as it is.', file, cluster),
+    time && t('The swarm was copied for this test at {0}.', time),
     isUnwatched &&
-      t('The editor isn’t connected to the swarm of this plan, so this tab won’t notice when that swarm changes.'),
+      t(
+        'This plan was made for a swarm that the editor isn’t connected to. You won’t be warned if that swarm changes and the plan becomes outdated.',
+      ),
   ];
 
   const parts = [
@@ -102,8 +104,8 @@ export function forecastPage(findings: Findings, options: ForecastPageOptions): 
       : verdictOf(forecast);
   if (deletesData && warning && verdict.mood === 'good') verdict = { mood: 'warn', text: warning };
 
-  const origin = [t('{0} is a real swarm.', swarm), t('Nothing has been sent yet.')];
-  if (plan) origin.push(t('The simulated copy is from {0}.', time));
+  const origin = [t('{0} is a real swarm.', swarm), t('The change hasn’t been sent to the swarm yet.')];
+  if (plan) origin.push(t('The swarm was copied for this test at {0}.', time));
   const rows = changes.flatMap((change) => preparedRow(change, plan));
   const parts = [
     ...[origin.join(' '), ...notes].map((text) => `<p class="quiet">${htmlText(text)}</p>`),
@@ -154,7 +156,7 @@ function resultParts(
       assumedImages.length,
       `<p class="quiet">${htmlText(assumedImageAdvice())}</p>${htmlList(assumedImages.map((image) => `<code>${htmlText(image)}</code>`))}`,
     ),
-    listSection(t('Wrong in the files'), flaws('error')),
+    listSection(t('Errors in the stack files'), flaws('error')),
     listSection(t('Warnings'), [...warningTexts(plan).others.map(htmlText), ...flaws('warning')]),
     section(t('Tasks that would not run'), pending.length, pendingRows(pending)),
     section(
@@ -182,7 +184,11 @@ function outageText({ service, milliseconds, keepsConnections }: Outage): string
   if (milliseconds === undefined) return t('{0} stays down.', service);
   const time = durationText(milliseconds);
   return keepsConnections
-    ? t('{0} is down for about {1}. Open connections last until the old task ends.', service, time)
+    ? t(
+        '{0} is down for about {1}. Connections that are already open keep working until the old task exits.',
+        service,
+        time,
+      )
     : t('{0} is down for about {1}.', service, time);
 }
 
@@ -219,9 +225,17 @@ function navigation(plan: Plan, { file, link, variables, deploys = true, changes
 function verdictOf(plan: Plan): { mood: string; text: string } {
   const { refusal, settledAt, rollouts, pending, failures = [] } = plan;
   if (plan.isUntried)
-    return { mood: 'warn', text: t('The deployment isn’t checked, because Docker refuses an example value.') };
+    return {
+      mood: 'warn',
+      text: t(
+        'The deployment is not checked: a value is missing, and Docker refuses the example value that Swarmscope used in its place.',
+      ),
+    };
   if (isRefusedByChance(plan))
-    return { mood: 'bad', text: t('The engine may refuse the deployment: the outcome is random.') };
+    return {
+      mood: 'bad',
+      text: t('The engine may refuse the deployment, depending on the order in which Docker updates the services.'),
+    };
   if (refusal !== undefined)
     return {
       mood: 'bad',
@@ -235,9 +249,12 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
     return { mood: 'bad', text: length === 1 ? t('1 task would not run.') : t('{0} tasks would not run.', length) };
   }
   if (warningTexts(plan).emptied.length > 0)
-    return { mood: 'bad', text: t('The deployment would empty values that are set now.') };
+    return { mood: 'bad', text: t('Unset variables would replace values of the running services with empty strings.') };
   if (warningTexts(plan).defaulted.length > 0)
-    return { mood: 'bad', text: t('The deployment would replace running values with defaults.') };
+    return {
+      mood: 'bad',
+      text: t('Some variables aren’t set, so their defaults would overwrite values that the running services use now.'),
+    };
 
   const down = outagesOf(plan)
     .filter(({ milliseconds }) => milliseconds === undefined)
@@ -247,8 +264,12 @@ function verdictOf(plan: Plan): { mood: string; text: string } {
   if (broken === 1) return { mood: 'bad', text: t('The tasks would start, but a connection would fail.') };
   if (broken > 1) return { mood: 'bad', text: t('The tasks would start, but {0} connections would fail.', broken) };
   if (plan.leftData?.some(({ isCertain }) => isCertain))
-    return { mood: 'warn', text: t('The tasks would start, but data stays behind.') };
-  if (plan.leftData?.length) return { mood: 'warn', text: t('The tasks would start, but data may stay behind.') };
+    return { mood: 'warn', text: t('The tasks would start, but their existing data stays behind in the old storage.') };
+  if (plan.leftData?.length)
+    return {
+      mood: 'warn',
+      text: t('The tasks would start, but their existing data may stay behind in the old storage.'),
+    };
   if (flawsOf(plan, 'error').length > 0)
     return { mood: 'warn', text: t('The tasks would run, but the files have errors.') };
   const harm = objectionsTo(plan).find(({ level }) => level !== 'doubt');
@@ -313,14 +334,17 @@ function pendingRows(pending: Plan['pending']): string {
           remedies.length > 0 ? `<br><span class="quiet">${remedies.map(htmlText).join('<br>')}</span>` : '';
         return `<code>${htmlText(`${service}.${slot}`)}</code> <span class="bad">${htmlText(state)}</span> ${htmlText(message)}${advice}`;
       }),
-      ...(more > 0 ? [htmlText(t('{0} more tasks of {1}, for the same reason', more, tasks[0]!.service))] : []),
+      ...(more > 0
+        ? [htmlText(t('{0} more tasks of {1} would not run for the same reason', more, tasks[0]!.service))]
+        : []),
     ]),
   );
 }
 
 function rolloutPart(rollout: PlannedRollout, end: number): string {
   const { service, before, lowest, updates } = rollout;
-  const capacity = before > 0 ? t('running tasks: {0} before, {1} at the lowest', before, lowest) : t('new');
+  const capacity =
+    before > 0 ? t('running tasks: {0} before the change, at least {1} during it', before, lowest) : t('new');
   const isLess = before > 0 && lowest < before;
   const last = updates.at(-1);
   const trouble = last && last.state !== 'completed' ? `<p class="bad">${htmlText(last.state)}</p>` : '';

@@ -79,7 +79,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
     endRun() {
       const count = backup.end() + endContainerRun();
       return count > 0
-        ? [t('Existing files changed: {0}. To undo that, run "Swarmscope: Restore Files…".', count)]
+        ? [t('The command changed existing files ({0}). To undo that, run "Swarmscope: Restore Files…".', count)]
         : [];
     },
     chosenContext: () => (real ? context : undefined),
@@ -94,7 +94,7 @@ export async function machineFor(app: App, node: string, folder?: string, real?:
       real || !setting('initialSwarm')
         ? undefined
         : t(
-            'The simulated swarm already exists. To begin without one, turn off the setting swarmscope.initialSwarm and start over.',
+            'The simulated swarm already exists. To create one yourself, turn off the setting swarmscope.initialSwarm, and run "Swarmscope: Start Over…".',
           ),
     network: networkWithAccess(real ?? node, access),
     clock,

@@ -55,7 +55,7 @@ async function pick(runs: readonly Run[]): Promise<Run | undefined> {
 async function showSkipped({ folder }: Run, left: readonly SkippedFile[]): Promise<void> {
   const items = left.map((file) => ({
     label: relativeIfInside(folder, file.path),
-    description: t('edited after the command ran'),
+    description: t('this file was edited after the command ran'),
     file,
   }));
   const picked = await vscode.window.showQuickPick(items, {

@@ -55,7 +55,7 @@ export class SwarmTerminal implements vscode.Pseudoterminal {
     const { app, node } = this.#options;
     this.#size = size;
     this.#shown();
-    const place = this.real ? t('the real swarm {0}', this.real) : t('{0} of the simulated swarm', node);
+    const place = this.real ? t('the real swarm {0}', this.real) : t('the node {0} of the simulated swarm', node);
     this.#show(`\x1b[2m${t('docker is connected to {0}. Type help for a list of commands.', place)}\x1b[0m\r\n`);
     this.#begin().catch((error: unknown) => showError(app.log, error));
     // Open the cluster while the user types the first command.

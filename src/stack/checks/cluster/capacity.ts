@@ -63,13 +63,13 @@ export function capacityFor(demand: Demand, nodes: readonly Node[]): NodeCapacit
 }
 
 function obstacle(demand: Demand, node: Node, name: string): Message | undefined {
-  if (node.Spec.Availability !== 'active') return say('{0} is set to {1}', name, node.Spec.Availability);
+  if (node.Spec.Availability !== 'active') return say('the availability of {0} is {1}', name, node.Spec.Availability);
   if (node.Status?.State === 'down') return say('{0} is down', name);
   const asked = asConstrained(node);
   const failed = demand.constraints.find((constraint) => !constraintHolds(constraint, asked));
   if (failed) {
     const value = constrainedValue(failed.key, asked) ?? '';
-    return say('{0} doesn’t meet {1}: the node’s value is "{2}"', name, constraintText(failed), value);
+    return say('{0} doesn’t meet the constraint {1}: the node’s value is "{2}"', name, constraintText(failed), value);
   }
   const { NanoCPUs = 0, MemoryBytes = 0 } = node.Description?.Resources ?? {};
   if (NanoCPUs > 0 && demand.nanoCpus > NanoCPUs) {

@@ -110,7 +110,7 @@ class ServiceCheck {
 
   #reportLogging(reference: Reference): void {
     const message = say(
-      '"{0}" doesn’t resolve here, because the engine itself connects to this address and can’t resolve service names. Publish a port and use the address of the node.',
+      '"{0}" doesn’t resolve, because the Docker engine makes this connection, and only containers can resolve service names. Publish a port and use the address of the node.',
       reference.host,
     );
     this.#add(reference, 'error', 'engine-side-name', message);
@@ -122,14 +122,14 @@ class ServiceCheck {
     const severity = reference.certainty === 'sure' && !isDoubtful && !this.#writesFile() ? 'error' : 'warning';
     const related = [{ path: ['services', target.service], message: say('"{0}" is defined here', target.service) }];
     const fixes = theirs.map((network) => ({
-      title: say('Join the network "{0}" with "{1}"', network, this.name),
+      title: say('Add "{1}" to the network "{0}"', network, this.name),
       edits: joinNetworkEdits(this.view, this.name, network),
     }));
     const own = this.#networks.join(', ');
     const bothPublish = this.service.ports?.length && this.view.config.services[target.service]?.ports?.length;
     const message = isDoubtful
       ? say(
-          '"{0}" of this stack doesn’t resolve from "{1}", because they share no network. "{0}" is on {2}, "{1}" on {3}.',
+          'This stack’s service "{0}" doesn’t resolve from "{1}", because they share no network. "{0}" is on {2}, "{1}" on {3}.',
           reference.host,
           this.name,
           theirs.join(', '),
@@ -198,7 +198,7 @@ class ServiceCheck {
     const names = this.#searchNames(reference.host);
     const whole = names.find((name) => this.names.isKnown(name)) ?? names[0]!;
     const message = say(
-      '"{0}" doesn’t resolve, because Alpine skips "dns_search" with the engine’s ndots:0. Use the full name, such as "{1}".',
+      '"{0}" doesn’t resolve, because Alpine ignores "dns_search" when the engine sets ndots:0. Use the full name, such as "{1}".',
       reference.host,
       whole,
     );

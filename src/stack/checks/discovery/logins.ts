@@ -74,7 +74,7 @@ export function checkLogin(view: StackView, report: Report, name: string, refere
   // A password with an unset variable may still match at deployment.
   if (`${expected}${login!.password}`.includes(unsetText)) return;
   const message = say(
-    '"{0}" logs in to "{1}" as "{2}", but with a different password than "{1}" is configured with.',
+    '"{0}" logs in to "{1}" as "{2}", but "{1}" has a different password for that user.',
     name,
     target,
     login!.user,

@@ -55,7 +55,7 @@ function sharedInStack(view: StackView, name: string, network: string, alias: st
   if (!other) return [];
 
   const message = say(
-    'A service on "{1}" also has the name "{0}". Requests for that name may reach either service.',
+    'Another service on the network "{1}" also has the name "{0}". Requests for that name may reach either service.',
     alias,
     network,
   );

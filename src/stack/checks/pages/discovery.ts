@@ -37,19 +37,19 @@ export const discoveryPages = {
   'other-password': {
     title: 'The database server has a different password for this user',
     what: 'The database server refuses the login, so the service exits or runs without its database.',
-    rule: 'A database gets its users and passwords from its own variables when its volume is new. Later changes of the variables have no effect.',
+    rule: 'A database creates its users and passwords from its environment variables only once, when its volume is new. Later changes of the variables have no effect.',
     mend: 'Give both services the password from the same variable or secret.',
     example:
       'services:\n  app:\n    environment:\n      DB_PASSWORD: $DB_PASSWORD\n  db:\n    environment:\n      POSTGRES_PASSWORD: $DB_PASSWORD',
   },
   'needs-all-tasks': {
     title: 'The service name reaches only one task at a time, but this client needs all tasks',
-    what: 'The name of the service resolves to one virtual IP. A member of a database cluster that looks for the others there may reach itself, and start a cluster of its own. Monitoring sees a different task each time.',
+    what: 'The name of the service resolves to one virtual IP. A database that uses this name to find its peers may reach itself, and start a separate cluster. A monitoring tool reaches a different task each time.',
     rule: '`NAME` resolves to the virtual IP, and `tasks.NAME` to the addresses of all running tasks.',
     mend: 'Use `tasks.NAME`, or `endpoint_mode: dnsrr`.',
   },
   'engine-side-name': {
-    title: 'The engine does not know the names of services',
+    title: 'The Docker engine itself can’t resolve service names',
     what: 'The service’s logging options name another service. The node’s engine sends the logs, and can’t resolve that name, so the container may not even start.',
     rule: 'Names of services resolve only inside containers.',
     mend: 'Publish the port of the log service, and send the logs to `localhost` with that port. The routing mesh answers on every node.',
@@ -57,7 +57,7 @@ export const discoveryPages = {
   'wrong-network-label': {
     title: 'The label names a network that this service is not on',
     what: 'Traefik does not find the address of the service, and answers "Gateway Timeout".',
-    rule: 'Traefik needs the name that the network has in the swarm. That name has the stack’s name as a prefix: `STACK_NAME`.',
+    rule: 'Traefik needs the network’s full name, which starts with the name of the stack: `STACK_NETWORK`.',
     mend: 'Use the full name of the network, or give the network a fixed name.',
     example: 'networks:\n  web:\n    name: web',
   },
@@ -65,7 +65,7 @@ export const discoveryPages = {
     title: 'Traefik does not know the port of the service',
     what: 'Traefik ignores the service, and answers "404 page not found".',
     rule: 'On a single machine, Traefik takes the port from the image. In a swarm it can’t, so a label must name the port. Even Traefik’s dashboard needs this label, with any port number.',
-    mend: 'Add the label with the port on which the container listens.',
+    mend: 'Add Traefik’s port label to the service, and set it to the port on which the container listens.',
     example: 'deploy:\n  labels:\n    - traefik.http.services.shop.loadbalancer.server.port=80',
   },
   'unknown-entry-point': {
@@ -79,14 +79,14 @@ export const discoveryPages = {
     title: 'The labels are on the container, not on the service',
     what: 'Proxies in a swarm read the labels of services. They don’t see the labels of containers, so no request arrives.',
     rule: 'In a stack file, `labels` belongs to the containers, and `deploy.labels` to the service.',
-    mend: 'Move the labels to `deploy`.',
+    mend: 'Move the labels to `deploy.labels`.',
     example: 'deploy:\n  labels:\n    - traefik.enable=true',
   },
   'shared-name': {
     title: 'Two services on one network have the same name',
     what: 'When two services share a name, each request reaches one of them at random. This happens when several stacks share a network and each has a `db` or an `app` on it.',
     rule: 'Each service has its short name on all of its networks, including networks of other stacks. The full name, `STACK_SERVICE`, is unique.',
-    mend: 'Use the full name, or add only those services to the shared network that other stacks need. Tomcat and Django refuse a host name with an underscore, so give such a server a unique alias instead.',
+    mend: 'Use the service’s full name, or take services off the shared network if other stacks don’t need them. If a server refuses underscores in host names, as Tomcat and Django do, give it a unique alias instead.',
     example: 'networks:\n  shared:\n    aliases: [shop-api]',
   },
   'poor-host-name': {
@@ -112,11 +112,11 @@ export const discoveryPages = {
     title: 'nginx keeps the address of a task that no longer exists',
     what: 'After an update or a crash of the backend service, nginx answers 502 or 504 until you restart nginx.',
     rule: 'nginx looks up the names in its settings once. `tasks.NAME` and `dnsrr` give addresses of tasks, and each new task has a different address.',
-    mend: 'Use the virtual IP of the service, or add `resolver 127.0.0.11 valid=5s` and put the name into a variable in each `proxy_pass` to it.',
+    mend: 'Use the virtual IP of the service. Or let nginx look up the name again: add `resolver 127.0.0.11 valid=5s`, and use a variable for the host name in each `proxy_pass`.',
   },
   'hidden-client': {
     title: 'The allow list doesn’t see the client’s address',
-    what: 'The allow list refuses all clients. If it allows private addresses, it lets the whole internet in.',
+    what: 'The allow list treats all clients alike. Either it refuses them all or, if it allows private addresses, it lets the whole internet in.',
     rule: 'The routing mesh replaces the address of each client with an address from the `ingress` network.',
     mend: 'Publish the ports of the proxy with `mode: host`, and run it on each node that gets requests.',
   },
@@ -127,7 +127,7 @@ export const discoveryPages = {
     mend: 'Give the network a subnet that your LAN doesn’t use, or create the swarm with `--default-addr-pool`.',
   },
   'search-domain': {
-    title: 'Alpine skips the search domains',
+    title: 'Alpine images ignore the DNS search domains',
     what: 'A short host name resolves in a Debian image, but not in an Alpine image.',
     rule: 'The engine sets `ndots:0`. Alpine then tries only the name itself, while Debian also tries the search domains.',
     mend: 'Use the full name, or an image that isn’t based on Alpine. A stack file can’t set `ndots`.',

@@ -17,7 +17,7 @@ export const composeRecipe = `docker compose -p NAME config | sed -E ${correctio
 
 const throughCompose = {
   about:
-    'For `extends`, `include` and `profiles`, let docker compose generate the stack file. docker stack deploy refuses parts of its output: the top-level `name`, quoted ports, modes and `tmpfs.size`, unquoted `cpus`, `depends_on` and `profiles`. This command corrects them. `-p` keeps the names of volumes and networks, `-f` names a file other than `compose.yml`, and `--profile` adds the services of a profile.',
+    'For `extends`, `include` and `profiles`, let docker compose generate the stack file with the following command. The command also corrects the parts that docker stack deploy refuses: the top-level `name`, `depends_on`, `profiles`, and the quotes of ports, modes, `tmpfs.size` and `cpus`. `-p` keeps the names of volumes and networks, `-f` names a file other than `compose.yml`, and `--profile` adds the services of a profile.',
   text: composeRecipe.replaceAll(" -e '", " \\\n  -e '").replace('| docker stack', '|\n  docker stack'),
 };
 
@@ -25,7 +25,7 @@ export const filePages = {
   'yaml-syntax': {
     title: 'The file is not valid YAML',
     what: 'Docker deploys no part of the stack. The mistake is often one line before the line that the error message names.',
-    rule: 'All entries of a mapping start in the same column. Use spaces, not tabs, for the indentation. Each key appears only once in a mapping. This includes `<<`: write `<<: [*one, *other]`.',
+    rule: 'All entries of a mapping start in the same column. Use spaces, not tabs, for the indentation. Each key appears only once in a mapping. To merge several anchors, write `<<: [*one, *other]`.',
     mend: 'Compare the indentation with the lines around it, and look for a missing quote or colon.',
   },
   'bad-version': {
@@ -76,20 +76,20 @@ export const filePages = {
   'bad-variable': {
     title: 'Docker can’t substitute a variable',
     what: 'Docker refuses the whole file.',
-    rule: `A dollar sign starts a variable: \`$NAME\`, \`\${NAME}\`, \`\${NAME:-default}\`, \`\${NAME:?message}\`. Two dollar signs produce one.`,
+    rule: `A dollar sign starts a variable: \`$NAME\`, \`\${NAME}\`, \`\${NAME:-default}\`, \`\${NAME:?message}\`. Write \`$$\` for a literal dollar sign.`,
     mend: 'Write `$$` for a dollar sign that belongs to a shell or an application in the container.',
     example: 'command: sh -c "echo $$HOSTNAME"',
   },
   'unset-variable': {
     title: 'A variable in the stack file has no value',
-    what: 'docker stack deploy uses an empty string and continues. It is easy to miss an empty tag or password.',
-    rule: 'Variables come only from the environment of the command. Unlike docker compose, docker stack deploy does not read a `.env` file.',
+    what: 'docker stack deploy replaces the variable with an empty string and continues, so you may not notice that an image tag or a password is empty.',
+    rule: 'Variables come only from the shell in which you deploy. Unlike docker compose, docker stack deploy does not read a `.env` file.',
     mend: 'Give the variable a default, or mark it as required with `:?`. To use a `.env` file: `set -a; . ./.env; set +a; docker stack deploy ...`.',
     example: `image: "app:\${TAG:?say which}"`,
   },
   'unreadable-env': {
     title: 'The .env file has a mistake',
-    what: 'docker compose refuses the whole project. docker stack deploy does not read a `.env` file, but a shell that reads it first may also fail.',
+    what: 'docker compose refuses to run with an invalid `.env` file. docker stack deploy ignores the file, but loading it into your shell may fail.',
     rule: 'Each line is `NAME=value`. Names have letters, digits, dots, dashes and underscores. Each quote needs a closing quote, on the same or a later line, and `$` starts a variable.',
     mend: 'Close the quote, or correct the name on the line that the error message names.',
     example: 'GREETING="Hello, world"',
@@ -108,7 +108,7 @@ export const filePages = {
     mend: 'Use the features of a swarm: `deploy.restart_policy` for restarts, `cap_add` for capabilities, and a `tmpfs` mount at `/dev/shm` for shared memory. Instead of a start order, use a health check and let the application retry its connections.',
   },
   'ignored-address': {
-    title: 'A swarm ignores this address',
+    title: 'A swarm ignores this IP address',
     what: 'In a swarm, `127.0.0.1:8080:80` opens port 8080 on all addresses of all nodes, also for the outside world.',
     rule: 'The routing mesh listens on every node. Tasks get their addresses from their networks, and you can’t choose them.',
     mend: 'Don’t publish ports that only other services need: services on the same network reach all of each other’s ports. Or close the port in the firewall.',
@@ -116,14 +116,14 @@ export const filePages = {
   'old-form': {
     title: 'This syntax is deprecated',
     what: 'Docker still accepts the old syntax, but prints a warning.',
-    rule: 'The key `name` holds the name of a network, volume, secret or config that exists outside the stack.',
+    rule: 'Use the key `name` to refer to a network, volume, secret or config that exists outside the stack.',
     mend: 'Write `external: true`, and put `name` at the same level.',
     example: 'networks:\n  web:\n    external: true\n    name: edge_web',
   },
   undeclared: {
     title: 'The file uses an object that it does not declare',
     what: 'docker stack deploy stops before it creates any service. It doesn’t remove the networks, secrets and configs that it has already created.',
-    rule: 'Declare the networks, volumes, secrets and configs of services in the section of that name at the top level of the file.',
+    rule: 'Each network, volume, secret and config that a service uses must also be declared at the top level of the file.',
     mend: 'Declare the object at the top level of the file, with `external: true` if it exists outside this stack.',
     example: 'networks:\n  front:\n  shared: {external: true}',
   },
@@ -142,8 +142,8 @@ export const filePages = {
   'lost-in-merge': {
     title: 'Merging the stack files drops a setting',
     what: 'Docker deploys the stack without the setting, and prints no message. `docker stack config` shows the result of the merge.',
-    rule: 'When a later file has the same service, Docker keeps one port for each published number, whatever its protocol, and one secret or config for each source. It ignores empty values, `false` and most zeros of the later file, and joins the lists of health checks. A later declaration of a network, volume, secret or config replaces the whole earlier one.',
-    mend: 'Write the setting only in the last file that defines the service, or repeat it there, as the message says.',
+    rule: 'Docker merges a service that appears in several files. It keeps only one port for each published port number, whatever its protocol, and only one secret or config for each source. It ignores empty values, `false` and most zeros in the later file, and it appends one health check command to the other. A later declaration of a network, volume, secret or config replaces the whole earlier one.',
+    mend: 'Move the setting to the last stack file that defines the service, or repeat it in that file.',
   },
   'bad-image': {
     title: 'This is not a valid image name',

@@ -33,7 +33,7 @@ export function checkConstraints(view: StackView, report: Report): void {
       const other = read.find((earlier) => excludes(earlier.constraint, constraint));
       if (other) {
         const message = say('No node can satisfy both "{0}" and this constraint.', String(view.at(other.path)));
-        const related = [{ path: other.path, message: say('The other constraint') }];
+        const related = [{ path: other.path, message: say('The conflicting constraint is here') }];
         const fixes = [fix(view, place, say('Remove this constraint'), (file) => removalEdits(file, place))];
         report.add(view, place, 'error', 'impossible-constraint', message, { related, fixes });
       }
@@ -85,7 +85,11 @@ function checkKey(view: StackView, report: Report, path: Path, { key, operator, 
     const label = /^(?:node\.)?labels?\.(.+)$/.exec(key)?.[1];
     const meant = label ? `node.labels.${label}` : closestSpelling(lower, keys);
     const fixes = meant ? [changeTo(view, path, `${meant} ${operator} ${value}`)] : [];
-    const message = say('"{0}" isn’t a valid constraint. Use {1}, or a label.', key, keys.join(', '));
+    const message = say(
+      '"{0}" isn’t a valid constraint key. Use a node label, or one of these keys: {1}.',
+      key,
+      keys.join(', '),
+    );
     report.add(view, path, 'error', 'impossible-constraint', message, { fixes });
     return false;
   }

@@ -120,7 +120,7 @@ function checkEnvFile(view: StackView, report: Report, path: Path, file: string,
   if (quoted.length === 0) return;
   const names = quoted.slice(0, 3).map(([key]) => key);
   const message = say(
-    'Quotes in "{0}" become a part of the value: {1}. Remove them there.',
+    'Quotes in the file "{0}" become a part of these values: {1}. Remove the quotes from that file.',
     file,
     [...names, ...(quoted.length > names.length ? ['…'] : [])].join(', '),
   );

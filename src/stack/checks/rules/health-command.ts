@@ -22,7 +22,7 @@ export function checkHealthCommands(view: StackView, report: Report): void {
       const first = [...path, 0];
       const missing = test.length === 1 ? 'CMD-SHELL' : 'CMD';
       const message = say(
-        'The health check never runs, and tasks stay "starting". Start the list with CMD, CMD-SHELL or NONE.',
+        'The health check never runs, and tasks stay "starting". Start its "test" list with CMD, CMD-SHELL or NONE.',
       );
       const fixes = [fix(view, first, say('Add {0}', missing), (file) => itemBefore(file, first, missing))];
       report.add(view, first, 'error', 'bad-health-check', message, { fixes });

@@ -29,7 +29,7 @@ export function checkHealth(view: StackView, report: Report, names: StackNames):
     const part = { offset: text.offset + offset, length: host.length };
     if (cycle.length === 1) {
       const message = say(
-        'The health check of "{0}" uses "{1}", but that name exists only after "{0}" is healthy. Use localhost.',
+        'The health check of "{0}" uses "{1}", but that name resolves only after "{0}" is healthy. Use localhost.',
         name,
         host,
       );

@@ -102,7 +102,7 @@ function checkNodes(
   const bridge = (known.length > 0 ? known : usualBridges).find(([, range]) => cidrsOverlap(range, subnet));
   if (!bridge) return;
   const message = say(
-    '{0} overlaps {1} of the bridge "{2}". A node that has this bridge rejects the tasks: "Pool overlaps". Choose another subnet.',
+    'The subnet {0} overlaps the subnet {1} of the bridge "{2}". A node that has this bridge rejects the tasks: "Pool overlaps". Choose another subnet.',
     subnet,
     bridge[1],
     bridge[0],

@@ -29,7 +29,7 @@ export function checkNetworkLabels(view: StackView, report: Report): void {
             'Docker adds the stack’s name as a prefix to this network’s name. Use "{0}".',
             `${view.name ?? 'STACK'}_${text}`,
           )
-        : say('"{0}" isn’t on a network with the name "{1}".', name, text);
+        : say('This label names the network "{1}", but "{0}" isn’t on that network.', name, text);
       report.add(view, path, 'warning', 'wrong-network-label', message, { part });
     }
   }

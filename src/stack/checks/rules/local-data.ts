@@ -210,7 +210,7 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
             service,
           )
         : say(
-            'Each node has its own {0}. A task of "{1}" that moves to another node finds different data there, or doesn’t start.',
+            'Each node has its own copy of {0}. A task of "{1}" that moves to another node finds different data there, or doesn’t start.',
             all,
             service,
           );
@@ -232,7 +232,7 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
             service,
           )
         : say(
-            'Each node has its own "{0}". A task of "{1}" on another node finds different data there, or doesn’t start.',
+            'Each node has its own copy of "{0}". A task of "{1}" on another node finds different data there, or doesn’t start.',
             source,
             service,
           );
@@ -249,7 +249,7 @@ function checkConcurrentWriters(
 ): void {
   if (replicas > 1) {
     const message = say(
-      '{0} tasks of "{1}" write to the same files in "{2}" if they share a node or its storage. That corrupts a database.',
+      'If the {0} tasks of "{1}" share a node or its storage, they write to the same files in "{2}". That corrupts a database.',
       replicas,
       name,
       source,

@@ -77,7 +77,7 @@ function checkSources({ merged, own, warn }: Layer, name: string): void {
       const isRepeated = items.some((item) => item.source === source && item.target !== target);
       if (!isRepeated || kept.some((item) => item.source === source && item.target === target)) continue;
       const message = say(
-        'Merging the stack files keeps only one target of "{0}", so "{1}" doesn’t get "{2}". Declare the source again with another name.',
+        'When Docker merges the stack files, it mounts the secret or config "{0}" at only one path, so "{1}" doesn’t get "{2}". Declare it a second time under another name.',
         source,
         name,
         target ?? source,
@@ -108,7 +108,11 @@ function checkOverrides({ merged, own, later, warn }: Layer, name: string): void
   const warnOf = (path: Path, entry: string, cause = entry) =>
     warn(
       path,
-      say('Merging the stack files ignores this value of "{0}". Remove "{1}" from the earlier file.', entry, cause),
+      say(
+        'When Docker merges the stack files, it ignores this value of "{0}" and keeps the earlier one. Remove "{1}" from the earlier file.',
+        entry,
+        cause,
+      ),
     );
   for (const path of emptyValues(own.at(root), root)) {
     if (!isEmpty(valueAt(merged.config, path)) && isLast(path)) warnOf(path, nameOf(path));
@@ -130,7 +134,7 @@ function checkHealthTest({ own, earlier, warn }: Layer, name: string): void {
   const path = ['services', name, 'healthcheck', 'test'];
   if (!own.has(path) || !earlier.some((view) => view.has(path))) return;
   const message = say(
-    'Merging the stack files appends this health check of "{0}" to that of an earlier file, and doesn’t replace it. Keep only one of them.',
+    'When Docker merges the stack files, it appends this health check of "{0}" to the earlier one instead of replacing it. Keep only one of them.',
     name,
   );
   warn(path, message);

@@ -22,7 +22,7 @@ export function checkNames(view: StackView, report: Report): void {
       report.add(view, path, 'error', 'bad-name', message, { key: true });
     } else if (name.toLowerCase() === 'localhost') {
       const message = say(
-        'Every container uses the name "{0}" for itself, so other services can’t reach this one. Choose another name.',
+        'Inside every container, "{0}" refers to that container itself, so other services can’t reach this service. Choose another name.',
         name,
       );
       report.add(view, path, 'error', 'poor-host-name', message, { key: true });
@@ -69,7 +69,7 @@ export function checkNameServers(view: StackView, report: Report): void {
     const wrong = dns.find((server) => !isValid(server) && !server.includes(unsetText));
     if (wrong === undefined) continue;
     const message = say(
-      '"{0}" isn’t an IP address. With it, engine 28 starts no task; newer versions of docker drop the entry.',
+      'The DNS server "{0}" isn’t an IP address. Engine 28 starts no task with this entry, and newer versions of docker drop it.',
       wrong,
     );
     report.add(view, ['services', name, 'dns'], 'error', 'bad-name-server', message);

@@ -89,7 +89,7 @@ function checkChange(
     return;
   }
   const message = say(
-    '"{0}" exists already. If its file has changed, the deployment fails unless you use a new name.',
+    'The secret or config "{0}" exists already. If its file has changed, the deployment fails unless you use a new name.',
     existing.Name,
   );
   report.add(view, [kind, key], 'information', 'fixed-contents', message, { key: true, isAboutCluster: true });

@@ -43,7 +43,7 @@ export function checkOldClients(view: StackView, report: Report, { name: engine,
     if (api === undefined || !isTooOld(api)) continue;
     const path = variable ? placeOfVariable(view, name, variable) : ['services', name, 'image'];
     const message = say(
-      'Docker {0} refuses "{1}": it asks for version {2} of the Engine API, but the oldest supported version is {3}.',
+      'Docker {0} refuses requests from "{1}". The service uses version {2} of the Engine API, but the oldest supported version is {3}.',
       engine,
       name,
       api.replace(/^v/, ''),

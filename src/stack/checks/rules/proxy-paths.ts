@@ -47,7 +47,7 @@ export function checkProxyNetworks(
     const [near, far] = [networks.find(isNear), networks.find((key) => !isNear(key))];
     if (!near || !far || isHiddenFromTraefik(view, name)) continue;
     const message = say(
-      'Without a default network, Traefik may pick "{0}" to reach "{1}", and then answers 504. Add the label "traefik.{2}.network={3}".',
+      'Traefik has no default network, so it may pick the network "{0}" to reach "{1}", and then answers 504. Add the label "traefik.{2}.network={3}".',
       far,
       name,
       /swarmmode/i.test(commandAndEnvText(proxy?.service ?? {})) ? 'docker' : 'swarm',
@@ -84,7 +84,7 @@ export function checkUpstreams(view: StackView, report: Report, names: StackName
       const mode = view.config.services[target.service]!.deploy?.endpoint_mode?.toLowerCase();
       if (mode !== 'dnsrr' && !host.startsWith('tasks.') && target.kind !== 'hostname') continue;
       const message = say(
-        'nginx looks up "{0}" once, and keeps the addresses of tasks that no longer exist. Use a virtual IP, or "resolver 127.0.0.11" with the name in a variable.',
+        'nginx looks up "{0}" once, and keeps the addresses of tasks that no longer exist. Use a virtual IP, or add "resolver 127.0.0.11" and put the name into a variable.',
         host,
       );
       report.add(view, ['services', name], 'warning', 'stale-upstream', message, { key: true, host });

@@ -59,7 +59,7 @@ function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
   const summary = firstLine(message);
   if (range && /^-\s/.test(text.slice(range.start)) && /did not find expected/.test(summary)) {
     return say(
-      'This dash isn’t aligned with the other dashes of its list, or it starts a list where a key is expected. ({0})',
+      'This list item is indented differently from the other items, or it stands where YAML expects a key. ({0})',
       summary,
     );
   }
@@ -130,7 +130,7 @@ function reportSchema(view: StackView, report: Report, error: SchemaError): void
     reportUnknown(view, report, error.path, error.entry!);
     return;
   }
-  const message = say('docker stack deploy refuses this: {0} {1}', fieldName(error.path), error.text);
+  const message = say('docker stack deploy refuses this value: {0} {1}', fieldName(error.path), error.text);
   const fixes = error.kind === 'type' || /'duration'/.test(error.text) ? retypeFixes(view, error) : [];
   report.add(view, error.path, 'error', 'bad-value', message, {
     fixes,

@@ -33,7 +33,7 @@ export function checkSharedUpstreams(view: StackView, report: Report, contents: 
     });
     for (const host of new Set(hosts)) {
       const message = say(
-        'nginx doesn’t look up "{0}" again for the variable, because another proxy_pass uses that name directly. Use the variable in each proxy_pass to "{0}".',
+        'One proxy_pass uses the host name "{0}" instead of a variable, so nginx resolves that name only once, even for the lines that use a variable. Use the variable in each proxy_pass to "{0}".',
         host,
       );
       report.add(view, ['services', name], 'warning', 'stale-upstream', message, { key: true, host });

@@ -67,13 +67,13 @@ function reportOverlap(view: StackView, report: Report, subnet: Subnet, taken: r
   const other = taken.find((candidate) => cidrsOverlap(candidate.text, subnet.text));
   if (!other) return;
   const message = say(
-    '{0} overlaps {1} of the network "{2}", so services on "{3}" never start. Choose another subnet.',
+    'The subnet {0} overlaps {1} of the network "{2}", so services on "{3}" never start. Choose another subnet.',
     subnet.text,
     other.text,
     other.network,
     subnet.network,
   );
-  const related = other.path ? [{ path: other.path, message: say('The other subnet') }] : [];
+  const related = other.path ? [{ path: other.path, message: say('The overlapping subnet is here') }] : [];
   const isAboutCluster = other !== ingress && !other.path;
   report.add(view, subnet.path!, other === ingress ? 'warning' : 'error', 'subnet-overlap', message, {
     related,

@@ -76,7 +76,7 @@ function checkStartFirst(
         port.published!,
       )
     : say(
-        'Updates of "{0}" never finish if its tasks ({1}) fill the nodes: each node may run only {2}, which leaves no room for the new task.',
+        'Updates of "{0}" never finish if its replicas ({1}) fill every node to the limit of {2} per node, because no node then has room for a new task.',
         name,
         replicas,
         maximum!,

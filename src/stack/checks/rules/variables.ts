@@ -62,7 +62,7 @@ function checkHashes(view: StackView, report: Report, text: string, path: Path):
     const at = verbatim?.text.indexOf(found) ?? -1;
     const range = at < 0 ? undefined : { start: verbatim!.start + at, end: verbatim!.start + at + found.length };
     const message = say(
-      'docker stack deploy reads parts of this password hash as variables, so no password matches it. Write two dollar signs for each one.',
+      'docker stack deploy reads parts of this password hash as variables, so no password matches it. Double each dollar sign.',
     );
     const edits = range ? [{ ...range, text: found.replaceAll('$', '$$$$') }] : [];
     report.add(view, path, 'warning', 'lost-dollar', message, {
@@ -116,7 +116,7 @@ function checkDollars(view: StackView, report: Report, text: string, path: Path)
   for (const { name, start, end, fallback } of uses) {
     if (!fallback?.includes('${')) continue;
     const message = say(
-      'docker stack deploy doesn’t expand variables in a default: without "{0}", the value is literally "{1}".',
+      'docker stack deploy doesn’t expand variables in a default value. If "{0}" isn’t set, the value is literally "{1}".',
       name,
       `${fallback}}`,
     );
@@ -143,7 +143,7 @@ function checkSwallowed(view: StackView, report: Report, text: string, path: Pat
     const { verbatim } = view.sourceOf(path).document.locate(path);
     const range = verbatim && { start: verbatim.start + start, end: verbatim.start + end };
     const message = say(
-      'docker stack deploy reads "{0}" as the default of "{1}", and drops it when "{1}" is set. Put braces around the name.',
+      'docker stack deploy reads "{0}" as the default value of the variable "{1}", so this text is lost when "{1}" is set. Put braces around the variable’s name.',
       swallowed,
       name,
     );

@@ -38,7 +38,7 @@ export function learnedText(hops: readonly DnsHop[], t: Translate): string {
   const records = hops.flatMap((hop) => (hop.hop === 'record' ? hop.records : []));
   return records
     .map(({ address, learnedFrom, since }) =>
-      t('{0}, learned from {1} at {2}', address, learnedFrom, formatDateTime(since).slice(11)),
+      t('{0}, received from the node {1} at {2}', address, learnedFrom, formatDateTime(since).slice(11)),
     )
     .join('; ');
 }

@@ -63,8 +63,8 @@ export function unknownNameCause(question: string, asker: Asker, directory: Dire
       return { ...cause, brief: t('no shared network') };
     }
     const text = same(`${stackOf(service)}_${name}`, Name)
-      ? t('The stack {0} adds its name as a prefix: from here, the service is called {1}.', stackOf(service), Name)
-      : t('On {0}, the network that both share, the service is called {1}.', shared[0]!.network.Name, Name);
+      ? t('The stack {0} adds its name as a prefix, so this container must use the name {1}.', stackOf(service), Name)
+      : t('On the shared network {0}, the service is called {1}.', shared[0]!.network.Name, Name);
     return { text, brief: t('another name'), fixes: [lookUpNameFix(tasks + Name)] };
   }
 
@@ -72,7 +72,10 @@ export function unknownNameCause(question: string, asker: Asker, directory: Dire
     (candidate) => same(candidate.name, name) || same(shortName(candidate.name), name),
   );
   if (container && !same(container.name, name))
-    return { text: t('A task’s DNS name ends in its ID.'), fixes: [lookUpNameFix(container.name)] };
+    return {
+      text: t('To look up a single task, use its full name, which ends in the task’s ID.'),
+      fixes: [lookUpNameFix(container.name)],
+    };
   if (container && !tasks) return whyContainerUnknown(container, asker, directory);
 
   const spelled = name.replace(/[._-]\d+$/, '').replace(/[.-]/g, '_');
@@ -85,7 +88,7 @@ export function unknownNameCause(question: string, asker: Asker, directory: Dire
   if (prefixed && stackOf(prefixed.service)) {
     const { Name } = prefixed.service.Spec;
     const text = t(
-      'The stack {0} adds its name as a prefix: from here, the service is called {1}.',
+      'The stack {0} adds its name as a prefix, so this container must use the name {1}.',
       stackOf(prefixed.service),
       Name,
     );
@@ -162,7 +165,7 @@ function noSharedNetwork(service: Service, asker: Asker, directory: Directory, p
   if (own && joined)
     return {
       text: t(
-        '{0} is joining the network {1}. Its new tasks will be able to resolve the name.',
+        'The service {0} is joining the network {1}. Its new tasks will be able to resolve the name.',
         own.Spec.Name,
         joined.network.Name,
       ),

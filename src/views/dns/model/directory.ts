@@ -104,7 +104,7 @@ export class Directory {
       addressRecordType(Subnet) === addressRecordType(address) &&
       ipaddr.parse(address).match(ipaddr.parseCIDR(Subnet));
     const network = this.state.networks.values().find(({ IPAM }) => IPAM?.Config?.some(isIn));
-    return network ? t('no known owner on {0}', network.Name) : t('outside the swarm');
+    return network ? t('an address on {0} that belongs to no known container', network.Name) : t('outside the swarm');
   }
 
   #taskTarget({ Spec }: Service, task: Task, address: string): Target {

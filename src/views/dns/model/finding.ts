@@ -125,7 +125,11 @@ async function reverse(address: string, names: readonly string[], view: QueryCon
   const { asker, directory } = view;
   const target = (await findAddressOwners([address], view))[0]!;
   const targets = target.kind === 'unknown' ? [] : [target];
-  const belongs = t('{0} belongs to {1}.', address, targets.length > 0 ? ownerText(target) : names.join(', '));
+  const belongs = t(
+    'The address {0} belongs to {1}.',
+    address,
+    targets.length > 0 ? ownerText(target) : names.join(', '),
+  );
   if (names.length > 0) return { sentence: belongs, targets, causes: [] };
   const network = directory.owners([address], asker.networks).get(address)?.network;
   if (target.kind === 'vip') {
@@ -134,7 +138,7 @@ async function reverse(address: string, names: readonly string[], view: QueryCon
   }
   const text =
     network && !asker.networks.includes(network)
-      ? t('The address is on {0}, and {1} isn’t on that network.', network, shortName(asker.name))
+      ? t('The address is on the network {0}, and {1} isn’t on that network.', network, shortName(asker.name))
       : t('Reverse lookups find only healthy containers on the networks of {0}.', shortName(asker.name));
   return { sentence: t('The DNS has no name for {0} ({1}).', address, ownerText(target)), targets, causes: [{ text }] };
 }
@@ -170,7 +174,9 @@ function failure(
   if (isExplained) return { sentence, targets: [], causes: [] };
   const cause = unknownNameCause(name, asker, directory) ?? {
     text: t('No service, alias or container has this name.'),
-    advice: /^(NXDOMAIN|NODATA)$/.test(outcome) ? undefined : t('No DNS server outside the swarm answered either.'),
+    advice: /^(NXDOMAIN|NODATA)$/.test(outcome)
+      ? undefined
+      : t('The DNS servers outside the swarm didn’t answer either.'),
   };
   return { sentence, targets: [], causes: [cause] };
 }

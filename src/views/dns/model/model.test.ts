@@ -101,8 +101,8 @@ describe('the DNS trace as text', () => {
       t,
     );
     expect(lines.map((line) => line.outcome)).toEqual(['step', 'hit', 'hit', 'miss']);
-    expect(lines[0]?.detail).toBe('util.1 on swarm-2 asks for web, type A');
-    expect(lines[2]?.detail).toContain('learned from swarm-1 at 10:20:30');
+    expect(lines[0]?.detail).toBe('util.1 on swarm-2 asks for the A record of web');
+    expect(lines[2]?.detail).toContain('received from the node swarm-1 at 10:20:30');
   });
 });
 

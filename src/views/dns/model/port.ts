@@ -20,7 +20,7 @@ export function withPort(
   const typed = formatQueryInput({ host: name, port, path });
   const isAnswered = response?.outcome === 'answer' && (path === undefined || (response.status ?? 0) < 400);
   const text = !response
-    ? t('Only the name was looked up. No connection to {0} was tried.', typed)
+    ? t('Only the name was looked up. No connection to {0} was tested.', typed)
     : isAnswered && path === undefined
       ? t('{0} accepts connections.', typed)
       : t('Request to {0}: {1}.', typed, outcomeText(response));

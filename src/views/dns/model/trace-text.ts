@@ -48,7 +48,7 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
       return {
         outcome: 'step',
         title: t('The container sends a query'),
-        detail: t('{0} on {1} asks for {2}, type {3}', hop.container, hop.node, hop.name, hop.type),
+        detail: t('{0} on {1} asks for the {3} record of {2}', hop.container, hop.node, hop.name, hop.type),
       };
     case 'resolv.conf':
       return {
@@ -63,7 +63,7 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
     case 'socket':
       return {
         outcome: 'step',
-        title: t('Socket in the container'),
+        title: t('DNS server address in the container'),
         detail: t('{0} in the network namespace {1}', hop.address, hop.sandbox.slice(0, 12)),
       };
     case 'redirect':
@@ -80,7 +80,7 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
       return {
         outcome: 'step',
         title: t('Embedded DNS of {0}', hop.node),
-        detail: t('searches the networks of the container in this order: {0}', orderText(hop, t)),
+        detail: t('searches the container’s networks in this order: {0}', orderText(hop, t)),
       };
     case 'candidate':
       return {
@@ -88,15 +88,15 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
         title: t('Parsing the name'),
         detail:
           hop.network === undefined
-            ? t('looks for {0} in any of the container’s networks', hop.host)
-            : t('{0} in the network {1}', hop.host, hop.network),
+            ? t('the DNS server looks for {0} in all of the container’s networks', hop.host)
+            : t('the DNS server looks for {0} in the network {1}', hop.host, hop.network),
       };
     case 'network':
       return {
         outcome: hop.hit ? 'hit' : 'miss',
         title: t('Network {0}', hop.network),
         detail:
-          (hop.hit ? t('knows {0}', hop.name) : t('does not know {0}', hop.name)) +
+          (hop.hit ? t('has a DNS record for {0}', hop.name) : t('has no DNS record for {0}', hop.name)) +
           (hop.why ? `: ${hopReasonText(hop.why, t)}` : ''),
       };
     case 'record':
@@ -107,7 +107,12 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
           .map((record) =>
             record.since === ''
               ? record.address
-              : t('{0}, learned from {1} at {2}', record.address, record.learnedFrom, record.since.slice(11, 19)),
+              : t(
+                  '{0}, received from the node {1} at {2}',
+                  record.address,
+                  record.learnedFrom,
+                  record.since.slice(11, 19),
+                ),
           )
           .join('; '),
       };
@@ -117,8 +122,8 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
         title: t('Order of the addresses'),
         detail:
           hop.how === 'shuffled'
-            ? t('shuffled for each query: {0}', hop.addresses.join(', '))
-            : t('only one: {0}', hop.addresses.join(', ')),
+            ? t('the addresses are shuffled for each query: {0}', hop.addresses.join(', '))
+            : t('there is only one address: {0}', hop.addresses.join(', ')),
       };
     case 'forward':
       return {
@@ -157,11 +162,11 @@ function lineOf(hop: DnsHop, node: string, t: Translate): TraceLine {
 function kindText(kind: Extract<DnsHop, { hop: 'record' }>['kind'], t: Translate): string {
   switch (kind) {
     case 'service VIP':
-      return t('The service’s virtual IP, not a container’s address');
+      return t('The answer is the service’s virtual IP, not a container’s address');
     case 'service tasks':
-      return t('The addresses of the service’s tasks');
+      return t('The answer lists the addresses of the service’s tasks');
     case 'container':
-      return t('The container’s own address');
+      return t('The answer is the container’s own address');
     case 'alias':
       return t('The name matches a network alias');
     case 'link':

@@ -12,35 +12,37 @@ export function hopReasonText(why: string, t: Translate): string {
     case 'no such name':
       return t('no such name');
     case 'the name has no address of this family':
-      return t('the name has no address of this IP version');
+      return t('the name has no address of the requested IP version');
     case 'no address of this family: forwarded on an IPv6 network':
-      return t('no address of this IP version, so the query is forwarded (IPv6 network)');
+      return t(
+        'the name has no address of the requested IP version, and on an IPv6 network the engine then forwards the query',
+      );
     case 'no container has it':
       return t('no container has this address');
     case 'ndots is set: single labels are not forwarded':
-      return t('ndots is set, so names without a dot aren’t forwarded');
+      return t('the option ndots is set, so names without a dot aren’t forwarded to outside DNS servers');
     case 'the container is on no network':
       return t('the container is on no network');
     case 'the container has internal networks only':
       return t('the container has internal networks only');
     case 'no server answered':
-      return t('no server answered');
+      return t('no DNS server answered');
     case 'no route':
       return t('no route');
     case 'overlay of the swarm, first':
-      return t('swarm overlay network, searched first');
+      return t('the DNS searches the swarm’s overlay networks first');
     case 'ingress, after other overlays':
-      return t('ingress network, searched after other overlays');
+      return t('the DNS searches the ingress network after the other overlay networks');
     case "this node's own network, after overlays":
-      return t('local network, searched after overlays');
+      return t('the DNS searches local networks after overlay networks');
     case 'network of several hosts, kept in the key-value store':
-      return t('multi-host network, kept in the key-value store');
+      return t('a key-value store holds the records of this multi-host network');
     case 'internal, after others':
-      return t('internal network, searched after the others');
+      return t('the DNS searches internal networks after other networks');
     case 'no gateway, after others':
-      return t('network without a gateway, searched after the others');
+      return t('the DNS searches networks without a gateway after other networks');
     case 'then by name':
-      return t('then in alphabetical order');
+      return t('networks of the same kind are searched in alphabetical order');
     default:
       return why;
   }
@@ -76,7 +78,12 @@ export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
     ].join('; ');
   }
   if (hop.learnedFrom !== undefined)
-    return t('added to /etc/hosts when {0} joined {1} on {2}', container, network, learnedFrom);
+    return t(
+      'the engine added this line to /etc/hosts when {0} joined the network {1} on {2}',
+      container,
+      network,
+      learnedFrom,
+    );
   if (hop.line === undefined) {
     return hop.era === '1.9'
       ? t(
@@ -87,25 +94,25 @@ export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
         );
   }
   return hop.hit
-    ? t('an entry in /etc/hosts for the container’s own name, a link, or --add-host')
-    : t('the entry in /etc/hosts has an address of the other IP version');
+    ? t('Docker added this line to /etc/hosts for the container’s own name, a link or an --add-host option')
+    : t('the entry in /etc/hosts doesn’t have the requested IP version (IPv4 or IPv6)');
 }
 
 /** Explains the role of the key-value store in the answer that `node` got (TALK-4). */
 export function keyValueStoreText(hop: Hop<'key-value store'>, node: string, t: Translate): string {
   const { waiting } = hop;
   const stored = hop.stored
-    ? t('the name is in the key-value store')
+    ? t('the key-value store has a DNS record for this name')
     : !waiting
-      ? t('the name is not in the key-value store')
+      ? t('the key-value store has no DNS record for this name')
       : waiting.node === node
         ? t(
-            '{0} has known the DNS name since {1}, but couldn’t write it to the key-value store',
+            'the node {0} has had this DNS record since {1}, but couldn’t write it to the key-value store',
             node,
             formatDateTime(waiting.since),
           )
         : t(
-            '{0} has known the DNS name since {1}, but couldn’t write it to the key-value store, so {2} never got it',
+            'the node {0} has had this DNS record since {1}, but couldn’t write it to the key-value store, so {2} never received it',
             waiting.node,
             formatDateTime(waiting.since),
             node,

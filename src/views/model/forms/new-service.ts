@@ -72,7 +72,7 @@ export function withSleep(service: NewService): NewService[] {
   if (service.args.length > 0 || !shellImages.test(service.image)) return [service];
   return [
     { ...service, args: ['sleep', 'infinity'], purpose: t('keeps running') },
-    { ...service, purpose: t('exits at once without a command') },
+    { ...service, purpose: t('exits at once unless you give it a command') },
   ];
 }
 

@@ -17,7 +17,7 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
   ],
   [/invalid (?:mode specified|value for tmpfs-mode)/, () => t('Enter the permissions in octal, such as 0440.')],
   [/parsing (".*"): value out of range/, (number) => t('{0} is too large. Enter a smaller number.', number)],
-  [/strconv\.ParseUint|must be non-negative/, () => t('Enter a whole number from 0 up, such as 3.')],
+  [/strconv\.ParseUint|must be non-negative/, () => t('Enter 0 or a positive whole number, such as 3.')],
   [/strconv\.(?:ParseInt|Atoi)/, () => t('Enter a whole number, such as 3.')],
   [/strconv\.ParseFloat|as a rational number/, () => t('Enter a number, such as 2 or 0.5.')],
   [/value is too precise/, () => t('Use fewer digits after the decimal point.')],

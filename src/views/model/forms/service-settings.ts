@@ -84,7 +84,7 @@ function cpus(key: string, title: () => string, kind: 'Reservations' | 'Limits')
     key,
     title,
     group: 'placement',
-    prompt: () => t('Number of CPUs, such as 0.5. Leave it empty for none.'),
+    prompt: () => t('Number of CPUs, such as 0.5. Leave it empty to set no value.'),
     read: (spec) => {
       const nano = spec.TaskTemplate.Resources?.[kind]?.NanoCPUs;
       return nano ? formatCpus(nano) : '';
@@ -100,7 +100,7 @@ function memory(key: string, title: () => string, kind: 'Reservations' | 'Limits
     key,
     title,
     group: 'placement',
-    prompt: () => t('Amount of memory, such as 100m or 1g. Leave it empty for none.'),
+    prompt: () => t('Amount of memory, such as 100m or 1g. Leave it empty to set no value.'),
     read: (spec) => {
       const bytes = spec.TaskTemplate.Resources?.[kind]?.MemoryBytes;
       return bytes ? formatSize(bytes) : '';
@@ -203,7 +203,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'env',
     title: () => t('Environment'),
     group: 'service',
-    prompt: () => t('Variables with spaces between them, such as DB=go-demo-db GREETING="good day"'),
+    prompt: () => t('Environment variables, separated by spaces, such as DB=go-demo-db GREETING="good day"'),
     read: (spec) => joinWords(serviceContainerSpec(spec).Env ?? []),
     check: checkEnv,
     write: (text, spec) => withContainerFields(spec, { Env: splitWords(text) }),
@@ -310,7 +310,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'updateDelay',
     title: () => t('Update delay'),
     group: 'update',
-    prompt: () => t('Time between two batches of tasks, such as 5s or 1m30s'),
+    prompt: () => t('Time to wait between updating two batches of tasks, such as 5s or 1m30s'),
     read: (spec) => durationOf(spec.UpdateConfig?.Delay),
     check: checkDuration('TaskSpec: update-delay cannot be negative'),
     write: (text, spec) => update(spec, { Delay: text === '' ? 0 : parseDuration(text) }),
@@ -362,7 +362,7 @@ export const moreSettings: readonly Setting[] = [
     key: 'restartCondition',
     title: () => t('Restart condition'),
     group: 'restart',
-    prompt: () => t('When the swarm restarts a task that has exited'),
+    prompt: () => t('Condition under which the swarm restarts a task that has exited'),
     choices: ['any', 'on-failure', 'none'],
     read: (spec) => spec.TaskTemplate.RestartPolicy?.Condition || 'any',
     check: () => undefined,

@@ -64,7 +64,10 @@ export class DataRows implements RowSource {
         label: labels[type],
         description:
           failure ??
-          joinDescription(count, type === 'volume' && t('used by services, or stored on {0}', this.model.nodeName)),
+          joinDescription(
+            count,
+            type === 'volume' && t('volumes that services use, or that are stored on {0}', this.model.nodeName),
+          ),
         icon: failure ? { name: 'warning', color: colors.warn } : { name: icons[type] },
         context: ` ${type}s `,
         folding: 'unfolded',
@@ -93,7 +96,10 @@ export class DataRows implements RowSource {
     const { id, created, driver } = this.model.data.named(kind).find(({ name }) => name === label) ?? {};
     const note =
       kind === 'volume' &&
-      t('Each node has its own local volumes. This view creates and removes the volumes of {0}.', this.model.nodeName);
+      t(
+        'Each node has its own local volumes. This view creates and removes the volumes of the node {0}.',
+        this.model.nodeName,
+      );
     return factsMarkdown(
       label,
       [

@@ -82,7 +82,7 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
     description: joinDescription(
       model.health.shortfallOf(task),
       pendingWhy,
-      isRestarting ? t('waits to start again') : capitalized(State),
+      isRestarting ? t('waiting to restart') : capitalized(State),
       parted,
       over && Err,
       !over && versionText(model, task),

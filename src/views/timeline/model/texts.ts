@@ -105,8 +105,8 @@ const causes: Readonly<Record<LabCause, () => string>> = {
   updated: () => t('the service was updated'),
   'rolled back': () => t('the service was rolled back'),
   restarted: () => t('the previous task stopped'),
-  'node down': () => t('its node is down'),
-  'node drained': () => t('its node was drained'),
+  'node down': () => t('the task’s node is down'),
+  'node drained': () => t('the task’s node was drained'),
   removed: () => t('the service was removed'),
 };
 
@@ -133,5 +133,5 @@ export function eventTone({ kind, action, refused }: LabEvent): 'asked' | 'bad' 
 
 /** Returns the label of a history branch that the cluster has left. */
 export function historyText({ from, until }: Pick<LabBranch, 'from' | 'until'>): string {
-  return t('ends at {0}, same as the current history until {1}', clockTime(until), clockTime(from));
+  return t('earlier version of the swarm, from {1} to {0}', clockTime(until), clockTime(from));
 }
