@@ -91,7 +91,7 @@ async function timeActions(app: App): Promise<void> {
     { label: `$(history) ${t('History of a service, node or task…')}`, run: run('showHistory') },
     ...(app.readOnly
       ? []
-      : [{ label: `$(trash) ${t('Remove earlier versions of the swarm…')}`, run: run('removeHistories') }]),
+      : [{ label: `$(trash) ${t('Remove old histories of the swarm…')}`, run: run('removeHistories') }]),
     separator,
     ...(hasMachine
       ? [

@@ -17,25 +17,27 @@ export async function removeHistories(app: App, input: CommandInput): Promise<re
   }
   const branches = await lab.branches();
   if (branches.length === 0) {
-    void notify('information', t('The timeline has no earlier versions of the swarm to remove.'));
+    void notify('information', t('The timeline has no old histories of the swarm to remove.'));
     return undefined;
   }
   // The oldest histories come first, as the user is least likely to miss them.
   const items = branches.map((branch) => ({ label: historyText(branch), id: branch.id }));
   const picked = await vscode.window.showQuickPick(items, {
     canPickMany: true,
-    placeHolder: t('Choose the earlier versions of the swarm to remove'),
+    placeHolder: t('Choose which old histories of the swarm to remove'),
   });
   if (!picked || picked.length === 0) return undefined;
   const question =
     picked.length === 1
-      ? t('Remove this earlier version of the swarm from the timeline?')
-      : t('Remove {0} earlier versions of the swarm from the timeline?', picked.length);
+      ? t('Remove this old history of the swarm from the timeline?')
+      : t('Remove {0} old histories of the swarm from the timeline?', picked.length);
   if (
     !(await confirm(
       question,
       t('Remove'),
-      t('You can’t return to a version of the swarm after you remove it. The current swarm stays as it is.'),
+      t(
+        'After you remove a history, the timeline can no longer take you back to its events. The current swarm stays as it is.',
+      ),
     ))
   )
     return undefined;

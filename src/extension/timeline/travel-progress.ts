@@ -49,7 +49,7 @@ export function showTravelProgress({ travel, client }: Pick<App, 'travel' | 'cli
     if (changing && changing !== reported)
       timer = setTimeout(() => {
         reported = changing;
-        const title = t('Loading the selected version of the swarm…');
+        const title = t('Loading the selected history of the swarm…');
         void notifyProgress({ title }, () => changing);
       }, progressDelay);
   });

@@ -189,7 +189,7 @@ export class ViewHosts {
       }
       case 'tidy':
         askToForget(
-          t('Remove the timeline’s other saved versions of this swarm? You can’t return to them afterwards.'),
+          t('Remove the old histories of this swarm from the timeline? You can’t return to them afterwards.'),
         );
         break;
       case 'share':

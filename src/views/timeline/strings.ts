@@ -32,7 +32,7 @@ export function pageStrings(): Record<string, string> {
     nothingHere: t('Another window controls this swarm. To see the swarm’s earlier events here, choose Take Over.'),
     branches: t('Other histories'),
     histories: t('Other histories…'),
-    tidy: t('Remove earlier versions of the swarm…'),
+    tidy: t('Remove old histories of the swarm…'),
     share: t('Share…'),
     requests: t('requests: {0}', '{0}'),
     failures: t('failures: {0}', '{0}'),

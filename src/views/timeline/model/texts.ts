@@ -133,5 +133,5 @@ export function eventTone({ kind, action, refused }: LabEvent): 'asked' | 'bad' 
 
 /** Returns the label of a history branch that the cluster has left. */
 export function historyText({ from, until }: Pick<LabBranch, 'from' | 'until'>): string {
-  return t('earlier version of the swarm, from {1} to {0}', clockTime(until), clockTime(from));
+  return t('old history of the swarm, from {1} to {0}', clockTime(until), clockTime(from));
 }

@@ -19,7 +19,7 @@ export function mapStrings(): Record<string, string> {
     host: t('Host name that matches no service'),
     arrowLabel: t('Connection from {0} to {1} ({2}): {3}', '{0}', '{1}', '{2}', '{3}'),
     fold: t('Fold the stack {0}', '{0}'),
-    folded: t('Collapsed group of {0}', '{0}'),
+    folded: t('Folded group of {0}', '{0}'),
     legend: t('Filter the connections by their result'),
     result: t('Result'),
     steps: t('Steps'),
