@@ -100,8 +100,10 @@ function describeOwnBuild(proxy: ComposeService, images: string | undefined) {
   const version = traefikVersionFor(proxy);
   const definition = imageDefinitionOf(image, images);
   const isDescribed = extras?.['x-swarmscope'] !== undefined || (definition && !definition.unknown);
+  // The simulation lists no routes of Traefik 1.
+  if (!version || version.startsWith('1.') || isDescribed) return undefined;
   // An entry point or a health check may need programs that the official image lacks.
-  if (!version || isDescribed || entrypoint || healthcheck) return undefined;
+  if (entrypoint || healthcheck) return undefined;
 
   return { like: `traefik:${version}`, files: { '/root/.config/traefik.yml': assumedText } };
 }
