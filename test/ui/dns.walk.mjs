@@ -225,7 +225,7 @@ async function applyFixes(workbench, step) {
 
   await step('Create Service offers to create a missing network and to fix dnsrr with an ingress port', async () => {
     await workbench.runCommand('Swarmscope: Create Service…');
-    await workbench.question('Type a name');
+    await workbench.question('Type a service name');
     await workbench.quickInput.fill('edge nginx');
     await workbench.question(/The service joins the network .*--name edge/);
     await workbench.quickInput.fill('edge nginx --network outer --endpoint-mode dnsrr -p 81:80');

@@ -61,7 +61,7 @@ export default async function walk(workbench, step) {
 
   await step('the Faults view lists dropped large packets, a stale address and a faulty checksum offload', async () => {
     await breakFromMenu('Nodes', 'swarm-2', /^Drop Large Packets/);
-    await workbench.pick('Choose which packets are dropped', 'Above 1400 bytes');
+    await workbench.pick('Choose which packets are dropped', 'Packets larger than 1400 bytes');
     await workbench.row('Faults', 'The path to swarm-2 drops large packets');
     await workbench.runCommand('Swarmscope: Break Something…', /^Stop a task and leave/);
     await workbench.pick('Choose a container', /^web\.1/);

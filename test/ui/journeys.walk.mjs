@@ -42,7 +42,7 @@ async function newUserJourneys(workbench, step) {
     const actions = await countActions(workbench, async (countIn) => {
       await workbench.openContainer('Swarmscope');
       await workbench.welcomeButton('Services', 'Create Service');
-      await workbench.question('Type a name');
+      await workbench.question('Type a service name');
       await workbench.quickInput.fill('web nginx');
       await workbench.question(/no network yet.*--name web nginx/);
       await workbench.press('Enter');

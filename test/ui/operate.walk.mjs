@@ -16,7 +16,7 @@ function editorActions(workbench) {
   const run = (title, row) => workbench.runCommand(`Swarmscope: ${title}`, row);
   const create = async (text, command) => {
     await run('Create Service…');
-    await workbench.question('Type a name');
+    await workbench.question('Type a service name');
     await workbench.quickInput.fill(text);
     await workbench.question(command);
     await workbench.shot('typed');
@@ -171,7 +171,7 @@ async function labelNodes(workbench, step) {
     "Create Service explains an invalid number, and a tooltip's Edit Node Labels prefills the missing label",
     async () => {
       await run('Create Service…');
-      await workbench.question('Type a name');
+      await workbench.question('Type a service name');
       await workbench.quickInput.fill('zoned nginx --replicas three');
       await workbench.question('--replicas: Enter a whole number');
       await workbench.shot('number');
