@@ -1,9 +1,9 @@
 name: Swarmscope check
-description: Says what a Docker swarm would make of your stack files, and writes it down as SARIF.
+description: Checks your Docker Swarm stack files and reports the findings as SARIF, or tests their deployment.
 branding: { icon: check-circle, color: blue }
 inputs:
   command:
-    description: check finds mistakes in the files, and plan tries their deployment on a simulated swarm
+    description: check finds mistakes in the files, and plan tests their deployment on a simulated swarm
     default: check
   files:
     description: >-
@@ -14,13 +14,13 @@ inputs:
     description: The name of the stack
     default: ""
   fail-on:
-    description: What fails the job. For check, error (the default) or warning. For plan, failure (the default), harm or doubt
+    description: The lowest level of a finding that fails the job. For check, error (the default) or warning. For plan, failure (the default), harm or doubt
     default: ""
   accept:
     description: The objections of plan to accept, one CODE or CODE:SERVICE on each line
     default: ""
   cluster:
-    description: A description of the swarm that they are for
+    description: A snapshot or a description of the swarm that the stacks are for
     default: ""
   variables:
     description: A file with variables for the stack files

@@ -56,6 +56,8 @@ export default async function walk(workbench, step) {
       panel.locator('#names option').evaluateAll((all) => all.slice(0, 2).map(({ value }) => value));
 
     for (const [service, names] of Object.entries({ shop_api: 'cache,db', shop_web: 'db,api' })) {
+      // A panel that was hidden lists the previous swarm's containers until its first update arrives.
+      await panel.locator('#from option', { hasText: `${service}.2` }).waitFor({ state: 'detached' });
       const container = await panel.locator('#from option', { hasText: service }).getAttribute('value');
       await panel.locator('#from').selectOption(container);
       await workbench.until(async () => String(await offered()) === names, `the names of ${service}`);

@@ -84,11 +84,11 @@ export function connectionsText(found: FoundConnections): string {
 function headlineOf({ source, stacks = [] }: FoundConnections): string {
   if (source === 'files') {
     const subject = stacks.length === 1 ? `the stack ${stacks[0]}` : `${stacks.length} stacks`;
-    return `Connections in the files of ${subject}, tried on a simulated swarm`;
+    return `Connections in the files of ${subject}, tested on a simulated swarm`;
   }
 
   const subject = stacks.length === 1 ? `stack ${stacks[0]}` : 'services';
-  return `Connections of the running ${subject}, tried on a copy of the swarm`;
+  return `Connections of the running ${subject}, tested on a copy of the swarm`;
 }
 
 function countLines({ connections, refused }: FoundConnections): string[] {

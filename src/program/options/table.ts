@@ -118,7 +118,7 @@ export const commands = {
       heal: 'Remove all faults',
       clock: 'Show the current time and the time of the next event',
       'clock pause|resume': 'Pause or resume the clock',
-      'clock step [MILLISECONDS]': 'Advance the clock by this time, or else to the next event within an hour',
+      'clock step [MILLISECONDS]': 'Pause the clock, and advance it by this time or to the next event within an hour',
       'clock speed N|max': 'Set the speed in simulated seconds per real second',
       'dns FROM NAME [TYPE]': "Query a container's resolver, and show causes and fixes",
       'trace FROM URL [IDLE_SECONDS]':

@@ -78,15 +78,11 @@ function withDuration(name: string, { seconds, neverReturns }: Downtime): Messag
 function downLine(downtime: Downtime): Message {
   const { service, needs } = downtime;
   if (!needs) return withDuration(service, downtime);
-  return say("{0} goes down, and can't reach a service that it needs: {1}", service, [
-    withDuration(needs.join(', '), downtime),
-  ]);
+  return say('{0} goes down, and loses a dependency: {1}', service, [withDuration(needs.join(', '), downtime)]);
 }
 
 const clientLine = (client: Downtime): Message =>
-  say("{0} can't reach a service that it needs: {1}", client.service, [
-    withDuration(client.needs?.join(', ') ?? '', client),
-  ]);
+  say('{0} loses a dependency: {1}', client.service, [withDuration(client.needs?.join(', ') ?? '', client)]);
 
 function dataLine({ service, sources, lost, mayBeShared }: PowerLoss['dataLeft'][number]): Message {
   const parts = sources.map((source) => {

@@ -32,7 +32,7 @@ interface Entry {
   readonly fix?: string | undefined;
 }
 
-export const acceptHint = 'The marked lines stop the deployment. If you intend one, add its code, as in';
+export const acceptHint = 'The marked lines stop the deployment. To accept one of these problems, pass its code, as in';
 
 const section = (title: string, lines: readonly string[]): string[] =>
   lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`), ''] : [];
