@@ -17,7 +17,7 @@ export function mapStrings(): Record<string, string> {
     proxy: t('Proxy'),
     service: t('Service'),
     host: t('Host name that matches no service'),
-    arrowLabel: t('Connection from {0} to {1} ({2}): {3}', '{0}', '{1}', '{2}', '{3}'),
+    arrowLabel: t('Connection from {0} to {1}, at {2}: {3}', '{0}', '{1}', '{2}', '{3}'),
     fold: t('Fold the stack {0}', '{0}'),
     folded: t('Folded group of {0}', '{0}'),
     legend: t('Filter the connections by their result'),
