@@ -51,3 +51,10 @@ export const lostLabels = (old: Node, successor: Node): string[] =>
 /** Returns a command that labels a node by ID, because its old and new entries share a name. */
 export const labelCommand = (labels: readonly string[], { ID }: Node): string =>
   `docker node update ${labels.map((label) => `--label-add ${quoteIfNeeded(label)}`).join(' ')} ${ID}`;
+
+/** True if the restart of one manager costs the others their quorum. A single manager has no other choice. */
+export function restartLosesQuorum({ nodes = [] }: Observation): boolean {
+  const managers = nodes.flatMap(({ ManagerStatus }) => ManagerStatus ?? []);
+  const remaining = managers.filter(({ Reachability }) => Reachability !== 'unreachable').length - 1;
+  return managers.length > 1 && 2 * remaining <= managers.length;
+}

@@ -71,7 +71,7 @@ export default async function walk(workbench, step) {
         await shows('The task needs 64GiB');
         assert.ok(await page.getByRole('button', { name: 'Probe the Network' }).isDisabled());
         await press('What If');
-        await shows('db: waits for the node swarm-2');
+        await shows('db: waits for swarm-2');
         await press('Show search');
         await workbench.until(
           async () => (await (await workbench.row('Services', 'search')).getAttribute('aria-selected')) === 'true',

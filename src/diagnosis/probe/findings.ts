@@ -135,7 +135,10 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
 }
 
 /** Returns findings for failing load balancers, unless a broken path between the nodes already explains the failure. */
-export function balancerFindings({ nodes }: ProbePlan, { cells, virtualIP, mesh }: Matrix): Finding[] {
+export function balancerFindings(
+  { nodes, needsEveryManager }: ProbePlan,
+  { cells, virtualIP, mesh }: Matrix,
+): Finding[] {
   const hasBrokenPath = (at: number) =>
     cells.some((row, other) => [row[at], cells[at]![other]].some((cell) => cell === 'name' || cell === 'small'));
   const loses = (outcome: BalancerOutcome | undefined, at: number) =>
@@ -146,8 +149,11 @@ export function balancerFindings({ nodes }: ProbePlan, { cells, virtualIP, mesh 
     const subject = hit.length === 1 ? aboutNode(hit[0]!) : theSwarm;
     return [{ ...advice(shortList(hit.map(hostnameOf))), severity: 'error', subject }];
   };
+
+  const lacksIpvs = (at: number) => virtualIP[at] === 'refused';
+  const risksQuorum = needsEveryManager && nodes.some((node, at) => lacksIpvs(at) && node.ManagerStatus);
   return [
-    ...finding((at) => virtualIP[at] === 'refused', noIpvs),
+    ...finding(lacksIpvs, risksQuorum ? noIpvsOnNeededManager : noIpvs),
     ...finding((at) => loses(virtualIP[at], at), lostAtVirtualIP),
     // Report the routing mesh only on nodes whose virtual IP works, because both use the same load balancer.
     ...finding(
@@ -171,6 +177,15 @@ const noIpvs = (names: string): Advice => ({
   evidence: [say('On the affected node, DNS works and the test task responds at its own IP address.')],
   fix: traceCauses['no-ipvs'].fix({ node: names }),
   command: 'sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker',
+});
+
+const noIpvsOnNeededManager = (names: string): Advice => ({
+  ...noIpvs(names),
+  fix: say(
+    'The fix needs a restart of the engine on {0}, and the swarm would lose its quorum. First bring back or add a manager, and then run the network probe again.',
+    names,
+  ),
+  command: undefined,
 });
 
 const lostAtVirtualIP = (names: string): Advice => ({

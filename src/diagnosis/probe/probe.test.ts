@@ -39,6 +39,23 @@ describe('the network probe', () => {
     expect(await objectsOf(swarm.client)).toEqual(['ingress']);
   });
 
+  it.each([
+    ['swarm-2', ['swarm-2'], false],
+    ['swarm-3', ['swarm-2'], true],
+    ['swarm-2', ['swarm-2', 'swarm-3'], true],
+  ])(
+    'the probe suggests restarting %s only if the quorum holds, after promoting %j',
+    async (node, promoted, isSafe) => {
+      const swarm = await testSwarm();
+      for (const name of promoted) await swarm.docker(`node promote ${name}`);
+      await swarm.client.lab.addFault({ kind: 'no ipvs', node });
+      await swarm.pass(30);
+
+      const { findings } = await probed(swarm);
+      expect(findings.map(({ code, command }) => [code, command !== undefined])).toEqual([['no-ipvs', isSafe]]);
+    },
+  );
+
   it('DISC-114: the probe finds a node without IPVS, and tests the routing mesh only if given a port', async () => {
     const swarm = await testSwarm();
     const healthy = await probed(swarm, { published: 18_080 });

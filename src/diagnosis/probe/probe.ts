@@ -8,6 +8,7 @@ import { compareNatural } from '../../formats/natural';
 import { stripPrefixLength } from '../../simulation/network/address';
 import type { Diagnosis } from '../finding';
 import { hostnameOf, shortList, verbatim } from '../finding';
+import { restartLosesQuorum } from '../nodes';
 import type { Observation } from '../observation';
 import { isEncrypted, isRunning, takesTasks } from '../observation';
 import { forEachConcurrently, rawLogOf, withTimeout } from '../requests';
@@ -32,6 +33,8 @@ export interface ProbePlan {
   readonly published?: number | undefined;
   /** The names of the nodes that can't run the probe. */
   readonly leftOut: readonly string[];
+  /** True if the swarm loses its quorum when a manager restarts. */
+  readonly needsEveryManager: boolean;
 }
 
 export interface Matrix {

@@ -4,7 +4,7 @@ import { traceCauses } from '../causes';
 import type { Finding } from '../finding';
 import { aboutNetwork, hostnameOf, shortList } from '../finding';
 import type { Advice } from '../fixes';
-import { restartedNodes } from '../nodes';
+import { restartedNodes, restartLosesQuorum } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, isDown, timeInState } from '../observation';
 import { gossipTime, serviceRecordsOf } from '../records';
@@ -48,9 +48,7 @@ export function staleName(swarm: Observation): Finding[] {
 function restartEngine(swarm: Observation): Advice {
   const self = byID(swarm.nodes, swarm.self?.NodeID);
   const node = self ? hostnameOf(self) : 'NODE';
-  const managers = (swarm.nodes ?? []).flatMap(({ ManagerStatus }) => ManagerStatus ?? []);
-  const remaining = managers.filter(({ Reachability }) => Reachability !== 'unreachable').length - 1;
-  if (managers.length > 1 && 2 * remaining <= managers.length)
+  if (restartLosesQuorum(swarm))
     return {
       fix: say(
         'Restarting the engine on {0} would remove the stale DNS record, but the swarm would lose its quorum. First bring back or add a manager.',

@@ -87,7 +87,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
   const { node, failed } = nearest;
   const hostname = hostnameOf(node);
   if (failed.has('Ready') && failed.size === 1) {
-    const reason = say('waits for the node {0}', hostname);
+    const reason = say('waits for {0}', hostname);
     return node.Status.State === 'ready'
       ? {
           reason,

@@ -203,8 +203,8 @@ export const settingTexts: {
   'stackFiles.patterns': {
     group: 'stack',
     text: [
-      'Glob patterns of more files to check as stack files, such as `**/deploy/*.yml`. Without this setting, Swarmscope checks Compose files that have "stack" or "swarm" in their name, or that use a key which only a swarm needs, such as `placement`. The key `deploy` alone isn’t enough.',
-      '另外作为堆栈文件检查的文件，例如 `**/deploy/*.yml`。即使没有此设置，Swarmscope 也会检查名称中带有“stack”或“swarm”、或含有集群专用键（如 `placement`）的 Compose 文件。仅有 `deploy:` 并不足够。',
+      'Glob patterns of more files to check as stack files, such as `**/deploy/*.yml`. Without this setting, Swarmscope checks Compose files that have "stack" or "swarm" in their name, or that use a key which only a swarm needs, such as `placement`. A file that sets `deploy.replicas` counts too, unless it has keys that only Compose uses, such as `build`.',
+      '另外作为堆栈文件检查的文件，例如 `**/deploy/*.yml`。即使没有此设置，Swarmscope 也会检查名称中带有“stack”或“swarm”、或含有集群专用键（如 `placement`）的 Compose 文件。设置了 `deploy.replicas` 的文件也算在内，除非它含有 `build` 等仅供 Compose 使用的键。',
     ],
   },
   saveCluster: {

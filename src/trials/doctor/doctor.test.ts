@@ -91,7 +91,7 @@ describe('the what-if analysis of node failures', () => {
         node: 'swarm-2',
         quorumHolds: true,
         down: [{ service: 'db', seconds: null }],
-        noPlace: [{ service: 'db', reason: 'waits for the node swarm-2' }],
+        noPlace: [{ service: 'db', reason: 'waits for swarm-2' }],
         dataLeft: [{ service: 'db', sources: ['data'] }],
       },
       {
@@ -103,7 +103,7 @@ describe('the what-if analysis of node failures', () => {
       },
     ]);
     expect(reportText(report)).toMatch(
-      /swarm-2 +holds +db is down until the node is back +db: waits for the node swarm-2 +db: data/,
+      /swarm-2 +holds +db is down until the node is back +db: waits for swarm-2 +db: data/,
     );
   });
 });

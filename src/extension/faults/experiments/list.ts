@@ -99,7 +99,7 @@ function networkExperiments(): Experiment[] {
   return [
     {
       id: 'cable',
-      title: t('Unplug a node’s network cable'),
+      title: t('Unplug a network cable'),
       does: t('A node keeps running, but can’t reach the other nodes.'),
       watch: t(
         'The node’s containers keep running while the swarm starts new ones elsewhere. For a while more replicas run than you asked for.',
@@ -145,7 +145,7 @@ function taskExperiments(): Experiment[] {
   return [
     {
       id: 'registry',
-      title: t('Lose access to the image registry'),
+      title: t('Lose the image registry'),
       does: t('No image can be pulled, and a container crashes.'),
       watch: t(
         'The task starts again because the node still has the image. A node without the image couldn’t start it.',
