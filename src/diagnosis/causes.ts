@@ -164,7 +164,7 @@ export const traceCauses = {
     page: pages.proxies,
     explain: ({ proxy, name, address }) =>
       say(
-        '{0} resolved {1} at its start and still uses {2}. The name no longer has this address.',
+        '{0} resolved {1} at startup and still uses {2}, but the name no longer resolves to this address.',
         proxy,
         name,
         address,
@@ -236,7 +236,7 @@ export const traceCauses = {
       ),
     fix: ({ name, services }) =>
       say(
-        'Use a full name such as {0}, or rename one of the services. If the server refuses underscores in host names, as Tomcat and Django do, give it a unique alias instead.',
+        'Use a full name such as {0}, or rename one of the services. If the target service refuses underscores in host names, as Tomcat and Django do, give that service a unique alias instead.',
         services.find((service) => service !== name) ?? name,
       ),
   },
@@ -318,7 +318,10 @@ const observed = {
   ),
   'exit-loop': entry(
     (service: string) =>
-      say("{0} keeps exiting with 0: either its command finishes, or its image's health check stops it.", service),
+      say(
+        "{0} keeps exiting with 0: either its command finishes, or the image's health check fails and Docker stops the task.",
+        service,
+      ),
     say(
       'A server needs a command that stays in the foreground. A periodic job needs a longer restart delay, and a one-time job needs the restart condition on-failure.',
     ),
@@ -511,7 +514,7 @@ const observed = {
   'probe-failed': entry(() => say("The network probe didn't finish."), tryAgain),
   'wait-timeout': entry(
     (service: string, progress: Message) => say("{0} isn't ready yet: {1}.", service, [progress]),
-    say("Look at the service's tasks. If it only needs more time, raise --timeout."),
+    say("Look at the service's tasks. If the service only needs more time, raise --timeout."),
   ),
   'what-if-failed': entry(() => say("Swarmscope couldn't make a simulated copy of the swarm."), tryAgain),
 };

@@ -89,7 +89,7 @@ function replaceTasks(view: ServiceView, fix: Message, flags: string): Advice {
   return {
     fix: joinSentences(
       fix,
-      say('The constraint keeps the service on {0}, which has its data in {1}.', hostnameOf(home), data),
+      say('The constraint keeps the service on {0}, which has the service’s data in {1}.', hostnameOf(home), data),
     ),
     command: `docker service update ${flags} --constraint-add ${constraint} ${name}`,
   };

@@ -69,7 +69,7 @@ export function uncheckedMessages(swarm: Observation, services: readonly Service
     unheard.map(({ Name }) => Name),
     (names) =>
       say(
-        'DNS records on the network {0} weren\'t checked. Only nodes with a task on that network have them. Connect to such a manager, or run "docker network inspect -v" on such a node.',
+        'DNS records on the network {0} weren\'t checked. Only nodes with a task on that network have them. Connect to a manager that runs such a task, or run "docker network inspect -v" on any node that does.',
         names,
       ),
   );

@@ -59,7 +59,7 @@ export function registerStatusBar(app: App): void {
       real === undefined
         ? t('**Swarmscope** simulates this swarm.')
         : app.readOnly
-          ? t('Swarmscope only reads {0}. Click to allow changes.', markdownCode(app.realLabel ?? real))
+          ? t('Swarmscope has read-only access to {0}. Click to allow changes.', markdownCode(app.realLabel ?? real))
           : t(
               'Swarmscope may change {0}. Click to make the connection read-only.',
               markdownCode(app.realLabel ?? real),

@@ -173,7 +173,7 @@ async function labelNodes(workbench, step) {
       await run('Create Service…');
       await workbench.question('Type a service name');
       await workbench.quickInput.fill('zoned nginx --replicas three');
-      await workbench.question('--replicas: Enter a whole number');
+      await workbench.question('--replicas: Enter 0 or a positive whole number');
       await workbench.shot('number');
       await workbench.press('Escape');
       await create('zoned nginx --constraint node.labels.zone==a', 'node.labels.zone==a');

@@ -47,7 +47,7 @@ describe('the network probe', () => {
     'the probe suggests restarting %s only if the quorum holds, after promoting %j',
     async (node, promoted, isSafe) => {
       const swarm = await testSwarm();
-      for (const name of promoted) await swarm.docker(`node promote ${name}`);
+      for (const name of promoted) await swarm.changeNode(name, { Role: 'manager' });
       await swarm.client.lab.addFault({ kind: 'no ipvs', node });
       await swarm.pass(30);
 

@@ -88,7 +88,8 @@ export function planProbe(
   for (const joined of [network, ingress]) if (joined) checkRoom(swarm, joined, nodes.length);
   const leftOut = swarm.nodes.filter((node) => !fits(node)).map(hostnameOf);
   const port = swarm.self?.Cluster?.DataPathPort || 4789;
-  return { name: newRunName(), image, nodes, network, port, published, leftOut };
+  const needsEveryManager = restartLosesQuorum(swarm);
+  return { name: newRunName(), image, nodes, network, port, published, leftOut, needsEveryManager };
 }
 
 /** Throws unless a network has addresses for the tasks, for the balancers of new nodes, and for the virtual IP. */

@@ -128,6 +128,11 @@ export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observat
 export function uncheckedEngines({ nodes = [] }: Observation): Message[] {
   const names = shortList(nodes.filter((node) => has(node, noLocalNames)).map(hostnameOf));
   return names
-    ? [say("Local networks on {0} weren't checked. Engine 29.0.0 doesn't resolve names on them, so upgrade it.", names)]
+    ? [
+        say(
+          "Local networks on {0} weren't checked. Engine 29.0.0 doesn't resolve names on local networks, so upgrade the engine.",
+          names,
+        ),
+      ]
     : [];
 }

@@ -26,7 +26,7 @@ export function subnetOverlap(swarm: Observation): Finding[] {
             severity: 'warning',
             subject: aboutNetwork(network),
             message: say(
-              "The subnet {0} of {1} overlaps the nodes' own network, so its tasks can't reach the machines there.",
+              "The subnet {0} of {1} overlaps the nodes' LAN, so tasks in this subnet can't reach the machines on the LAN.",
               subnet,
               network.Name,
             ),

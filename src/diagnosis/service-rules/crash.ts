@@ -99,7 +99,7 @@ function platformFix(task: Task, node: Node): Message {
   const platforms = imagePlatforms(task);
   return platforms.length > 0
     ? say(
-        "The image declares the platform {0}, but its executable doesn't run on {1}. Build it for {2}. If it is a script, its first line must start with #!.",
+        "The image declares the platform {0}, but its executable doesn't run on {1}. Build the executable for {2}. If the executable is a script, its first line must start with #!.",
         shortList(platforms),
         nodePlatform(node),
         buildTargets(task, [node]),

@@ -21,7 +21,7 @@ export function ranBeforeEvidence(task: Task, { service, history }: ServiceView)
   if (isServer(service) || isLabelledOneShot(service) || history.earlierUptime(task) === 0) return [];
   return [
     say(
-      'An earlier version of the service kept running. If the new version is meant to exit, give the service the label {0}=true.',
+      'This exit counts as a failure, because an earlier version of the service kept running. If the new version is meant to exit, give the service the label {0}=true.',
       oneShotLabel,
     ),
   ];

@@ -23,7 +23,10 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
         ...symptom.evidence,
         say("The service depends on {0}, which started only after the service's last attempt to run.", returned),
       ],
-      ...restartFix(view, say('The service probably failed while {0} was down. Start the service again.', returned)),
+      ...restartFix(
+        view,
+        say('The service probably failed while {0} was down. Start the failed service again.', returned),
+      ),
     };
   const attempts = last.Spec.RestartPolicy?.MaxAttempts;
   if (!attempts || isJob(view.service)) return symptom;

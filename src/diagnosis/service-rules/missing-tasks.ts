@@ -66,7 +66,7 @@ export const missingTasks: ServiceRule = (view) => {
                 'The service publishes a port, so it should always run. Change its restart policy, so that the swarm restarts it.',
               )
             : say(
-                "The service's label says that it should always run. Change its restart policy, so that the swarm restarts it.",
+                'A label marks this service as one that should always run. Change the restart policy, so that the swarm restarts the service.',
               ),
           {
             flags: `${sharesDataInUpdates(service) ? '--update-order stop-first ' : ''}--restart-condition any`,

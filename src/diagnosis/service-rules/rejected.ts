@@ -210,14 +210,14 @@ function pathFix(path: string, last: Task, nodes: string, view: ServiceView): Pa
   if (lost)
     return {
       fix: say(
-        "The service has used the mounted folder on {0} before. Check whether that node has a disk that isn't mounted, or restore the data from a backup.",
+        'The folder is missing now, although the service has used it on {0} before. Check whether the disk with that folder is still mounted, or restore the data from a backup.',
         lost,
       ),
     };
   if (users.length > 0 && !isGlobal(service))
     return {
       fix: say(
-        'The service has run on {0}, so its mounted folder should be there. Copy the folder to {1}, or constrain the service to the nodes that have it.',
+        'The service has run on {0}, so its mounted folder should exist where it ran. Copy the folder to {1}, or constrain the service to the nodes that have the folder.',
         nodesOf(users, swarm),
         nodes,
       ),
@@ -251,7 +251,7 @@ function pathFix(path: string, last: Task, nodes: string, view: ServiceView): Pa
   };
 }
 
-const startsEmpty = say('If you create the folder, the service starts without data.');
+const startsEmpty = say('If you create the missing folder, it is empty, so the service starts without data.');
 
 const createFolder = (path: string, nodes: string): Advice => ({
   fix: joinSentences(

@@ -38,7 +38,7 @@ async function confirmAliasText(text: string): Promise<string | undefined> {
   const right = t('Use {0}', mistake.right);
   const keep = t('Keep My Command');
   const why = t(
-    '"{0}" prints a table, so "{1}" receives every word of it as an argument, such as REPOSITORY. Add -q to print only the IDs.',
+    '"{0}" prints a table, so "{1}" receives every word of the table as an argument, even headings such as REPOSITORY. Add -q to print only the IDs.',
     mistake.list,
     mistake.command,
   );
@@ -62,7 +62,7 @@ async function edit(name: string | undefined): Promise<void> {
   const text = await vscode.window.showInputBox({
     title,
     prompt: t(
-      'Enter the command that the alias {0} runs. If it contains "$1" or "$@", the alias becomes a shell function.',
+      'Enter the command that the alias {0} runs. If the command contains "$1" or "$@", the alias becomes a shell function.',
       called,
     ),
     placeHolder: 'docker exec -it',

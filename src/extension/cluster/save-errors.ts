@@ -25,7 +25,7 @@ export function saveErrorHandler(log: vscode.LogOutputChannel, simulation: () =>
     const without = t('Continue Without Saving');
     for (let why = trouble; ; ) {
       const text = t(
-        'The swarm can’t be saved: {0}. You can’t change it until saving works again.',
+        'The swarm can’t be saved: {0}. You can’t change the swarm until saving works again.',
         fileErrorText(why),
       );
       const chosen = await notify('error', text, again, without);

@@ -99,7 +99,7 @@ function questions(app: App): WizardQuestion<NetworkForm>[] {
         // The engine accepts an overlapping subnet, but the network never works (ALLOC-15).
         return other
           ? t(
-              'This subnet overlaps the network {0}. The engine accepts that, but services on the network never start.',
+              'This subnet overlaps the network {0}. The engine accepts the overlap, but services on the new network never start.',
               other,
             )
           : error;

@@ -197,7 +197,10 @@ export const realCommands: readonly Command[] = [
     opens: false,
     async run(app) {
       await forgetLoginChoices(app);
-      void notify('information', t('Swarmscope asks again before it sends a registry login.'));
+      void notify(
+        'information',
+        t('Swarmscope will ask for your permission again before it sends your registry login to a swarm.'),
+      );
     },
   },
   { id: 'realActions', run: realActions, opens: false },

@@ -243,7 +243,7 @@ export function createQuestions(app: App) {
     if (names) return t('The service joins the network {0}, where other services find it by its name.', names);
     return network
       ? t('The service joins no network, so other services won’t find it by its name.')
-      : t('The swarm has no network yet, so other services won’t find this one by its name.');
+      : t('The swarm has no network yet, so other services won’t find the new service by its name.');
   };
   let accepted: (Choice & { readonly text: string }) | undefined;
   /**

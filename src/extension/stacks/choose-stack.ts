@@ -178,7 +178,7 @@ const askName = (file: vscode.Uri, value: string) =>
   vscode.window.showInputBox({
     title: t('Name of the stack'),
     prompt: t(
-      'The stack’s name is the prefix of its services, networks and volumes. Swarmscope remembers it for {0}.',
+      'The stack’s name is the prefix of its services, networks and volumes. Swarmscope remembers the name for the file {0}.',
       baseName(file),
     ),
     value,

@@ -35,9 +35,7 @@ export async function removeHistories(app: App, input: CommandInput): Promise<re
     !(await confirm(
       question,
       t('Remove'),
-      t(
-        'After you remove a history, the timeline can no longer take you back to its events. The current swarm stays as it is.',
-      ),
+      t('Removing an old history permanently deletes the events recorded in it. The current swarm stays as it is.'),
     ))
   )
     return undefined;

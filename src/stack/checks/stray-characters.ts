@@ -40,10 +40,11 @@ export function strayCharacters(
   const isTab = /tab character|cannot start any token/.test(syntax?.message ?? '') && /^ *\t/.test(text.slice(from));
   return (
     (syntax &&
-      find(fences, say('This line is a Markdown fence, not YAML. Remove it.'), [
-        say('Remove the Markdown fences'),
-        '',
-      ])) ??
+      find(
+        fences,
+        say('This line is a Markdown fence (the start or end of a code block), not YAML. Remove the line.'),
+        [say('Remove the Markdown fences'), ''],
+      )) ??
     find(spaces, say('This line has a no-break space, probably copied from a web page. YAML needs plain spaces.'), [
       say('Use plain spaces'),
       ' ',

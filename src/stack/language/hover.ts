@@ -155,7 +155,7 @@ function describeVolume(symbols: StackSymbols, { name }: Occurrence): Descriptio
         ]
       : [
           say(
-            'Each node that runs a task creates this volume with the driver {0}. It stays when you remove the stack.',
+            'Each node that runs a task creates this volume with the driver {0}. Removing the stack doesn’t remove the volume.',
             volume?.driver ?? 'local',
           ),
         ];

@@ -273,6 +273,6 @@ function wayOut(copy: CopyView, { service, engine, container }: RunningTask, hos
   return fails(
     'no-way-out',
     say("{0} is outside the swarm, and {1} can't reach it, because all its networks are internal.", host, service),
-    say("Add a network that isn't internal to {0}.", service),
+    say("Attach {0} to a network that isn't internal.", service),
   );
 }

@@ -38,7 +38,10 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
   const declared = new Map(swarm.services.filter(scope).map((own) => [own, connectionsInSpec(own, swarm.names)]));
   const { clients, copied } = swarm.select(declared, maxServices);
   const tooMany = notChecked(
-    say('A copy of the swarm holds at most {0} services. Choose a single stack.', maxServices),
+    say(
+      'A copy of the swarm holds at most {0} services, and this check needs more. Choose a single stack.',
+      maxServices,
+    ),
   );
   let tried: TriedConnection[] = [];
   if (clients.size > 0) {

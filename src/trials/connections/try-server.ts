@@ -99,7 +99,11 @@ function judgeLateName(
   if (isSure && fix) return fails('proxy-error', cause, fix);
 
   return notChecked(
-    say('The proxy {0} can resolve {1} only if that server starts before the proxy.', proxy.service, host),
+    say(
+      'The proxy {0} can resolve {1} only if the service with that host name starts before the proxy.',
+      proxy.service,
+      host,
+    ),
   );
 }
 
@@ -207,12 +211,12 @@ function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, i
   return fails(
     'proxy-health-check',
     say(
-      'The proxy {0} sends no requests to {1}, because its health check of {2} gets status {3}.',
+      "The proxy {0} sends no requests to {1}, because the proxy's health check of {2} gets status {3}.",
       proxy.service,
       target.service,
       path,
       answer.status,
     ),
-    say('Change the health check of the proxy {0} to a path that {1} serves.', proxy.service, target.service),
+    say('Make the proxy {0} send its health checks to a path that {1} serves.', proxy.service, target.service),
   );
 }

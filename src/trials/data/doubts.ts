@@ -77,7 +77,7 @@ export function* passwordDoubts(
   if (changed.length === 0) return;
 
   const message = say(
-    'Swarmscope doesn’t know whether {0} accepts the new {1}. Its image reads the password only at the first start, and the existing data in {2} keeps the old password. If the two differ, change the password in the database first.',
+    'Swarmscope doesn’t know whether {0} accepts the new {1}. The service’s image reads the password only at the first start, and the existing data in {2} keeps the old password. If the old and new passwords differ, change the password in the database first.',
     name,
     shortList(changed),
     existing.name,

@@ -28,7 +28,7 @@ export function separationMessage(service: string, data: StoredData, separation:
 
   const command = data.mount.Type === 'bind' ? 'findmnt -T' : 'docker volume inspect';
   return say(
-    'If {0} starts on another node, its {1} stays behind on {2}, unless the nodes share that storage. Run "{3}" on that node to see whether they do.',
+    'If {0} starts on another node, its {1} stays behind on {2}, unless the nodes share that storage. Run "{3}" on a node that has the data to see whether the storage is shared.',
     service,
     [nounOf(data)],
     shortList(separation.nodes),
@@ -43,15 +43,19 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
   switch (separation.kind) {
     case 'lost':
       return say(
-        'The service {0} loses its data in {1}, because no named volume holds it. Back it up first, and mount a named volume there.',
+        'The service {0} loses its data in {1}, because no named volume holds it. Back up the data first, and mount a named volume at that path.',
         service,
         data.name,
       );
     case 'dropped':
-      return say('The service {0} no longer mounts the {1}. Its data stays behind in that storage.', service, noun);
+      return say(
+        'The service {0} no longer mounts the {1}. Its data stays behind, and the new tasks can’t read that data.',
+        service,
+        noun,
+      );
     case 'exchanged':
       return say(
-        'The service {0} now mounts {1} at {2}, which may be empty. Its data stays behind in the {3}.',
+        'The service {0} now mounts {1} at {2}, and this new storage may be empty. The existing data stays behind in the {3}.',
         service,
         separation.next,
         data.mount.Target ?? '',
@@ -65,7 +69,7 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
         noun,
       );
     case 'unused':
-      return say('The service {0} no longer runs on {1}, and its {2} stays behind.', service, nodes, noun);
+      return say('The service {0} no longer runs on {1}. The data in the {2} stays behind.', service, nodes, noun);
     case 'moves':
       return say(
         'The service {0} moves away from {1}, but its {2} stays behind. On another node, the service finds no data or different data.',
@@ -82,7 +86,7 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
       );
     case 'forgotten':
       return say(
-        'The task history no longer shows where {0} ran, so it may start empty while its {1} stays behind on another node. Look for the data on {2}, and constrain the service to the node that has it.',
+        'The task history no longer shows where {0} ran, so the service may start empty while its {1} stays behind on another node. Look for the data on {2}, and constrain the service to the node that has the data.',
         service,
         noun,
         nodes,

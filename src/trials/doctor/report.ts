@@ -84,7 +84,7 @@ export function reportOf(
       orInEditor(
         say('Risks in the service specs weren\'t checked ({0}). Run "swarmscope check" on the stack files.', reason),
         say(
-          'Risks in the service specs weren’t checked ({0}). Open the stack files, where the editor underlines them.',
+          'Risks in the service specs weren’t checked ({0}). Open the stack files, where the editor underlines such risks.',
           reason,
         ),
       ),
@@ -94,7 +94,7 @@ export function reportOf(
     traffic,
     powerLoss,
     say(
-      'Free disk space wasn\'t checked, so run "df" on the nodes. A service without a health check may run but not respond, so add one.',
+      'Free disk space wasn\'t checked, so run "df" on the nodes. A service without a health check may run but not respond, so give each service a health check.',
     ),
   );
   const examined = nodes &&

@@ -63,7 +63,7 @@ function lossTable(losses: readonly PowerLoss[]): Table {
       bad(dataLeft.map(dataLine)),
     ]),
     legend: say(
-      'These results come from a copy of the swarm. A service counts as down while none of its tasks runs. Services that depend on it may go down too.',
+      'These results come from a copy of the swarm. A service counts as down while none of its tasks runs. Services that depend on such a service may go down too.',
     ),
   };
 }

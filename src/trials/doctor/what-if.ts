@@ -122,7 +122,7 @@ export async function whatIf({ state, stack, progress, ...options }: WhatIfOptio
   if (!state && selected.some(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Mounts?.length))
     unchecked.push(
       say(
-        'Swarmscope can\'t see whether the other nodes have the mounted folders, or share their storage. Run "findmnt -T PATH" on them.',
+        'Swarmscope can\'t see whether the other nodes have the mounted folders, or whether those folders are on shared storage. Run "findmnt -T PATH" on each node.',
       ),
     );
   return { losses, unchecked };

@@ -85,7 +85,7 @@ export function* doubtsOf(
         'earlier-failure',
         name,
         say(
-          "Swarmscope doesn’t know whether {0} is a periodic job, or its image's health check stops it. Set the label swarmscope.one-shot to true for a job, or to false for a server.",
+          "Swarmscope doesn’t know whether {0} is a periodic job, or a server that is stopped by its image's health check. Set the label swarmscope.one-shot to true for a job, or to false for a server.",
           name,
         ),
       );
@@ -306,7 +306,7 @@ function* imageDoubts(options: ChangeContext, services: readonly TrialService[])
         'new-image',
         name,
         say(
-          'Swarmscope doesn’t know whether the registry has {0} for {1}. The registry answered "{2}".',
+          'Swarmscope doesn’t know whether the registry has {0} for {1}. The lookup failed: "{2}".',
           image,
           name,
           answer.why,

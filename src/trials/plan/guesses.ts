@@ -61,7 +61,7 @@ function guessForInvention(
   const invention = inventionBehind(task, inventions);
   if (invention) {
     const doubt = say(
-      'Swarmscope doesn’t know whether {0} works with the real {1}. The plan used an example value instead, and the service fails with it.',
+      'Swarmscope doesn’t know whether {0} works with the real {1}. The plan used an example value instead, and the service fails with that example value.',
       name,
       [invention.what],
     );
@@ -76,7 +76,7 @@ function guessForInvention(
   if (!program) return undefined;
 
   const doubt = say(
-    'Swarmscope doesn’t know whether {0} has the command {1}. The simulation of the image {2} lacks it.',
+    'Swarmscope doesn’t know whether {0} has the command {1}. The simulation of the image {2} lacks this command, but the real image may have it.',
     name,
     program,
     image,
@@ -140,7 +140,7 @@ function guessForGap(
   if (!isGap) return undefined;
   const doubt = isUnhealthy
     ? say(
-        'Swarmscope doesn’t know whether the health check of {0} passes. It doesn’t pass in the simulation, which only imitates {1}.',
+        'Swarmscope doesn’t know whether the health check of {0} passes. It doesn’t pass in the simulation, which only imitates {1} instead of running the real image.',
         name,
         image,
       )

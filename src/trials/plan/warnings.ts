@@ -119,7 +119,7 @@ function* missingLogins(
   for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
     if (registry === undefined) continue;
     const message = say(
-      'You have a login for {0}, and the nodes get it only with --with-registry-auth. Without a login they can’t pull {1}, unless it is public.',
+      'You have a login for {0}, and the nodes get this login only with --with-registry-auth. Without a login they can’t pull {1}, unless the registry allows anonymous pulls.',
       registry,
       shortList(users.map(({ image }) => image)),
     );

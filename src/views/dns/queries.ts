@@ -124,7 +124,10 @@ export async function askDns(
 
 /** Builds the answer that says that no running task shares a network with a service, so none can look it up. */
 export function answerWithoutAsker(question: Question, service: Service, directory: Directory): Answer {
-  const sentence = t('No running task shares a network with {0}, so none can look it up.', service.Spec.Name);
+  const sentence = t(
+    'No running task shares a network with {0}, so no task can look up this service’s name.',
+    service.Spec.Name,
+  );
   const cause = noRunningTaskCause(service, directory);
   const finding = { name: question.name, from: '', sentence, isGood: false, targets: [], causes: cause ? [cause] : [] };
   return { question, asker: '', answeredAt: Date.now(), finding, text: '', trace: [], outcome: '' };

@@ -23,7 +23,7 @@ const rules: readonly Rule[] = [
   },
   {
     match: /name conflicts with an existing object|already exists/,
-    advice: () => ({ text: t('Choose another name, or remove the object that has this name first.') }),
+    advice: () => ({ text: t('Choose another name, or first remove the object that already has this name.') }),
   },
   {
     match: /is already in use by service/,
@@ -31,7 +31,7 @@ const rules: readonly Rule[] = [
   },
   {
     match: /network .* is in use by (service|task)/,
-    advice: () => ({ text: t('Disconnect the services from the network, or remove them, then try again.') }),
+    advice: () => ({ text: t('Disconnect or remove the services that use the network, then try again.') }),
   },
   {
     match: /ingress network cannot be removed/,
@@ -59,7 +59,7 @@ const rules: readonly Rule[] = [
   {
     match: /is not down and can't be removed/,
     advice: () => ({ text: t('Power the node off first, then remove it.') }),
-    onReal: () => ({ text: t('Stop Docker on the node first, then remove it.') }),
+    onReal: () => ({ text: t('Stop Docker on the node first, then remove the node.') }),
   },
   {
     match: /does not have a previous spec/,

@@ -124,7 +124,7 @@ function networkExperiments(): Experiment[] {
       title: t('Block gossip traffic'),
       does: t('A node no longer learns about new and stopped containers (port 7946).'),
       watch: t(
-        'The DNS panel shows different answers from this node and from the others. The other views don’t change.',
+        'The DNS panel shows that the affected node answers differently from the other nodes. The other views don’t change.',
       ),
       breaks: ({ node }) => ({ faults: [{ kind: 'cut', node, plane: 'gossip' }] }),
       expects: [stays(minute)],
@@ -146,7 +146,7 @@ function taskExperiments(): Experiment[] {
     {
       id: 'registry',
       title: t('Lose the image registry'),
-      does: t('No image can be pulled, and a container crashes.'),
+      does: t('The nodes can’t pull any image. The experiment also crashes a container.'),
       watch: t(
         'The task starts again because the node still has the image. A node without the image couldn’t start it.',
       ),

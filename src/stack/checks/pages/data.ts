@@ -21,7 +21,7 @@ export const dataPages = {
     title: 'RabbitMQ loses its data whenever its host name changes',
     what: 'RabbitMQ’s queues, messages and users are gone after each update and each crash. The old data stays in the volume, unused.',
     rule: 'RabbitMQ keeps its data in a folder with the name of its node, `rabbit@HOSTNAME`. Without `hostname`, each task has a different host name.',
-    mend: 'Set a fixed `hostname`. With several replicas, put `{{.Task.Slot}}` into it. Export the definitions of a running broker first, because this change also gives it a new host name.',
+    mend: 'Set a fixed `hostname`. With several replicas, include `{{.Task.Slot}}` in the host name. If RabbitMQ is already running, export its definitions first, because this fix also changes the host name.',
     example: 'services:\n  queue:\n    image: rabbitmq:4\n    hostname: queue',
   },
   'unreadable-secret': {
@@ -34,7 +34,7 @@ export const dataPages = {
   'shared-data': {
     title: 'Two tasks write to the same data',
     what: 'If two database servers open the same files, they corrupt the data, or the second server doesn’t start.',
-    rule: 'All tasks of a service on a node use the same volume or folder. With `start-first`, the old task still runs when the new one opens it.',
+    rule: 'All tasks of a service on a node use the same volume or folder. With `start-first`, the old task still runs when the new task opens the same files.',
     mend: 'Run one task with `order: stop-first`. If you need several servers, give each one its own service or volume, and let the database replicate its data.',
     example: 'services:\n  db:\n    volumes: [{type: volume, source: "db-{{.Task.Slot}}", target: /var/lib/mysql}]',
   },
@@ -48,8 +48,8 @@ export const dataPages = {
     stopsTasks: { keys: ['image', 'volumes'] },
     title: 'A newer version of the image stores its data in a different folder',
     what: 'The container exits immediately, and the swarm starts another one again and again.',
-    rule: 'PostgreSQL 18 keeps its data below `/var/lib/postgresql`, in a folder for each version, and refuses a mount at the old place. An image without a tag gets the latest version.',
-    mend: 'Mount the volume at the new path. If it has data from an older version, keep that version, such as `postgres:17`, until you have migrated the data with `pg_upgrade`.',
+    rule: 'PostgreSQL 18 keeps its data below `/var/lib/postgresql`, in a folder for each version, and refuses a mount at the old path, `/var/lib/postgresql/data`. If the image name has no tag, Docker pulls the latest version.',
+    mend: 'Mount the volume at the path that the new image expects. If the volume has data from an older PostgreSQL version, keep using the older image, such as `postgres:17`, until you have migrated the data with `pg_upgrade`.',
     example: 'services:\n  db:\n    image: postgres:18\n    volumes: ["data:/var/lib/postgresql"]',
   },
   'needs-manager': {
@@ -70,7 +70,7 @@ export const dataPages = {
     title: 'The engine refuses this client’s API version',
     what: 'The process starts, but each of its requests fails with "client version is too old". For example, a proxy then has no routes, and a tool that updates services does nothing.',
     rule: 'Each client requests a version of the Engine API. Docker 28 accepts 1.24 and later. Docker 29.0 to 29.2 need at least 1.44, and later releases of Docker 29 need at least 1.40.',
-    mend: 'Use a newer version of the application, such as Traefik 2.11.31 or 3.6.1, or remove the variable that sets the version. Until then, `"min-api-version": "1.24"` in the `daemon.json` of each node allows the old client to connect.',
+    mend: 'Use a newer version of the application, such as Traefik 2.11.31 or 3.6.1, or remove the variable that sets the Docker API version. Until then, `"min-api-version": "1.24"` in the `daemon.json` of each node allows the old client to connect.',
     example: 'image: traefik:v3.6',
   },
   'missing-file': {
@@ -81,15 +81,15 @@ export const dataPages = {
   },
   'kept-quotes': {
     title: 'The quotes become a part of the value',
-    what: 'The process in the container gets a value with quotes, such as a password that the server refuses.',
+    what: 'The process in the container gets the value with its quotes. If the value is a password, the login fails.',
     rule: 'In a list, `KEY="value"` is one string, and YAML removes only quotes around a whole string. docker stack deploy also keeps the quotes in an `env_file`, while docker compose removes them.',
-    mend: 'Remove the quotes, put them around the whole item, or use the form `KEY: value`.',
+    mend: 'Either remove the quotes, or put them around the whole `KEY=value` item. You can also use the form `KEY: value`.',
     example: 'environment:\n  - "GREETING=hello there"',
   },
   'missing-secret': {
     title: 'The service doesn’t have this secret',
     what: 'The process doesn’t find the secret’s file and exits with an error, or it starts without a password.',
-    rule: 'A secret is a file in `/run/secrets` of a container, but only if the service lists it in its own `secrets`. The section at the top level only declares it.',
+    rule: 'A secret is a file in `/run/secrets` of a container, but only if the service lists the secret under its own `secrets` key. The top-level `secrets` section only declares the secret.',
     mend: 'Add the secret to the service.',
     example:
       'services:\n  db:\n    environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db-password}\n    secrets: [db-password]',
@@ -97,13 +97,13 @@ export const dataPages = {
   'bad-name-server': {
     stopsTasks: {},
     title: 'A DNS server must be given as an IP address',
-    what: 'With Docker 28, the service is created, but none of its tasks start. Newer versions of Docker silently ignore a `dns` entry that isn’t an IP address.',
+    what: 'If a `dns` entry isn’t an IP address, Docker 28 creates the service, but none of its tasks start. Newer versions of Docker silently ignore the entry.',
     rule: '`dns` takes IP addresses: a container can’t look up the name of its own name server.',
     mend: 'Use the IP address of the DNS server.',
     example: 'dns: [192.0.2.53]',
   },
   'container-variable': {
-    title: 'Docker replaces a variable that the container should read',
+    title: 'Docker substitutes a variable during deployment, before the container can read it',
     what: 'Docker replaces the variable in the command with an empty string, although the service’s `environment` sets it.',
     rule: 'docker stack deploy replaces variables before anything starts, with values from its own environment. It doesn’t look at `environment` of the service.',
     mend: 'Write two dollar signs. The shell in the container then reads the variable.',
@@ -111,7 +111,7 @@ export const dataPages = {
   },
   'nested-default': {
     title: 'A variable’s default value can’t contain another variable',
-    what: 'Docker doesn’t expand a variable inside another variable’s default. The container gets its name as literal text, including the braces.',
+    what: 'Docker doesn’t expand a variable inside another variable’s default. The container gets the inner variable’s name as literal text, including the braces.',
     rule: 'docker stack deploy reads a default value up to the next closing brace, and doesn’t expand variables in it. Only docker compose expands them.',
     mend: 'Use a single variable whose default is plain text, and set the variable in the shell that you deploy from.',
   },

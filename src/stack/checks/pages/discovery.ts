@@ -17,13 +17,13 @@ export const discoveryPages = {
   'ignored-name': {
     title: 'Only docker compose creates this host name',
     what: 'The name works with `docker compose up`, but it does not resolve in a swarm.',
-    rule: 'A swarm ignores `container_name` and `links`, and the names in them.',
-    mend: 'Use the name of the service, or give it the old name as an alias.',
+    rule: 'A swarm ignores `container_name` and `links`, so the host names that these keys define don’t resolve.',
+    mend: 'Connect with the name of the service, or add the host name that doesn’t resolve to the service’s aliases.',
     example: 'networks:\n  default:\n    aliases: [old-name]',
   },
   'own-localhost': {
     title: 'localhost is the container itself',
-    what: 'The service connects to localhost, which is its own container, but the server doesn’t run there.',
+    what: 'The service connects to localhost, which is its own container, but the server that it needs doesn’t run in that container.',
     rule: 'Each container has its own `localhost`. To reach another service, use its name.',
     mend: 'Use the name of the service.',
     example: 'environment:\n  REDIS_URL: redis://redis:6379',
@@ -55,7 +55,7 @@ export const discoveryPages = {
     mend: 'Publish the port of the log service, and send the logs to `localhost` with that port. The routing mesh answers on every node.',
   },
   'wrong-network-label': {
-    title: 'The label names a network that this service is not on',
+    title: 'The Traefik label names a network that this service is not on',
     what: 'Traefik does not find the address of the service, and answers "Gateway Timeout".',
     rule: 'Traefik needs the network’s full name, which starts with the name of the stack: `STACK_NETWORK`.',
     mend: 'Use the full name of the network, or give the network a fixed name.',
@@ -86,13 +86,13 @@ export const discoveryPages = {
     title: 'Two services on one network have the same name',
     what: 'When two services share a name, each request reaches one of them at random. This happens when several stacks share a network and each has a `db` or an `app` on it.',
     rule: 'Each service has its short name on all of its networks, including networks of other stacks. The full name, `STACK_SERVICE`, is unique.',
-    mend: 'Use the service’s full name, or take services off the shared network if other stacks don’t need them. If a server refuses underscores in host names, as Tomcat and Django do, give it a unique alias instead.',
+    mend: 'Use the service’s full name, or take services off the shared network if other stacks don’t need them. If a server refuses underscores in host names, as Tomcat and Django do, give its service a unique alias instead.',
     example: 'networks:\n  shared:\n    aliases: [shop-api]',
   },
   'poor-host-name': {
     title: 'Some applications refuse the name of this service as a host name',
     what: 'The swarm resolves the name, but some applications refuse it. Web frameworks answer "400 Bad Request" to hosts with an underscore, and Java does not accept them.',
-    rule: 'Host names have letters, digits and dashes. A swarm ignores upper and lower case.',
+    rule: 'Host names may contain letters, digits and dashes. In a swarm, they aren’t case-sensitive.',
     mend: 'Rename the service, or give it an alias that is a valid host name.',
     example: 'networks:\n  default:\n    aliases: [order-api]',
   },
@@ -118,7 +118,7 @@ export const discoveryPages = {
     title: 'The allow list doesn’t see the client’s address',
     what: 'The allow list treats all clients alike. Either it refuses them all or, if it allows private addresses, it lets the whole internet in.',
     rule: 'The routing mesh replaces the address of each client with an address from the `ingress` network.',
-    mend: 'Publish the ports of the proxy with `mode: host`, and run it on each node that gets requests.',
+    mend: 'Publish the ports of the proxy with `mode: host`, and run the proxy on each node that gets requests.',
   },
   'hidden-address': {
     title: 'The network’s subnet makes machines on your LAN unreachable',
@@ -129,7 +129,7 @@ export const discoveryPages = {
   'search-domain': {
     title: 'Alpine images ignore the DNS search domains',
     what: 'A short host name resolves in a Debian image, but not in an Alpine image.',
-    rule: 'The engine sets `ndots:0`. Alpine then tries only the name itself, while Debian also tries the search domains.',
-    mend: 'Use the full name, or an image that isn’t based on Alpine. A stack file can’t set `ndots`.',
+    rule: 'The engine sets the DNS option `ndots:0`. Alpine then looks up a host name only as written, while Debian also tries the search domains.',
+    mend: 'Use the full host name with its domain, or use an image that isn’t based on Alpine. A stack file can’t set `ndots`.',
   },
 } as const satisfies Record<string, Page>;

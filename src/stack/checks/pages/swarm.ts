@@ -32,7 +32,7 @@ export const swarmPages = {
     title: 'A placement preference has no effect',
     what: 'The scheduler places tasks as if the placement preference did not exist.',
     rule: 'A swarm can spread tasks over the values of a label: `node.labels.NAME` or `engine.labels.NAME`. A preference with any other key has no effect.',
-    mend: 'Give the nodes a label, and refer to it as `node.labels.NAME`.',
+    mend: 'Give the nodes a label, and write `node.labels.NAME` in the placement preference.',
     example: 'preferences:\n  - spread: node.labels.zone',
   },
   'no-suitable-node': {
@@ -80,7 +80,7 @@ export const swarmPages = {
   'subnet-overlap': {
     stopsTasks: {},
     title: 'The subnets of two networks overlap',
-    what: 'The engine creates the network, but can’t assign any addresses in it. Tasks on it stay in the state "new", without an error message.',
+    what: 'The engine creates the network, but can’t assign any addresses in it. Tasks on this network stay in the state "new", without an error message.',
     rule: 'Subnets of a swarm must not overlap. The first network, `ingress`, has 10.0.0.0/24 unless `docker swarm init` sets another pool. Networks without a subnet get the next free subnets of the pool.',
     mend: 'Leave the subnet out, or choose one outside 10.0.0.0/8.',
   },
@@ -88,7 +88,7 @@ export const swarmPages = {
     stopsTasks: {},
     title: 'The network has too few addresses',
     what: 'When the subnet is full, further tasks and services get no address, and stay in the state "new". A node that gets no address rejects its tasks.',
-    rule: 'Each service, each task, each node with a task and the gateway need one address. Tasks keep their address until they have stopped. A network without a subnet has 253 addresses.',
+    rule: 'The network needs one address for its gateway, and one for each service, each task and each node with a task. Tasks keep their address until they have stopped. If you don’t specify a subnet, the network has 253 addresses.',
     mend: 'Choose a larger subnet, such as a /22, or spread the services over several networks.',
     example: 'networks:\n  big:\n    ipam: {config: [{subnet: 10.200.0.0/22}]}',
   },
@@ -96,7 +96,7 @@ export const swarmPages = {
     stopsTasks: {},
     title: 'This is not a valid subnet',
     what: 'Docker refuses the network.',
-    rule: 'A subnet is an address and the length of its prefix.',
+    rule: 'A subnet is written as an IP address, a slash and a prefix length.',
     mend: 'Write the subnet in CIDR notation, such as `10.20.0.0/24`.',
   },
   'bad-health-check': {

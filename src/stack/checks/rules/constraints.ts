@@ -95,7 +95,7 @@ function checkKey(view: StackView, report: Report, path: Path, { key, operator, 
   }
   const machine = lower === 'node.platform.arch' ? kernelArchitectures[value.toLowerCase()] : undefined;
   if (machine && operator === '==') {
-    const message = say('No node has the architecture "{0}". Nodes report it as "{1}".', value, machine);
+    const message = say('No node has the architecture "{0}". Nodes call this architecture "{1}".', value, machine);
     const fixes = [changeTo(view, path, `${key} == ${machine}`)];
     report.add(view, path, 'error', 'impossible-constraint', message, { fixes });
     return false;

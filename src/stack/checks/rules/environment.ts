@@ -55,7 +55,7 @@ function checkSecretFiles(view: StackView, report: Report, name: string): void {
     const place: Path = ['services', name, 'environment'];
     const path = placeOfVariable(view, name, key);
     const message = say(
-      '"{0}" refers to the secret "{1}", which the service doesn’t have. Add it to its "secrets".',
+      '"{0}" refers to the secret "{1}", which the service doesn’t have. Add the secret to the service’s "secrets".',
       key,
       secret,
     );

@@ -205,7 +205,7 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
     const message =
       nodes === 'perhaps'
         ? say(
-            'The data in {0} stays on one node. If the constraints of "{1}" allow several nodes, a task that moves loses access to it.',
+            'The data in {0} stays on one node. If the constraints of "{1}" allow several nodes, a task that moves to another node loses access to the data.',
             all,
             service,
           )
@@ -221,7 +221,7 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
   const message =
     nodes === 'perhaps'
       ? say(
-          'The data in "{0}" stays on one node. If the constraints of "{1}" allow several nodes, a task that moves loses access to it.',
+          'The data in "{0}" stays on one node. If the constraints of "{1}" allow several nodes, a task that moves to another node loses access to the data.',
           source,
           service,
         )

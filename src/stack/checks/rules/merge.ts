@@ -56,7 +56,7 @@ function checkPorts({ merged, own, later, warn }: Layer, name: string): void {
       ({ number, protocol }) => number === port.published && protocol === protocolOf(port),
     );
     const message = say(
-      'Merging the stack files drops the port {0} of "{1}" and keeps {2}. List all its ports only in the last file that defines the service.',
+      'Merging the stack files drops the port {0} of "{1}" and keeps {2}. List all of the service’s ports in one file only: the last file that defines the service.',
       portText(port),
       name,
       portText(portsOf(merged).find(({ published }) => published === port.published) ?? port),
@@ -77,7 +77,7 @@ function checkSources({ merged, own, warn }: Layer, name: string): void {
       const isRepeated = items.some((item) => item.source === source && item.target !== target);
       if (!isRepeated || kept.some((item) => item.source === source && item.target === target)) continue;
       const message = say(
-        'When Docker merges the stack files, it mounts the secret or config "{0}" at only one path, so "{1}" doesn’t get "{2}". Declare it a second time under another name.',
+        'When Docker merges the stack files, it mounts the secret or config "{0}" at only one path, so "{1}" doesn’t get "{2}". Declare the secret or config a second time under another name.',
         source,
         name,
         target ?? source,
@@ -94,7 +94,11 @@ function checkAliases({ merged, own, later, warn }: Layer, name: string): void {
     if (!attachment?.aliases || valueAt(merged.config, path) || later.some((view) => view.has(path))) continue;
     warn(
       path,
-      say('Merging the stack files drops the aliases of "{0}" on "{1}". Repeat them in the later file.', name, network),
+      say(
+        'Merging the stack files drops the aliases of "{0}" on the network "{1}". Repeat the aliases in the file that is merged later.',
+        name,
+        network,
+      ),
     );
   }
 }

@@ -21,7 +21,7 @@ export function checkMovedData(view: StackView, report: Report): void {
       const path = view.has([...item, 'target']) ? [...item, 'target'] : item;
       const part = { offset: String(view.at(path)).indexOf(target), length: target.length };
       const message = say(
-        '"{0}" exits immediately, because its image stores its data in {1} since version {2}. Mount the volume there, or use an older version.',
+        '"{0}" exits immediately, because its image stores its data in {1} since version {2}. Mount the volume at that path, or use an older version of the image.',
         name,
         place,
         from,

@@ -69,7 +69,7 @@ export function checkNameServers(view: StackView, report: Report): void {
     const wrong = dns.find((server) => !isValid(server) && !server.includes(unsetText));
     if (wrong === undefined) continue;
     const message = say(
-      'The DNS server "{0}" isn’t an IP address. Engine 28 starts no task with this entry, and newer versions of docker drop it.',
+      'The DNS server "{0}" isn’t an IP address. Engine 28 starts no task with this entry, and newer versions of docker ignore the entry.',
       wrong,
     );
     report.add(view, ['services', name, 'dns'], 'error', 'bad-name-server', message);

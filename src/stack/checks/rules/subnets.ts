@@ -67,7 +67,7 @@ function reportOverlap(view: StackView, report: Report, subnet: Subnet, taken: r
   const other = taken.find((candidate) => cidrsOverlap(candidate.text, subnet.text));
   if (!other) return;
   const message = say(
-    'The subnet {0} overlaps {1} of the network "{2}", so services on "{3}" never start. Choose another subnet.',
+    'The subnet {0} overlaps the subnet {1} of the network "{2}", so services on "{3}" never start. Choose another subnet.',
     subnet.text,
     other.text,
     other.network,

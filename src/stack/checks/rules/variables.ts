@@ -36,7 +36,10 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
     const message = required.has(name)
       ? say('docker stack deploy refuses the file unless its environment sets "{0}".', name)
       : Object.hasOwn(variables, name)
-        ? say('docker stack deploy doesn’t read .env. Set "{0}" in its environment, or the value is empty.', name)
+        ? say(
+            'docker stack deploy doesn’t read .env. Set "{0}" in the shell that you deploy from, or the variable is empty.',
+            name,
+          )
         : say('"{0}" has no default. Set it in the environment of docker stack deploy, or the value is empty.', name);
     report.add(view, path, 'information', 'unset-variable', message, { group: { key: '', name, sum } });
   }

@@ -63,7 +63,11 @@ export function unknownNameCause(question: string, asker: Asker, directory: Dire
       return { ...cause, brief: t('no shared network') };
     }
     const text = same(`${stackOf(service)}_${name}`, Name)
-      ? t('The stack {0} adds its name as a prefix, so this container must use the name {1}.', stackOf(service), Name)
+      ? t(
+          'The stack {0} adds its name as a prefix to its services, so this container must look up the name {1}.',
+          stackOf(service),
+          Name,
+        )
       : t('On the shared network {0}, the service is called {1}.', shared[0]!.network.Name, Name);
     return { text, brief: t('another name'), fixes: [lookUpNameFix(tasks + Name)] };
   }
@@ -88,7 +92,7 @@ export function unknownNameCause(question: string, asker: Asker, directory: Dire
   if (prefixed && stackOf(prefixed.service)) {
     const { Name } = prefixed.service.Spec;
     const text = t(
-      'The stack {0} adds its name as a prefix, so this container must use the name {1}.',
+      'The stack {0} adds its name as a prefix to its services, so this container must look up the name {1}.',
       stackOf(prefixed.service),
       Name,
     );
@@ -208,7 +212,14 @@ function whyContainerUnknown(container: Asker, asker: Asker, directory: Director
   const [there, here] = [directory.networksOf(container), directory.networksOf(asker)];
   const name = shortName(container.name);
   if (there.some((network) => here.includes(network)))
-    return { text: t('{0} runs on {1}, but {2} has no DNS record of it.', name, container.node, asker.node) };
+    return {
+      text: t(
+        'The container {0} runs on {1}, but {2} has no DNS record of this container.',
+        name,
+        container.node,
+        asker.node,
+      ),
+    };
   return {
     text: noSharedNetworkText(name, there, shortName(asker.name), here),
     advice: t('Put both containers on a network that you have created. The default bridge doesn’t resolve names.'),

@@ -15,7 +15,7 @@ export function hopReasonText(why: string, t: Translate): string {
       return t('the name has no address of the requested IP version');
     case 'no address of this family: forwarded on an IPv6 network':
       return t(
-        'the name has no address of the requested IP version, and on an IPv6 network the engine then forwards the query',
+        'the name has no address of the requested IP version, and on an IPv6 network the engine then forwards the query to an external DNS server',
       );
     case 'no container has it':
       return t('no container has this address');
@@ -40,9 +40,9 @@ export function hopReasonText(why: string, t: Translate): string {
     case 'internal, after others':
       return t('the DNS searches internal networks after other networks');
     case 'no gateway, after others':
-      return t('the DNS searches networks without a gateway after other networks');
+      return t('the DNS first searches the networks that have a gateway');
     case 'then by name':
-      return t('networks of the same kind are searched in alphabetical order');
+      return t('networks with the same DNS priority are searched in alphabetical order');
     default:
       return why;
   }

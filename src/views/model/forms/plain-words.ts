@@ -10,7 +10,7 @@ const rules: readonly (readonly [RegExp, (...parts: string[]) => string])[] = [
     /port '(\d+)' is already in use by service '(.*?)'/,
     (port, service) => t('{0} already publishes port {1}. Choose another port.', service, port),
   ],
-  [/duplicate published ports/, () => t('The same port is published twice. Remove one of them.')],
+  [/duplicate published ports/, () => t('The same port is published twice. Remove one of the two entries.')],
   [
     /invalid (?:hostPort: |containerPort: |(?:target|published) port \()([^)]*)/,
     (port) => t('"{0}" isn’t a port. Use numbers up to 65535, such as 8080:80.', port),
