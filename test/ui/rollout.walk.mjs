@@ -25,7 +25,7 @@ export default async function walk(workbench, step) {
     async () => {
       const frame = await page();
       await frame.locator('#compare').click();
-      await shows('.side:nth-child(2) .verdict', 'the number of running tasks stays at 3 or more');
+      await shows('.side:nth-child(2) .verdict', 'the update keeps 3 or more tasks running');
       await frame.locator('.side:nth-child(1) .image input').fill('nginx:1.28');
       await frame.locator('.side:nth-child(1) .check input').check();
       await shows('.side:nth-child(1) .verdict', 'Paused after');

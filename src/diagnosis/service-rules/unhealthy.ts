@@ -24,7 +24,7 @@ export const unhealthy: ServiceRule = (view) => {
     reason: isInferred ? say('probably unhealthy') : say('unhealthy'),
     message: isInferred
       ? say(
-          'The health check of {0} probably fails: its tasks exit with 0 at about the time when a failing check would stop them.',
+          'The health check of {0} probably fails. Its tasks exit with 0, as many servers do when Docker stops them, and the time of the exits matches the check’s interval and retries.',
           view.name,
         )
       : cause.message,

@@ -65,7 +65,7 @@ function whyEnded(task: Task, view: ServiceView): Message[] {
   return [
     isClean
       ? say(
-          'The health check probably failed: the task exited with 0 at about the time when a failing check would stop it.',
+          'The health check probably failed. The task exited with 0, as many servers do when Docker stops them, and the time of the exit matches the check’s interval and retries.',
         )
       : say('The health check failed, so the engine stopped the task.'),
     healthCheckEvidence(task),

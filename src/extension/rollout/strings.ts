@@ -52,7 +52,7 @@ export function pageStrings(): Record<string, string> {
     stuck: t('Stuck after {0}', '{0}'),
     nothing: t('No task is replaced'),
     lowest: t('the number of running tasks drops from {1} to {0}', '{0}', '{1}'),
-    always: t('the number of running tasks stays at {0} or more', '{0}'),
+    always: t('the update keeps {0} or more tasks running', '{0}'),
     failures: t('Failed: {0}', '{0}'),
     tooMany: t('the update pauses when the number of failed tasks reaches {0}', '{0}'),
     tooManyBack: t('the update rolls back when the number of failed tasks reaches {0}', '{0}'),

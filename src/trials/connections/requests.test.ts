@@ -265,7 +265,7 @@ const repairs: readonly (readonly [RegExp, Services, (...words: string[]) => Ser
     brokenBy('two sites that share the name of a Traefik service'),
     () => ({ blog: routedSite('blog') }),
   ],
-  [/health check .* a path that/, brokenBy("a page that Traefik's health check lacks"), () => ({ web: checked('/') })],
+  [/health checks to a path that/, brokenBy("a page that Traefik's health check lacks"), () => ({ web: checked('/') })],
   [
     /the labels that .*constraint/,
     brokenBy("a service that doesn't meet Traefik's constraints"),

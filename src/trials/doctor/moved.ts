@@ -118,7 +118,7 @@ function returnFix(view: ServiceView, fix: Message, home: string): Advice {
   if (wanted > 1)
     return {
       fix: say(
-        'Copy the data from {0}, or run each replica as a separate service that is constrained to its node.',
+        'Copy the data from {0} to the task’s new node. To keep replicas from moving again, run each one as a separate service that is constrained to its node.',
         home,
       ),
     };

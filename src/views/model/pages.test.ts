@@ -114,7 +114,7 @@ describe('texts in the views', () => {
 
   it.each([
     ['rpc error: code = Unknown desc = update out of sequence', 'repeat your change'],
-    ['rpc error: code = FailedPrecondition desc = network x is in use by service y', 'from the network'],
+    ['rpc error: code = FailedPrecondition desc = network x is in use by service y', 'services that use the network'],
     ['Invalid subnet 10.0.3.0 : invalid CIDR address: 10.0.3.0', '/24'],
     ['rpc error: code = FailedPrecondition desc = attempting to demote the last manager of the swarm', 'Promote'],
   ])('gives advice for the engine error "%s"', (message, advice) => expect(adviceFor(message)?.text).toContain(advice));

@@ -255,7 +255,12 @@ class ServiceCheck {
           )
         : served.by === 'image'
           ? say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', host, port, served.inside)
-          : say('"{0}" doesn’t listen on {1}. This file says that it listens on {2}.', host, port, served.inside);
+          : say(
+              '"{0}" doesn’t listen on {1}. According to its settings in this file, the right port is {2}.',
+              host,
+              port,
+              served.inside,
+            );
     this.report.add(this.view, text.path, 'warning', 'port-not-served', message, { part, host, fixes });
   }
 }

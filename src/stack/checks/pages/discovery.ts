@@ -44,7 +44,7 @@ export const discoveryPages = {
   },
   'needs-all-tasks': {
     title: 'The service name reaches only one task at a time, but this client needs all tasks',
-    what: 'The name of the service resolves to one virtual IP. A database that uses this name to find its peers may reach itself, and start a separate cluster. A monitoring tool reaches a different task each time.',
+    what: 'The name of the service resolves to one virtual IP. A database that uses this name to find its peers may reach itself, and start a separate database cluster. A monitoring tool reaches a different task each time.',
     rule: '`NAME` resolves to the virtual IP, and `tasks.NAME` to the addresses of all running tasks.',
     mend: 'Use `tasks.NAME`, or `endpoint_mode: dnsrr`.',
   },

@@ -64,7 +64,7 @@ export const filePages = {
   'bad-value': {
     title: 'docker stack deploy refuses this value',
     what: 'Docker refuses the whole file because of this value, even if docker compose accepts it.',
-    rule: 'Numbers of CPUs, and values that can have a unit, are strings and need quotes. Ports, replicas and modes are numbers. `depends_on` is a plain list of names. Environment variables and labels are strings or numbers, so `true` needs quotes.',
+    rule: 'Put quotes around CPU counts and around values that can have a unit. Write ports, replicas and modes as numbers. `depends_on` is a plain list of names. Environment variables and labels are strings or numbers, so `true` needs quotes.',
     mend: 'Add or remove the quotes around the value, as the error message says.',
   },
   'bad-name': {

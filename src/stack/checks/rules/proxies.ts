@@ -79,7 +79,12 @@ export function checkProxies(view: StackView, report: Report): void {
     if (served.answers || port.text.includes(unsetText)) continue;
     const message =
       served.by === 'exposing'
-        ? say('"{0}" doesn’t listen on {1}. This file says that it listens on {2}.', name, port.text, served.inside)
+        ? say(
+            '"{0}" doesn’t listen on {1}. According to its settings in this file, the right port is {2}.',
+            name,
+            port.text,
+            served.inside,
+          )
         : say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', name, port.text, served.inside);
     const part = { offset: port.offset, length: port.text.length };
     report.add(view, port.path, 'warning', 'port-not-served', message, { part });

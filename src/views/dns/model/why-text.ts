@@ -36,7 +36,7 @@ export function hopReasonText(why: string, t: Translate): string {
     case "this node's own network, after overlays":
       return t('the DNS searches local networks after overlay networks');
     case 'network of several hosts, kept in the key-value store':
-      return t('a key-value store holds the records of this multi-host network');
+      return t('this network spans several hosts, which share its DNS records through a key-value store');
     case 'internal, after others':
       return t('the DNS searches internal networks after other networks');
     case 'no gateway, after others':
@@ -87,7 +87,7 @@ export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
   if (hop.line === undefined) {
     return hop.era === '1.9'
       ? t(
-          'the name isn’t in /etc/hosts, and this Docker version has no embedded DNS. The engine adds a line to that file for each container on the same networks',
+          'the name isn’t in /etc/hosts, and this Docker version has no embedded DNS. That file lists only the containers that share a network with this one',
         )
       : t(
           'the name isn’t in /etc/hosts: since Docker 1.10, that file has only the container’s own names and its links on the default bridge',
