@@ -53,7 +53,7 @@ describe("the glossary's terms in Chinese", () => {
 
 describe("the glossary's terms in English", () => {
   it.each([
-    ['swarm', /(?<!database )\bclusters?\b(?! volumes| of its own)/i],
+    ['swarm', /(?<!database )\bclusters?\b(?! volumes)/i],
     ['virtual IP', /virtual address/i],
     ['process', /\bthe program\b/i],
     ['failing', /\bsick\b/i],
