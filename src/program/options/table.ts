@@ -325,7 +325,7 @@ export const commands = {
       yes: { short: 'y', text: 'Start the probe without asking' },
     },
     notes: [
-      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update and the timeout are errors, and --ignore can't hide an error. Give a service the label swarmscope.one-shot=true to wait until it has completed, or =false to wait only until it runs.",
+      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update is an error, and so is a service that has not started when the timeout expires. With --wait, --ignore can't hide an error. Give a service the label swarmscope.one-shot=true to wait until it has completed, or =false to wait only until it runs.",
     ],
   },
 

@@ -101,14 +101,16 @@ export class OriginalSwarm {
   }
 
   /**
-   * Withdraws a result from the copy that the real swarm doesn't support: the server runs only in the copy, or an old
-   * alias may be gone.
+   * Withdraws a result from the copy that the real swarm doesn't support: the server or the proxy runs only in the copy,
+   * or an old alias may be gone.
    */
   confirm(connection: TriedConnection): TriedConnection {
-    const { service, result, code, leadsTo = [] } = connection;
+    const { service, result, code, proxy, leadsTo = [] } = connection;
     const servers = leadsTo.map((name) => this.#byName.get(name));
     if (result === 'works' && servers.length > 0 && servers.every((server) => this.tasksOf(server).length === 0))
       return { ...connection, ...noTaskOutcome(leadsTo[0]!), isPartial: undefined };
+    if (result === 'works' && proxy && this.tasksOf(this.#byName.get(proxy)).length === 0)
+      return { ...connection, ...noTaskOutcome(proxy), isPartial: undefined };
     if (code === 'stale-alias' && !servers.some((server) => this.#keepsAliases(this.#byName.get(service), server)))
       return {
         ...connection,

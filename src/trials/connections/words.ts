@@ -74,7 +74,7 @@ export function openReason({ kind, code, cause, isPartial, leadsTo }: TriedConne
   if (kind === 'reference' && !leadsTo)
     return say('The host is outside the swarm, so Swarmscope didn’t test whether it answers.');
 
-  return say('Swarmscope tested that the name resolves on a shared network, but didn’t connect to a port.');
+  return say('Swarmscope found a network path to the service, but couldn’t test its port.');
 }
 
 /** The codes of partial results whose causes name a setting, a port or a route, and so differ in kind. */
