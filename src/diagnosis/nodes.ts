@@ -1,4 +1,5 @@
 // Recognises nodes that have just restarted, or that have left and joined again.
+
 import type { Node, Task } from '../api';
 import { quoteIfNeeded } from '../formats/words';
 import { memoizeByObject } from '../simulation/runtime/once';
@@ -7,6 +8,7 @@ import { hostnameOf } from './finding';
 import { isInterrupted, isLostInReboot, isSingleStop } from './history/reboots';
 import type { Observation } from './observation';
 import { isDown, millisecondsSince, tasksByNode, timeInState } from './observation';
+import { quorumOf } from './quorum';
 
 /** Milliseconds after an engine's start in which it may not have found its gossip peers again. */
 const rejoinTime = 75_000;
@@ -54,7 +56,6 @@ export const labelCommand = (labels: readonly string[], { ID }: Node): string =>
 
 /** True if the restart of one manager costs the others their quorum. A single manager has no other choice. */
 export function restartLosesQuorum({ nodes = [] }: Observation): boolean {
-  const managers = nodes.flatMap(({ ManagerStatus }) => ManagerStatus ?? []);
-  const remaining = managers.filter(({ Reachability }) => Reachability !== 'unreachable').length - 1;
-  return managers.length > 1 && 2 * remaining <= managers.length;
+  const { managers, spare } = quorumOf(nodes);
+  return managers > 1 && spare < 1;
 }

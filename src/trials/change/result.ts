@@ -2,6 +2,7 @@
 import type { Node, Task } from '../../api';
 import { shortList } from '../../diagnosis/finding';
 import { byID } from '../../diagnosis/observation';
+import { quorumOf } from '../../diagnosis/quorum';
 import type { Message } from '../../formats/message';
 import { english, formatMessage, say } from '../../formats/message';
 import type { StoredService } from '../../simulation/swarm/objects';
@@ -10,7 +11,6 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import type { WaitingTask } from '../copy/waiting-tasks';
 import { dataLeftBehind } from '../data/left-data';
 import { assumedImages } from '../fitting/assumed-images';
-import { quorumOf } from '../forecast/quorum';
 import type { ObjectChange } from '../plan/changes';
 import type { PlannedConnections } from '../plan/connections';
 import { withoutQuotedValues } from '../plan/credentials';

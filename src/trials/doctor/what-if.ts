@@ -1,6 +1,7 @@
 import type { Node, Service, Task } from '../../api';
 import { hostnameOf, shortList } from '../../diagnosis/finding';
 import { byID, isDown, isGlobal, isJob, isRunning } from '../../diagnosis/observation';
+import { quorumOf } from '../../diagnosis/quorum';
 import { isLive } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
@@ -16,7 +17,6 @@ import { statesOf } from '../copy/sick-services';
 import { TrialCluster } from '../copy/trial-cluster';
 import type { LeftData, Succession } from '../data/left-data';
 import { dataLeftBehind } from '../data/left-data';
-import { quorumOf } from '../forecast/quorum';
 import { outagesOf } from '../plan/verdict';
 import { stackServiceFilter } from './report';
 import type { Downtime } from './what-if-clients';

@@ -1,4 +1,5 @@
 import type { ProfileName } from '../../api';
+import type { Quorum } from '../../diagnosis/quorum';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Files } from '../../simulation/unix/files';
 import type { ClusterView } from '../../stack/checks';
@@ -14,7 +15,6 @@ import type { LeftData } from '../data/left-data';
 import type { Examples, MissingInputs } from '../fitting/complete-stack';
 import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours } from '../fitting/neighbours';
-import type { Quorum } from '../forecast/quorum';
 import { withExampleDoubts } from '../inventions/examples';
 import type { PlannedLookup } from '../prepared/lookups';
 import type { MountedLine } from '../prepared/places';

@@ -1,4 +1,4 @@
-import type { Node } from '../../api';
+import type { Node } from '../api';
 
 export interface Quorum {
   readonly managers: number;
