@@ -32,7 +32,8 @@ export default async function test(swarm, step) {
     await swarm.deploy('shop', shop(changes));
     const next = async () => (await containers('swarm-1', 'shop_api')).find((id) => id !== old);
     await until(next, 'a new task');
-    await swarm.replicas('shop_api', '1/1');
+    const state = () => swarm.docker('service', 'inspect', '--format', '{{.UpdateStatus.State}}', 'shop_api');
+    await until(async () => (await state()) === 'completed', 'the end of the update', 120_000);
     return (await swarm.tryDocker('exec', await next(), 'nslookup', '-type=a', 'db.')).status === 0;
   }
   await swarm.deploy('shop', shop());

@@ -19,9 +19,16 @@ export class RealNode extends Machine {
     this.host = `unix://${this.socket}`;
   }
 
-  /** Runs the real `docker` on this node's engine, and returns its output. */
+  /**
+   * Runs the real `docker` on this node's engine, and returns its output. It runs the command once more if the manager
+   * changed an object between the command's read and its write, as the end of an earlier update does.
+   */
   docker(...args) {
-    return run(['docker', '--host', this.host, ...args], this.#swarm.processOptions);
+    const attempt = () => run(['docker', '--host', this.host, ...args], this.#swarm.processOptions);
+    return attempt().catch((error) => {
+      if (!error.message.includes('update out of sequence')) throw error;
+      return attempt();
+    });
   }
 
   /**
