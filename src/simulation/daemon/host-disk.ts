@@ -261,7 +261,7 @@ export class HostDisk {
   showVolume(name: string, files: FileSystem): void {
     const target = volumeFolder(name);
     this.#mounts.push({ target, files, source: '', readOnly: false });
-    files.onChange = (path) => this.#recordWrite(path === '/' ? target : target + path);
+    files.onChange = (path) => this.#recordWrite(path === '/' ? target : target + path, files.exists(path));
     this.#recordWrite(target);
   }
 
@@ -342,7 +342,8 @@ export class HostDisk {
     if (uid !== 0 && !isInVolume(path)) this.files.change(path, { uid, gid });
   }
 
-  #recordWrite(path: string): void {
+  /** A volume passes `exists`, because a lookup on this disk would search all its mounts. */
+  #recordWrite(path: string, exists?: boolean): void {
     if (path === '/etc/hostname' || path === addressesFile || path === reloadMark) this.onName();
     if (path === mountTable) this.#mountShares();
     // A write that came from a user is recorded only if the path was written before, for example by a container.
@@ -352,7 +353,7 @@ export class HostDisk {
     if (path === this.#giving && /^\/var\/lib\/docker(?:\/volumes)?$/.test(path)) return;
     this.#written.delete(path);
     this.#written.set(path, ++this.#count);
-    if (!this.files.exists(path)) this.#removed.set(path, this.#count);
+    if (!exists && !this.files.exists(path)) this.#removed.set(path, this.#count);
   }
 
   /** Returns the files that were written after `number`, a sequence number that an earlier call returned. */

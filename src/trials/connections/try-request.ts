@@ -1,4 +1,5 @@
 // Sends the requests of a proxy's route, follows their redirects, and sees which service answers.
+
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
@@ -6,6 +7,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Backend, ProxyVisit, RouteRequest } from '../../simulation/daemon/proxy-routes';
 import { traceConnection } from '../../simulation/engine/lab/http';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Outcome } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';
 import type { Exchange } from './entrance';
@@ -66,7 +68,7 @@ function tryAlternatives(copy: CopyView, trial: RouteTrial, requests: readonly R
   return bestOf(outside) ?? bestOf(inside);
 }
 
-const shownUrl = (exchange: Exchange): string => shownText(urlOf(exchange));
+const shownUrl = memoizeByObject((exchange: Exchange) => shownText(urlOf(exchange)));
 
 /** Judges an exchange and those to which it redirects. `earlier` holds the exchanges that redirected to it. */
 function follow(copy: CopyView, trial: RouteTrial, exchange: Exchange, earlier: readonly Exchange[]): Outcome {

@@ -46,7 +46,7 @@ export async function settle(
     const last = services.filter(({ ID }) => ID === obstacle?.service);
     let isVerifying = false;
     for (const service of new Set([...last, ...services.reverse()])) {
-      const state = await judgeService(trial, service, swarm);
+      const state = judgeService(trial, service, swarm);
       isVerifying ||= state.isVerifying === true;
       if (isAtRest(state)) continue;
       // A periodic service counts as settled while its next task waits.

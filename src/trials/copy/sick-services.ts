@@ -31,15 +31,15 @@ export async function observe(trial: TrialCluster): Promise<Observation> {
   };
 }
 
-export const judgeService = async (trial: TrialCluster, service: Service, swarm: Observation): Promise<ServiceState> =>
-  stateOf(service, await trial.client.tasks.list({ service: [service.ID] }), swarm);
+export const judgeService = (trial: TrialCluster, service: Service, swarm: Observation): ServiceState =>
+  stateOf(service, trial.tasksOf(service.ID), swarm);
 
 /** Returns the selected services with their states, sorted by name. */
 export async function statesOf(trial: TrialCluster, counts: ServiceNameFilter = () => true): Promise<JudgedService[]> {
   const swarm = await observe(trial);
   const judged: JudgedService[] = [];
   for (const service of swarm.services ?? [])
-    if (counts(service.Spec.Name)) judged.push({ service, state: await judgeService(trial, service, swarm) });
+    if (counts(service.Spec.Name)) judged.push({ service, state: judgeService(trial, service, swarm) });
   return judged.sort((a, b) => compareNatural(a.service.Spec.Name, b.service.Spec.Name));
 }
 

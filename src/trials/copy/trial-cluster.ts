@@ -1,4 +1,4 @@
-import type { ProfileName } from '../../api';
+import type { ProfileName, Task } from '../../api';
 import { defaultProfile } from '../../api';
 import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
@@ -9,6 +9,7 @@ import type { NodeConfig } from '../../simulation/engine/config';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { NodeEngine } from '../../simulation/engine/machines/node-engine';
 import type { Swarm } from '../../simulation/engine/managers/swarm';
+import { taskProjectionCache } from '../../simulation/engine/projection/task-cache';
 import type { ObjectKind, StoredObjects } from '../../simulation/swarm/objects';
 import type { Precedent } from '../../simulation/swarm/precedent';
 import type { Change, Store } from '../../simulation/swarm/store';
@@ -129,6 +130,13 @@ export class TrialCluster {
 
   all<K extends ObjectKind>(kind: K): readonly StoredObjects[K][] {
     return [...this.#store.all(kind)];
+  }
+
+  /** Returns a service's tasks as the Engine API lists them, without the cost of a request. */
+  tasksOf(serviceID: string): readonly Task[] {
+    const store = this.#store;
+    const tasks = [...store.tasksOfService(serviceID).values()].filter(({ Spec }) => !Spec.PluginSpec);
+    return taskProjectionCache(store).project(tasks, this.#manager.profile.clusterVolumes);
   }
 
   get engines(): readonly NodeEngine[] {

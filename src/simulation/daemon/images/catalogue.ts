@@ -133,6 +133,10 @@ function extended(image: ImageDefinition, { fields, behaviour }: Description): I
  */
 const shared = new WeakMap<ImageDefinition, ImageDefinition>();
 
+/** The built-in images that catalogues without added entries have built so far, by name and tag. */
+const usualImages = new Map<string, ImageDefinition>();
+const maxUsualImages = 500;
+
 /** The known images: the built-in entries and those that a user added. */
 export class Catalogue {
   readonly #added = new Map<string, Description | ImageDefinition>();
@@ -208,7 +212,21 @@ export class Catalogue {
     };
   }
 
-  #builtIn(repository: string, given: string): ImageDefinition | undefined {
+  #builtIn(repository: string, tag: string): ImageDefinition | undefined {
+    // An added entry may replace the parent of a built-in image.
+    const cache = this.#added.size === 0 ? usualImages : undefined;
+    const name = `${repository}:${tag}`;
+    const image = cache?.get(name) ?? this.#build(repository, tag);
+    if (!image) return undefined;
+    if (cache && cache.size < maxUsualImages) cache.set(name, image);
+
+    // The guests may be installed after an image was cached.
+    const own = withGuest(image);
+    shared.set(own, shared.get(image) ?? image);
+    return own;
+  }
+
+  #build(repository: string, given: string): ImageDefinition | undefined {
     // Treat any `ACCOUNT/get-started:partN` as the same image: readers of Docker's old tutorial all pushed one
     // application under their own accounts.
     const isTutorial = /^[\w-]+\/get-started:part\d$/.test(`${repository}:${given}`);
@@ -227,7 +245,7 @@ export class Catalogue {
         : withRuntime(withVersion(described, tag), described, tag);
     const release = releaseFiles(image, tag);
     const whole = release ? { ...image, files: { ...release, ...image.files } } : image;
-    const own = withGuest(withOwnSettings(whole, tag, extended));
+    const own = withOwnSettings(whole, tag, extended);
     shared.set(own, whole);
     return own;
   }

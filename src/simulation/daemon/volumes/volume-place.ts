@@ -26,7 +26,8 @@ export interface Disks {
 export function volumeLocation({ name, options, files: own }: Volume, { hostFiles, wire }: Disks): DiskFolder {
   const folder = volumeFolder(name);
   // The machine may have mounted an NFS share over the volume's folder.
-  if (readShares(hostFiles.read(mountTable)).some(({ target }) => pathsOverlap(target, folder)))
+  const table = hostFiles.read(mountTable);
+  if (table && readShares(table).some(({ target }) => pathsOverlap(target, folder)))
     return { files: hostFiles, source: folder };
   // A user may have replaced the volume's folder with a link.
   const link = own.readLink('/');

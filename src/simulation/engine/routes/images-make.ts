@@ -218,8 +218,10 @@ function load(context: ContainerContext): EngineResponse {
  * `X-Registry-Auth`.
  */
 export function authorizationOf(headers: Readonly<Record<string, string>> = {}): string | undefined {
+  const text = headers['x-registry-auth'];
+  if (!text) return undefined;
+
   try {
-    const text = headers['x-registry-auth'] ?? '';
     const account: Readonly<Record<string, string>> = JSON.parse(
       asText(fromBase64(text.replaceAll('-', '+').replaceAll('_', '/'))),
     );

@@ -271,7 +271,9 @@ export class Controller implements NetworkController, SandboxHost {
 
   /** Finds the endpoint of a local container by its network and address. */
   endpointAt(networkID: string, address: string): SandboxEndpoint | undefined {
-    for (const resource of this.nodeEndpoints.on(networkID).keys()) {
+    for (const [resource, listed] of this.nodeEndpoints.on(networkID)) {
+      if (!listed.address.startsWith(address)) continue;
+
       const endpoint = this.#sandboxes.get(resource)?.endpointOn(networkID);
       if (endpoint && stripPrefixLength(endpoint.address) === address) return toSandboxEndpoint(endpoint, []);
     }

@@ -69,7 +69,7 @@ export function serviceOfVip(
   address: string,
 ): VisibleEntry | undefined {
   let former: VisibleEntry | undefined;
-  for (const backends of table.index.allServices()) {
+  for (const backends of table.servicesAt(address)) {
     for (const entry of backends.entries) {
       const seen = tableView.see(entry);
       if (!seen) continue;

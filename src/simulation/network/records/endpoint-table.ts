@@ -90,6 +90,8 @@ export class EndpointTable {
   readonly #bindings = new Map<string, Binding>();
   /** The open service bindings by lower-case alias. An alias outlives the backends that had it. */
   readonly #aliased = new MultiMap<Binding>();
+  /** The open service bindings by virtual IP, which outlives its backends too. */
+  readonly #addressed = new MultiMap<Binding>();
   readonly #leftovers = new Leftovers();
   /**
    * The bindings in order, which determines the virtual servers' numbers (API-36, `LocalLBIndex`). Closed bindings are
@@ -140,8 +142,7 @@ export class EndpointTable {
       this.#log.push(binding);
       if (Number.isFinite(closedAt)) continue;
       this.#bindings.set(binding.serviceID, binding);
-      for (const { record } of binding.faces)
-        for (const alias of record.aliases) this.#aliased.add(alias.toLowerCase(), binding);
+      for (const { record } of binding.faces) this.#indexBinding(binding, record);
     }
     this.#leftovers.restore(leftovers);
   }
@@ -264,6 +265,14 @@ export class EndpointTable {
     }
   }
 
+  /** Returns the services that have a virtual IP, or had it through an earlier backend, oldest first (DISC-53). */
+  servicesAt(virtualIP: string): Iterable<Backends> {
+    const { index } = this;
+    const bound = [...this.#addressed.get(virtualIP)].flatMap(({ serviceID }) => index.service(serviceID) ?? []);
+    const found = new Set([...index.servicesAt(virtualIP), ...bound]);
+    return found.size > 1 ? [...index.allServices()].filter((backends) => found.has(backends)) : found;
+  }
+
   /** The index of all entries that any node may have. Reading it indexes the pending entries. */
   get index(): NameIndex {
     if (this.#unindexed.length > 0) {
@@ -314,7 +323,12 @@ export class EndpointTable {
       return;
     }
     binding.faces.push({ record, owner, since: at, backends: 1, until: Number.POSITIVE_INFINITY });
-    for (const alias of record.aliases) this.#aliased.add(alias.toLowerCase(), binding);
+    this.#indexBinding(binding, record);
+  }
+
+  #indexBinding(binding: Binding, { aliases, virtualIP }: EndpointRecord): void {
+    for (const alias of aliases) this.#aliased.add(alias.toLowerCase(), binding);
+    this.#addressed.add(virtualIP, binding);
   }
 
   #removeBackend(record: EndpointRecord, at: Micros): void {
@@ -326,6 +340,7 @@ export class EndpointTable {
     binding.closedAt = at;
     for (const { record: had } of binding.faces) {
       for (const alias of had.aliases) this.#aliased.remove(alias.toLowerCase(), binding);
+      this.#addressed.remove(had.virtualIP, binding);
     }
     this.#leftovers.close(binding.serviceID, binding.faces, record, at);
     binding.faces = [];
@@ -349,6 +364,7 @@ function sameNames(a: EndpointRecord, b: EndpointRecord): boolean {
     a.name === b.name &&
     a.endpointIP === b.endpointIP &&
     a.endpointIP6 === b.endpointIP6 &&
+    a.virtualIP === b.virtualIP &&
     a.serviceID === b.serviceID &&
     a.serviceName === b.serviceName &&
     sameTexts(a.aliases, b.aliases) &&

@@ -39,6 +39,8 @@ export interface Backends {
   readonly entries: Set<TableEntry>;
   /** The service's names and aliases, each with the number of backends that have it. */
   readonly names: Map<string, number>;
+  /** The virtual IPs that any of the backends has had. */
+  readonly virtualIPs: Set<string>;
 }
 
 /** Indexes a table's entries by name, address and service. All names are lower case (DISC-57). */
@@ -47,6 +49,7 @@ export class NameIndex {
   readonly #addresses = new MultiMap<TableEntry>();
   readonly #services = new Map<string, Backends>();
   readonly #serviceNames = new MultiMap<Backends>();
+  readonly #virtualIPs = new MultiMap<Backends>();
 
   add(entry: TableEntry, record: EndpointRecord): void {
     for (const name of containerNames(record)) this.#containers.add(name, entry);
@@ -54,10 +57,12 @@ export class NameIndex {
     if (record.serviceID === '') return;
     let backends = this.#services.get(record.serviceID);
     if (!backends) {
-      backends = { serviceID: record.serviceID, entries: new Set(), names: new Map() };
+      backends = { serviceID: record.serviceID, entries: new Set(), names: new Map(), virtualIPs: new Set() };
       this.#services.set(record.serviceID, backends);
     }
     backends.entries.add(entry);
+    backends.virtualIPs.add(record.virtualIP);
+    this.#virtualIPs.add(record.virtualIP, backends);
     for (const name of serviceNames(record)) {
       const count = backends.names.get(name) ?? 0;
       backends.names.set(name, count + 1);
@@ -79,7 +84,10 @@ export class NameIndex {
         this.#serviceNames.remove(name, backends);
       }
     }
-    if (backends.entries.size === 0) this.#services.delete(record.serviceID);
+    if (backends.entries.size > 0) return;
+
+    this.#services.delete(record.serviceID);
+    for (const address of backends.virtualIPs) this.#virtualIPs.remove(address, backends);
   }
 
   containers(name: string): Iterable<TableEntry> {
@@ -92,6 +100,10 @@ export class NameIndex {
 
   services(name: string): Iterable<Backends> {
     return this.#serviceNames.get(name);
+  }
+
+  servicesAt(virtualIP: string): Iterable<Backends> {
+    return this.#virtualIPs.get(virtualIP);
   }
 
   service(id: string): Backends | undefined {

@@ -332,8 +332,10 @@ export class FileSystem {
   #pastLink(path: string): string | undefined {
     const mount = this.#mountAt(path);
     if (!mount) return pastLastLink(path, this.#links);
-    const { files, source, target } = mount;
-    const folder = files.#followed(source).replace(/^\/$/, '');
+    const { files, target } = mount;
+    if (!files.#links?.size && files.#mounts.length === 0) return undefined;
+
+    const folder = files.#followed(mount.source).replace(/^\/$/, '');
     return pastLinkBelow(path, target, (inside) => files.#targetAt(folder + inside));
   }
 

@@ -11,7 +11,7 @@ export interface Directive {
   readonly line: number;
 }
 
-type Readable = Pick<Files, 'isFolder' | 'list' | 'read'>;
+export type Readable = Pick<Files, 'isFolder' | 'list' | 'read'>;
 
 /** Returns a block's directives that have the given name. */
 export const nginxDirectivesNamed = (block: readonly Directive[] | undefined, name: string): readonly Directive[] =>

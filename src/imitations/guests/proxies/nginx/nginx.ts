@@ -22,6 +22,7 @@ import { checkHttp } from './mistakes';
 import type { Question, Scope } from './request';
 import { directiveArguments, expandNginxVariables, inheritedDirectives, nginxRegex, storeCaptures } from './request';
 import { fixedPages, nginxHeaderNames, nginxStatusPage, plainRequest, withHeaders } from './response';
+import { sharedConfiguration } from './shared-configuration';
 import { startRisks } from './start-risks';
 import { Upstreams } from './upstreams';
 
@@ -74,7 +75,7 @@ export class Nginx implements Server {
       readConfiguration({ read: () => global, isFolder: () => false, list: () => [] }, commandLine, {
         isAdded: () => this.#isExtended,
       });
-    const main = readConfiguration(process.fs, mainFile, { isAdded: () => this.#isExtended });
+    const main = sharedConfiguration(process.fs, mainFile, this.#isExtended);
     this.#access = new Access(process);
     if (nginxDirectivesNamed(main, 'events').length === 0) throw new Error('no "events" section in configuration');
     const inside = (name: string) => nginxDirectivesNamed(main, name).flatMap(({ block }) => block ?? []);

@@ -1,6 +1,7 @@
 import type { TemplateFunction } from '../../../../formats/template';
 import { Template } from '../../../../formats/template';
 import { cidrsOverlap } from '../../../../simulation/network/ipam';
+import { memoizeByObject } from '../../../../simulation/runtime/once';
 import type { HttpRequest } from '../../../../simulation/unix';
 import { askedHost, askedPath } from '../../common/site';
 import { anyWord, examplesOf, RequestParts } from '../trial/requests';
@@ -40,7 +41,9 @@ const headerFits = ({ headers }: HttpRequest, name: string, value?: string): boo
 
 type Matchers<Subject> = Readonly<Record<string, (subject: Subject, value: string, second?: string) => boolean>>;
 
-const hasHost = (request: HttpRequest, value: string) => askedHost(request).replace(/\.$/, '') === value.toLowerCase();
+/** Every router asks for a request's host, so it is parsed once. */
+const hostOf = memoizeByObject((request: HttpRequest) => askedHost(request).replace(/\.$/, ''));
+const hasHost = (request: HttpRequest, value: string) => hostOf(request) === value.toLowerCase();
 const hasHeader = ({ headers }: HttpRequest, name: string, value?: string) => headers[name.toLowerCase()] === value;
 
 const ofThird: Matchers<HttpRequest> = {
