@@ -1,7 +1,8 @@
 /**
- * Measures the map of 600 running services, from opening the swarm to the finished layout. The simulation and the trial
- * have their own threads, as in the editor, and the trial's thread starts cold. The page's painting isn't included.
- * Goals: five seconds, while the extension host stalls for less than 16 ms. Run `npm run build` first.
+ * Measures the map of 600 running services, from opening the swarm to the finished layout: first of the outline, and then
+ * of all results. The simulation and the trial have their own threads, as in the editor, and the trial's thread starts
+ * cold. The page's painting isn't included.
+ * Goals: five seconds, while the extension host stalls for less than 16 ms. Run `npm run package` first.
  */
 import path from 'node:path';
 import { openInBackground } from '../src/client/background/open';
@@ -23,12 +24,12 @@ import { deployShops } from './shops';
 const rounds = 3;
 const room = { width: 1_000, height: 600 };
 
-/** Waits for the first results, and sends them as the topology does. */
-async function sendMap(model: ClusterModel, live: LiveConnections) {
+/** Waits for the next connections, and sends them as the topology does. */
+async function sendMap(model: ClusterModel, live: LiveConnections, expected: 'not checked' | 'works') {
   await new Promise<void>((done) => live.onDidChange(() => live.state.status !== 'outdated' && done()));
   const { tried: connections, note } = live.state;
-  if (connections.length === 0 || connections.some(({ result }) => result !== 'works'))
-    throw new Error(`the shops' connections don't all work. ${note}`);
+  if (connections.length < 900 || connections.some(({ result }) => result !== expected))
+    throw new Error(`the shops' connections don't all have the result "${expected}". ${note}`);
 
   const services = model.objects.services.values().map((own) => ({ name: own.Spec.Name, stack: stackNameOf(own) }));
   const shown: ShownConnection[] = [];
@@ -43,7 +44,7 @@ async function sendMap(model: ClusterModel, live: LiveConnections) {
   return { shown, services };
 }
 
-async function openMap(client: EngineClient, meter: Meter, round: number): Promise<number> {
+async function openMap(client: EngineClient, meter: Meter, round: number) {
   const began = performance.now();
   const usage = process.cpuUsage();
   const thread = new TrialThread(path.resolve('dist/simulation-worker.js'));
@@ -54,23 +55,27 @@ async function openMap(client: EngineClient, meter: Meter, round: number): Promi
     runTrial: (trial) => thread.run('tryLiveConnections', trial, nodeTimers),
   });
 
-  await model.start();
-  const sent = sendMap(model, live);
-  await meter.watch(`map ${round}`, () => sent);
-
-  // The webview does this work, so it can't stall the extension host.
-  const { shown, services } = await sent;
   const page = new MapModel(String, estimateWidth);
-  page.update(shown, services);
-  page.arrange(room);
-  const time = performance.now() - began;
+  const timeOf = async (stage: string, sent: ReturnType<typeof sendMap>) => {
+    await meter.watch(`map ${round}, ${stage}`, () => sent);
+
+    // The webview does this work, so it can't stall the extension host.
+    const { shown, services } = await sent;
+    page.update(shown, services);
+    page.arrange(room);
+    return performance.now() - began;
+  };
+
+  await model.start();
+  const outline = await timeOf('outline', sendMap(model, live, 'not checked'));
+  const results = await timeOf('results', sendMap(model, live, 'works'));
 
   const { user, system } = process.cpuUsage(usage);
   meter.count(`map ${round}: processor time of all threads`, (user + system) / 1e6, 's');
   live.dispose();
   model.stop();
   await thread.close();
-  return time;
+  return { outline, results };
 }
 
 export default async function bench(): Promise<Result[]> {
@@ -80,9 +85,12 @@ export default async function bench(): Promise<Result[]> {
   await client.lab.step({ milliseconds: 10 * 60_000 });
 
   const meter = new Meter();
-  const times: number[] = [];
+  const times: Awaited<ReturnType<typeof openMap>>[] = [];
   for (let round = 1; round <= rounds; round++) times.push(await openMap(client, meter, round));
-  meter.times('map of 600 services', 5_000, times);
+  for (const stage of ['outline', 'results'] as const) {
+    const ofStage = times.map((time) => time[stage]);
+    meter.times(`map of 600 services, ${stage}`, 5_000, ofStage);
+  }
 
   await simulation.close();
   return meter.results;

@@ -5,6 +5,7 @@ import { RowTree } from '../model/rows/row-tree';
 import { serviceTooltip } from '../model/rows/service-rows';
 import { StackRows } from '../model/rows/stack-rows';
 import { brokenByChangeText } from './broken';
+import { minOutlined } from './outline';
 import { openLiveSwarm } from './testing/live-swarm';
 import { runInThisThread } from './testing/run-trial';
 
@@ -242,4 +243,29 @@ it('the text after a change names the connections that it broke, also by removin
   expect(await textAfter(parted, 's_api')).toBe('');
   expect(await textAfter({ web: parted.web, db: parted.db })).toBe('Broken connections: s_web → api:80.');
   expect(await textAfter({ db: parted.db })).toBe('');
+});
+
+it.each([
+  [minOutlined - 1, 0],
+  [minOutlined, minOutlined],
+])('a swarm with %i connections shows %i of them as "not checked" before its first results', async (count, shown) => {
+  const { deploy, pass, connections } = await openLiveSwarm();
+  const addresses = Array.from({ length: count - 2 }, (_, index) => [`DB_${index}`, `postgres://db:${5432 + index}`]);
+  const caller = client(Object.fromEntries(addresses));
+  await deploy({ proxy: traefik(), api: whoami(routed(80)), caller, db: postgres() });
+  const { tried: results } = connections.state;
+  expect(results).toHaveLength(count);
+
+  let outline: typeof results = [];
+  connections.onDidChange(() => {
+    if (connections.state.status === 'unknown') outline = connections.state.tried;
+  });
+  await connections.resetDuring(Promise.resolve());
+  await pass();
+
+  const waysOf = (tried: typeof results) =>
+    tried.map(({ kind, proxy, leadsTo }) => `${kind} ${kind === 'reference' ? leadsTo : proxy}`).sort();
+  expect(outline.map(({ result }) => result)).toEqual(Array(shown).fill('not checked'));
+  expect(waysOf(outline)).toEqual(waysOf(results).slice(0, shown));
+  expect(connections.state).toEqual({ status: 'current', tried: results, note: '' });
 });

@@ -19,8 +19,8 @@ import { TrialInputReader } from './trial-input';
 
 export interface ConnectionsState {
   /**
-   * `unknown`: this swarm has no results yet. `outdated`: the swarm or the displayed moment has changed since the last
-   * trial, or the manager doesn't answer. `failed`: the swarm couldn't be copied.
+   * `unknown`: this swarm has no results yet, and at most an outline. `outdated`: the swarm or the displayed moment has
+   * changed since the last trial, or the manager doesn't answer. `failed`: the swarm couldn't be copied.
    */
   readonly status: 'unknown' | 'current' | 'outdated' | 'failed';
   readonly tried: readonly TriedConnection[];
@@ -77,6 +77,8 @@ export class LiveConnections {
   #reader: TrialInputReader;
   #state: ConnectionsState = { status: 'unknown', tried: noConnections, note: '' };
   #results: Results | undefined;
+  /** The connections in a large swarm's specs, which the views show until the first results arrive. */
+  #outline = noConnections;
   /** The last results of the present, which outlast a visit to the past. */
   #present: Results | undefined;
   /** Counts the changes that need a new trial. */
@@ -162,6 +164,7 @@ export class LiveConnections {
     this.#running?.abort();
     this.#running = undefined;
     this.#results = undefined;
+    this.#outline = noConnections;
     this.#present = undefined;
     this.#followUps = [];
     this.#faults = '';
@@ -250,7 +253,7 @@ export class LiveConnections {
   }
 
   #nextStart(): number {
-    if (!this.#burst || this.#waiting.size > 0) return 0;
+    if (!this.#burst || !this.#results || this.#waiting.size > 0) return 0;
 
     const { first, last } = this.#burst;
     return Math.max(this.#restsUntil, Math.min(last + delays.quiet, first + delays.longest));
@@ -299,8 +302,17 @@ export class LiveConnections {
     signal.throwIfAborted();
     this.#faults = faultsMark(input.faults);
 
-    const { failure, ...results } = await this.#options.runTrial({ ...input, knownFailures, signal });
-    return { ...results, failure: failure && t('Not checked: {0}', formatMessage(failure, t)) };
+    const tried: TriedConnection[] = [];
+    const takePart = async (part: readonly TriedConnection[]) => void tried.push(...part);
+    const showOutline = async () => {
+      signal.throwIfAborted();
+      this.#outline = tried.splice(0);
+      this.#publish();
+    };
+
+    const trial = { ...input, knownFailures, takePart, signal, ...(!this.#results && { showOutline }) };
+    const { failure, surelyUsed } = await this.#options.runTrial(trial);
+    return { tried, surelyUsed, failure: failure && t('Not checked: {0}', formatMessage(failure, t)) };
   }
 
   #publish(): void {
@@ -323,7 +335,10 @@ export class LiveConnections {
         note: t("The connections couldn't be tested: {0}", travel.limit),
       };
     }
-    if (!this.#results) return { status: 'unknown', tried: noConnections, note: '' };
+    if (!this.#results) {
+      const note = t("Testing the connections… So far, the map shows only what the services' settings declare.");
+      return { status: 'unknown', tried: this.#outline, note: this.#outline.length > 0 ? note : '' };
+    }
 
     const { tried, failure, revision, began } = this.#results;
     if (failure !== undefined) return { status: 'failed', tried, note: failure };

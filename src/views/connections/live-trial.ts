@@ -1,5 +1,6 @@
 // Tries a running swarm's connections as the doctor does, and withdraws the results that this moment doesn't support.
 // This file loads the simulation, so the views only import its types.
+
 import type { Service } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -7,20 +8,26 @@ import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { connectionsInSpec } from '../../trials/connections/collect';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';
-import { OriginalSwarm } from '../../trials/connections/original';
+import { SwarmNames } from '../../trials/connections/names';
 import { notChecked } from '../../trials/connections/outcomes';
 import { connectionsIn } from '../../trials/doctor/examine';
 import type { Connections } from '../../trials/doctor/report';
 import { servicesOn, unsettledCode } from './broken';
+import { minOutlined, outlineOf } from './outline';
 import type { SwarmLists, TrialInput } from './trial-input';
+import { itemsPerPart } from './trial-input';
 
 export interface LiveTrial extends TrialInput {
   /** The keys of the connections that failed in the last trial. */
   readonly knownFailures: readonly string[];
+  /** Takes the next part of the results. Receiving them at once would stall the caller's thread. */
+  readonly takePart: (tried: readonly TriedConnection[]) => Promise<void>;
+  /** Shows the parts so far as the map's outline. Without this function, the trial sends only its results. */
+  readonly showOutline?: (() => Promise<void>) | undefined;
   readonly signal: AbortSignal;
 }
 
-export interface LiveResults extends Connections {
+export interface LiveResults extends Pick<Connections, 'failure'> {
   /** The keys of the connections in specs that their services surely use. */
   readonly surelyUsed: ReadonlySet<string>;
 }
@@ -29,10 +36,16 @@ export type RunTrial = (trial: LiveTrial) => Promise<LiveResults>;
 
 export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Promise<LiveResults> {
   const { state, ...cluster } = await receiveLists(trial);
+  const names = new SwarmNames(cluster.services);
+  const declared = cluster.services.flatMap((service) => connectionsInSpec(service, names));
+  if (trial.showOutline && declared.length >= minOutlined) {
+    await sendInParts(trial, outlineOf(declared, names));
+    await trial.showOutline();
+  }
+
   const isExact = state.length > 0;
   const result = await connectionsIn({ cluster, host, signal: trial.signal, state: isExact ? state : undefined });
 
-  const swarm = new OriginalSwarm(cluster, isExact);
   const services = new Map(cluster.services.map((service) => [service.Spec.Name, service]));
   const knownFailures = new Set(trial.knownFailures);
   // A copy from the specs doesn't have the passing states of an update. But it may lack the rest of a new stack.
@@ -46,7 +59,7 @@ export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Pr
   const confirmFailure = (connection: TriedConnection) => {
     const waiting = servicesOn(connection).find((name) => unsettled.has(name));
     if (waiting === undefined || knownFailures.has(connectionKey(connection))) return connection;
-    if (specsShareNoNetwork(swarm, services.get(connection.service), connection)) return connection;
+    if (specsShareNoNetwork(names, services.get(connection.service), connection)) return connection;
 
     return withdrawn(connection, say('The service {0} is still starting or updating.', waiting), unsettledCode);
   };
@@ -56,9 +69,16 @@ export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Pr
     return connection.result === 'fails' ? confirmFailure(connection) : connection;
   });
 
-  const declared = swarm.services.flatMap((service) => connectionsInSpec(service, swarm.names));
+  await sendInParts(trial, tried);
+
   const surelyUsed = new Set(declared.filter(({ detail }) => !detail?.isDoubtful).map(connectionKey));
-  return { ...result, tried, surelyUsed };
+  return { failure: result.failure, surelyUsed };
+}
+
+async function sendInParts(trial: LiveTrial, tried: readonly TriedConnection[]): Promise<void> {
+  for (let start = 0; start < tried.length; start += itemsPerPart) {
+    await trial.takePart(tried.slice(start, start + itemsPerPart));
+  }
 }
 
 async function receiveLists({ nextPart }: TrialInput): Promise<SwarmLists> {
@@ -76,7 +96,7 @@ async function receiveLists({ nextPart }: TrialInput): Promise<SwarmLists> {
 }
 
 /** Returns true if the specs themselves lack the network, so that no later task can heal the connection. */
-function specsShareNoNetwork({ names }: OriginalSwarm, client: Service | undefined, { code, host }: TriedConnection) {
+function specsShareNoNetwork(names: SwarmNames, client: Service | undefined, { code, host }: TriedConnection) {
   return code === 'no-shared-network' && client !== undefined && names.near(client, host).length === 0;
 }
 

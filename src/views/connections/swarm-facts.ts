@@ -14,7 +14,7 @@ export interface ServiceFacts {
 /** A copy only needs to know whether a service runs, and on which kind of node. */
 const maxTasksPerService = 10;
 /** The longest slice of work, in milliseconds. */
-const sliceTime = 3;
+const sliceTime = 2;
 
 export class SwarmFacts {
   /** The facts by service ID. Facts with the same mark give the same results. */

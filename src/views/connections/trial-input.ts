@@ -25,7 +25,7 @@ export interface TrialInput {
 
 /** The most tasks of a simulated swarm that gets an exact copy. That copy is slower, but only it has the faults. */
 const maxExactTasks = { sound: 500, withFaults: 5_000 };
-const itemsPerPart = 50;
+export const itemsPerPart = 50;
 /** The timeout for the list of configs, in milliseconds. Without that list, the proxies aren't checked. */
 const configsTimeout = 5_000;
 

@@ -196,3 +196,6 @@ export function readFromPage(message: unknown): FromPage | undefined {
       return undefined;
   }
 }
+
+/** The code of a connection in a map's outline. Its proxy and servers are only guessed from the specs. */
+export const untriedCode = 'untried';

@@ -1,8 +1,10 @@
 // Holds a webview's map with its folds, filter and layout, and keeps the boxes in place while results change.
+
 import { connectionKey } from '../../../trials/connections/connection';
 import type { ArrowStatus, ConnectionMap, MapService } from '../../../trials/map/connection-map';
 import { connectionMap } from '../../../trials/map/connection-map';
 import type { ShownConnection } from '../protocol';
+import { untriedCode } from '../protocol';
 import type { FoldedMap, Say } from './fold';
 import { endsOf, foldMap, stackID } from './fold';
 import type { MapLayout } from './layout';
@@ -134,7 +136,7 @@ function withEarlierWay(
   earlier: ShownConnection | undefined,
   services: ReadonlySet<string>,
 ): ShownConnection {
-  if (!earlier || now.result === 'works') return now;
+  if (!earlier || earlier.code === untriedCode || now.result === 'works') return now;
 
   const { proxy, leadsTo = [] } = earlier;
   if (![proxy ?? now.service, ...leadsTo].every((name) => services.has(name))) return now;

@@ -4,6 +4,7 @@ import type { Result } from '../../../trials/connections/connection';
 import { connectionMap } from '../../../trials/map/connection-map';
 import type { Rect } from '../picture/arrangement';
 import type { ShownConnection, ToPage } from '../protocol';
+import { untriedCode } from '../protocol';
 import { layOutMap } from './layout';
 import { MapHost } from './map-host';
 import { MapModel } from './map-model';
@@ -166,4 +167,15 @@ it("sends a map once, in slices and without a route's settings, and ignores the 
 
   host.show({ ...content, connections: [call(1, 2)] });
   expect(host.connection(0)).toBeUndefined();
+});
+
+it.each([
+  ['no-task', 'service s0_v0'],
+  [untriedCode, 'entrance r1'],
+])('a route that loses its proxy after the code %s starts at %s', (code, from) => {
+  const { show } = openModel(2);
+  const unchecked = { ...route(1), result: 'not checked' as const, url: undefined };
+  show([{ ...unchecked, code }]);
+
+  expect(show([{ ...unchecked, proxy: undefined }]).map.arrows).toMatchObject([{ from }]);
 });
