@@ -13,8 +13,9 @@ import {
 } from '../../formats/paths';
 import type { Micros } from '../runtime';
 import { second } from '../runtime';
-import type { MountedFiles, StoredFiles } from '../unix/files/file-system';
+import type { MountedFiles } from '../unix/files/file-system';
 import { FileSystem } from '../unix/files/file-system';
+import type { StoredFiles } from '../unix/files/stored-files';
 import { FileCopies } from './copies';
 import { serviceFiles, serviceText } from './engine-settings';
 import { programFile, systemFiles } from './images/system-files';

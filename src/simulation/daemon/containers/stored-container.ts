@@ -2,7 +2,7 @@ import type { Architecture, ContainerConfig, ContainerStateName, EndpointSetting
 import { arrayOrEmpty, jsonScalarText } from '../../../formats/json';
 import type { StoredSandbox } from '../../network/libnetwork';
 import type { Micros } from '../../runtime';
-import type { StoredFiles } from '../../unix/files/file-system';
+import type { StoredFiles } from '../../unix/files/stored-files';
 import type { LocalImage } from '../images/image-store';
 import type { Volume } from '../volumes/volume-store';
 import type { LastRun, MountPoint, PublishedPort, ShellServer, TaskFile, TaskPlan } from './container';

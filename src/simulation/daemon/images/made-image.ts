@@ -1,6 +1,6 @@
 import type { Content } from '../../../formats/lazy-bytes';
 import { second } from '../../runtime';
-import type { StoredFiles } from '../../unix/files/file-system';
+import type { StoredFiles } from '../../unix/files/stored-files';
 import { toolName } from '../../unix/table';
 import { installedServers } from './catalogue/packages';
 import { serverAliases } from './catalogue/programs';

@@ -106,7 +106,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   'network/data-plane.ts DataPlane': ['loss', 'vxlan esp limits badCards withoutIpvs underlay'],
   'network/records/endpoint-table.ts EndpointTable': [
     'entries #bindings #leftovers #log #readers #sequence',
-    '#index #aliased #unindexed #dropped',
+    '#index #aliased #addressed #unindexed #dropped',
   ],
   'network/records/leftovers.ts Leftovers': ['#closed', ''],
   'network/controller/controller.ts Controller': [

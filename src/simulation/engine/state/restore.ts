@@ -13,7 +13,7 @@ import type { EndpointRecord, StoredController, StoredNetworkNames, StoredSandbo
 import type { Session } from '../../swarm/dispatcher';
 import type { ObjectKind, StoredObjects, StoredTask } from '../../swarm/objects';
 import { taskName } from '../../swarm/objects';
-import type { StoredFiles } from '../../unix/files/file-system';
+import type { StoredFiles } from '../../unix/files/stored-files';
 import type { StoredCluster } from '../cluster';
 import { Cluster } from '../cluster';
 import type { Machine, NodeEngine, StoredEngine } from '../machines/node-engine';

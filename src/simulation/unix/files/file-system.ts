@@ -8,6 +8,7 @@ import type { MadeFiles } from './made';
 import { isKernelPath } from './made';
 import { PathTree, treeOf } from './path-tree';
 import { normalizePath, pastLastLink, pastLinkBelow } from './paths';
+import type { StoredFiles } from './stored-files';
 
 /** A volume or host folder mounted at a path in a container. */
 export interface MountedFiles {
@@ -37,18 +38,6 @@ export interface FileSystemLayers {
   readonly readOnly?: boolean;
   /** A folder that exists from the start. */
   readonly folder?: string | undefined;
-}
-
-/** The stored form of a file system's changes. All paths are absolute. */
-export interface StoredFiles {
-  /** File contents. Null marks a file of the image that was deleted. */
-  readonly files?: Readonly<Record<string, Content | null>>;
-  readonly folders?: readonly string[];
-  /** Symbolic links with their targets. */
-  readonly links?: Readonly<Record<string, string>>;
-  readonly facts?: Readonly<Record<string, FileFacts>>;
-  /** The content of in-memory mounts, by mount point. */
-  readonly mounted?: Readonly<Record<string, StoredFiles>>;
 }
 
 /** A container that changes files through a mount. */
