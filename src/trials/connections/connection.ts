@@ -36,6 +36,23 @@ export interface ConnectionQuestion {
   readonly port?: number | undefined;
 }
 
+/** A cause that lies outside a connection's own declaration, so that several connections can share it. */
+export interface Fault {
+  /**
+   * - `old-client`: the engine refuses the proxy's version of the API.
+   * - `settings`: the service lacks a setting, such as a provider or a published port.
+   * - `definition`: something that routes refer to is missing, or is defined in several ways.
+   * - `networks`: the service shares no network with the other end.
+   * - `tasks`: the service has no running task.
+   */
+  readonly kind: 'old-client' | 'settings' | 'definition' | 'networks' | 'tasks';
+  /** The service that has to change, if that is known. */
+  readonly service?: string;
+}
+
+/** A step that would decide an open result. */
+export type NextStep = 'read-images';
+
 export interface Outcome {
   readonly result: Result;
   /** The cause's code: a code of `lab trace` or `check`, or one of those in docs/reference/connections.md. */
@@ -43,6 +60,8 @@ export interface Outcome {
   /** The cause of a failure, the reason for "not checked", or a note about a working connection. */
   readonly cause?: Message;
   readonly fix?: Message | undefined;
+  readonly fault?: Fault | undefined;
+  readonly nextStep?: NextStep | undefined;
   /** True if nothing failed, but a part of the way is unknown. Without a `code`, that part is the server's port. */
   readonly isPartial?: boolean | undefined;
   /** The services that the connection reaches, or is meant to reach. */

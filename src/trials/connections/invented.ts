@@ -25,5 +25,5 @@ export function withoutInventedFailure(tried: TriedConnection, examplesOf: Examp
   const reason = say('The connection fails, but the test used an example value in place of the real {0}.', [
     example.what,
   ]);
-  return { ...tried, ...notChecked(reason, 'stand-in'), fix: undefined };
+  return { ...tried, ...notChecked(reason, 'stand-in') };
 }

@@ -25,10 +25,21 @@ export const failsBy = (trouble: Trouble): Outcome => ({
   ...describeTrouble(trouble),
 });
 
-export const notChecked = (cause: Message, code?: string): Outcome => ({ result: 'not checked', cause, code });
+/** Returns an open result. Spread over another outcome, it withdraws all that explained that one. */
+export const notChecked = (cause: Message, code?: string): Outcome => ({
+  result: 'not checked',
+  cause,
+  code,
+  fix: undefined,
+  fault: undefined,
+  nextStep: undefined,
+  isPartial: undefined,
+});
 export const noKnownCause = notChecked(say('The request got no response in the simulation, and the cause is unknown.'));
-export const noTaskOutcome = (service: string): Outcome =>
-  notChecked(say('{0} has no running task.', service), 'no-task');
+export const noTaskOutcome = (service: string): Outcome => ({
+  ...notChecked(say('{0} has no running task.', service), 'no-task'),
+  fault: { kind: 'tasks', service },
+});
 export const unknownSetup = (service: string): Outcome =>
   notChecked(say("Swarmscope doesn't know the configuration of {0}.", service));
 export const maybeUnused = (service: string, host: string): Outcome =>

@@ -105,7 +105,8 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
       service,
       port,
     );
-    return fails('loopback-only', cause, say('Let {0} listen on 0.0.0.0.', service));
+    const fix = say('Let {0} listen on 0.0.0.0.', service);
+    return { ...fails('loopback-only', cause, fix), fault: { kind: 'settings', service } };
   }
 
   if (outcome === 'answer') return surelyListens(container, port) ? works : worksInPart;
@@ -226,7 +227,8 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
     const fix = theirs
       ? say('Put both services on the same network. {0} is on {1}.', Name, theirs)
       : say('Put both services on the same network.');
-    return { ...fails('no-shared-network', cause, fix), leadsTo: [Name] };
+    const fault = { kind: 'networks', service: hasLeftNetwork(copy, client) ? task.service : Name } as const;
+    return { ...fails('no-shared-network', cause, fix), fault, leadsTo: [Name] };
   }
   // A name such as `tasks.db` or `shop_db` exists only inside a swarm. Report it as missing only if no other stack,
   // which may not have been copied, can be on these networks.
@@ -235,6 +237,13 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
   const cause = say('No service on the networks of {0} has the name {1}.', task.service, host);
   const fix = say('Correct the host name, or add it to a service as a network alias.');
   return { ...fails('unknown-name', cause, fix), leadsTo: namesOf(former) };
+}
+
+/** Returns true if the change has taken a service off one of its networks. */
+function hasLeftNetwork(copy: CopyView, service: Service): boolean {
+  const old = copy.earlier?.services.get(service.Spec.Name);
+  const networks = copy.networksOf(service);
+  return old !== undefined && copy.networksOf(old).some((network) => !networks.includes(network));
 }
 
 /** Explains a name that doesn't resolve although a service on the client's networks has it. */

@@ -2,12 +2,12 @@
 import type { Service } from '../../api';
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
-import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
-import type { Backend, DroppedRoute } from '../../simulation/daemon/proxy-routes';
+import type { Backend } from '../../simulation/daemon/proxy-routes';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
+import { droppedOutcome } from './dropped-routes';
 import { bestOf, fails, noTaskOutcome, notChecked, unknownSettings, unknownSetup, works, worstOf } from './outcomes';
 import { hasUnknownSetup } from './ports';
 import { mayBeTraefik } from './roles';
@@ -21,7 +21,7 @@ const tasksPerService = 3;
 export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly server: Backend }): Outcome {
   const { proxy, route, server } = upstream;
   if (hasUnknownSetup(proxy.container)) return unknownSetup(proxy.service);
-  if (route.dropped) return droppedOutcome(proxy.service, proxy.service, route.dropped);
+  if (route.dropped) return droppedOutcome(copy, upstream, route.dropped);
 
   const lastHop = tryServer(copy, proxy, server);
   const { leadsTo } = lastHop;
@@ -121,7 +121,7 @@ function mayBeForOtherProxy(copy: CopyView, listed: ListedRoute, service: string
 
 function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outcome {
   const { proxy, route } = listed;
-  if (route.dropped) return droppedOutcome(proxy.service, service, route.dropped);
+  if (route.dropped) return droppedOutcome(copy, listed, route.dropped);
 
   const unknown = unknownSettings(proxy.service, route.unknown);
   if (route.requests.length + route.servers.length === 0) {
@@ -174,49 +174,6 @@ function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: re
   );
   const fix = say('Use different names after "traefik.http.services." in the labels of {0} and {1}.', owner, stranger);
   return { ...fails('wrong-service', cause, fix), leadsTo: reached };
-}
-
-function droppedOutcome(proxy: string, service: string, dropped: DroppedRoute): Outcome {
-  switch (dropped.reason) {
-    case 'not enabled':
-      return fails(
-        'proxy-error',
-        say("The proxy {0} ignores {1}, because the service isn't enabled for Traefik.", proxy, service),
-        say('Add the label traefik.enable=true below "deploy".'),
-      );
-    case 'no access':
-      return fails(
-        'proxy-error',
-        say("The proxy {0} doesn't read the labels of the swarm's services.", proxy),
-        say("Enable Traefik's swarm provider, and mount the Docker socket of a manager."),
-      );
-    case 'constraints':
-      return fails(
-        'proxy-error',
-        say(
-          "The proxy {0} ignores {1}, whose labels don't meet the proxy's constraint {2}.",
-          proxy,
-          service,
-          shownText(dropped.constraints),
-        ),
-        say('Add the labels that the proxy\'s constraint requires to "deploy.labels" of {0}.', service),
-      );
-    case 'error':
-      return errorOutcome(proxy, service, dropped.error);
-  }
-}
-
-function errorOutcome(proxy: string, service: string, error: string): Outcome {
-  const cause = say('The proxy {0} drops the route: {1}.', proxy, shownText(error));
-  if (error.endsWith('port is missing')) {
-    const fix = say(
-      'Add the label traefik.http.services.NAME.loadbalancer.server.port. In a swarm, Traefik requires it on every service that has a route.',
-    );
-    return fails('missing-port-label', cause, fix);
-  }
-
-  if (proxy === service) return fails('proxy-error', cause, say('Correct the settings of {0}.', proxy));
-  return fails('proxy-error', cause, say('Correct the labels of {0}, or the settings of {1}.', service, proxy));
 }
 
 /**

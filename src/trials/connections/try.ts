@@ -17,7 +17,7 @@ export function tryConnection(copy: CopyView, connection: Declared): Outcome {
   const outcome = confirmReplicaPaths(copy, connection, tryFrom(copy, task, connection));
   if (!detail?.isDoubtful || outcome.result !== 'fails') return outcome;
 
-  return { ...outcome, ...maybeUnused(service, host), fix: undefined };
+  return { ...outcome, ...maybeUnused(service, host) };
 }
 
 function tryFrom(copy: CopyView, task: RunningTask, connection: Declared): Outcome {

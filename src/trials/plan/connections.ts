@@ -4,6 +4,7 @@ import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
+import { causeKey } from '../connections/causes';
 import type { ComparedConnections, ConnectionChange } from '../connections/compare';
 import type { Connection, TriedConnection } from '../connections/connection';
 import type { ExampleValues } from '../connections/invented';
@@ -20,7 +21,10 @@ import {
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { MapService } from '../map/connection-map';
 
-export interface BrokenConnection extends Pick<TriedConnection, 'kind' | 'service' | 'host' | 'leadsTo' | 'question'> {
+export interface BrokenConnection
+  extends Pick<TriedConnection, 'kind' | 'service' | 'host' | 'leadsTo' | 'question' | 'fault'> {
+  /** Equal for the connections that share one cause. */
+  readonly causeKey?: string;
   /** True if the deployment breaks the connection, or adds it in a broken state. */
   readonly isNew: boolean;
   /** The level and code of the matching entry of `connectionChanges`. Set only if `isNew` is true. */
@@ -115,13 +119,15 @@ function plannedConnections(
   const failing = distinctBrokenConnections([...changesByConnection.keys(), ...connections]);
 
   const brokenConnections = failing.map((broken): BrokenConnection => {
-    const { kind, service, host, leadsTo, fix, question } = broken;
+    const { kind, service, host, leadsTo, fix, question, fault } = broken;
     const change = changesByConnection.get(broken);
     return {
       kind,
       service,
       host,
       leadsTo,
+      fault,
+      causeKey: causeKey(broken),
       isNew: isNewlyBroken(broken),
       level: change?.level,
       code: change?.code,

@@ -1,0 +1,131 @@
+// Explains why a proxy doesn't serve a route. A cause that several routes can share names none of them.
+import { shortList } from '../../diagnosis/finding';
+import { shownText } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { DroppedRoute } from '../../simulation/daemon/proxy-routes';
+import type { Fault, Outcome } from './connection';
+import type { CopyView, ListedRoute } from './copy-view';
+import { fails } from './outcomes';
+
+const refuses = (cause: Message, fix: Message, fault?: Fault): Outcome => ({
+  ...fails('proxy-error', cause, fix),
+  fault,
+});
+
+export function droppedOutcome(copy: CopyView, listed: ListedRoute, dropped: DroppedRoute): Outcome {
+  const proxy = listed.proxy.service;
+  const service = listed.route.owner ?? proxy;
+
+  switch (dropped.reason) {
+    case 'not enabled':
+      return refuses(
+        say("The proxy {0} ignores {1}, because the service isn't enabled for Traefik.", proxy, service),
+        say('Add the label traefik.enable=true below "deploy".'),
+      );
+    case 'no access':
+      return refuses(
+        say("The proxy {0} doesn't read the labels of the swarm's services.", proxy),
+        say("Enable Traefik's swarm provider, and mount the Docker socket of a manager."),
+        { kind: 'settings', service: proxy },
+      );
+    case 'constraints':
+      return refuses(
+        say(
+          "The proxy {0} ignores {1}, whose labels don't meet the proxy's constraint {2}.",
+          proxy,
+          service,
+          shownText(dropped.constraints),
+        ),
+        say('Add the labels that the proxy\'s constraint requires to "deploy.labels" of {0}.', service),
+      );
+    case 'error':
+      return errorOutcome(copy, listed, shownText(dropped.error));
+  }
+}
+
+/** The errors in Traefik's log that have a fix of their own. */
+const errors = {
+  oldClient: /client version (\S+) is too old/,
+  doubledRouter: /^(?:\w+ )?router defined multiple times/i,
+  doubledName: /"([^"]+)".* defined multiple times/,
+  missingName: /^(?:middleware|the service) "([^"]+)" does not exist/,
+  missingEntryPoint: /^entry point "([^"]+)" doesn't exist/,
+  missingPort: /port is missing$/,
+  noVirtualIP: /dnsrr endpoint-mode not supported/,
+};
+
+function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: ListedRoute, error: string): Outcome {
+  const service = route.owner ?? proxy;
+  const cause = say('The proxy {0} drops the route: {1}.', proxy, error);
+
+  const [, version] = errors.oldClient.exec(error) ?? [];
+  if (version) {
+    return refuses(
+      say(
+        'The proxy {0} gets no routes from Docker, because the engine says that its client version {1} is too old.',
+        proxy,
+        version,
+      ),
+      say('Upgrade {0} to Traefik 2.11.31, 3.6.1 or a newer release.', proxy),
+      { kind: 'old-client', service: proxy },
+    );
+  }
+
+  if (errors.doubledRouter.test(error)) {
+    const owners = copy.routesOf(proxy).flatMap((other) => (other.route.id === route.id && other.route.owner) || []);
+    return refuses(
+      say(
+        'The proxy {0} drops the router "{1}", because these services define it differently: {2}.',
+        proxy,
+        route.name,
+        shortList(owners.sort()),
+      ),
+      say('Give the router a different name in each service.'),
+      { kind: 'definition' },
+    );
+  }
+
+  const [, doubled] = errors.doubledName.exec(error) ?? [];
+  if (doubled) {
+    const fix = say('Give each definition of {0} a name of its own, or make the definitions equal.', doubled);
+    return refuses(cause, fix, { kind: 'definition' });
+  }
+
+  const [, missing] = errors.missingName.exec(error) ?? [];
+  if (missing) {
+    const fix = say('Define {0}, or correct its name or its provider in the routers that use it.', missing);
+    return refuses(cause, fix, { kind: 'definition' });
+  }
+
+  const [, entryPoint] = errors.missingEntryPoint.exec(error) ?? [];
+  if (entryPoint) {
+    const fix = say(
+      'Add the entry point {0} to {1}, or correct its name in the routers that use it.',
+      entryPoint,
+      proxy,
+    );
+    return refuses(cause, fix, { kind: 'definition' });
+  }
+
+  if (errors.missingPort.test(error)) {
+    const fix = say(
+      'Add the label traefik.http.services.NAME.loadbalancer.server.port. In a swarm, Traefik requires it on every service that has a route.',
+    );
+    return fails('missing-port-label', cause, fix);
+  }
+
+  if (errors.noVirtualIP.test(error)) {
+    return refuses(
+      say(
+        'The proxy {0} ignores {1}, whose label lbswarm asks for a virtual IP. With "endpoint_mode: dnsrr", a service has none.',
+        proxy,
+        service,
+      ),
+      say('Remove the label lbswarm from {0}, or set "endpoint_mode: vip".', service),
+    );
+  }
+
+  if (proxy === service) return refuses(cause, say('Correct the settings of {0}.', proxy));
+  return refuses(cause, say('Correct the labels of {0}, or the settings of {1}.', service, proxy));
+}
