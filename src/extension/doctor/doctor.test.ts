@@ -65,7 +65,7 @@ it('a line of a mounted file is a link, but a line of a file in the image and a 
   const link = page.cards[0]?.message.find((part) => typeof part !== 'string');
   expect(links.get(link?.id ?? '')).toMatchObject({
     command: 'swarmscope.openPlace',
-    argument: { connection: { service: 's_edge', declaredAt: '/etc/nginx/conf.d/default.conf:1' } },
+    argument: { connection: { service: 's_edge', declaredIn: { path: '/etc/nginx/conf.d/default.conf', line: 1 } } },
   });
 
   const services = new Map([['s_edge', await client.services.inspect('s_edge')]]);

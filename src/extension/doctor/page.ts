@@ -3,6 +3,7 @@ import { aboutService } from '../../diagnosis/finding';
 import { byID } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
+import { placeText } from '../../formats/place';
 import type { Report } from '../../trials/doctor/report';
 import { headlineOf, tablesOf } from '../../trials/doctor/sections';
 import { editorText } from '../../views/model/editor-text';
@@ -41,7 +42,7 @@ export function toPageReport(
       if (typeof part === 'string') return part;
 
       const connection = { kind: 'upstream', host: '', ...part };
-      return button(part.declaredAt, { command: 'swarmscope.openPlace', argument: { connection } });
+      return button(placeText(part.declaredIn), { command: 'swarmscope.openPlace', argument: { connection } });
     });
   const linksOf = (finding: Finding): Button[] => {
     const { subject, services = [], question } = finding;

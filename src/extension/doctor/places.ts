@@ -1,14 +1,15 @@
 // Finds the `file:line` in the texts of a diagnosis.
-import type { Service } from '../../api';
 
-export interface Place {
+import type { Service } from '../../api';
+import type { FilePlace } from '../../formats/place';
+import { filePlacesIn, placeText } from '../../formats/place';
+
+export interface MountedPlace {
   /** The name of the service whose containers have the file. */
   readonly service: string;
-  /** The path in the container, with the line. */
-  readonly declaredAt: string;
+  readonly declaredIn: FilePlace;
 }
 
-const fileAndLine = /(?<![\w:/.-])(\/[^\s:()[\]"']+:\d+)/;
 const serviceName = /[\w-]+/g;
 
 /** Returns true if a file comes from one of a service's configs or bind mounts, and so from the user. */
@@ -26,14 +27,20 @@ function mountsFile({ Spec }: Service, path: string): boolean {
  * Splits a text at the places that the editor can open. A file belongs to the first service in the text that mounts it,
  * or else to `subject`.
  */
-export function splitAtPlaces(text: string, services: ReadonlyMap<string, Service>, subject = ''): (string | Place)[] {
-  return text.split(fileAndLine).map((part, index) => {
-    if (index % 2 === 0) return part;
+export function splitAtPlaces(
+  text: string,
+  services: ReadonlyMap<string, Service>,
+  subject = '',
+): (string | MountedPlace)[] {
+  const named = [...(text.match(serviceName) ?? []), subject].flatMap((name) => services.get(name) ?? []);
+  const parts: (string | MountedPlace)[] = [];
+  let start = 0;
 
-    const path = part.slice(0, part.lastIndexOf(':'));
-    const owner = [...(text.match(serviceName) ?? []), subject]
-      .flatMap((name) => services.get(name) ?? [])
-      .find((service) => mountsFile(service, path));
-    return owner ? { service: owner.Spec.Name, declaredAt: part } : part;
-  });
+  for (const { place, index, end } of filePlacesIn(text)) {
+    const owner = named.find((service) => mountsFile(service, place.path));
+    parts.push(text.slice(start, index), owner ? { service: owner.Spec.Name, declaredIn: place } : placeText(place));
+    start = end;
+  }
+
+  return [...parts, text.slice(start)];
 }

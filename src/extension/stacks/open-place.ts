@@ -1,7 +1,9 @@
 // Opens a line for the links of maps, plans and the diagnosis.
+
 import * as vscode from 'vscode';
 import { stackOf } from '../../diagnosis/observation';
 import { isRecord } from '../../formats/collections';
+import { placeName, readPlace } from '../../formats/place';
 import type { Connection } from '../../trials/connections/connection';
 import type { LinePart } from '../../trials/project/declaration';
 import { declarationInText, declarationOf } from '../../trials/project/declaration';
@@ -16,7 +18,6 @@ import type { StackOrigin } from './files';
 import { fileBeside, loadFile, pathOfUri, readerFor } from './files';
 
 const kinds: readonly Connection['kind'][] = ['port', 'route', 'upstream', 'reference'];
-const lineNumber = /:\d+$/;
 
 /** Takes `{ file, line }` with a URI as text, or `{ connection }` of a running service. */
 export async function openPlace(app: App, documents: StackDocuments, argument: unknown): Promise<void> {
@@ -45,16 +46,16 @@ const numberIn = (value: unknown) => (Number.isInteger(value) && Number(value) >
 function readConnection(value: unknown): Connection | undefined {
   if (!isRecord(value)) return undefined;
 
-  const { service, declaredAt, host } = value;
+  const { service, host } = value;
+  const declaredIn = readPlace(value.declaredIn);
   const kind = kinds.find((known) => known === value.kind);
-  if (!kind || typeof service !== 'string' || typeof declaredAt !== 'string' || typeof host !== 'string')
-    return undefined;
+  if (!kind || typeof service !== 'string' || !declaredIn || typeof host !== 'string') return undefined;
 
   const router = typeof value.router === 'string' ? value.router : undefined;
   return {
     kind,
     service,
-    declaredAt,
+    declaredIn,
     host,
     router,
     port: numberIn(value.port),
@@ -97,8 +98,8 @@ async function inWorkspace(stack: string): Promise<StackOrigin | undefined> {
 }
 
 function inSpec(connection: Connection, json: string): LinePart | undefined {
-  const { kind, declaredAt, targetPort } = connection;
-  const name = declaredAt.replace(lineNumber, '');
+  const { kind, declaredIn, targetPort } = connection;
+  const name = placeName(declaredIn);
   const marks = kind === 'port' ? [`"TargetPort": ${targetPort},`] : [`"${name}=`, `"${name}"`];
 
   const isMarked = (line: string) => marks.some((mark) => line.includes(mark));

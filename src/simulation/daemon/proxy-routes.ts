@@ -1,6 +1,8 @@
 // What a proxy tells the connection checks: the routes that it has, and what it did with a trial request.
+
 import type { Trouble } from '../../api';
 import type { Message } from '../../formats/message';
+import type { Place } from '../../formats/place';
 import type { HttpOutcome, Process } from '../unix';
 
 /** One way through a proxy, such as a Traefik router, an nginx location or an HAProxy backend. */
@@ -10,7 +12,7 @@ export interface ProxyRoute {
   /** The name by which users know the route. */
   readonly name: string;
   /** The label that declares the route, or the file, with the line if it is known. */
-  readonly declaredAt: string;
+  readonly declaredIn: Place;
   /** The swarm service whose labels declare the route. */
   readonly owner?: string | undefined;
   /** The swarm services that a route from labels is meant to reach. Other routes name theirs in `servers`. */
@@ -57,7 +59,7 @@ export interface Backend {
   /** True if the server gets requests only while the others are down. */
   readonly isBackup?: boolean | undefined;
   /** The file that names the server, with the line if it is known. */
-  readonly declaredAt?: string;
+  readonly declaredIn?: Place;
   /**
    * The addresses that the proxy has cached for the host, and the proxy setting that would make it resolve the host
    * again.

@@ -1,6 +1,8 @@
 // Collects the connections that a service declares: in its spec, in its files, and through the routes of proxies.
+
 import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
+import { inLabel } from '../../formats/place';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
 import type { Connection } from './connection';
 import { connectionKey } from './connection';
@@ -51,7 +53,7 @@ function portsOf({ Spec, Endpoint }: Service): Declared[] {
   return ports.map(({ PublishedPort, TargetPort, Protocol = 'tcp' }) => ({
     kind: 'port',
     service: Spec.Name,
-    declaredAt: 'ports',
+    declaredIn: { kind: 'ports' },
     host: Spec.Name,
     port: PublishedPort || undefined,
     targetPort: TargetPort,
@@ -71,7 +73,7 @@ function routersOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
   return labels.flatMap((label): Declared[] => {
     const match = routerLabel.exec(label);
     const router = match?.[1] ?? match?.[2] ?? Name;
-    return match ? [{ kind: 'route', service: Name, declaredAt: label, host: Name, router }] : [];
+    return match ? [{ kind: 'route', service: Name, declaredIn: inLabel(label), host: Name, router }] : [];
   });
 }
 
@@ -80,7 +82,7 @@ function labelRoutesOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] 
   return copy.routesOwnedBy(Name).map(({ route }) => ({
     kind: 'route',
     service: Name,
-    declaredAt: route.declaredAt,
+    declaredIn: route.declaredIn,
     host: Name,
     router: route.name,
   }));
@@ -93,7 +95,7 @@ function upstreamsOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
   const inFiles = copy.routesOf(Name).filter(({ route }) => route.owner === undefined);
 
   return inFiles.flatMap(({ proxy, route }): Declared[] => {
-    const common = { service: Name, declaredAt: route.declaredAt };
+    const common = { service: Name, declaredIn: route.declaredIn };
     if (route.servers.length === 0) return [{ kind: 'route', ...common, host: Name, router: route.name }];
 
     return route.servers
@@ -101,7 +103,7 @@ function upstreamsOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
       .map((server) => ({
         kind: 'upstream',
         ...common,
-        declaredAt: server.declaredAt ?? route.declaredAt,
+        declaredIn: server.declaredIn ?? route.declaredIn,
         // A route in a file may lead to tasks that the proxy found by their labels. Their addresses don't last.
         host: copy.ownerOf(server.host) ?? server.host,
         port: server.port,
@@ -157,10 +159,10 @@ function referencesOf(service: Service, names: SwarmNames, mentions: readonly Me
   return mentions
     .filter(({ host }) => !isItself(host))
     .sort((a, b) => Number(a.isDoubtful) - Number(b.isDoubtful))
-    .map(({ declaredAt, host, port, scheme, isDoubtful }) => ({
+    .map(({ declaredIn, host, port, scheme, isDoubtful }) => ({
       kind: 'reference',
       service: service.Spec.Name,
-      declaredAt,
+      declaredIn,
       host,
       port,
       detail: { isDoubtful, protocol: scheme },

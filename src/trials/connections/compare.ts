@@ -1,8 +1,10 @@
 // Compares the connections before and after a change, and says how serious each difference is.
+
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
+import { placeName } from '../../formats/place';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { bareName } from '../../stack/checks/discovery/names';
 import type { Connection, ConnectionQuestion, TriedConnection } from './connection';
@@ -87,8 +89,7 @@ export function compareConnections(
   return { connections, changes: distinct(changes) };
 }
 
-const lineNumber = /:\d+$/;
-const placeOf = ({ kind, service, declaredAt }: Connection) => [kind, service, declaredAt.replace(lineNumber, '')];
+const placeOf = ({ kind, service, declaredIn }: Connection) => [kind, service, placeName(declaredIn)];
 
 /** The ways to recognize a connection after a change, from the surest to the loosest. */
 const identities: readonly ((connection: TriedConnection) => unknown)[] = [

@@ -1,13 +1,14 @@
 // The connections that a swarm's services declare, and their results, as plain data.
+
 import type { Message } from '../../formats/message';
+import type { Place } from '../../formats/place';
 
 export interface Connection {
   /** A published port, a route in labels, a server in a proxy's files, or a name in a variable, command or file. */
   readonly kind: 'port' | 'route' | 'upstream' | 'reference';
   /** The full name of the service that declares the connection. */
   readonly service: string;
-  /** The variable, label or file that declares the connection, or `command` or `ports`. */
-  readonly declaredAt: string;
+  readonly declaredIn: Place;
   /** The host name that the client connects to. For a published port or a route, this is the service's own name. */
   readonly host: string;
   /** The port that the client connects to, if it is declared. For a published port, this is the port on the nodes. */

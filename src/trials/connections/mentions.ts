@@ -1,5 +1,8 @@
 // Finds the host names that a service mentions in its variables, its command and its mounted files.
+
 import type { Service } from '../../api';
+import type { Place } from '../../formats/place';
+import { inCommand, inFile, inVariable } from '../../formats/place';
 import type { Reference } from '../../stack/checks/discovery/references';
 import { referencesIn } from '../../stack/checks/discovery/references';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
@@ -9,7 +12,7 @@ export interface Mention {
   readonly host: string;
   readonly port: number | undefined;
   readonly scheme: string | undefined;
-  readonly declaredAt: string;
+  readonly declaredIn: Place;
   /** Identifies the name's position, and stays the same if only the name is edited. It may hold a credential. */
   readonly slot: string;
   /** True if the service may never connect to this name. */
@@ -74,7 +77,7 @@ export function mentionsInSpec(service: Service, isKnown: HostFilter): Mention[]
         host: reference.host,
         port: portOf(reference, variables),
         scheme: reference.scheme,
-        declaredAt: key || 'command',
+        declaredIn: key ? inVariable(key) : inCommand,
         slot: key || `command ${textBefore(reference).slice(-slotLength)}`,
         isDoubtful: isPassive || reference.certainty === 'likely',
       };
@@ -93,7 +96,7 @@ export function mentionsInFile({ path, text }: TextFile, isKnown: HostFilter): M
         host: reference.host,
         port: portOf(reference, new Map()),
         scheme: reference.scheme,
-        declaredAt: `${path}:${index + 1}`,
+        declaredIn: inFile(path, index + 1),
         slot: `${path} ${textBefore(reference).slice(-slotLength)}`,
         isDoubtful: passiveFile.test(path) || printing.test(textBefore(reference)),
       }));

@@ -1,6 +1,8 @@
 // Tries a running swarm's connections on a small copy, which holds only the services that they need.
+
 import type { ProfileName, Service } from '../../api';
 import { say } from '../../formats/message';
+import { filePlacesIn, inCommand } from '../../formats/place';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
 import { failedContainer, tasksInCopy } from '../copy/crashes';
@@ -107,6 +109,6 @@ const lostUpstream = /(?:host not found in upstream "|could not resolve address 
 function lostUpstreamOf(trial: TrialCluster, proxy: Service): Declared[] {
   const line = failedContainer(trial, proxy)?.written.find(({ text }) => lostUpstream.test(text))?.text;
   if (!line) return [];
-  const declaredAt = /\/[\w./-]+:\d+/.exec(line)?.[0] ?? 'command';
-  return [{ kind: 'upstream', service: proxy.Spec.Name, declaredAt, host: lostUpstream.exec(line)![1]! }];
+  const declaredIn = filePlacesIn(line)[0]?.place ?? inCommand;
+  return [{ kind: 'upstream', service: proxy.Spec.Name, declaredIn, host: lostUpstream.exec(line)![1]! }];
 }

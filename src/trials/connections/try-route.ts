@@ -1,8 +1,10 @@
 // Tries the routes of proxies: those from a service's labels, and those in a proxy's own files.
+
 import type { Service } from '../../api';
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
+import { placeName } from '../../formats/place';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Connection, Outcome } from './connection';
@@ -160,7 +162,7 @@ function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: re
     // Two versions of an application share their route on purpose.
     if (own.some((other) => other.route.id === route.id)) return false;
 
-    const hasRule = own.some((other) => other.route.declaredAt.toLowerCase().endsWith('.rule'));
+    const hasRule = own.some((other) => placeName(other.route.declaredIn).toLowerCase().endsWith('.rule'));
     return hasRule || stackOf(copy.service(name)) !== stackOf(copy.service(owner));
   };
 

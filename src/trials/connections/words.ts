@@ -1,8 +1,10 @@
 // Sorts and formats the results of connection tests, for plans, the doctor and the editor's confirmation dialogs.
+
 import { causeCodesFor, checksOfConnections } from '../../diagnosis/causes';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
+import { placeText } from '../../formats/place';
 import type { Connection, TriedConnection } from './connection';
 
 /** Returns true if a change breaks a connection, or adds a connection that is broken. */
@@ -32,11 +34,11 @@ export function connectionTitle({
   port,
   targetPort = 0,
   router = '',
-  declaredAt,
+  declaredIn,
 }: Connection): Message {
   if (kind === 'route') return say('Route {0} → {1}', router, service);
   if (kind === 'port') return say('Published port {0} → {1}:{2}', port ?? '*', service, targetPort);
-  return say('{0} → {1} ({2})', service, port === undefined ? host : `${host}:${port}`, declaredAt);
+  return say('{0} → {1} ({2})', service, port === undefined ? host : `${host}:${port}`, placeText(declaredIn));
 }
 
 /** Returns a connection's title with the cause of its result. */
@@ -117,5 +119,11 @@ export const connectionCodes = ({ code = '', fault }: TriedConnection): readonly
 export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {
   // A route's ID quotes its proxy's settings, which may hold a token.
   const { cause, fix, routeID: _, ...rest } = connection;
-  return { ...rest, title: words(connectionTitle(connection)), cause: cause && words(cause), fix: fix && words(fix) };
+  return {
+    ...rest,
+    declaredAt: placeText(connection.declaredIn),
+    title: words(connectionTitle(connection)),
+    cause: cause && words(cause),
+    fix: fix && words(fix),
+  };
 }

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { inVariable } from '../../formats/place';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { client, openSwarm, postgres } from '../connections/testing/stacks';
@@ -39,7 +40,7 @@ it('what-if keeps a client down with its database, and a task without restarts d
 
 it('an outage passes through a circle of clients, but not through a broken connection or a name with a second server', () => {
   const link = (service: string, leadsTo: string[], result: 'works' | 'fails' = 'works') =>
-    ({ kind: 'reference', declaredAt: 'HOST', host: 'name', service, leadsTo, result }) as const;
+    ({ kind: 'reference', declaredIn: inVariable('HOST'), host: 'name', service, leadsTo, result }) as const;
   const outages = [
     { service: 'a', seconds: 20 },
     { service: 'b', seconds: 50 },

@@ -1,12 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { oneLine } from '../../formats/one-line';
+import { inVariable } from '../../formats/place';
 import type { MapConnection } from './connection-map';
 import { connectionMap } from './connection-map';
 import { mermaidBlock, mermaidChart } from './mermaid';
 
 function call(host: string, rest: Partial<MapConnection> = {}): MapConnection {
-  return { kind: 'reference', service: 'web', declaredAt: 'URL', host, result: 'works', ...rest };
+  return { kind: 'reference', service: 'web', declaredIn: inVariable('URL'), host, result: 'works', ...rest };
 }
 
 function writtenName(name: string): string {

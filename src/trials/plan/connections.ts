@@ -74,13 +74,15 @@ export async function watchGroups(
   const variables = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.TaskTemplate.ContainerSpec?.Env]));
   // If the snapshot hides a variable, the copy uses the stack files' value, so the host that the real service uses now
   // is unknown.
-  const isHidden = ({ service, declaredAt, host }: Connection) =>
-    variables
-      .get(service)
-      ?.some(
-        (pair) =>
-          pair.startsWith(`${declaredAt}=`) && pair.includes(hiddenValue) && !pair.includes(host, declaredAt.length),
-      ) ?? false;
+  const isHidden = ({ service, declaredIn, host }: Connection) => {
+    if (declaredIn.kind !== 'variable') return false;
+
+    const { name } = declaredIn;
+    const pairs = variables.get(service) ?? [];
+    return pairs.some(
+      (pair) => pair.startsWith(`${name}=`) && pair.includes(hiddenValue) && !pair.includes(host, name.length),
+    );
+  };
 
   const former = trial.all('service');
   const compare = await compareAroundChange(trial, scope, isHidden, examplesOf);

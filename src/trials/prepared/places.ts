@@ -1,4 +1,5 @@
 // Finds the lines of the user's files to which a plan's page can link.
+import { filePlacesIn, placeText } from '../../formats/place';
 import type { Connection } from '../connections/connection';
 import type { BrokenConnection } from '../plan/connections';
 import type { Plan, PlanOptions } from '../plan/plan';
@@ -10,8 +11,6 @@ export interface MountedLine {
   readonly mention: string;
   readonly place: string;
 }
-
-const pathWithLine = /(?<=^|[\s(['"])\/[\w./-]+:\d+/g;
 
 /** Gives each broken connection a place, and finds the mounted lines that connections and failures mention. */
 export async function withPlaces(plan: Plan, files: PlanOptions): Promise<Plan> {
@@ -32,17 +31,21 @@ export async function withPlaces(plan: Plan, files: PlanOptions): Promise<Plan> 
     brokenConnections.push({ ...broken, place });
   }
 
-  const texts = [
-    ...connections.map(({ service, declaredAt }) => ({ service, text: declaredAt })),
-    ...failures.map(({ service, message, evidence }) => ({ service, text: [message, ...evidence].join('\n') })),
+  const mentioned = [
+    ...connections.map(({ service, declaredIn }) => ({ service, declaredIn })),
+    ...failures.flatMap(({ service, message, evidence }) =>
+      filePlacesIn([message, ...evidence].join('\n')).map(({ place }) => ({ service, declaredIn: place })),
+    ),
   ];
   const mountedLines: MountedLine[] = [];
-  for (const { service, text } of texts) {
-    for (const mention of new Set(text.match(pathWithLine))) {
-      const place = await placeOf({ kind: 'upstream', service, declaredAt: mention, host: '' });
-      const isMounted = !files.loaded.sources.some(({ name }) => place?.startsWith(`${name}:`));
-      if (place && isMounted) mountedLines.push({ service, mention, place });
-    }
+  for (const { service, declaredIn } of mentioned) {
+    const mention = placeText(declaredIn);
+    const isListed = mountedLines.some((other) => other.service === service && other.mention === mention);
+    if (declaredIn.kind !== 'file' || declaredIn.line === undefined || isListed) continue;
+
+    const place = await placeOf({ kind: 'upstream', service, declaredIn, host: '' });
+    const isMounted = !files.loaded.sources.some(({ name }) => place?.startsWith(`${name}:`));
+    if (place && isMounted) mountedLines.push({ service, mention, place });
   }
 
   return { ...plan, brokenConnections, mountedLines };

@@ -54,10 +54,10 @@ function connectionsInFiles({ trial, names }: CopyView, service: Service): Decla
   const isOther = (host: string) => names.meant(service, host).some((owner) => owner !== service);
   const mentions = container ? textFilesOf(container).flatMap((file) => mentionsInFile(file, isOther)) : [];
 
-  return mentions.map(({ declaredAt, host, port, isDoubtful }) => ({
+  return mentions.map(({ declaredIn, host, port, isDoubtful }) => ({
     kind: 'reference',
     service: service.Spec.Name,
-    declaredAt,
+    declaredIn,
     host,
     port,
     // In a proxy's files, a name may stand for a group of servers.

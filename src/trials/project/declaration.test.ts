@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { inCommand, inFile, inLabel, inVariable } from '../../formats/place';
 import { readStack } from '../../stack';
 import type { Connection } from '../connections/connection';
 import { declarationOf } from './declaration';
@@ -39,7 +40,7 @@ async function find(given: Partial<Connection>) {
     return new TextEncoder().encode(files[path]);
   };
   const loaded = await readStack(['/p/base.yml', '/p/prod.yml'], { folder: '/p', env: {}, read });
-  const connection = { kind: 'reference', service: 's_web', declaredAt: '', host: 'api', ...given } as const;
+  const connection = { kind: 'reference', service: 's_web', declaredIn: inCommand, host: 'api', ...given } as const;
   const found = await declarationOf(connection, { stack: 's', loaded, read });
   if (!found) return undefined;
 
@@ -48,19 +49,22 @@ async function find(given: Partial<Connection>) {
 }
 
 it.each<[Partial<Connection>, string | undefined]>([
-  [{ declaredAt: 'CACHE', host: 'redis', port: 6379 }, '/p/base.yml:2:17 redis'],
-  [{ declaredAt: 'DB', host: 'db', port: 5432 }, '/p/prod.yml:4:11 db:5432'],
-  [{ declaredAt: 'QUEUE', host: 'mq' }, '/p/web.env:2:13 mq'],
-  [{ declaredAt: 'command', port: 81 }, '/p/base.yml:12:15 api:81'],
+  [{ declaredIn: inVariable('CACHE'), host: 'redis', port: 6379 }, '/p/base.yml:2:17 redis'],
+  [{ declaredIn: inVariable('DB'), host: 'db', port: 5432 }, '/p/prod.yml:4:11 db:5432'],
+  [{ declaredIn: inVariable('QUEUE'), host: 'mq' }, '/p/web.env:2:13 mq'],
+  [{ declaredIn: inCommand, port: 81 }, '/p/base.yml:12:15 api:81'],
   [{ kind: 'port', port: 8001, targetPort: 81 }, '/p/base.yml:14:8 8000-8002:80-82'],
   [{ kind: 'port', port: 9000, targetPort: 81 }, '/p/base.yml:15:8 {target: 81, published: 9000}'],
   [{ kind: 'port', port: 30_000, targetPort: 443 }, '/p/base.yml:16:8 443'],
-  [{ kind: 'route', declaredAt: 'traefik.http.routers.a.rule' }, '/p/base.yml:21:8 traefik.http.routers.a.rule'],
-  [{ declaredAt: '/run/secrets/dsn:1', host: 'db', port: 5432 }, '/p/dsn.txt:1:0 db:5432'],
-  [{ declaredAt: '/etc/app/in/routes.yml', port: 80 }, '/p/conf/in/routes.yml:3:12 api:80'],
-  [{ declaredAt: '/etc/app/in/routes.yml:4' }, '/p/conf/in/routes.yml:4:2 pass $target'],
-  [{ declaredAt: '/absent/a.conf:2' }, '/p/base.yml:17:32 /srv/absent:/absent'],
-  [{ declaredAt: 'ADDED_LATER' }, '/p/prod.yml:2:2 web'],
+  [
+    { kind: 'route', declaredIn: inLabel('traefik.http.routers.a.rule') },
+    '/p/base.yml:21:8 traefik.http.routers.a.rule',
+  ],
+  [{ declaredIn: inFile('/run/secrets/dsn', 1), host: 'db', port: 5432 }, '/p/dsn.txt:1:0 db:5432'],
+  [{ declaredIn: inFile('/etc/app/in/routes.yml'), port: 80 }, '/p/conf/in/routes.yml:3:12 api:80'],
+  [{ declaredIn: inFile('/etc/app/in/routes.yml', 4) }, '/p/conf/in/routes.yml:4:2 pass $target'],
+  [{ declaredIn: inFile('/absent/a.conf', 2) }, '/p/base.yml:17:32 /srv/absent:/absent'],
+  [{ declaredIn: inVariable('ADDED_LATER') }, '/p/prod.yml:2:2 web'],
   [{ service: 'other_web' }, undefined],
   [{ service: 'web' }, undefined],
 ])('%j is declared at %s', async (connection, expected) => {

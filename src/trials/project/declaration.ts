@@ -35,7 +35,6 @@ interface Search extends StackFiles {
 }
 
 const lineEnd = /\r\n?|\n/;
-const pathAndLine = /^(.*?)(?::(\d+))?$/s;
 const commentLine = /^\s*#/;
 const nameWithPort = /([\w.-]+)(?::(\d+))?/g;
 const drive = /^[a-z]:/i;
@@ -125,11 +124,12 @@ function portsIn(item: YamlValue): readonly ComposePort[] {
 }
 
 function inSettings({ connection, view, key }: Search): Declaration | undefined {
-  const { kind, declaredAt } = connection;
-  const declares = ({ place, key }: ServiceText) =>
-    place === 'command'
-      ? declaredAt === 'command'
-      : key === declaredAt && place === (kind === 'route' ? 'label' : 'environment');
+  const { kind, declaredIn } = connection;
+  const declares = ({ place, key }: ServiceText) => {
+    if (declaredIn.kind === 'variable') return place === 'environment' && key === declaredIn.name;
+    if (declaredIn.kind === 'label') return place === 'label' && key === declaredIn.name;
+    return declaredIn.kind === 'command' && place === 'command';
+  };
 
   for (const layer of view.layers.toReversed()) {
     const texts = serviceTexts(layer, key).filter(declares);
@@ -148,7 +148,9 @@ function inSettings({ connection, view, key }: Search): Declaration | undefined 
 /** Returns the line of a mounted file, or the mount itself if this machine lacks the file. */
 async function inMountedFile(search: Search): Promise<Declaration | undefined> {
   const { connection, view, key, read } = search;
-  const [, path = '', line] = pathAndLine.exec(connection.declaredAt) ?? [];
+  if (connection.declaredIn.kind !== 'file') return undefined;
+
+  const { path, line } = connection.declaredIn;
   const [mount] = mountsOf(search)
     .filter(({ target }) => `${path}/`.startsWith(`${target}/`))
     .sort((a, b) => b.target.length - a.target.length);
@@ -157,7 +159,7 @@ async function inMountedFile(search: Search): Promise<Declaration | undefined> {
   if (mount.source !== undefined) {
     const file = toAbsolutePath(mount.source, `.${path.slice(mount.target.length)}`);
     const text = await read(file).then(decodeTextFile, () => undefined);
-    const part = text && declarationInText(connection, text, line ? (_, at) => at === Number(line) : undefined);
+    const part = text && declarationInText(connection, text, line ? (_, at) => at === line : undefined);
     if (part) return { file, ...part };
   }
 
@@ -190,7 +192,10 @@ function mountsOf({ service, loaded: { config, folder } }: Search) {
 }
 
 async function inEnvFile({ connection, service, loaded, read }: Search): Promise<Declaration | undefined> {
-  const setsVariable = (line: string) => line.trim().split('=')[0] === connection.declaredAt;
+  const { declaredIn } = connection;
+  if (declaredIn.kind !== 'variable') return undefined;
+
+  const setsVariable = (line: string) => line.trim().split('=')[0] === declaredIn.name;
 
   for (const name of (service.env_file ?? []).toReversed()) {
     const file = toAbsolutePath(loaded.folder, name);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { inVariable } from '../../../formats/place';
 import type { Plan } from '../../../trials/plan/plan';
 import { planPage } from './plan-page';
 import { durationText } from './timeline-svg';
@@ -24,6 +25,7 @@ describe("the deployment plan's page", () => {
     const broken = (isNew: boolean) => ({ ...connection, isNew, message: `<${isNew}>`, fix: 'Join it.', codes: [] });
     const working = {
       ...connection,
+      declaredIn: inVariable('A'),
       declaredAt: 'A',
       result: 'works',
       title: 'to db',

@@ -1,5 +1,6 @@
 // Holds a webview's map with its folds, filter and layout, and keeps the boxes in place while results change.
 
+import { placeText } from '../../../formats/place';
 import { connectionKey } from '../../../trials/connections/connection';
 import type { ArrowStatus, ConnectionMap, MapService } from '../../../trials/map/connection-map';
 import { connectionMap } from '../../../trials/map/connection-map';
@@ -45,7 +46,7 @@ export class MapModel {
 
   update(connections: readonly ShownConnection[], services: readonly MapService[]): void {
     const names = new Set(services.map(({ name }) => name));
-    const keyOf = (connection: ShownConnection) => `${connectionKey(connection)} ${connection.declaredAt}`;
+    const keyOf = (connection: ShownConnection) => `${connectionKey(connection)} ${placeText(connection.declaredIn)}`;
     const drawn = connections.map((one) => withEarlierWay(one, this.#ways.get(keyOf(one)), names));
 
     this.connections = connections;

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
+import { inVariable } from '../../../formats/place';
 import type { Result } from '../../../trials/connections/connection';
 import { connectionMap } from '../../../trials/map/connection-map';
 import type { Rect } from '../picture/arrangement';
@@ -23,7 +24,7 @@ const call = (from: number, to: number, result: Result = 'works') => ({
   title: '',
   kind: 'reference' as const,
   service: nameOf(from),
-  declaredAt: 'URL',
+  declaredIn: inVariable('URL'),
   host: nameOf(to),
   port: 80,
   leadsTo: [nameOf(to)],

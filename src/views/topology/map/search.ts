@@ -1,4 +1,5 @@
 // Finds boxes and arrows by words, and cuts a map down to them.
+import { placeText } from '../../../formats/place';
 import type { Arrow, Box, ConnectionMap, MapConnection } from '../../../trials/map/connection-map';
 import type { Say } from './fold';
 import { endsOf } from './fold';
@@ -31,7 +32,14 @@ export function matchesIn(
   const fitsBox = ({ name, stack }: Box) => services.has(name) || (!trouble && hasWords(name, stack));
   const fitsArrow = ({ from, to, label, status, connections }: Arrow) =>
     (!trouble || status === 'fails') &&
-    hasWords(names.get(from), names.get(to), label, status, say(status), connections[0]?.declaredAt);
+    hasWords(
+      names.get(from),
+      names.get(to),
+      label,
+      status,
+      say(status),
+      connections[0] && placeText(connections[0].declaredIn),
+    );
 
   return new Set([...map.boxes.filter(fitsBox), ...map.arrows.filter(fitsArrow)].map(({ id }) => id));
 }

@@ -1,5 +1,6 @@
 /** The map's part of the details pane: an arrow's connections, or the arrows of a box. */
 
+import { placeText } from '../../../formats/place';
 import type { Arrow, ArrowStatus, Box, ConnectionMap } from '../../../trials/map/connection-map';
 import { addressText, arrowStatuses, statusOf } from '../../../trials/map/connection-map';
 import { make, say } from '../../webview/dom';
@@ -41,7 +42,7 @@ export function connectionDetails(connections: readonly ShownConnection[], hasFi
 }
 
 function factsOf(connection: ShownConnection, hasFiles: boolean): HTMLElement {
-  const { id, service, declaredAt, result, cause, fix } = connection;
+  const { id, service, declaredIn, result, cause, fix } = connection;
   const facts = make('dl');
   const add = (name: string, content: string | HTMLElement | undefined) => {
     if (!content) return;
@@ -51,7 +52,7 @@ function factsOf(connection: ShownConnection, hasFiles: boolean): HTMLElement {
     fact.appendChild(make('dd')).append(content);
   };
 
-  const place = say('declaration', declaredAt, service);
+  const place = say('declaration', placeText(declaredIn), service);
   add(result === 'works' ? 'remark' : 'cause', cause);
   add('fix', fix);
   add('declaredAt', hasFiles ? link(place, { declaration: String(id) }) : place);

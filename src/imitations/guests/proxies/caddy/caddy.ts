@@ -1,3 +1,4 @@
+import { inCommand, inFile } from '../../../../formats/place';
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
@@ -203,7 +204,7 @@ export class Caddy implements Server {
 
     if (process.argv.some((word) => /^(?:--watch|-w)$/.test(word))) this.#text = settingsOf(process);
     const file = optionValue(process.argv, '--config') ?? usualFile;
-    return [{ text: this.#text ?? '', declaredAt: process.argv.includes('reverse-proxy') ? 'command' : file }];
+    return [{ text: this.#text ?? '', declaredIn: process.argv.includes('reverse-proxy') ? inCommand : inFile(file) }];
   }
 
   get #sites(): readonly CaddySite[] {

@@ -1,3 +1,4 @@
+import type { Place } from '../../../../formats/place';
 /** One line of a Caddyfile, with the lines of its block. */
 export interface Directive {
   readonly words: readonly string[];
@@ -11,7 +12,7 @@ export interface Directive {
 /** A Caddyfile's text, and the file or the service's label that it comes from. */
 export interface Caddyfile {
   readonly text: string;
-  readonly declaredAt?: string | undefined;
+  readonly declaredIn?: Place | undefined;
   readonly owner?: string | undefined;
 }
 

@@ -1,4 +1,5 @@
 // The Caddyfiles that caddy-docker-proxy collects from its base file, the swarm's configs and labels.
+import { inFile, inLabel } from '../../../../formats/place';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import { fromBase64 } from '../../../../simulation/runtime/base64';
 import type { Process } from '../../../../simulation/unix';
@@ -41,7 +42,7 @@ function caddyfilesOf({ name, labels, port }: Labelled, owner: string | undefine
   };
   return partsAfter('')
     .filter((label) => siteLabel.test(label))
-    .map((label) => ({ text: textOf(label), declaredAt: label, owner }));
+    .map((label) => ({ text: textOf(label), declaredIn: inLabel(label), owner }));
 }
 
 const baseFileOf = ({ argv, env }: Process) =>
@@ -56,10 +57,13 @@ export function collectedCaddyfiles(process: Process, neighbours: Neighbours, se
   );
 
   return [
-    { text: (base && process.fs.read(normalizePath(base, process.cwd))) || '', declaredAt: base },
+    {
+      text: (base && process.fs.read(normalizePath(base, process.cwd))) || '',
+      declaredIn: base ? inFile(base) : undefined,
+    },
     ...configs.map(({ Spec }) => ({
       text: new TextDecoder().decode(fromBase64(Spec.Data ?? '')),
-      declaredAt: Spec.Name,
+      declaredIn: { kind: 'config', name: Spec.Name } as const,
     })),
     { text: ':80 {\n}\n' },
     ...neighbours.services(asked).flatMap((service) => caddyfilesOf(service, service.name)),

@@ -1,4 +1,5 @@
 // Lists Caddy's routes for the connection checks: each `reverse_proxy` or `php_fastcgi` is one.
+import { inCommand } from '../../../../formats/place';
 import type { ProxyRoute, RouteRequest } from '../../../../simulation/daemon/proxy-routes';
 import type { HttpRequest } from '../../../../simulation/unix';
 import { askedHost } from '../../common/site';
@@ -32,8 +33,8 @@ export function caddyRoutes(sites: readonly CaddySite[]): Map<readonly Directive
 
   for (const site of sites) {
     for (const [pass, steps] of passesIn(site.directives)) {
-      const { declaredAt = 'command', owner } = steps[0]?.line.origin ?? {};
-      const servers = upstreamsOf(pass).map((server) => ({ ...server, declaredAt }));
+      const { declaredIn = inCommand, owner } = steps[0]?.line.origin ?? {};
+      const servers = upstreamsOf(pass).map((server) => ({ ...server, declaredIn }));
       const [address] = site.addresses;
       const name = [address?.host || `:${address?.port}`, ...steps.flatMap(({ line }) => matcherOf(line) || [])].join(
         ' ',
@@ -47,7 +48,7 @@ export function caddyRoutes(sites: readonly CaddySite[]): Map<readonly Directive
       const requests = obstacle ? [] : requestsFor(site, steps);
       const intended = owner && servers.some(({ host }) => host === owner) ? [owner] : undefined;
       const unknown = requests.length > 0 ? undefined : [obstacle ?? name];
-      routes.set(pass.block, { id: `${key} ${count}`, name, declaredAt, owner, intended, requests, servers, unknown });
+      routes.set(pass.block, { id: `${key} ${count}`, name, declaredIn, owner, intended, requests, servers, unknown });
     }
   }
   return routes;

@@ -1,4 +1,5 @@
 // Lists the routes that Docker Flow Proxy has from the services' labels, for the connection checks.
+import { inLabel } from '../../../../formats/place';
 import type { Labelled } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { ProxyRoute } from '../../../../simulation/daemon/proxy-routes';
 import type { Process } from '../../../../simulation/unix';
@@ -32,12 +33,12 @@ export function flowRoute(service: ProxyService): ProxyRoute {
   const requests = parts.requests([{ port: 80, isTls: false }], (request) =>
     matchesProxyService(service, 80, askedHost(request), askedPath(request)),
   );
-  const declaredAt = servicePath.length > 0 ? 'com.df.servicePath' : 'com.df.serviceDomain';
-  const obstacle = isImitated ? declaredAt : 'com.df.srcPort';
+  const label = servicePath.length > 0 ? 'com.df.servicePath' : 'com.df.serviceDomain';
+  const obstacle = isImitated ? label : 'com.df.srcPort';
   return {
     id: name,
     name,
-    declaredAt,
+    declaredIn: inLabel(label),
     owner: name,
     intended: host === name ? [name] : undefined,
     requests,

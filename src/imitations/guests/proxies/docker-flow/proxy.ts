@@ -1,4 +1,5 @@
 import { arrayOrEmpty, tryParseJson } from '../../../../formats/json';
+import { inVariable } from '../../../../formats/place';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { ProxyRoute } from '../../../../simulation/daemon/proxy-routes';
@@ -64,17 +65,17 @@ export class FlowProxy implements Server {
   /** A route from variables belongs to the proxy, and not to the service that it leads to. */
   #routeOf(service: ProxyService): ProxyRoute {
     const route = flowRoute(service);
-    const declaredAt = this.#variableOf(service);
-    if (declaredAt === undefined) return route;
+    const variable = this.#variableOf(service);
+    if (variable === undefined) return route;
 
     // Another variable may move the route to another port, so that a failed request would prove nothing.
     const unknown = unknownFlowSettings(this.process, {}).filter((name) => name.startsWith('DFP_SERVICE_'));
-    const own = { ...route, declaredAt, owner: undefined, intended: undefined };
+    const own = { ...route, declaredIn: inVariable(variable), owner: undefined, intended: undefined };
     return unknown.length > 0 ? { ...own, requests: [], unknown } : own;
   }
 
   #variableOf({ serviceName }: ProxyService): string | undefined {
-    return routesInVariables(this.process.env).find(({ fields }) => fields.serviceName === serviceName)?.declaredAt;
+    return routesInVariables(this.process.env).find(({ fields }) => fields.serviceName === serviceName)?.variable;
   }
 
   #labelsOf({ serviceName }: ProxyService) {

@@ -15,7 +15,7 @@ export const isImitatedRouteVariable = (name: string): boolean => routeVariable.
 
 export interface VariableRoute {
   /** The variable that names the route's service. */
-  readonly declaredAt: string;
+  readonly variable: string;
   readonly fields: Readonly<Record<string, string>>;
 }
 
@@ -27,6 +27,6 @@ export function routesInVariables(env: ReadonlyMap<string, string>): VariableRou
 
   return prefixes.map((prefix) => {
     const fields = Object.entries(parameters).map(([end, name]) => [name, env.get(`${prefix}_${end}`) ?? '']);
-    return { declaredAt: `${prefix}_SERVICE_NAME`, fields: Object.fromEntries(fields) };
+    return { variable: `${prefix}_SERVICE_NAME`, fields: Object.fromEntries(fields) };
   });
 }

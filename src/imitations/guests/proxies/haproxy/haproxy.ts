@@ -1,3 +1,4 @@
+import { inFile } from '../../../../formats/place';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { Backend, ProxyRoute, ProxyVisit, ServerProtocol } from '../../../../simulation/daemon/proxy-routes';
 import { beginVisit, recordCall } from '../../../../simulation/daemon/proxy-routes';
@@ -387,8 +388,8 @@ export class Haproxy implements Server {
       const cookie = wordAfter(line.words, 'cookie') ?? hash;
       const id = wordAfter(line.words, 'id') ?? String(index + 1);
       const protocol: ServerProtocol = options.includes('ssl') ? 'https' : usualProtocol;
-      const declaredAt = `${haproxyFile(this.process.argv)}:${line.number}`;
-      const facts = { protocol, declaredAt, givenPort: server.port, ...addressFacts(server, address) };
+      const declaredIn = inFile(haproxyFile(this.process.argv), line.number);
+      const facts = { protocol, declaredIn, givenPort: server.port, ...addressFacts(server, address) };
       return { ...server, ...facts, id, port: server.port ?? 80, cookie, weight };
     });
   }

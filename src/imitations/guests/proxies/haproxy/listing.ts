@@ -1,4 +1,5 @@
 // Lists HAProxy's routes for the connection checks: each backend that a frontend uses is one.
+import { inFile } from '../../../../formats/place';
 import type { Backend, ProxyRoute } from '../../../../simulation/daemon/proxy-routes';
 import type { Listener } from '../trial/requests';
 import { anyWord, RequestParts } from '../trial/requests';
@@ -70,7 +71,7 @@ function routeOf(view: HaproxyView, frontend: Section, backend: Section): ProxyR
   const line = own[0] ?? frontend.lines.find(({ words }) => words[0] === 'default_backend') ?? backend.lines[0];
   return {
     ...routeIdentity(frontend, backend),
-    declaredAt: `${view.file}:${line?.number}`,
+    declaredIn: inFile(view.file, line?.number),
     requests,
     servers: view.serversOf(backend),
     unknown: requests.length > 0 ? undefined : [...unknown],

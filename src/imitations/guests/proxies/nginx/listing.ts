@@ -1,4 +1,5 @@
 // Lists nginx's routes for the connection checks: each `proxy_pass` or similar directive is one.
+import { inFile } from '../../../../formats/place';
 import type { ProxyRoute, RouteRequest } from '../../../../simulation/daemon/proxy-routes';
 import { askedHost, askedPath } from '../../common/site';
 import type { Listener } from '../trial/requests';
@@ -65,7 +66,7 @@ export function nginxRoutes(
       routes.set(blocks[0] ?? server, {
         id: count > 1 ? `${name} #${count}` : name,
         name,
-        declaredAt: `${pass.file}:${pass.line}`,
+        declaredIn: inFile(pass.file, pass.line),
         requests,
         servers: servers ?? [],
         unknown: requests.length > 0 ? undefined : [obstacle ?? `location ${location?.args.join(' ')}`],

@@ -1,4 +1,5 @@
 import { say } from '../../../../formats/message';
+import { inFile } from '../../../../formats/place';
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { Backend, ProxyVisit, ServerProtocol } from '../../../../simulation/daemon/proxy-routes';
 import { recordCall } from '../../../../simulation/daemon/proxy-routes';
@@ -153,7 +154,7 @@ export class Upstreams {
 
       const port = Number(given) || (group ? 80 : (usualPorts[scheme] ?? 80));
       const isBackup = options.includes('backup');
-      const server = { host, port: isUdp ? undefined : port, protocol, isBackup, declaredAt: `${file}:${line}` };
+      const server = { host, port: isUdp ? undefined : port, protocol, isBackup, declaredIn: inFile(file, line) };
       if (isLookedUp && !directiveArguments(scope, 'resolver')) {
         const fix = say('Add "resolver 127.0.0.11;" to its configuration.');
         return [{ ...server, error: `no resolver defined to resolve ${host}`, fix }];

@@ -2,6 +2,8 @@
 
 import { groupBy } from '../../../../formats/collections';
 import { hiddenValue } from '../../../../formats/credentials';
+import type { Place } from '../../../../formats/place';
+import { inFile, inLabel } from '../../../../formats/place';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type {
   Backend,
@@ -25,7 +27,7 @@ import { backendAt, membersOf } from './services';
 import type { Options, Setup } from './setup';
 import { hasTraefikOption, hasUnreadFile } from './setup';
 
-type Details = Omit<ProxyRoute, 'id' | 'name' | 'declaredAt' | 'owner'>;
+type Details = Omit<ProxyRoute, 'id' | 'name' | 'declaredIn' | 'owner'>;
 
 const routerLabel = /^traefik\.(http|tcp)\.routers\.([^.]+)\.(rule$)?/i;
 const middlewareLabel = /^traefik\.http\.middlewares\./i;
@@ -104,7 +106,7 @@ export class Listing {
 
   #ofFiles(protocol: Protocol): ProxyRoute[] {
     return [...this.#copies[protocol]].flatMap(([id, [router]]) =>
-      router?.file ? this.#route(protocol, id, router.file) : [],
+      router?.file ? this.#route(protocol, id, inFile(router.file)) : [],
     );
   }
 
@@ -120,7 +122,9 @@ export class Listing {
     }
 
     if (declared.size === 0) return this.#ofDefaultRule(service);
-    return [...declared.values()].map(([protocol, id, label]) => this.#route(protocol, id, label, service.name));
+    return [...declared.values()].map(([protocol, id, label]) =>
+      this.#route(protocol, id, inLabel(label), service.name),
+    );
   }
 
   /**
@@ -137,7 +141,7 @@ export class Listing {
     const isWanted = router
       ? !this.http.routers.some((other) => other.service === router.service && other.owner !== name)
       : this.setup.options.has(`providers.${this.#provider}.defaultrule`);
-    return isWanted ? [this.#route('http', id, label, name)] : [];
+    return isWanted ? [this.#route('http', id, inLabel(label), name)] : [];
   }
 
   #isTraefik(service: string): boolean {
@@ -145,9 +149,9 @@ export class Listing {
     return store?.named('service', service)?.Spec.TaskTemplate.ContainerSpec?.Image === this.setup.image;
   }
 
-  #route(protocol: Protocol, id: string, declaredAt: string, owner?: string): ProxyRoute {
+  #route(protocol: Protocol, id: string, declaredIn: Place, owner?: string): ProxyRoute {
     const details = this.#detailsOf(this[protocol], id, owner);
-    return { id: protocol === 'tcp' ? `tcp ${id}` : id, name: withoutProvider(id), declaredAt, owner, ...details };
+    return { id: protocol === 'tcp' ? `tcp ${id}` : id, name: withoutProvider(id), declaredIn, owner, ...details };
   }
 
   #detailsOf(routes: Routes, id: string, owner: string | undefined): Details {

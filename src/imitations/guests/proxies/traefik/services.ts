@@ -1,4 +1,5 @@
 // The members and servers of Traefik's services, and their health checks.
+import { inFile } from '../../../../formats/place';
 import type { Backend, ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import { recordCall } from '../../../../simulation/daemon/proxy-routes';
 import type { Process } from '../../../../simulation/unix';
@@ -43,7 +44,7 @@ export function backendAt(url: string, service?: Service): (Backend & { port: nu
   const { host, port, authority } = target;
   const protocol = (['http', 'https', 'h2c'] as const).find((scheme) => url.startsWith(`${scheme}://`)) ?? 'tcp';
   const trouble = service?.hosts?.find(({ address }) => address === host)?.risk;
-  return { host, port, authority, protocol, trouble, ...(service?.file && { declaredAt: service.file }) };
+  return { host, port, authority, protocol, trouble, ...(service?.file && { declaredIn: inFile(service.file) }) };
 }
 
 /** Runs a service's health check on one server, on demand. */
