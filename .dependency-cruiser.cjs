@@ -32,6 +32,8 @@ const folders = Object.keys(floors);
 const within = (...names) => `^src/(${names.join('|').replace(/\bformats(?!\/)/, `(?!${TEMPLATE}/)formats`)})/`;
 
 const TEST = '\\.test\\.ts$|/testing/';
+// Every tool asks this one file about images, also from a folder that knows nothing else of the daemon.
+const IMAGE_FACTS = '^src/simulation/daemon/images/facts\\.ts$';
 const OUTER = '^src/imitations/';
 // Node's built-ins are allowed here, and in all tests.
 const NODE = '^src/(simulation/engine/listeners|client|imitations/tutorials/machines|program|extension)/';
@@ -46,7 +48,7 @@ module.exports = {
         comment: `src/${folder} may import only from ${allowed.join(', ')}`,
         severity: 'error',
         from: { path: within(folder), pathNot: TEST },
-        to: { path: '^src/', pathNot: within(...allowed) },
+        to: { path: '^src/', pathNot: [within(...allowed), ...(TOP.includes(folder) ? [IMAGE_FACTS] : [])] },
       };
     }),
     {

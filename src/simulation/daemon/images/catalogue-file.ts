@@ -1,10 +1,13 @@
 import { parseDocument, visit } from 'yaml';
+import { isRecord } from '../../../formats/collections';
 import type { Description } from './description';
 import { CatalogueError, readDescription } from './description';
+import { splitImagesText } from './images-text';
+import type { ImageRecord } from './records';
+import { readImageRecord } from './records';
 
-/** Parses additions to the catalogue: a YAML list of images, or a mapping with `images`. Throws CatalogueError. */
-export function parseCatalogue(text: string): readonly Description[] {
-  let value: unknown;
+function parseYaml(text: string): unknown {
+  if (text === '') return undefined;
   try {
     const document = parseDocument(text, { logLevel: 'error' });
     const [error] = document.errors;
@@ -15,15 +18,56 @@ export function parseCatalogue(text: string): readonly Description[] {
         if (typeof node.value === 'number' && node.source !== String(node.value)) node.value = node.source;
       },
     });
-    value = document.toJS();
+    return document.toJS();
   } catch (error) {
     throw new CatalogueError(`not valid YAML: ${(error as Error).message}`);
   }
-  const list = value !== null && typeof value === 'object' && 'images' in value ? value.images : value;
+}
+
+function readDescriptions(list: unknown): Description[] {
   if (list === null || list === undefined) return [];
   if (!Array.isArray(list)) throw new CatalogueError('must be a list of images');
+
   return list.map((entry: unknown, index) => {
-    const name = typeof entry === 'object' && entry !== null && 'name' in entry ? entry.name : undefined;
+    const name = isRecord(entry) ? entry.name : undefined;
     return readDescription(entry, `image ${typeof name === 'string' ? name : index + 1}`);
   });
+}
+
+/** Reads what `swarmscope images` has recorded from registries. */
+function readRecorded(recorded: unknown): ImageRecord[] {
+  if (recorded === null || recorded === undefined) return [];
+  if (!isRecord(recorded)) throw new CatalogueError('recorded must be a mapping from image names to their facts');
+
+  return Object.entries(recorded).map(([name, facts]) => {
+    const record = isRecord(facts) ? readImageRecord({ ...facts, name, source: 'registry' }) : undefined;
+    if (!record)
+      throw new CatalogueError(`recorded: ${name} must be the name of an image, with a mapping of its facts`);
+    return record;
+  });
+}
+
+function readRecordList(json: string): ImageRecord[] {
+  try {
+    return (JSON.parse(json) as unknown[]).flatMap((record) => readImageRecord(record) ?? []);
+  } catch {
+    throw new CatalogueError('must be one YAML document');
+  }
+}
+
+/**
+ * Parses additions to the catalogue: a YAML list of images, or a mapping with `images` and `recorded`. Throws
+ * CatalogueError.
+ */
+export function parseCatalogue(text: string): readonly Description[] {
+  const { file, recordLists } = splitImagesText(text);
+  const value = parseYaml(file);
+  const hasSections = isRecord(value) && ('images' in value || 'recorded' in value);
+  const { images, recorded } = hasSections ? value : { images: value, recorded: undefined };
+
+  const records = [...readRecorded(recorded), ...recordLists.flatMap(readRecordList)];
+  return [
+    ...readDescriptions(images),
+    ...records.map((record) => ({ name: record.name, fields: {}, behaviour: {}, variants: {}, record })),
+  ];
 }

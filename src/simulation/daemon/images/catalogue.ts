@@ -1,14 +1,19 @@
+import type { Reference } from '../../../formats/reference';
+import { parseReference } from '../../../formats/reference';
 import { withGuest } from '../installed-guests';
 import { assumedImage, defaultImage, namesDebian, ubuntuIn } from './assumed-image';
 import demos from './catalogue/demos.json';
 import { catalogueEntries } from './catalogue/entries';
-import { adaptedToTag, resolveTag, tagHasWord, withBuildTools, withRuntime } from './catalogue/tags';
+import { adaptedToTag, listsToolsOf, resolveTag, tagHasWord, withBuildTools, withRuntime } from './catalogue/tags';
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 import { readDescription } from './description';
 import { withOwnSettings } from './own-settings';
 import { platformsOf } from './processors';
+import type { ImageRecord, MatchedRecord } from './records';
+import { matchRecords } from './records';
 import { isOlderVersion, releaseOf, versionIn } from './releases';
+import { extendedSoftware, listedSoftware } from './software';
 import { releaseFiles } from './system-files';
 
 const read = new Map<string, Description>();
@@ -110,7 +115,7 @@ function folderOwners({
 }
 
 function extended(image: ImageDefinition, { fields, behaviour }: Description): ImageDefinition {
-  const { env = [], tools, ...others } = fields;
+  const { env = [], tools, software, ...others } = fields;
   const names = new Set(env.map((pair) => pair.replace(/=.*/s, '')));
   // PATH stays the first variable, as in a build.
   const path = env.filter((pair) => pair.startsWith('PATH='));
@@ -118,13 +123,19 @@ function extended(image: ImageDefinition, { fields, behaviour }: Description): I
     ...image,
     ...others,
     ...(others.files && { files: { ...image.files, ...others.files } }),
-    ...(tools && { tools, anyTool: false }),
+    ...(tools && { tools, anyTool: false, hasOtherTools: false }),
+    ...(software && { software: extendedSoftware(image.software, software) }),
     env: [...new Set([...path, ...(image.env ?? []).filter((pair) => !names.has(pair.replace(/=.*/s, ''))), ...env])],
     behaviour: { ...image.behaviour, ...(behaviour.listens && { anyPort: false }), ...behaviour },
   };
   delete (result as { unknown?: boolean }).unknown;
   const facts = folderOwners(result);
   return facts ? { ...result, facts } : result;
+}
+
+/** Returns true if a description says how its image behaves, and not only which software or Dockerfile it has. */
+function describesBehaviour({ like, fields, behaviour }: Description): boolean {
+  return like !== undefined || Object.keys({ ...fields, ...behaviour }).some((key) => key !== 'software');
 }
 
 /**
@@ -142,9 +153,25 @@ export class Catalogue {
   readonly #added = new Map<string, Description | ImageDefinition>();
   /** The entries being resolved. An entry that is `like` itself starts from the built-in one. */
   readonly #resolving = new Set<Description | ImageDefinition>();
+  /** The records by repository. */
+  readonly #records = new Map<string, ImageRecord[]>();
 
   constructor(added: readonly (Description | ImageDefinition)[] = []) {
-    for (const entry of added) this.#added.set(entry.name, entry);
+    for (const entry of added) {
+      const { record, build } = entry as Partial<Description>;
+      if (record) this.#addRecord(record);
+      else if (!build || describesBehaviour(entry as Description)) this.#added.set(entry.name, entry);
+    }
+  }
+
+  #addRecord(record: ImageRecord): void {
+    const { repository } = parseReference(record.name);
+    this.#records.set(repository, [...(this.#records.get(repository) ?? []), record]);
+  }
+
+  /** Returns what the manager, a registry and a Dockerfile say about an image, the strongest first. */
+  recordsOf(reference: Reference): MatchedRecord[] {
+    return matchRecords(this.#records.get(reference.repository) ?? [], reference);
   }
 
   get names(): readonly string[] {
@@ -162,7 +189,7 @@ export class Catalogue {
     if (!('fields' in added)) return added;
     this.#resolving.add(added);
     try {
-      return this.describe(added, repository, tag, this.#builtIn(repository, tag));
+      return { ...this.describe(added, repository, tag, this.#builtIn(repository, tag)), described: added.fields };
     } finally {
       this.#resolving.delete(added);
     }
@@ -234,8 +261,7 @@ export class Catalogue {
     if (!description) return undefined;
     // An entry that has only variants applies only to those variants' tags, because some authors publish different
     // programs under one image name.
-    const isBare = !description.like && Object.keys({ ...description.fields, ...description.behaviour }).length === 0;
-    if (isBare && variantsOf(description, given).length === 0) return undefined;
+    if (!describesBehaviour(description) && variantsOf(description, given).length === 0) return undefined;
     const tag = resolveTag(repository, given, description.like);
     const described = withBuildTools(this.describe(description, repository, tag), tag);
     // A tag such as `v2` is this image's own version, not the version of the server that it is based on.
@@ -244,7 +270,12 @@ export class Catalogue {
         ? described
         : withRuntime(withVersion(described, tag), described, tag);
     const release = releaseFiles(image, tag);
-    const whole = release ? { ...image, files: { ...release, ...image.files } } : image;
+    const whole: ImageDefinition = {
+      ...image,
+      ...(release && { files: { ...release, ...image.files } }),
+      ...(image.software && { software: listedSoftware(description.name, given) }),
+      hasOtherTools: !listsToolsOf(image, tag),
+    };
     const own = withOwnSettings(whole, tag, extended);
     shared.set(own, whole);
     return own;

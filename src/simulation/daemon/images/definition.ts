@@ -3,6 +3,8 @@ import type { Content } from '../../../formats/lazy-bytes';
 import type { Micros } from '../../runtime';
 import type { Userland } from '../../unix';
 import type { FileFacts } from '../../unix/files/file-facts';
+import type { MatchedRecord } from './records';
+import type { Software } from './software';
 
 /** The behaviour of an image's process when it runs its default command. */
 export interface Behaviour {
@@ -181,6 +183,15 @@ export interface ImageDefinition {
    * exist.
    */
   readonly anyTool?: boolean;
+  /** The oldest version that `tools` describes. Without it, that is the oldest of `tags` and `releases`. */
+  readonly toolsSince?: string;
+  /** True if `tools` wasn't written for this tag, which may have more programs. */
+  readonly hasOtherTools?: boolean;
+  readonly software?: Software | undefined;
+  /** The fields that the user's own description sets. */
+  readonly described?: Partial<ImageDefinition>;
+  /** What the manager, a registry and a Dockerfile say about the image, the strongest first. */
+  readonly records?: readonly MatchedRecord[];
   readonly required?: readonly Requirement[];
   /** The variables with passwords that the image reads only while it creates its data. `NAME_FILE` counts too. */
   readonly firstStartPasswords?: readonly string[];

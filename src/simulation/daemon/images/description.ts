@@ -7,6 +7,9 @@ import type { Micros } from '../../runtime';
 import { fromNanoseconds, second } from '../../runtime';
 import { serverNames } from './catalogue/entries';
 import type { Behaviour, ImageDefinition, Refusal, Requirement } from './definition';
+import type { ImageRecord } from './records';
+import type { Role, Software, Trait } from './software';
+import { roles, traits } from './software';
 
 /** The error for an invalid image description. It names the image and the field. */
 export class CatalogueError extends Error {}
@@ -23,6 +26,18 @@ export interface Description {
   readonly behaviour: Partial<Behaviour>;
   /** The differences for tags that contain a word, such as `alpine`. */
   readonly variants: Readonly<Record<string, Description>>;
+  /** The image's Dockerfile, relative to the images file. */
+  readonly build?: BuildEntry;
+  /** Set for an entry that only carries a record. */
+  readonly record?: ImageRecord;
+}
+
+/** Says how an image is built, with the keys of `build` in a Compose file. */
+export interface BuildEntry {
+  readonly context: string;
+  readonly dockerfile?: string;
+  readonly target?: string;
+  readonly args?: readonly string[];
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -31,6 +46,8 @@ const bases = ['alpine', 'busybox', 'debian', 'scratch'];
 const known = [
   'name',
   'like',
+  'software',
+  'build',
   'tags',
   'entrypoint',
   'entrypointRunsArguments',
@@ -53,6 +70,7 @@ const known = [
   'files',
   'links',
   'tools',
+  'toolsSince',
   'outputs',
   'base',
   'platforms',
@@ -71,6 +89,18 @@ const known = [
   'memory',
   'needs',
   'behaviour',
+];
+const knownSoftware = [
+  'family',
+  'role',
+  'traits',
+  'names',
+  'servers',
+  'variableWords',
+  'settingsFiles',
+  'logins',
+  'versionInTag',
+  'versionVariable',
 ];
 const knownBehaviour = [
   'runsFor',
@@ -282,6 +312,56 @@ class FieldReader {
     });
   }
 
+  software(name: string): Software {
+    const read = new FieldReader(this.fieldsOf(name), `${this.place}: ${name}`, knownSoftware);
+    return {
+      ...read.optional('family', read.text, 'family'),
+      ...read.optional('role', (field) => read.oneOf(field, roles) as Role, 'role'),
+      ...read.optional('traits', read.traits, 'traits'),
+      ...read.optional('names', read.words, 'names'),
+      ...read.optional('servers', read.words, 'servers'),
+      ...read.optional('variableWords', read.words, 'variableWords'),
+      ...read.optional('settingsFiles', read.words, 'settingsFiles'),
+      ...read.optional('logins', read.logins, 'logins'),
+      ...read.optional('versionInTag', read.flag, 'versionInTag'),
+      ...read.optional('versionVariable', read.text, 'versionVariable'),
+    };
+  }
+
+  traits(name: string): readonly Trait[] {
+    return this.words(name).map((word) => {
+      const trait = traits.find((known) => known === word);
+      if (!trait) throw this.fieldError(name, `must contain only ${traits.join(', ')}`);
+      return trait;
+    });
+  }
+
+  logins(name: string): Software['logins'] {
+    return [this.fields[name]].flat().map((item) => {
+      const keys = ['user', 'password', 'defaultUser'];
+      const read = new FieldReader(isRecord(item) ? item : {}, `${this.place}: ${name}`, keys);
+      return {
+        password: read.text('password'),
+        ...read.optional('user', read.text, 'user'),
+        ...read.optional('defaultUser', read.text, 'defaultUser'),
+      };
+    });
+  }
+
+  build(name: string): BuildEntry {
+    if (typeof this.fields[name] === 'string') return { context: this.text(name) };
+
+    const keys = ['context', 'dockerfile', 'target', 'args'];
+    const read = new FieldReader(this.fieldsOf(name), `${this.place}: ${name}`, keys);
+    return {
+      context: '.',
+      ...read.optional('context', read.text, 'context'),
+      ...read.optional('dockerfile', read.text, 'dockerfile'),
+      ...read.optional('target', read.text, 'target'),
+      ...read.optional('args', read.pairs, 'args'),
+    };
+  }
+
   health(name: string) {
     const place = `${this.place}: ${name}`;
     const read = new FieldReader(this.fieldsOf(name), place, ['test', 'interval', 'timeout', 'retries', 'startPeriod']);
@@ -349,7 +429,9 @@ export function readDescription(value: unknown, place: string, named?: string): 
   return {
     name,
     ...read.optional('like', read.text, 'like'),
+    ...read.optional('build', read.build, 'build'),
     fields: {
+      ...read.optional('software', read.software, 'software'),
       ...(ports && { exposedPorts: ports }),
       ...read.optional('otherPorts', (field) => read.words(field).map(Number), 'otherPorts'),
       ...read.optional('tags', read.words, 'tags'),
@@ -371,6 +453,7 @@ export function readDescription(value: unknown, place: string, named?: string): 
       ...read.optional('files', read.map, 'files'),
       ...read.optional('links', read.map, 'links'),
       ...read.optional('tools', read.words, 'tools'),
+      ...read.optional('toolsSince', (field) => read.scalarText(field, value[field]), 'toolsSince'),
       ...read.optional('outputs', read.map, 'outputs'),
       ...read.optional('base', (field) => read.oneOf(field, bases) as ImageDefinition['base'], 'base'),
       ...read.optional('platforms', read.platforms, 'platforms'),

@@ -87,3 +87,9 @@ function fields(value: unknown): Readonly<Record<string, unknown>> {
 export function stringsInArray(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((item): item is string => typeof item === 'string') : [];
 }
+
+const tcpPort = /^\d+(?:\/tcp)?$/;
+
+/** Returns the numbers of the TCP ports among exposed ports such as `80/tcp`. */
+export const tcpPortsIn = (exposed: readonly string[]): number[] =>
+  exposed.filter((port) => tcpPort.test(port)).map((port) => Number.parseInt(port, 10));

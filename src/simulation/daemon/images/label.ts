@@ -17,12 +17,12 @@ export function withLabelDescription(labels: Labels | null | undefined, image: I
   if (!result) {
     result = image;
     try {
-      result = new Catalogue().describe(
-        readDescription(JSON.parse(text), descriptionLabel, image.name),
-        image.name,
-        '',
-        image,
-      );
+      const description = readDescription(JSON.parse(text), descriptionLabel, image.name);
+      result = {
+        ...new Catalogue().describe(description, image.name, '', image),
+        described: { ...image.described, ...description.fields },
+        ...(image.records && { records: image.records }),
+      };
     } catch {
       // Ignore the invalid label: its error was already reported when the stack file was read.
     }

@@ -7,6 +7,7 @@ import { Catalogue, isDemo, withPlatforms } from './catalogue';
 import { codenamedImages, invalidVersion, isElastic, tagWords, withOwnSystem } from './catalogue/tags';
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
+import { readConfiguration, tcpPortsIn } from './image-configuration';
 
 export interface Manifest {
   readonly definition: ImageDefinition;
@@ -86,6 +87,13 @@ function isMisspelt(repository: string, popular: readonly string[]): boolean {
   return closestSpelling(repository, alike, 1) !== undefined;
 }
 
+/** Lets an unknown server answer on the ports that its image exposes. It still answers where its stack expects it. */
+function withRecordedPorts(image: ImageDefinition): ImageDefinition {
+  const exposed = image.records?.flatMap(({ config }) => readConfiguration(config).exposedPorts ?? []) ?? [];
+  if (!image.behaviour.anyPort || image.behaviour.listens || exposed.length === 0) return image;
+  return { ...image, behaviour: { ...image.behaviour, listens: tcpPortsIn(exposed) } };
+}
+
 /** Registries in which users keep copies of Docker Hub's images under their own accounts. */
 const mirrors = /^[^/]*\b(?:aliyuncs\.com|daocloud\.io|myhuaweicloud\.com|tencentyun\.com)\/|\/docker\.io\//;
 
@@ -95,6 +103,8 @@ export class Registry {
   readonly catalogue: Catalogue;
   readonly #manifests = new Map<string, Manifest>();
   readonly #byDigest = new Map<string, Manifest>();
+  /** The images with their records, by name and real digest. */
+  readonly #recorded = new Map<string, ImageDefinition>();
   /** The error text while the registry is unreachable, otherwise undefined. */
   down: string | undefined;
   /** Decides whether an image that wasn't pushed here exists. Without this callback, most names exist. */
@@ -170,6 +180,32 @@ export class Registry {
 
   /** Looks up an image by name without checking whether the registry is reachable. */
   known(reference: Reference): Manifest | undefined {
+    const manifest = this.#find(reference);
+    if (!manifest || manifest.definition.steps) return manifest;
+
+    const definition = this.#withRecords(manifest.definition, reference);
+    return definition === manifest.definition ? manifest : { ...manifest, definition };
+  }
+
+  /** Returns the image of a name, also if this registry would refuse that name. */
+  definitionOf(reference: Reference): ImageDefinition {
+    const { repository, tag } = reference;
+    return this.known(reference)?.definition ?? this.#withRecords(this.catalogue.get(repository, tag), reference);
+  }
+
+  #withRecords(image: ImageDefinition, reference: Reference): ImageDefinition {
+    // A digest that this registry made up says nothing about the real image.
+    const isMadeUp = reference.digest === digestFromName('manifest', familiarName(reference));
+    const records = this.catalogue.recordsOf(isMadeUp ? { ...reference, digest: undefined } : reference);
+    if (records.length === 0) return image;
+
+    const key = `${familiarName(reference)} ${isMadeUp ? undefined : reference.digest}`;
+    const recorded = this.#recorded.get(key) ?? withRecordedPorts({ ...image, records });
+    this.#recorded.set(key, recorded);
+    return recorded;
+  }
+
+  #find(reference: Reference): Manifest | undefined {
     const name = familiarName(reference);
     const given = this.#pushed.get(`${reference.repository}@${reference.digest}`) ?? this.#given.get(name);
     // Return the pushed image, unless a service still asks for the digest of the image that was assumed before the

@@ -2,7 +2,7 @@
 
 import { namesDebian } from '../assumed-image';
 import type { ImageDefinition } from '../definition';
-import { isOlderVersion } from '../releases';
+import { isOlderVersion, versionIn } from '../releases';
 import { oracleRelease } from '../system-files';
 import { catalogueEntries } from './entries';
 
@@ -46,6 +46,16 @@ export function withBuildTools(image: ImageDefinition, tag: string): ImageDefini
   return more ? { ...image, tools: [...new Set([...(image.tools ?? []), ...more.split(' ')])] } : image;
 }
 
+/** Returns true if an entry's list of programs was written for a tag. A tag without a version is the newest image. */
+export function listsToolsOf({ toolsSince, tags = [], releases = [] }: ImageDefinition, tag: string): boolean {
+  if (versionIn(tag) === undefined) return true;
+
+  const described = toolsSince === undefined ? [...tags, ...releases] : [toolsSince];
+  // An entry that names one release describes its whole major version.
+  const majors = described.flatMap((version) => versionIn(version)?.split('.')[0] ?? []);
+  return majors.some((major) => !isOlderVersion(tag, major));
+}
+
 /** Returns true if a tag contains a word, as `16-alpine3.21` contains `alpine`. */
 export const tagHasWord = (tag: string, word: string) =>
   [...tag.split(/[-_]/), ...tag.split(/\.(?=[a-z])/)].some((part) => part.startsWith(word));
@@ -84,6 +94,7 @@ export function withOwnSystem(image: ImageDefinition, tag = 'latest'): ImageDefi
 
 /** Unversioned tags that are no longer updated, with their final versions. */
 const lastVersions = new Map<string, string>([
+  ['jboss/keycloak:latest', '16.1.1'],
   ['mongo:bionic', '4.4'],
   ['mongo:xenial', '4.0'],
   ['portainer/portainer:latest', '2.16.2'],

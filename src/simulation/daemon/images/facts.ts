@@ -1,0 +1,263 @@
+// The one answer to "what is in this image?", with the source of each fact.
+import type { HealthConfig } from '../../../api';
+import type { Reference } from '../../../formats/reference';
+import { isImageReference, parseReference } from '../../../formats/reference';
+import { parseCatalogue } from './catalogue-file';
+import { imageContents } from './contents';
+import type { ImageDefinition } from './definition';
+import { readConfiguration, tcpPortsIn } from './image-configuration';
+import type { MatchedRecord } from './records';
+import { Registry } from './registry';
+import { versionIn } from './releases';
+import type { Role, Software, Trait } from './software';
+import { listedSoftware, softwareByName, softwareByProgram, softwareInName } from './software';
+import { envToMap } from './words';
+
+/** Where a fact comes from, the strongest source first. */
+export type FactSource =
+  | { readonly kind: 'description' | 'manager' | 'registry' }
+  | { readonly kind: 'dockerfile'; readonly path: string; readonly line: number }
+  | { readonly kind: 'catalogue' }
+  /** Only a hint: `image` is another tag, or an earlier image of the same tag. */
+  | { readonly kind: 'other-tag'; readonly image: string }
+  /** The last part of the image's name is that of known software, as in `acme/postgres`. */
+  | { readonly kind: 'name' };
+
+export interface Fact<T> {
+  readonly value: T;
+  readonly source: FactSource;
+}
+
+export interface Programs {
+  readonly names: ReadonlySet<string>;
+  /** False if the image may have more, so that a missing program is only a doubt. */
+  readonly isComplete: boolean;
+}
+
+/** An absent fact is unknown. */
+export interface ImageFacts {
+  /** The server in the image: `postgres` for `pgvector/pgvector`, `nginx` for an own image that is built on it. */
+  readonly family?: Fact<string>;
+  readonly role?: Fact<Role>;
+  /** The version of that server, as precisely as it is known. */
+  readonly version?: Fact<string>;
+  /** The major version of a server that can refuse the files of another one. */
+  readonly dataVersion?: Fact<string>;
+  /** The TCP ports. The list is never empty. */
+  readonly ports?: Fact<readonly number[]>;
+  readonly dataFolders?: Fact<readonly string[]>;
+  /** The files and folders from which the server reads its settings. */
+  readonly settingsFiles?: Fact<readonly string[]>;
+  readonly user?: Fact<string>;
+  readonly healthCheck?: Fact<HealthConfig>;
+  /** The image's own variables, as `NAME=value`. */
+  readonly variables?: Fact<readonly string[]>;
+  readonly programs?: Fact<Programs>;
+  /** What the catalogue knows about the family. It is empty for an unknown one. */
+  readonly software: Software;
+  /** The proxy or tunnel that a part of the name suggests, if no source knows the family. */
+  readonly resembles?: Software;
+  /** The image as the simulation runs it. It is absent for an invalid name. */
+  readonly definition?: ImageDefinition;
+}
+
+/** What one source says. */
+interface Witness {
+  readonly says: Partial<ImageDefinition>;
+  /** Returns the source of the fact that a Dockerfile's instruction sets. */
+  readonly sourceOf: (instruction: string) => FactSource;
+  /** True for the image's whole configuration, in which a missing user or health check means that it has none. */
+  readonly isWhole?: boolean;
+}
+
+function witnessOfRecord({ name, source, config, dockerfile, isHint }: MatchedRecord): Witness {
+  const says = readConfiguration(config);
+  if (isHint) return { says, sourceOf: () => ({ kind: 'other-tag', image: name }) };
+  if (source !== 'dockerfile') return { says, sourceOf: () => ({ kind: source }), isWhole: true };
+
+  const { path = 'Dockerfile', lines = {} } = dockerfile ?? {};
+  return { says, sourceOf: (instruction) => ({ kind: source, path, line: lines[instruction] ?? lines.FROM ?? 1 }) };
+}
+
+/** Returns the source of the fields that an image's definition has without the user's description. */
+function ownSourceOf({ steps, records = [] }: ImageDefinition): FactSource {
+  // An image that a simulated engine has built or loaded is that engine's own.
+  if (steps) return { kind: 'manager' };
+  const build = records.find(({ dockerfile, isHint }) => dockerfile && !isHint);
+  return build ? witnessOfRecord(build).sourceOf('FROM') : { kind: 'catalogue' };
+}
+
+function witnessesOf(definition: ImageDefinition): Witness[] {
+  const { described = {}, records = [], behaviour, unknown } = definition;
+  // A catalogue entry may know better where its server listens than its EXPOSE does.
+  const listens = unknown || definition.steps ? undefined : behaviour.listens?.map(String);
+  const own = { ...definition, ...(listens && { exposedPorts: listens }) };
+
+  return [
+    { says: described, sourceOf: () => ({ kind: 'description' }) },
+    ...records.filter(({ isHint }) => !isHint).map(witnessOfRecord),
+    ...(unknown ? [] : [{ says: own, sourceOf: () => ownSourceOf(definition) }]),
+    ...records.filter(({ isHint }) => isHint).map(witnessOfRecord),
+  ];
+}
+
+type Read<T> = (says: Witness['says'], witness: Witness) => T | undefined;
+
+function firstFact<T>(witnesses: readonly Witness[], instruction: string, read: Read<T>): Fact<T> | undefined {
+  for (const witness of witnesses) {
+    const value = read(witness.says, witness);
+    if (value !== undefined) return { value, source: witness.sourceOf(instruction) };
+  }
+  return undefined;
+}
+
+function tcpPortsOf({ exposedPorts = [] }: Witness['says']): number[] | undefined {
+  const ports = tcpPortsIn(exposedPorts);
+  return ports.length > 0 ? ports : undefined;
+}
+
+function healthCheckOf(witnesses: readonly Witness[]): Fact<HealthConfig> | undefined {
+  const none: HealthConfig = { Test: ['NONE'] };
+  const fact = firstFact(
+    witnesses,
+    'HEALTHCHECK',
+    (says, { isWhole }) => says.healthcheck ?? (isWhole ? none : undefined),
+  );
+  return fact?.value.Test?.[0] === 'NONE' ? undefined : fact;
+}
+
+/** Recognizes a server by the program that an image starts, directly or through an entrypoint script. */
+const startedSoftware = ({ entrypoint = [], command = [] }: Witness['says']): Software | undefined =>
+  softwareByProgram(entrypoint[0] ?? '') ?? softwareByProgram(command[0] ?? '');
+
+function softwareOf(
+  definition: ImageDefinition,
+  witnesses: readonly Witness[],
+  tag: string,
+): Fact<Software> | undefined {
+  const { name, software, described, records = [] } = definition;
+  const isDescribed = described?.software !== undefined;
+  if (software) return { value: software, source: isDescribed ? { kind: 'description' } : ownSourceOf(definition) };
+
+  const listed = listedSoftware(name, tag);
+  if (listed) return { value: listed, source: { kind: 'catalogue' } };
+
+  // A catalogue entry without `software` is none of the known servers, even if it starts one of their programs.
+  const named = softwareByName(name, tag);
+  const started = records.length > 0 || definition.steps ? firstFact(witnesses, 'CMD', startedSoftware) : undefined;
+  if (started && started.value.family !== named?.family) return started;
+  return named && { value: named, source: started?.source ?? { kind: 'name' } };
+}
+
+function versionOf({ value, source }: Fact<Software>, witnesses: readonly Witness[]): Fact<string> | undefined {
+  const { versionVariable = '', version } = value;
+  const recorded = firstFact(
+    witnesses.filter(({ isWhole }) => isWhole),
+    'ENV',
+    ({ env }) => versionIn(envToMap(env).get(versionVariable) ?? ''),
+  );
+  return recorded ?? (version === undefined ? undefined : { value: version, source });
+}
+
+function familyFacts(known: Fact<Software>, witnesses: readonly Witness[]): Partial<ImageFacts> {
+  const { family, role, settingsFiles, traits } = known.value;
+  const { source } = known;
+  const version = versionOf(known, witnesses);
+  const isVersioned = version && traits?.includes('versioned-data');
+
+  return {
+    family: family === undefined ? undefined : { value: family, source },
+    role: role && { value: role, source },
+    settingsFiles: settingsFiles && { value: settingsFiles, source },
+    version,
+    dataVersion: isVersioned ? { value: version.value.split('.')[0] ?? '', source: version.source } : undefined,
+  };
+}
+
+function programsOf(definition: ImageDefinition): Fact<Programs> | undefined {
+  const { described, anyTool, hasOtherTools } = definition;
+  if (anyTool) return undefined;
+
+  const source: FactSource = described?.tools ? { kind: 'description' } : ownSourceOf(definition);
+  return { value: { names: imageContents(definition).tools, isComplete: !hasOtherTools }, source };
+}
+
+function readFacts(definition: ImageDefinition, tag: string): ImageFacts {
+  const witnesses = witnessesOf(definition);
+  const software = softwareOf(definition, witnesses, tag);
+
+  return {
+    ...(software && familyFacts(software, witnesses)),
+    ports: firstFact(witnesses, 'EXPOSE', tcpPortsOf),
+    dataFolders: firstFact(witnesses, 'VOLUME', ({ volumes }) => volumes),
+    user: firstFact(witnesses, 'USER', ({ user }, { isWhole }) => user ?? (isWhole ? 'root' : undefined)),
+    healthCheck: healthCheckOf(witnesses),
+    variables: firstFact(witnesses, 'ENV', ({ env }) => env),
+    // Listing a base system's programs takes time, and few callers ask.
+    get programs() {
+      return programsOf(definition);
+    },
+    software: software?.value ?? {},
+    resembles: software ? undefined : softwareInName(definition.name),
+    definition,
+  };
+}
+
+interface Lookup {
+  readonly registry: Registry;
+  readonly facts: Map<string, ImageFacts>;
+}
+
+const lookups = new Map<string | undefined, Lookup>();
+const maxLookups = 8;
+const maxNames = 5_000;
+
+function lookupFor(images: string | undefined): Lookup {
+  const known = lookups.get(images);
+  if (known && known.facts.size < maxNames) return known;
+
+  if (lookups.size >= maxLookups) lookups.clear();
+  const lookup = { registry: new Registry({ images: parseCatalogue(images ?? '') }), facts: new Map() };
+  lookups.set(images, lookup);
+  return lookup;
+}
+
+/** Reads a name whose tag or account may still be a variable without a value. */
+function referenceOf(image: string): Reference | undefined {
+  const untagged = image.replace(/[:@][^/]*$/, '');
+  const name = [image, untagged, `unknown/${untagged.split('/').at(-1)}`].find(isImageReference);
+  return name === undefined ? undefined : parseReference(name);
+}
+
+const factsOfDefinitions = new WeakMap<ImageDefinition, ImageFacts>();
+
+/**
+ * Returns what is known about an image. `image` is its name, or the definition of a simulated container. `images` is
+ * the text of the images file, with the records that `withImageRecords` added.
+ */
+export function imageFacts(image: string | ImageDefinition | undefined, images?: string): ImageFacts {
+  if (typeof image === 'object') {
+    const facts = factsOfDefinitions.get(image) ?? readFacts(image, '');
+    factsOfDefinitions.set(image, facts);
+    return facts;
+  }
+
+  const name = image ?? '';
+  const { registry, facts } = lookupFor(images);
+  const cached = facts.get(name);
+  if (cached) return cached;
+
+  const reference = referenceOf(name);
+  const found = reference ? readFacts(registry.definitionOf(reference), reference.tag ?? '') : { software: {} };
+  facts.set(name, found);
+  return found;
+}
+
+export const hasTrait = ({ software }: ImageFacts, trait: Trait): boolean => software.traits?.includes(trait) ?? false;
+
+/** Returns the software in an image, or else the proxy or tunnel that its name suggests. */
+export const likelySoftware = ({ software, resembles }: ImageFacts): Software => resembles ?? software;
+
+/** Returns true if the simulated registry refuses a name, as it does for `ngnix` and `nginx:broken`. */
+export const isMissingImage = (image: string, images?: string): boolean =>
+  isImageReference(image) && lookupFor(images).registry.known(parseReference(image)) === undefined;

@@ -1,0 +1,86 @@
+// What an image says about itself: its configuration, from an engine, a registry or its Dockerfile.
+import { isRecord } from '../../../formats/collections';
+import type { Reference } from '../../../formats/reference';
+import { isImageReference, parseReference } from '../../../formats/reference';
+import { stringsInArray } from './image-configuration';
+
+/** What a Dockerfile says beyond the image's configuration. */
+export interface DockerfileFacts {
+  /** The Dockerfile's path, as messages show it. */
+  readonly path: string;
+  /** The line of the last instruction of each kind, such as `EXPOSE`. */
+  readonly lines: Readonly<Record<string, number>>;
+  /** The image on which the last stage is based. It is absent if it rests on a variable without a value. */
+  readonly base?: string;
+  /** The copied settings by their paths in the image. A file that couldn't be read has the text `assumedText`. */
+  readonly files: Readonly<Record<string, string>>;
+  /** The words of the steps that may have added a program of that name. */
+  readonly added: readonly string[];
+  /** True if a step may have added programs that it doesn't name. */
+  readonly addsUnnamed: boolean;
+}
+
+export interface ImageRecord {
+  /** The image's name. Without a tag, it stands for every tag. */
+  readonly name: string;
+  readonly source: 'manager' | 'registry' | 'dockerfile';
+  readonly digest?: string;
+  /** The image's `Config`, as `docker image inspect` prints it. A Dockerfile's has only what its own lines set. */
+  readonly config: object;
+  readonly dockerfile?: DockerfileFacts;
+}
+
+/** A record of an image's repository. A hint is about another tag, or about an earlier image of the same tag. */
+export interface MatchedRecord extends ImageRecord {
+  readonly isHint: boolean;
+}
+
+const sources = ['manager', 'registry', 'dockerfile'] as const;
+
+function readDockerfileFacts({ path, lines, base, files, added, addsUnnamed }: Record<string, unknown>) {
+  const entriesOf = (value: unknown, type: string) =>
+    Object.entries(isRecord(value) ? value : {}).filter(([, item]) => typeof item === type);
+
+  return {
+    path: String(path),
+    lines: Object.fromEntries(entriesOf(lines, 'number')),
+    ...(typeof base === 'string' && isImageReference(base) && { base }),
+    files: Object.fromEntries(entriesOf(files, 'string')),
+    added: stringsInArray(added),
+    addsUnnamed: addsUnnamed === true,
+  } as DockerfileFacts;
+}
+
+/** Checks a stored record. Returns undefined unless it has an image's name and a known source. */
+export function readImageRecord(value: unknown): ImageRecord | undefined {
+  if (!isRecord(value)) return undefined;
+  const { name, digest, config, dockerfile } = value;
+  const source = sources.find((known) => known === value.source);
+  if (typeof name !== 'string' || !isImageReference(name) || !source) return undefined;
+
+  return {
+    name,
+    source,
+    ...(typeof digest === 'string' && { digest }),
+    config: isRecord(config) ? config : {},
+    ...(isRecord(dockerfile) && { dockerfile: readDockerfileFacts(dockerfile) }),
+  };
+}
+
+function isAbout(record: ImageRecord, { tag, digest }: Reference): boolean {
+  const own = parseReference(record.name);
+  const ownDigest = record.digest ?? own.digest;
+  if (digest !== undefined && ownDigest !== undefined) return digest === ownDigest;
+
+  const isForEveryTag = record.source === 'dockerfile' && record.name === own.repository;
+  return isForEveryTag || (tag !== undefined && tag === own.tag);
+}
+
+/** Returns what the records of an image's repository say about that image, the strongest first. */
+export function matchRecords(records: readonly ImageRecord[], reference: Reference): MatchedRecord[] {
+  const strength = ({ isHint, source }: MatchedRecord) => Number(isHint) * sources.length + sources.indexOf(source);
+
+  return records
+    .map((record) => ({ ...record, isHint: !isAbout(record, reference) }))
+    .sort((a, b) => strength(a) - strength(b));
+}
