@@ -420,6 +420,16 @@ const observed = {
     (connection: Message, cause: Message) => say('{0} fails. {1}', [connection], [cause]),
     say('Correct the host name, the port or the networks.'),
   ),
+  'old-task': entry(
+    (service: string, node: string) =>
+      say('An old task of {0} still runs on {1} beside its replacement, so both may answer requests.', service, node),
+    say('Update the service without a change. The swarm then stops the old task.'),
+  ),
+  'proxy-stopped': entry(
+    (container: string) =>
+      say("The proxy {0} isn't running, and no other proxy runs. The sites behind it don't answer.", container),
+    say('Start the container on the manager. If it stops again, read its log.'),
+  ),
   'runs-nowhere': entry(
     (service: string) => say('The global service {0} runs nowhere: no node meets its constraints.', service),
     say('Change the constraint, or add a node that meets it.'),

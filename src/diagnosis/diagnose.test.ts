@@ -94,7 +94,11 @@ describe('the diagnosis of a failing service', () => {
       { script: 'sleep 9999', container: { Healthcheck } },
       /^error unhealthy.*app fails.*Health check: false/,
     ],
-    ['a failing health check and exit code 0', { container: { Healthcheck } }, /^error unhealthy.*probably/],
+    [
+      'a failing health check and exit code 0',
+      { container: { Healthcheck } },
+      /^error unhealthy.*fails, so.*health check failed without output/,
+    ],
     [
       'a missing bind mount source',
       { ...global, container: { Mounts: [{ Type: 'bind', Source: '/no such', Target: '/x' }] } },

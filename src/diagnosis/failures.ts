@@ -56,6 +56,18 @@ export function failuresByEnd(
   };
 }
 
+const exitInError = /exit \((-?\d+)\)/;
+
+export const exitStatusOf = ({ Status }: Task): number =>
+  Number(exitInError.exec(Status.Err ?? '')?.[1] ?? Status.ContainerStatus?.ExitCode);
+
+/** Returns the memory limit of a task that was killed, unless the engine killed it for its health check. */
+export function exceededLimitOf(task: Task): number | undefined {
+  const isKilled =
+    exitStatusOf(task) === 137 && task.Status.State === 'failed' && !task.Status.Err?.includes('unhealthy');
+  return isKilled ? task.Spec.Resources?.Limits?.MemoryBytes : undefined;
+}
+
 /** Returns the short reason for a service that exits repeatedly. */
 export const exitsWith = (status: number, { count, mayBeMore }: Pick<Failures, 'count' | 'mayBeMore'>): Message =>
   mayBeMore ? say('exits with {0}, {1} times or more', status, count) : say('exits with {0}, {1} times', status, count);
@@ -92,12 +104,28 @@ const signs = [
 export const showsError = (log: readonly string[]): boolean =>
   log.some((line) => signs.some((sign) => sign.test(line)));
 
+const stackFrame = /^\s+(at|File) /;
+/** Python prints a line of source code below each frame. */
+const pythonFrame = /^\s+File "/;
+const indented = /^\s/;
+/** Matches a property of a printed error object, such as `  severity: 'FATAL',`. */
+const property = /^\s+(?:[a-z_$][\w$]*|'[^']*'|"[^"]*"|\[[\w()]+\]): /;
+
 export function errorLine(log: readonly string[]): string | undefined {
   // Skip the frames of a stack trace, whose names often contain "Error".
-  const lines = log
-    .filter((line) => !/^\s+(at|File) /.test(line))
-    .map((line) => line.trim())
-    .filter(Boolean);
-  const line = signs.map((sign) => lines.findLast((candidate) => sign.test(candidate))).find(Boolean) ?? lines.at(-1);
-  return line && line.length > 300 ? `${line.slice(0, 300)}…` : line;
+  const lines = log.filter((line) => line.trim() && !stackFrame.test(line));
+  const isDetail = (line: string, index: number) =>
+    property.test(line) || (indented.test(line) && pythonFrame.test(log[index - 1] ?? ''));
+  const statements = log.filter((line, index) => !stackFrame.test(line) && !isDetail(line, index));
+
+  const line = clearestError(statements) ?? clearestError(lines) ?? lines.at(-1);
+  return line && shortLogLine(line);
+}
+
+const clearestError = (lines: readonly string[]): string | undefined =>
+  signs.map((sign) => lines.findLast((line) => sign.test(line))).find(Boolean);
+
+export function shortLogLine(line: string): string {
+  const text = line.trim();
+  return text.length > 300 ? `${text.slice(0, 300)}…` : text;
 }

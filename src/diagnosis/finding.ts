@@ -2,6 +2,7 @@ import type { Node, Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import type { FindingCode } from './causes';
+import type { Repair } from './repair';
 
 /** `error`: something doesn't work. `warning`: it works in part, or will stop working. `note`: a risk. */
 export type Severity = 'error' | 'warning' | 'note';
@@ -26,6 +27,8 @@ export interface Finding<Code extends string = string> {
   readonly fix: Message;
   /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */
   readonly command?: string | undefined;
+  /** The change that the fix makes, if it moves or replaces tasks. A copy has to try it before a report prints it. */
+  readonly repair?: Repair | undefined;
   /** True if a rollback may help, but only the user knows whether the previous version worked. */
   readonly mayRollBack?: boolean;
   /** The image that the fix suggests in place of a mistyped one. */

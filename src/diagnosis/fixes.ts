@@ -10,14 +10,17 @@ import type { Finding } from './finding';
 import { hostnameOf, shortList } from './finding';
 import { hadContainer, isFirstTask } from './history/tasks';
 import { isGlobal, isJob, runsNow, sharesDataInUpdates, stackOf, takesTasks } from './observation';
+import type { Repair, SpecEdit } from './repair';
 import type { ServiceView } from './slots';
 import { nodeMeetsConstraints } from './slots';
 
-export type Advice = Pick<Finding, 'fix' | 'command'>;
+export type Advice = Pick<Finding, 'fix' | 'command' | 'repair'>;
 
 /** One change of a service's spec, for `docker service update` and for a stack file. */
 export interface SpecChange {
   readonly flags: string;
+  /** The same change as data. Absent if the user has to choose a value. */
+  readonly edit?: SpecEdit;
   /** The key in a stack file, such as `deploy.update_config.order`. */
   readonly key: string;
   /** The key's new value. Absent if the user has to choose it. */
@@ -62,17 +65,27 @@ export const localSources = (service: Service): string[] => sourcesIn(service, [
 export const hasNeverStarted = ({ service, slots }: ServiceView): boolean =>
   slots.every(({ tasks }) => tasks.some((task) => isFirstTask(task, service)) && !tasks.some(hadContainer));
 
+const updateRepair = ({ name }: ServiceView, advice: Message, edit: SpecEdit | undefined): Repair | undefined =>
+  edit && { service: name, step: { kind: 'update', edit }, advice };
+
+/** Extends a fix with an update that changes nothing. It replaces only the tasks that are out of date. */
+export const resendFix = (view: ServiceView, fix: Message): Advice => ({
+  fix,
+  command: `docker service update ${view.name}`,
+  repair: updateRepair(view, fix, {}),
+});
+
 /**
  * Extends a fix with a `docker service update` that replaces tasks. If a new task could start away from its data, the
  * command also constrains the service to the node with that data. Without one such node, there is no command.
  */
-function replaceTasks(view: ServiceView, fix: Message, flags: string): Advice {
+function replaceTasks(view: ServiceView, fix: Message, { flags, edit }: Pick<SpecChange, 'flags' | 'edit'>): Advice {
   const { service, name, history, swarm } = view;
   const data = shortList(localSources(service));
   const constraints = service.Spec.TaskTemplate.Placement?.Constraints;
   const allowed = (swarm.nodes ?? []).filter((node) => nodeMeetsConstraints(constraints, node));
   if (!data || isGlobal(service) || allowed.length === 1 || hasNeverStarted(view))
-    return { fix, command: `docker service update ${flags} ${name}` };
+    return { fix, command: `docker service update ${flags} ${name}`, repair: updateRepair(view, fix, edit) };
 
   const used = new Set(history.tasks.filter(hadContainer).map(({ NodeID }) => NodeID));
   const home = allowed.find((node) => used.has(node.ID) && takesTasks(node));
@@ -85,13 +98,15 @@ function replaceTasks(view: ServiceView, fix: Message, flags: string): Advice {
       ),
     };
 
-  const constraint = quoteIfNeeded(`node.hostname==${hostnameOf(home)}`);
+  const constraint = `node.hostname==${hostnameOf(home)}`;
+  const keepData = say('Keep the service on {0}, which has its data in {1}.', hostnameOf(home), data);
   return {
     fix: joinSentences(
       fix,
       say('The constraint keeps the service on {0}, which has the service’s data in {1}.', hostnameOf(home), data),
     ),
-    command: `docker service update ${flags} --constraint-add ${constraint} ${name}`,
+    command: `docker service update ${flags} --constraint-add ${quoteIfNeeded(constraint)} ${name}`,
+    repair: updateRepair(view, joinSentences(fix, keepData), edit && { ...edit, addsConstraint: constraint }),
   };
 }
 
@@ -99,12 +114,16 @@ function replaceTasks(view: ServiceView, fix: Message, flags: string): Advice {
  * Extends a fix with a change of the service's spec. For a service of a stack, advises editing the stack file, because
  * the next deployment would undo a command. For any other service, returns the command and names its side effects.
  */
-export function changeFix(view: ServiceView, fix: Message, { flags, key, value, effect, pins }: SpecChange): Advice {
+export function changeFix(view: ServiceView, fix: Message, change: SpecChange): Advice {
+  const { flags, key, value, effect, pins } = change;
   const { service, name } = view;
+  const repair = updateRepair(view, fix, change.edit);
   const stack = stackOf(service);
   if (stack === undefined) {
     const text = joinSentences(fix, say('The change can replace all tasks of {0}.', name), effect);
-    return pins ? { fix: text, command: `docker service update ${flags} ${name}` } : replaceTasks(view, text, flags);
+    return pins
+      ? { fix: text, command: `docker service update ${flags} ${name}`, repair }
+      : replaceTasks(view, text, change);
   }
 
   const inFile = name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;
@@ -112,12 +131,15 @@ export function changeFix(view: ServiceView, fix: Message, { flags, key, value, 
     value === undefined
       ? say('In the stack file, change {0} of {1}, and run a plan before you deploy.', key, inFile)
       : say('In the stack file, set {0} of {1} to {2}, and run a plan before you deploy.', key, inFile, value);
-  return { fix: joinSentences(fix, edit, effect), command: planCommand(stack) };
+  return { fix: joinSentences(fix, edit, effect), command: planCommand(stack), repair };
 }
 
-/** Returns the spec change that sets the update order to `stop-first`. `flags` are extra options for the command. */
-export const stopFirst = (flags: string): SpecChange => ({
+export const forced = { flags: '--force', edit: { isForced: true } } as const;
+
+/** Adds the update order `stop-first` to a change. */
+export const stopFirst = ({ flags, edit }: Pick<SpecChange, 'flags' | 'edit'>): SpecChange => ({
   flags: `--update-order stop-first ${flags}`,
+  edit: { ...edit, stopsFirst: true },
   key: 'deploy.update_config.order',
   value: 'stop-first',
   effect: say('With this setting, each replica is down while its task is replaced.'),
@@ -127,22 +149,24 @@ export const stopFirst = (flags: string): SpecChange => ({
 export function restartFix(view: ServiceView, fix: Message): Advice {
   const { service, slots, swarm } = view;
   if (isJob(service))
-    return replaceTasks(view, joinSentences(fix, say('This change makes the whole job run again.')), '--force');
+    return replaceTasks(view, joinSentences(fix, say('This change makes the whole job run again.')), forced);
 
   const isRunning = slots.some(({ tasks }) => tasks.some((task) => runsNow(task, swarm)));
   if (!isRunning || !sharesDataInUpdates(service))
     return replaceTasks(
       view,
       joinSentences(fix, isRunning && say("This change also replaces the service's running tasks.")),
-      '--force',
+      forced,
     );
 
-  const change = changeFix(view, fix, stopFirst('--force'));
+  const change = changeFix(view, fix, stopFirst(forced));
   if (stackOf(service) === undefined) return change;
 
-  const { fix: text, command } = replaceTasks(view, change.fix, '--force');
+  const { edit } = stopFirst(forced);
+  const { fix: text, command, repair } = replaceTasks(view, change.fix, { flags: forced.flags, edit });
   return {
     ...change,
+    repair,
     fix: joinSentences(text, command !== undefined && say('After the deployment, run: {0}', command)),
   };
 }
@@ -163,6 +187,7 @@ export function unpinFix(view: ServiceView, fix: Message, constraint: string): A
     };
   return changeFix(view, fix, {
     flags: `--constraint-rm ${quoteIfNeeded(constraint)}`,
+    edit: { removesConstraint: constraint },
     key: 'deploy.placement.constraints',
     effect: say(
       "Without the constraint {0}, the service's tasks may run on any node that meets the other constraints.",

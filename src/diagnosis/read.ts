@@ -1,9 +1,11 @@
 import type { NetworkResource, Node, Service, Swarm, SystemInfo, Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { isBrokenAnswer, refusalOf } from '../client/transport';
+import { shownOutput } from '../formats/credentials';
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
+import { errorLine } from './failures';
 import { verbatim } from './finding';
 import { withMemory } from './history/memory';
 import { taskCredentialContext } from './known';
@@ -105,12 +107,25 @@ export async function readObservation(
   const tasks = services && (await attempt('docker service ps SERVICE', get<Task[]>('/tasks')));
 
   const logs = new Map<string, readonly string[]>();
+  const failedChecks = new Map<string, string>();
   const trustRoot = cluster?.TLSInfo?.TrustRoot ?? self?.Cluster?.TLSInfo?.TrustRoot;
   const now = time || latestChange([...(nodes ?? []), ...(tasks ?? [])]);
   // The default bridge's creation time is the engine's start time, because an engine recreates that bridge at each
   // start.
   const started = listed?.find(({ Name }) => Name === 'bridge')?.Created;
-  const read: Observation = { now, started, self, trustRoot, nodes, services, tasks, networks, logs, unread };
+  const read: Observation = {
+    now,
+    started,
+    self,
+    trustRoot,
+    nodes,
+    services,
+    tasks,
+    networks,
+    logs,
+    failedChecks,
+    unread,
+  };
   const swarm = earlier && tasks ? withMemory(earlier, read) : read;
   const crashed = (services ?? [])
     .filter(counts ?? (() => true))
@@ -142,8 +157,32 @@ export async function readObservation(
       );
     const lines = (await log(task)) ?? (other && (await log(other)));
     if (lines) logs.set(task.ID, lines);
+
+    const output = await withTimeout(listTimeout / 3, () => failedCheckOf(client, task, swarm), signal).catch(
+      () => undefined,
+    );
+    if (output !== undefined) failedChecks.set(task.ID, output);
   });
   return swarm;
+}
+
+/** Returns the output of the health check that failed last in a task's container, or in a like one on the manager. */
+async function failedCheckOf(client: EngineClient, task: Task, swarm: Observation): Promise<string | undefined> {
+  // A task that has crashed didn't end by its health check.
+  if (task.Status.State === 'failed' && !task.Status.Err?.includes('unhealthy')) return undefined;
+
+  const local = [task, ...(tasksByService(swarm).get(task.ServiceID) ?? [])].find(
+    ({ NodeID, Status, Spec }) =>
+      NodeID === swarm.self?.NodeID && Status.State === task.Status.State && sameSpec(Spec, task.Spec),
+  );
+  const id = local?.Status.ContainerStatus?.ContainerID;
+  if (!id) return undefined;
+
+  const check = (await client.containers.inspect(id)).State.Health?.Log.at(-1);
+  if (!check?.ExitCode) return undefined;
+
+  const lines = check.Output.split('\n').map((line) => shownOutput(line, taskCredentialContext(task, swarm)));
+  return errorLine(lines) ?? '';
 }
 
 /** Returns the latest `UpdatedAt`, as a substitute when the engine's time is unknown. */

@@ -130,7 +130,7 @@ describe("the cause and the fix in a service's finding", () => {
     expect(await found(swarm)).toMatch(pattern);
   });
 
-  it('the diagnosis suggests no rollback if the previous spec failed too, or its tasks were pruned', async () => {
+  it('the diagnosis suggests no rollback if the previous spec failed too, and a cautious one once its tasks are pruned', async () => {
     const swarm = await testSwarm();
     await swarm.create('app', { script: 'exit 1' });
     await swarm.pass(20);
@@ -138,6 +138,6 @@ describe("the cause and the fix in a service's finding", () => {
     await swarm.pass(10);
     expect(await found(swarm)).toMatch(/^error update-paused.*previous version failed too.*\$ undefined$/);
     await swarm.pass(60);
-    expect(await found(swarm)).toMatch(/^error update-paused.*task history doesn't show whether.*\$ undefined$/);
+    expect(await found(swarm)).toMatch(/^error update-paused.*couldn't confirm.*\$ docker service rollback app$/);
   });
 });

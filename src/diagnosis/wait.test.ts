@@ -177,7 +177,7 @@ describe('the grace period of a failing service in a deployment wait', () => {
     [
       "a task in its health check's start period hasn't failed yet",
       [course('app', { task: checked }, crashesUntil(10, { starts: 100 }))],
-      'well 122',
+      'well 121',
     ],
     [
       'a task that crashes at the end of its start period fails',

@@ -16,6 +16,7 @@ import { connectionsIn, fullReport, readForReport } from '../trials/doctor/exami
 import { reportData, reportMarkdown, reportText } from '../trials/doctor/formats';
 import type { Report } from '../trials/doctor/report';
 import { reportOfSnapshot, withFailure, withoutIgnored, withProbe, withWhatIf } from '../trials/doctor/report';
+import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import { whatIf } from '../trials/doctor/what-if';
 import { parseDurationOption } from './arguments';
 import { waitWithProgress } from './doctor-wait';
@@ -23,13 +24,14 @@ import { readIgnoredCodes } from './explain/codes';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
+import { paletteOf } from './palette';
 import { clusterOf, withSwarm, withWritableSwarm } from './real-swarm';
 import { isUsageError, printError, UsageError } from './usage';
 
 type Values = OptionValues<'doctor'>;
 
 const printers = {
-  text: reportText,
+  text: (report: Report) => reportText(report, paletteOf()),
   markdown: reportMarkdown,
   json: (report: Report) => `${JSON.stringify(reportData(report), null, 2)}\n`,
 };
@@ -86,7 +88,9 @@ async function examine(values: Values, stack: string | undefined): Promise<Repor
   useShellLibrary();
   if (values.cluster !== undefined) {
     const cluster = (await clusterOf(values))!;
-    const report = reportOfSnapshot(cluster, stack, await connectionsIn({ cluster, stack, host: nodeTimers }));
+    const found = reportOfSnapshot(cluster, stack, await connectionsIn({ cluster, stack, host: nodeTimers }));
+    const findings = await withTriedRepairs({ findings: found.findings, cluster, host: nodeTimers });
+    const report = { ...found, findings };
     return values['what-if'] ? addWhatIf(report, async () => cluster, stack) : report;
   }
   const swarm = await withSwarm(values, (client) => readForReport(client, { stack }));

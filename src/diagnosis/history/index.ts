@@ -2,9 +2,9 @@
 import type { Service, Task, TaskSpec } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
-import { minute, restartsAfterSuccess, taskLifetime } from '../ends';
+import { hasHealthCheck, minute, restartDelayOf, restartsAfterSuccess, taskLifetime } from '../ends';
 import type { Observation } from '../observation';
-import { isGlobal, isJob, stateSince, timeInState } from '../observation';
+import { isGlobal, isJob, millisecondsSince, stateSince, timeInState } from '../observation';
 import type { Run, Setting } from './outcome';
 import { durationOf, hasFailed, readRun } from './outcome';
 import { endedAsInRestart, isInterrupted, isLostInReboot } from './reboots';
@@ -208,6 +208,11 @@ class History {
     const crashes = recent.filter((task) => task.Status.State !== 'rejected');
     const [last, before] = crashes;
     if (!last || !before || (crashes.length === 2 && !areCrashLoop(last, before))) return [];
+
+    // A task that has passed its health check needs only to outlive the crashed ones, which may never have passed it.
+    const longest = Math.max(this.runOf(last).duration, this.runOf(before).duration);
+    const uptime = millisecondsSince(swarm, current.CreatedAt) - restartDelayOf(current);
+    if (hasHealthCheck(current.Spec) && uptime > 1.5 * longest) return [];
 
     const proof = Math.max(10_000, 1.5 * taskLifetime(last), 1.5 * taskLifetime(before));
     return timeInState(current, swarm) < proof ? crashes : [];

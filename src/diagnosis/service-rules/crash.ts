@@ -3,8 +3,9 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
 import { causeOf } from '../causes';
+import { hasHealthCheck } from '../ends';
 import type { Failures } from '../failures';
-import { exitsWith, failuresByEnd, showsError } from '../failures';
+import { exceededLimitOf, exitStatusOf, exitsWith, failuresByEnd, showsError } from '../failures';
 import { shortList } from '../finding';
 import type { Advice } from '../fixes';
 import { changeFix, restartFix, writtenSources } from '../fixes';
@@ -12,14 +13,17 @@ import { byID, nodeNameOf, runsNow, sharesDataInUpdates } from '../observation';
 import { buildTargets, imagePlatforms, nodePlatform } from '../platforms';
 import type { ServiceRule, ServiceView } from '../slots';
 import { hasSpec } from '../slots';
+import { returnedPeers } from './given-up';
 
 /** Finds tasks that exit with an error. */
 export const crash: ServiceRule = (view) => {
   const found = failuresByEnd('crashed', view);
   if (!found) return undefined;
   const { last, count, severity, evidence } = found;
-  const status = Number(/exit \((-?\d+)\)/.exec(last.Status.Err ?? '')?.[1] ?? last.Status.ContainerStatus?.ExitCode);
-  const limit = status === 137 ? last.Spec.Resources?.Limits?.MemoryBytes : undefined;
+  if (isHealthyAgain(last, view)) return undefined;
+
+  const status = exitStatusOf(last);
+  const limit = exceededLimitOf(last);
   return {
     ...(count > 1 ? causeOf('crash-loop', view.name, status, count) : causeOf('task-failed', view.name, status)),
     severity,
@@ -32,6 +36,7 @@ export const crash: ServiceRule = (view) => {
           say('The process was killed, probably at its memory limit of {0}. Raise the limit.', formatSize(limit)),
           {
             flags: `--limit-memory ${formatSize(2 * limit)}`,
+            edit: { memoryLimit: 2 * limit },
             key: 'deploy.resources.limits.memory',
             value: formatSize(2 * limit),
           },
@@ -39,6 +44,12 @@ export const crash: ServiceRule = (view) => {
       : adviceFor(found, status, view)),
   };
 };
+
+/** True if all tasks have passed their health check, and a dependency has come up since the last one crashed. */
+function isHealthyAgain(last: Task, view: ServiceView): boolean {
+  const arePassing = view.slots.every(({ current }) => hasHealthCheck(current.Spec) && runsNow(current, view.swarm));
+  return arePassing && returnedPeers(last, view).length > 0;
+}
 
 /** Chooses the fix for a crash. It points to the log only if the task has a log. */
 function adviceFor({ last, count }: Failures, status: number, view: ServiceView): Partial<Advice> {

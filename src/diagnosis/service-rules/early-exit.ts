@@ -15,6 +15,7 @@ import { exitsWith, failuresByEnd, taskEvidence } from '../failures';
 import { suggestsRepeats } from '../history/outcome';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
 import { isUnclear } from '../slots';
+import { healthCheckEvidence } from './unhealthy';
 
 /** Explains why an exit with 0 counts as a failure, if only the service's earlier tasks show that. */
 export function ranBeforeEvidence(task: Task, { service, history }: ServiceView): Message[] {
@@ -76,6 +77,15 @@ function unclearEnds({ name, history, slots, swarm }: ServiceView): Symptom | un
   const ends = slots.find(isUnclear)?.tasks.filter((task) => history.runOf(task).outcome === 'unclear') ?? [];
   const [last] = ends;
   if (!last) return undefined;
+
+  if (swarm.failedChecks?.has(last.ID))
+    return {
+      ...causeOf('unhealthy', name),
+      severity: ends.length > 1 ? 'error' : 'warning',
+      reason: say('unhealthy'),
+      evidence: [...healthCheckEvidence(last, swarm), ...taskEvidence(last, swarm)],
+      task: last.ID,
+    };
 
   return {
     code: 'exit-loop',

@@ -30,7 +30,7 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
     };
   const attempts = last.Spec.RestartPolicy?.MaxAttempts;
   if (!attempts || isJob(view.service)) return symptom;
-  const { fix, command } = restartFix(
+  const { fix, command, repair } = restartFix(
     view,
     joinSentences(
       symptom.fix,
@@ -38,15 +38,19 @@ export function withRestart(view: ServiceView, symptom: Symptom): Symptom {
     ),
   );
   return symptom.command
-    ? { ...symptom, fix: joinSentences(fix, command !== undefined && say('To restart the service, run: {0}', command)) }
-    : { ...symptom, fix, command };
+    ? {
+        ...symptom,
+        repair,
+        fix: joinSentences(fix, command !== undefined && say('To restart the service, run: {0}', command)),
+      }
+    : { ...symptom, fix, command, repair };
 }
 
 /**
  * Returns the services that a crashed task's settings or log mention, and whose tasks all started after the crashed
  * task.
  */
-function returnedPeers(last: Task, { service, swarm }: ServiceView): Service[] {
+export function returnedPeers(last: Task, { service, swarm }: ServiceView): Service[] {
   if (!last.Status.ContainerStatus?.ContainerID || last.Status.ContainerStatus.ExitCode === 137) return [];
   return peersUsedBy(service, last.ID, swarm).filter(({ ID }) => {
     const running = (tasksByService(swarm).get(ID) ?? []).filter((task) => runsNow(task, swarm));

@@ -7,6 +7,7 @@ import { earlyExit, prunedEnds } from './early-exit';
 import { withRestart } from './given-up';
 import { missingTasks, runsNowhere } from './missing-tasks';
 import { noAddress } from './no-address';
+import { oldTask } from './old-task';
 import { pending } from './pending';
 import { rejected } from './rejected';
 import { slowStart } from './slow-start';
@@ -22,6 +23,7 @@ const otherRules: readonly ServiceRule[] = [
   slowStart,
   missingTasks,
   runsNowhere,
+  oldTask,
 ];
 
 /**

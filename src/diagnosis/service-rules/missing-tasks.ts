@@ -70,6 +70,7 @@ export const missingTasks: ServiceRule = (view) => {
               ),
           {
             flags: `${sharesDataInUpdates(service) ? '--update-order stop-first ' : ''}--restart-condition any`,
+            edit: { alwaysRestarts: true, stopsFirst: sharesDataInUpdates(service) },
             key: 'deploy.restart_policy.condition',
             value: 'any',
           },

@@ -1,4 +1,5 @@
-import type { Task } from '../../api';
+import type { Node, Task } from '../../api';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatCpus, formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
@@ -7,18 +8,19 @@ import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../simul
 import type { Requirements } from '../../simulation/swarm/scheduler/requirements';
 import { causeOf } from '../causes';
 import { hostnameOf, shortList, verbatim } from '../finding';
-import type { SpecChange } from '../fixes';
+import type { Advice, SpecChange } from '../fixes';
 import { changeFix, localSources, unpinFix, writtenSources } from '../fixes';
 import { hadContainer } from '../history/tasks';
 import { labelCommand, lostLabels, successorOf } from '../nodes';
 import { byID, isDown, nodeNameOf } from '../observation';
 import { buildTargets, imagePlatforms } from '../platforms';
+import type { NodeChange } from '../repair';
 import type { Candidate } from '../room';
 import { candidatesFor, suitsWhenEmpty } from '../room';
 import type { ServiceRule, ServiceView, Slot, Symptom } from '../slots';
 import { isLive, nodeMeetsConstraints } from '../slots';
 
-type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'cause' | 'evidence'>>;
+type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'repair' | 'cause' | 'evidence'>>;
 
 /** Finds tasks for which the scheduler has no node. */
 export const pending: ServiceRule = (view) => {
@@ -60,7 +62,9 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
     if (!successor || labels.length === 0) continue;
     return {
       reason: say('{0} has lost its labels', hostnameOf(node)),
-      fix: say('Add the labels to the rejoined node again.'),
+      ...nodeFix(view, say('Add the labels to the rejoined node again.'), successor, {
+        Labels: { ...node.Spec.Labels, ...successor.Spec.Labels },
+      }),
       command: labelCommand(labels, successor),
       cause: node.ID,
     };
@@ -91,7 +95,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
     return node.Status.State === 'ready'
       ? {
           reason,
-          fix: say('Set the availability of {0} to active.', hostname),
+          ...nodeFix(view, say('Set the availability of {0} to active.', hostname), node, { Availability: 'active' }),
           command: `docker node update --availability active ${quoteIfNeeded(hostname)}`,
         }
       : { reason, fix: say('Start the node {0} and its engine.', hostname), cause: node.ID };
@@ -122,6 +126,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
       reason,
       ...changeFix(view, say('Allow more replicas per node, or add a node.'), {
         flags: `--replicas-max-per-node ${value}`,
+        edit: { maxReplicas: value },
         key: 'deploy.placement.max_replicas_per_node',
         value,
       }),
@@ -129,6 +134,10 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
   }
   const short = candidates.filter((candidate) => candidate.failed.size === 1 && candidate.failed.has('Resource'));
   return shortage(task, needs, short, view) ?? other;
+}
+
+function nodeFix({ name }: ServiceView, fix: Message, { ID }: Node, change: NodeChange): Advice {
+  return { fix, repair: { service: name, step: { kind: 'node', nodeID: ID, change }, advice: fix } };
 }
 
 function unmetConstraint(all: readonly string[], candidates: readonly Candidate[], view: ServiceView): Obstacle {
@@ -147,9 +156,11 @@ function unmetConstraint(all: readonly string[], candidates: readonly Candidate[
     return { reason, fix: say('Add the required label to a node, or remove the constraint.'), command: label('NODE') };
   const ran = view.slots.flatMap(({ tasks }) => tasks.find(hadContainer) ?? []);
   const homes = [...new Set(ran.map((task) => nodeNameOf(view.swarm, task)))];
+  const home = homes.length === 1 ? byID(view.swarm.nodes, ran[0]?.NodeID) : undefined;
+  const fix = say("Add the label to the node that has the data in {0}. The other nodes don't have that data.", data);
   return {
     reason,
-    fix: say("Add the label to the node that has the data in {0}. The other nodes don't have that data.", data),
+    ...(home ? nodeFix(view, fix, home, { Labels: { [key]: value ?? '' } }) : { fix }),
     command: label(homes.length === 1 ? homes[0]! : 'NODE'),
   };
 }

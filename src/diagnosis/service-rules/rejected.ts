@@ -151,6 +151,7 @@ function nameFix(image: string, fix: Message, view: ServiceView): Advice & Pick<
 
   const advice = changeFix(view, say('The image name is probably a typo for {0}.', meant), {
     flags: `--image ${quoteIfNeeded(meant)}`,
+    edit: { image: meant },
     key: 'image',
     value: meant,
   });

@@ -41,7 +41,7 @@ export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
     // Show the health check as evidence, because a task stays "starting" until that check passes.
     ...(State === 'starting'
       ? {
-          evidence: [healthCheckEvidence(task), ...taskEvidence(task, swarm)],
+          evidence: [...healthCheckEvidence(task, swarm), ...taskEvidence(task, swarm)],
           task: task.ID,
           fix: say("The task's health check hasn't passed yet. Read the check's output on {0}.", node),
           command: healthCommandOf(task),

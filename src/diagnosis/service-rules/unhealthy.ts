@@ -1,11 +1,13 @@
 import type { Task } from '../../api';
 import { withoutCredentials } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { causeOf } from '../causes';
 import { isLabelledOneShot, isServer, oneShotLabel, restartsAfterSuccess } from '../ends';
 import { failuresByEnd, taskEvidence } from '../failures';
 import { outlivedHealthCheck } from '../history/outcome';
 import { localhostAdvice } from '../localhost';
+import type { Observation } from '../observation';
 import { isJob } from '../observation';
 import type { ServiceRule, ServiceView } from '../slots';
 
@@ -16,7 +18,7 @@ export const unhealthy: ServiceRule = (view) => {
   const found = failuresByEnd('unhealthy', view) ?? stoppedForGood(view);
   if (!found) return undefined;
   const { last, severity, evidence } = found;
-  const isInferred = last.Status.State === 'complete';
+  const isInferred = last.Status.State === 'complete' && !view.swarm.failedChecks?.has(last.ID);
   const cause = causeOf('unhealthy', view.name);
   return {
     ...cause,
@@ -28,7 +30,11 @@ export const unhealthy: ServiceRule = (view) => {
           view.name,
         )
       : cause.message,
-    evidence: [healthCheckEvidence(last), ...evidence, ...(isInferred && !isServer(view.service) ? [labelHint] : [])],
+    evidence: [
+      ...healthCheckEvidence(last, view.swarm),
+      ...evidence,
+      ...(isInferred && !isServer(view.service) ? [labelHint] : []),
+    ],
     task: last.ID,
     fix: localhostAdvice(last) ?? cause.fix,
     command: healthCommandOf(last),
@@ -60,7 +66,14 @@ function stoppedForGood({ service, history, slots, swarm }: ServiceView) {
 export const healthCommandOf = ({ Status }: Task): string =>
   `docker inspect --format '{{json .State.Health}}' ${Status.ContainerStatus?.ContainerID?.slice(0, 12) || 'CONTAINER'}`;
 
-export function healthCheckEvidence({ Spec }: Task) {
+export function healthCheckEvidence({ ID, Spec }: Task, { failedChecks }: Observation): Message[] {
   const test = withoutCredentials(Spec).ContainerSpec?.Healthcheck?.Test?.slice(1).join(' ');
-  return test ? say('Health check: {0}', test) : say('The health check comes from the image.');
+  const check = test ? say('Health check: {0}', test) : say('The health check comes from the image.');
+
+  const output = failedChecks?.get(ID);
+  if (output === undefined) return [check];
+  return [
+    check,
+    output ? say('Output of the health check: {0}', output) : say('The health check failed without output.'),
+  ];
 }

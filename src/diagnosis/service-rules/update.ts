@@ -1,12 +1,13 @@
 import type { Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { formatSize } from '../../formats/size';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { causeOf } from '../causes';
-import { healthCheckTimes } from '../ends';
-import { showsError, taskEvidence } from '../failures';
+import { healthCheckTimes, isDeclaredOneShot } from '../ends';
+import { exceededLimitOf, showsError, taskEvidence } from '../failures';
 import { verbatim } from '../finding';
-import { changeFix, stopFirst } from '../fixes';
+import { changeFix, forced, joinSentences, resendFix, stopFirst } from '../fixes';
 import type { TrackRecord } from '../history';
 import { hasFailed } from '../history';
 import { hadContainer } from '../history/tasks';
@@ -49,26 +50,32 @@ const hasCompleted = ({ service, history, slots }: ServiceView): boolean =>
     ({ current }) => history.runOf(current).outcome === 'done' && hasSpec(current, service.Spec.TaskTemplate),
   );
 
+function limitEvidence(task: Task | undefined): Message[] {
+  const limit = task && exceededLimitOf(task);
+  return limit ? [say('The process was killed, probably at its memory limit of {0}.', formatSize(limit))] : [];
+}
+
 /** Explains why a task of an update ended. */
 function whyEnded(task: Task, view: ServiceView): Message[] {
   const { history, swarm } = view;
   const isClean = task.Status.State === 'complete';
   const evidence = taskEvidence(task, swarm);
-  if (history.runOf(task).outcome !== 'unhealthy')
+  const hasFailedCheck = swarm.failedChecks?.has(task.ID);
+  if (history.runOf(task).outcome !== 'unhealthy' && !hasFailedCheck)
     return isClean && !healthCheckTimes(task)
       ? [
           say("The task exited with code 0: its command ended, or its image's health check failed."),
           ...evidence,
           ...ranBeforeEvidence(task, view),
         ]
-      : evidence;
+      : [...evidence, ...limitEvidence(task)];
   return [
-    isClean
+    isClean && !hasFailedCheck
       ? say(
           'The health check probably failed. The task exited with 0, as many servers do when Docker stops them, and the time of the exit matches the check’s interval and retries.',
         )
       : say('The health check failed, so the engine stopped the task.'),
-    healthCheckEvidence(task),
+    ...healthCheckEvidence(task, swarm),
     // If the engine stopped the program, its last log line isn't the cause, so show the log only if it has an error.
     ...(showsError(swarm.logs?.get(task.ID) ?? []) ? evidence : evidence.slice(-1)),
   ];
@@ -77,8 +84,12 @@ function whyEnded(task: Task, view: ServiceView): Message[] {
 function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
   const { service, name, slots } = view;
   const { State, Message = '' } = service.UpdateStatus!;
-  const failed = slots.flatMap(({ tasks }) => tasks).find(({ ID }) => Message.includes(ID));
-  const why = symptom ? [symptom.message, ...symptom.evidence] : failed ? whyEnded(failed, view) : [];
+  const tasks = slots.flatMap((slot) => slot.tasks);
+  const failed = tasks.find(({ ID }) => Message.includes(ID));
+  let why = failed ? whyEnded(failed, view) : [];
+  if (symptom)
+    why = [symptom.message, ...symptom.evidence, ...limitEvidence(tasks.find(({ ID }) => ID === symptom.task))];
+
   const isPartial = slots.some(({ current }) => !hasSpec(current, service.Spec.TaskTemplate));
   return {
     ...causeOf('update-paused', name),
@@ -96,7 +107,7 @@ function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
   };
 }
 
-type Advice = Partial<Pick<Symptom, 'fix' | 'command' | 'mayRollBack'>>;
+type Advice = Partial<Pick<Symptom, 'fix' | 'command' | 'repair' | 'mayRollBack'>>;
 
 /** Returns what the version before the last update has done. */
 function previousRecord({ service, history }: ServiceView): TrackRecord {
@@ -107,7 +118,21 @@ function previousRecord({ service, history }: ServiceView): TrackRecord {
   return history.recordOf(history.tasks.filter((task) => previous && hasSpec(task, previous) && isEarlier(task)));
 }
 
-/** Advises a rollback only with evidence that the previous version ran. `fix` is the advice for that case. */
+const rollbackFix = ({ name }: ServiceView, fix: Message): Advice => ({
+  fix,
+  command: `docker service rollback ${name}`,
+  repair: { service: name, step: { kind: 'rollback' }, advice: fix },
+});
+
+/** True if the tasks of the present spec fill a slot's history. A rollback of a one-shot service would repeat its work. */
+function hasLostEarlierTasks({ service, slots, swarm }: ServiceView): boolean {
+  const limit = swarm.self?.Cluster?.Spec?.Orchestration?.TaskHistoryRetentionLimit ?? 5;
+  const isFull = ({ tasks }: Slot) =>
+    tasks.length >= limit && tasks.every((task) => hasSpec(task, service.Spec.TaskTemplate));
+  return limit >= 0 && service.PreviousSpec !== undefined && !isDeclaredOneShot(service) && slots.some(isFull);
+}
+
+/** Advises a rollback unless the history speaks against it. `fix` is the advice for that case. */
 function rollBack(view: ServiceView, fix: Message): Advice {
   const { Spec, PreviousSpec } = view.service;
   if (
@@ -127,7 +152,7 @@ function rollBack(view: ServiceView, fix: Message): Advice {
         "Correct the cause of the failure, and update again. The previous version failed too, so a rollback won't help.",
       ),
     };
-  if (proofs.some(({ outcome }) => outcome !== 'done')) return { fix, command: `docker service rollback ${view.name}` };
+  if (proofs.some(({ outcome }) => outcome !== 'done')) return rollbackFix(view, fix);
   if (proofs.length > 0)
     return {
       mayRollBack: true,
@@ -135,6 +160,13 @@ function rollBack(view: ServiceView, fix: Message): Advice {
         'Correct the cause of the failure, and update again. A rollback would run the job of the previous version again.',
       ),
     };
+
+  if (kind === 'unknown' && hasLostEarlierTasks(view)) {
+    const caution = say(
+      "Swarmscope couldn't confirm that the previous version worked, because the failed tasks have pushed its tasks out of the history.",
+    );
+    return rollbackFix(view, joinSentences(fix, caution));
+  }
 
   return {
     mayRollBack: true,
@@ -181,11 +213,11 @@ function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): A
       view,
       say('With start-first, two tasks use the same data at once. Use stop-first, which stops the old task first.'),
       {
-        ...stopFirst('--rollback-order stop-first'),
+        ...stopFirst({ flags: '--rollback-order stop-first' }),
         key: 'deploy.update_config.order, deploy.rollback_config.order',
       },
     );
-  if (symptom) return { fix: symptom.fix, command: symptom.command };
+  if (symptom) return { fix: symptom.fix, command: symptom.command, repair: symptom.repair };
   if (hasSoundNewTasks(view)) return resume(view);
   return { fix: say('It is too early to tell whether the new tasks keep running. Check again in a minute.') };
 }
@@ -194,10 +226,8 @@ function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): A
  * Returns the advice to resume a paused update. An update without a change replaces only the tasks that are still out
  * of date.
  */
-const resume = ({ name }: ServiceView): Advice => ({
-  fix: say('The new tasks are running normally now. Resume the update.'),
-  command: `docker service update ${name}`,
-});
+const resume = (view: ServiceView): Advice =>
+  resendFix(view, say('The new tasks are running normally now. Resume the update.'));
 
 function stuck(view: ServiceView, symptom: Symptom): Symptom {
   const { service, name, slots } = view;
@@ -214,6 +244,7 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
       (sharesDataInUpdates(service) || stackOf(service) !== undefined
         ? {
             command: undefined,
+            repair: undefined,
             ...rollBack(
               view,
               say(
@@ -226,7 +257,7 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
             say(
               'With start-first, the new task needs free capacity on a node while the old one still runs. Use stop-first, which stops the old task first.',
             ),
-            stopFirst('--force'),
+            stopFirst(forced),
           ))),
   };
 }

@@ -9,6 +9,7 @@ import { engineAt } from '../../terminal/shell/engines';
 import { hostPrograms } from '../../terminal/shell/programs';
 import { runScript, testMachine } from '../../terminal/shell/testing/testbed';
 import '../../imitations/guests/install';
+import { fullReport, readForReport } from '../../trials/doctor/examine';
 import { reportOf } from '../../trials/doctor/report';
 import { tasksByService } from '../observation';
 import { readObservation } from '../read';
@@ -119,7 +120,7 @@ export async function belongings({ client }: Swarm) {
 export async function commandOf({ steps, code, words = {}, managers }: Case, before: readonly Step[] = []) {
   const swarm = await swarmWithShell(managers);
   await take(swarm, [...before, ...steps, 40]);
-  const { findings } = reportOf(await readObservation(swarm.client));
+  const { findings } = await fullReport({ swarm: await readForReport(swarm.client), host: nodeTimers });
   const { command, fix } = findings.find((finding) => finding.code === code) ?? {};
   expect(command, troubles(findings).join('\n')).toBeDefined();
   return { swarm, fix: english(fix!), command: command!.replace(/\b[A-Z]{4,}\b/g, (word) => words[word] ?? word) };

@@ -24,6 +24,18 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
     example: causeOf('crash-loop', service, 1, 3).message,
     fix: 'Read the error with `docker service logs SERVICE`, and correct its cause. Exit code 137 often means that the task exceeded its memory limit.',
   },
+  'old-task': {
+    title: 'An old task still runs',
+    what: 'A task still runs minutes after its replacement has started. This happens after updates in quick succession, or when a node can’t stop a container. Two versions of the service may then answer.',
+    example: causeOf('old-task', service, node).message,
+    fix: 'Run `docker service update SERVICE` without options. If the swarm has already ordered the task to shut down, stop its container on the node.',
+  },
+  'proxy-stopped': {
+    title: 'The only proxy has stopped',
+    what: 'A proxy is a standalone container on the manager and on an overlay network, as panels such as Dokploy set it up. The container isn’t running, and the swarm doesn’t restart it. No other proxy runs.',
+    example: causeOf('proxy-stopped', 'traefik').message,
+    fix: 'Start it with `docker start CONTAINER`. If it stops again, read `docker logs CONTAINER`. Remove the container if you no longer need it.',
+  },
   'task-failed': {
     title: 'A task has failed',
     what: 'The process of a task has exited with an error. The service’s task history shows only one such failure so far.',

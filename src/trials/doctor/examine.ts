@@ -1,11 +1,11 @@
 // Completes the doctor's report by trying the services' connections on a copy of the swarm.
-import { profileFor } from '../../api';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import type { CopyTrialOptions } from '../connections/try-on-copy';
 import { tryOnCopy } from '../connections/try-on-copy';
 import type { Connections, ExaminedSwarm, Report } from './report';
 import { reportOf } from './report';
+import { leaderProfile, withTriedRepairs } from './try-repairs';
 
 export { readForReport } from './read-for-report';
 
@@ -13,10 +13,9 @@ export { readForReport } from './read-for-report';
 export async function connectionsIn(options: CopyTrialOptions): Promise<Connections> {
   const { nodes, tasks, networks } = options.cluster;
   if (!nodes || !tasks || !networks) return { tried: [] };
-  const version = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader)?.Description?.Engine?.EngineVersion;
   try {
     return {
-      tried: await tryOnCopy({ ...options, profile: options.profile ?? (version ? profileFor(version) : undefined) }),
+      tried: await tryOnCopy({ ...options, profile: options.profile ?? leaderProfile(options.cluster) }),
     };
   } catch (error) {
     options.signal?.throwIfAborted();
@@ -30,5 +29,6 @@ export async function fullReport({
   swarm,
   ...options
 }: Omit<CopyTrialOptions, 'cluster'> & { readonly swarm: ExaminedSwarm }): Promise<Report> {
-  return reportOf(swarm, options.stack, await connectionsIn({ ...options, cluster: swarm }));
+  const report = reportOf(swarm, options.stack, await connectionsIn({ ...options, cluster: swarm }));
+  return { ...report, findings: await withTriedRepairs({ ...options, cluster: swarm, findings: report.findings }) };
 }

@@ -6,6 +6,8 @@ import { escapeMarkdown, markdownCode } from '../../formats/markdown';
 import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';
 import { escapeCiCommands, oneLine } from '../../formats/one-line';
+import type { Palette } from '../../formats/palette';
+import { plainPalette } from '../../formats/palette';
 import { alignTabs } from '../../formats/tabs';
 import type { Report } from './report';
 import type { Table } from './sections';
@@ -43,23 +45,24 @@ function notesOf({ findings }: Report): string[] {
   );
 }
 
-export function reportText(report: Report): string {
+export function reportText(report: Report, palette = plainPalette): string {
+  const styles = { error: palette.bad, warning: palette.warn, note: palette.quiet };
   const item = (text: string) => `  - ${text}`;
   return blocks([
-    [line(headlineOf(report))],
+    [palette.strong(line(headlineOf(report)))],
     ...troublesOf(report).map(({ severity, code, message, evidence, fix, command }) => [
-      `${severity}: ${line(message)} [${code}]`,
+      `${styles[severity](`${severity}:`)} ${line(message)} ${palette.quiet(`[${code}]`)}`,
       ...evidence.map((fact) => `  ${line(fact)}`),
-      `  Fix: ${line(fix)}`,
-      ...(command ? [`    ${oneLine(command)}`] : []),
+      `  ${palette.good('Fix:')} ${line(fix)}`,
+      ...(command ? [`    ${palette.place(oneLine(command))}`] : []),
     ]),
-    ...tablesOf(report).map(tableText),
-    titled('Notes', notesOf(report).map(item)),
-    titled('Not checked', report.unchecked.map(line).map(item)),
+    ...tablesOf(report).map((table) => tableText(table, palette)),
+    titled(palette.strong('Notes'), notesOf(report).map(item)),
+    titled(palette.strong('Not checked'), report.unchecked.map(line).map(item)),
   ]);
 }
 
-function tableText({ title, header, rows, legend }: Table): string[] {
+function tableText({ title, header, rows, legend }: Table, palette: Palette): string[] {
   const body = rows.flatMap((row) =>
     Array.from({ length: Math.max(...row.map(({ lines }) => lines.length)) }, (_, at) =>
       row.map(({ lines }) => (lines[at] ? line(lines[at]) : '')),
@@ -69,7 +72,10 @@ function tableText({ title, header, rows, legend }: Table): string[] {
     least: 0,
     padding: 2,
   });
-  return [line(title), ...[...aligned.trimEnd().split('\n'), line(legend)].map((text) => `  ${text.trimEnd()}`)];
+  return [
+    palette.strong(line(title)),
+    ...[...aligned.trimEnd().split('\n'), line(legend)].map((text) => `  ${text.trimEnd()}`),
+  ];
 }
 
 /** Escapes Markdown, but leaves punctuation that is harmless within a line, so that the source stays readable. */

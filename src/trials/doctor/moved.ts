@@ -1,6 +1,6 @@
 // Finds tasks that have moved to another node, away from the data in their volumes and folders.
 import type { Node, Service, Task } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { Finding, Observation } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
 import { isPerSlot } from '../../diagnosis/data/mounts';
 import { minute } from '../../diagnosis/ends';
@@ -109,6 +109,17 @@ function moveOf({ current, tasks }: Slot, volumes: readonly string[], { slots, s
   return left.length > 0 ? { from, to: started.findLast((task) => nodeOf(task) === here)!, volumes: left } : undefined;
 }
 
+/** Says what a node needs before it takes tasks again. */
+function stepsToReturn(name: string, { nodes = [] }: Observation): [Message, Message?] {
+  const entries = nodes.filter((node) => hostnameOf(node) === name);
+  if (entries.some(({ Status }) => Status.State === 'ready'))
+    return [say('First set the availability of {0} to active.', name)];
+
+  const start = say('First start the node {0} and its engine.', name);
+  const isActive = entries.some(({ Spec }) => Spec.Availability === 'active');
+  return isActive ? [start] : [start, say('Then set its availability to active.')];
+}
+
 /**
  * Advises pinning the service to the node with its data, but only if the task could start there. Otherwise the change
  * would take the service down.
@@ -123,13 +134,13 @@ function returnFix(view: ServiceView, fix: Message, home: string): Advice {
       ),
     };
   const entries: readonly Node[] = (swarm.nodes ?? []).filter((node) => hostnameOf(node) === home && takesTasks(node));
-  if (entries.length === 0)
-    return { fix: joinSentences(say('First set the availability of {0} to active.', home), fix) };
+  if (entries.length === 0) return { fix: joinSentences(...stepsToReturn(home, swarm), fix) };
   if (!entries.some((node) => nodeMeetsConstraints(service.Spec.TaskTemplate.Placement?.Constraints, node)))
     return { fix: joinSentences(say("The service's constraints now exclude the node {0}.", home), fix) };
   const constraint = `node.hostname==${home}`;
   return changeFix(view, fix, {
     flags: `--constraint-add ${quoteIfNeeded(constraint)}`,
+    edit: { addsConstraint: constraint },
     key: 'deploy.placement.constraints',
     value: `[${[...(service.Spec.TaskTemplate.Placement?.Constraints ?? []), constraint].join(', ')}]`,
     pins: true,

@@ -1,0 +1,177 @@
+// Tries each fix that moves or replaces tasks on a copy of the swarm, before a report prints its command.
+import type { Config, ProfileName, Secret, Service } from '../../api';
+import { profileFor } from '../../api';
+import type { Finding, Observation } from '../../diagnosis';
+import { minute } from '../../diagnosis/ends';
+import { joinSentences } from '../../diagnosis/fixes';
+import { isJob } from '../../diagnosis/observation';
+import type { Repair } from '../../diagnosis/repair';
+import { editedSpec } from '../../diagnosis/repair';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
+import type { ClusterView } from '../../stack/checks';
+import { copyCluster } from '../copy/copy-cluster';
+import { machinesOf } from '../copy/machines';
+import { settle } from '../copy/settled';
+import { statesOf } from '../copy/sick-services';
+import { TrialCluster } from '../copy/trial-cluster';
+
+export interface RepairOptions {
+  readonly cluster: ClusterView & Partial<Pick<Observation, 'now'>>;
+  readonly host: HostTimers;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The most fixes that one report tries. Each needs a copy of its own. */
+const maxRepairs = 20;
+/** The time for a repaired service to run, in virtual milliseconds, besides the delays of its update. */
+const repairTimeout = 5 * minute;
+
+type Verdict = 'helps' | 'untried' | { readonly reason: Message; readonly evidence: readonly Message[] };
+
+/** Withdraws each command after which the service doesn't run in a copy, and says what is in the way instead. */
+export async function withTriedRepairs<Found extends Finding>({
+  findings,
+  ...options
+}: RepairOptions & { readonly findings: readonly Found[] }): Promise<Found[]> {
+  const result: Found[] = [];
+  let count = 0;
+
+  for (const finding of findings) {
+    const { repair } = finding;
+    if (!repair) {
+      result.push(finding);
+      continue;
+    }
+
+    const verdict = count++ < maxRepairs ? await tryRepair(repair, options).catch(() => 'untried' as const) : 'untried';
+    options.signal?.throwIfAborted();
+    result.push(withVerdict(finding, repair, verdict));
+  }
+
+  return result;
+}
+
+function withVerdict<Found extends Finding>(finding: Found, { service, advice }: Repair, verdict: Verdict): Found {
+  if (verdict === 'helps') return finding;
+
+  const withdrawn = { ...finding, command: undefined, repair: undefined };
+  if (verdict === 'untried') {
+    const caution = say("Swarmscope couldn't try this on a copy of the swarm, so it suggests no command.");
+    return { ...withdrawn, fix: joinSentences(advice, caution) };
+  }
+
+  const obstacle = say(
+    "Something is in the way: on a copy of the swarm, {0} didn't run after the usual fix ({1}). Solve that first.",
+    service,
+    [verdict.reason],
+  );
+  const evidence = verdict.evidence.map((fact) => say('On the copy, after the fix: {0}', [fact]));
+  return { ...withdrawn, evidence: [...finding.evidence, ...evidence], fix: joinSentences(obstacle, advice) };
+}
+
+async function tryRepair(repair: Repair, { cluster, host, signal }: RepairOptions): Promise<Verdict> {
+  const service = cluster.services?.find(({ Spec }) => Spec.Name === repair.service);
+  if (!service || !cluster.nodes || !cluster.tasks) return 'untried';
+
+  // Only a rejected task shows that a node lacks a folder, and the copy keeps that as a precedent.
+  const folders = containersOf([service])
+    .flatMap(({ Mounts = [] }) => Mounts)
+    .flatMap(({ Type, Source }) => (Type === 'bind' && Source) || []);
+  const trial = await TrialCluster.open({ host, profile: leaderProfile(cluster), ...machinesOf(cluster, { folders }) });
+  try {
+    await copyCluster(trial, withRivalsOnly(cluster, service));
+    await makeRepair(trial, repair);
+    return await verdictOn(trial, service, signal);
+  } finally {
+    await trial.close();
+  }
+}
+
+export function leaderProfile({ nodes = [] }: ClusterView): ProfileName | undefined {
+  const version = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader)?.Description?.Engine?.EngineVersion;
+  return version ? profileFor(version) : undefined;
+}
+
+const containersOf = (services: readonly Service[]) =>
+  services.flatMap(({ Spec, PreviousSpec }) =>
+    [Spec, PreviousSpec].flatMap((spec) => spec?.TaskTemplate.ContainerSpec ?? []),
+  );
+
+/** True if a service's tasks keep others from a node, by a reservation or a host port. */
+function takesRoom({ Spec, PreviousSpec }: Service): boolean {
+  return [Spec, PreviousSpec].some(
+    (spec) =>
+      Object.values(spec?.TaskTemplate.Resources?.Reservations ?? {}).some(Boolean) ||
+      spec?.EndpointSpec?.Ports?.some(({ PublishMode }) => PublishMode === 'host'),
+  );
+}
+
+/** Reduces a swarm to one service and those that compete with it for room. Secrets and configs need only their names. */
+function withRivalsOnly(cluster: RepairOptions['cluster'], service: Service): ClusterView {
+  const services = (cluster.services ?? []).filter((other) => other === service || takesRoom(other));
+  const ids = new Set(services.map(({ ID }) => ID));
+
+  const containers = containersOf(services);
+  const secrets = new Set(containers.flatMap(({ Secrets = [] }) => Secrets.map(({ SecretName }) => SecretName)));
+  const configs = new Set(containers.flatMap(({ Configs = [] }) => Configs.map(({ ConfigName }) => ConfigName)));
+
+  return {
+    nodes: cluster.nodes,
+    networks: cluster.networks,
+    services,
+    tasks: cluster.tasks?.filter(({ ServiceID }) => ids.has(ServiceID ?? '')),
+    secrets: [...secrets].map((Name) => ({ Spec: { Name } }) as Secret),
+    configs: [...configs].map((Name) => ({ Spec: { Name } }) as Config),
+    time: cluster.now ? new Date(cluster.now).toISOString() : cluster.time,
+  };
+}
+
+async function makeRepair(trial: TrialCluster, { service, step }: Repair): Promise<void> {
+  const { services, nodes } = trial.client;
+  const edit = step.kind === 'update' ? step.edit : {};
+  const { Spec, PreviousSpec } = await services.inspect(service);
+  for (const image of [
+    edit.image,
+    Spec.TaskTemplate.ContainerSpec?.Image,
+    PreviousSpec?.TaskTemplate.ContainerSpec?.Image,
+  ])
+    if (image) trial.provideImage(image);
+
+  // The copy can't judge the user's program. And a restart is advised for the time after the cause has been removed.
+  trial.changePrecedents(service, (known) => [
+    ...known.filter(({ Kind }) => Kind === 'rejected' && !edit.isForced),
+    { Kind: 'runs', When: {} },
+  ]);
+
+  if (step.kind === 'node') {
+    const node = await nodes.inspect(step.nodeID);
+    const Labels = { ...node.Spec.Labels, ...step.change.Labels };
+    await nodes.update(node.ID, node.Version.Index, { ...node.Spec, ...step.change, Labels });
+    return;
+  }
+
+  const { ID, Version } = await services.inspect(service);
+  if (step.kind === 'rollback') await services.update(ID, Version.Index, Spec, { rollback: 'previous' });
+  else await services.update(ID, Version.Index, editedSpec(Spec, edit));
+}
+
+async function verdictOn(trial: TrialCluster, service: Service, signal: AbortSignal | undefined): Promise<Verdict> {
+  const { Name, Mode, UpdateConfig, RollbackConfig, TaskTemplate } = service.Spec;
+  const isOwn = (name: string) => name === Name;
+  const delays = [UpdateConfig, RollbackConfig, TaskTemplate.RestartPolicy].map((config) => (config?.Delay ?? 0) / 1e6);
+  const steps = Mode?.Replicated?.Replicas ?? trial.engines.length;
+
+  // The old tasks still count as settled in the moment of the request.
+  await trial.pass(1_000);
+  if (isJob(service)) await trial.pass(minute);
+  else await settle(trial, repairTimeout + steps * Math.max(...delays), signal, isOwn);
+
+  const [{ state } = {}] = await statesOf(trial, isOwn);
+  if (!state) return 'untried';
+
+  const obstacle = state.findings.find(({ severity, code }) => severity === 'error' || code === 'runs-nowhere');
+  if (obstacle) return { reason: obstacle.reason, evidence: obstacle.evidence.slice(0, 1) };
+  return state.running + state.completed > 0 || state.wanted === 0 ? 'helps' : 'untried';
+}
