@@ -2,6 +2,7 @@ import { oneLineIn } from '../formats/one-line';
 import { defaultChaosLimits } from '../trials/chaos/chaos';
 import { tryChaos } from '../trials/chaos/stack-chaos';
 import { chaosText } from '../trials/chaos/text';
+import { assumedLines } from '../trials/fitting/assumption';
 import { assumptionLines } from '../trials/plan/text';
 import { parseDurationOption, wholeNumber } from './arguments';
 import { printHelp } from './options/help';
@@ -30,7 +31,8 @@ export async function chaos(args: readonly string[]): Promise<number> {
     'chaos',
     values,
     positionals,
-    async ({ cluster, disk, host, profile, images, assumed, missing, ...stack }) => {
+    async ({ cluster, disk, host, profile, images, assumptions, missing, ...stack }) => {
+      const assumed = assumedLines(assumptions);
       const report = await tryChaos({ cluster, stack, disk, host, profile, images, assumed, missing }, disturbance);
       return {
         report,

@@ -1,10 +1,12 @@
 // Gets the connections of stack files as `plan` does, and those of a running swarm as `doctor` does.
+
 import { shortList } from '../../diagnosis/finding';
 import { stackOf } from '../../diagnosis/observation';
 import { english } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
 import { connectionsIn, readForReport } from '../../trials/doctor/examine';
+import { assumedLines } from '../../trials/fitting/assumption';
 import type { StackConnections } from '../../trials/project/stack-connections';
 import { connectionsOfStacks } from '../../trials/project/stack-connections';
 import { engineOf } from '../arguments';
@@ -46,7 +48,8 @@ export async function connectionsOfFiles(
     source: 'files',
     stacks: selection.wanted.map(({ stack }) => stack),
     refused: [...found.refused, ...unread],
-    assumed: [...found.assumed, ...ofNeighbours],
+    assumed: [...found.assumed, ...assumedLines(ofNeighbours)],
+    assumptions: [...(found.assumptions ?? []), ...ofNeighbours],
     leftOut: selection.folder ? leftOutText(selection.folder) : [],
   };
 }

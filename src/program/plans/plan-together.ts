@@ -1,4 +1,5 @@
 // Plans stacks on one copy, and adds the registries' answers and the findings of `check`.
+
 import path from 'node:path';
 import { userLogins } from '../../client/node/user-logins';
 import type { LoginLookup } from '../../client/registry-login';
@@ -9,6 +10,7 @@ import type { CheckOptions, StackToCheck } from '../../stack/checks/check';
 import { readDotEnv } from '../../stack/compose/dotenv';
 import { lookupIn } from '../../stack/compose/template';
 import { combinedConfig } from '../../stack/project/together';
+import { assumedLines } from '../../trials/fitting/assumption';
 import { assumedHosts, newErrors, withFlaws } from '../../trials/plan/flaws';
 import type { Plan, PlanOptions } from '../../trials/plan/plan';
 import { planStack, planStacks } from '../../trials/plan/plan';
@@ -49,7 +51,8 @@ export async function planTogether(
     plans.push({
       ...withFlaws(first, written, flaws, english, newErrors(flaws, stack, cluster)),
       ...(examples && { withExamples: await planStack(examples) }),
-      assumed: [...(first.assumed ?? []), ...hosts, ...ofNeighbours],
+      assumed: [...(first.assumed ?? []), ...hosts, ...assumedLines(ofNeighbours)],
+      assumptions: [...(first.assumptions ?? []), ...ofNeighbours],
     });
   }
   return { plans, unread };

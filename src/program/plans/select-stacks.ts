@@ -1,8 +1,11 @@
 // Finds and reads the stacks that a command's folder or files mean, with their neighbours.
+
 import { existsSync } from 'node:fs';
 import { quoteIfNeeded } from '../../formats/words';
 import { beforeDeploy } from '../../stack';
 import type { Project, ProjectStack } from '../../stack/project/types';
+import type { Assumption } from '../../trials/fitting/assumption';
+import { statedAssumption } from '../../trials/fitting/assumption';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
 import { completeStacks } from '../../trials/project/complete-stacks';
 import { traefikFitter } from '../../trials/project/traefik-settings';
@@ -95,13 +98,18 @@ export async function readStacks(
 
   const isWanted = ({ stack }: UnreadStack) => wanted.some((source) => source.stack === stack);
   const ofNeighbours = [
-    ...stacks.filter(({ isNeighbour }) => isNeighbour).map(neighbourLine),
-    ...unread.filter((stack) => !isWanted(stack)).map(({ stack, error }) => `# the stack ${stack} is absent: ${error}`),
+    ...stacks.filter(({ isNeighbour }) => isNeighbour).map(neighbourAssumption),
+    ...unread.filter((stack) => !isWanted(stack)).map(({ stack, error }) => absentStack(stack, error)),
   ];
   return { stacks, unread: unread.filter(isWanted), ofNeighbours };
 }
 
-function neighbourLine({ stack, files, loaded }: ReadStack): string {
-  if (beforeDeploy(loaded).refusal !== undefined) return `# the stack ${stack} is absent: Docker refuses its files`;
-  return `docker stack deploy ${files.map((file) => `-c ${quoteIfNeeded(file)}`).join(' ')} ${stack}`;
+const absentStack = (stack: string, reason: string): Assumption =>
+  statedAssumption('setting', stack, `the stack ${stack} is absent: ${reason}`);
+
+function neighbourAssumption({ stack, files, loaded }: ReadStack): Assumption {
+  if (beforeDeploy(loaded).refusal !== undefined) return absentStack(stack, 'Docker refuses its files');
+
+  const options = files.map((file) => `-c ${quoteIfNeeded(file)}`).join(' ');
+  return { kind: 'neighbour', name: stack, line: `docker stack deploy ${options} ${quoteIfNeeded(stack)}` };
 }

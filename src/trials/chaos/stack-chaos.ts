@@ -13,6 +13,7 @@ import { copyMountedFiles, mountedFiles } from '../copy/mounted-files';
 import { RolloutRecorder } from '../copy/rollout';
 import { TrialCluster } from '../copy/trial-cluster';
 import { assumedImages } from '../fitting/assumed-images';
+import { assumedLines } from '../fitting/assumption';
 import type { MissingInputs } from '../fitting/complete-stack';
 import { hasMissingInputs, missingText } from '../fitting/complete-stack';
 import { fittingCluster, foldersOf } from '../fitting/fitting-cluster';
@@ -86,7 +87,11 @@ export async function tryChaos(subject: ChaosTarget, options: ChaosOptions): Pro
     return {
       ...(await runChaos(trial, recorder, options)),
       doubts,
-      assumed: [...(subject.assumed ?? []), ...(fitting?.assumed ?? []), ...neighbours.map(neighbourCommand)],
+      assumed: [
+        ...(subject.assumed ?? []),
+        ...assumedLines(fitting?.assumptions ?? []),
+        ...neighbours.map(neighbourCommand),
+      ],
       assumedImages: stack ? assumedImages(stack.loaded.config, images) : [],
     };
   } finally {

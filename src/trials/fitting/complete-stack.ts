@@ -9,6 +9,7 @@ import type { ComposeService } from '../../stack/compose/types';
 import type { StackHost } from '../../stack/deploy/deploy';
 import type { StackFiles } from '../../stack/deploy/read';
 import { readStack } from '../../stack/deploy/read';
+import type { Assumption } from './assumption';
 import { requiredLines } from './required-variables';
 import type { OpenVariable } from './variables';
 import { openVariables } from './variables';
@@ -47,8 +48,7 @@ export interface CompleteStack {
   readonly examples: Examples;
   /** All unset variables and missing files, whether or not examples replaced them. */
   readonly gaps: { readonly variables: readonly OpenVariable[]; readonly files: readonly string[] };
-  /** The assumptions made, as equivalent shell commands. */
-  readonly assumed: readonly string[];
+  readonly assumptions: readonly Assumption[];
 }
 
 export interface CompletionOptions {
@@ -67,7 +67,7 @@ export interface CompletionOptions {
 
 /**
  * Reads stack files like `docker stack deploy`, but reports all missing inputs at once, and lists their substitutes in
- * `assumed`. Throws a StackError if a stack file is unreadable.
+ * `assumptions`. Throws a StackError if a stack file is unreadable.
  */
 export async function completeStack(
   names: readonly string[],
@@ -75,7 +75,7 @@ export async function completeStack(
   { fillsGaps, fillsAll = false, readsDotEnv = fillsGaps, exampleValues }: CompletionOptions,
 ): Promise<CompleteStack> {
   const from: StackFiles = { ...disk, documents: new Map() };
-  const assumed: string[] = [];
+  const assumptions: Assumption[] = [];
   const first = await readStack(names, from, { skipInterpolation: true });
   const folder = names[0] === '-' ? from.folder : folderOf(toAbsolutePath(from.folder, names[0] ?? '-'));
   const files = first.sources.map(({ raw }) => raw);
@@ -86,7 +86,7 @@ export async function completeStack(
     const own = text === undefined ? undefined : variablesOf(text, env);
     if (own) {
       env = { ...own, ...env };
-      assumed.push('set -a; . ./.env; set +a');
+      assumptions.push({ kind: 'file', name: beside, line: 'set -a; . ./.env; set +a' });
     }
   }
   const open = openVariables(files, lookupIn(env)).map((variable) => ({
@@ -95,7 +95,8 @@ export async function completeStack(
   }));
   const filled = open.filter(({ isRequired }) => (isRequired ? fillsAll : fillsGaps));
   env = { ...env, ...Object.fromEntries(filled.map(({ name, example }) => [name, example])) };
-  for (const { name, example } of filled) assumed.push(`export ${name}=${example && quoteIfNeeded(example)}`);
+  for (const { name, example } of filled)
+    assumptions.push({ kind: 'variable', name, line: `export ${name}=${example && quoteIfNeeded(example)}` });
   const absent = new Set<string>();
   /** Example contents for missing files, by path. */
   const examples = new Map<string, string>();
@@ -130,13 +131,12 @@ export async function completeStack(
     env,
     read: async (path) => (examples.has(path) ? new TextEncoder().encode(examples.get(path)) : from.read(path)),
   });
-  for (const [path, text] of examples)
-    assumed.push(text === '' ? `touch ${path}` : `printf '${text.replaceAll('\n', '\\n')}\\n' > ${path}`);
+  for (const [path, text] of examples) assumptions.push({ kind: 'file', name: path, line: fileCommand(path, text) });
   return {
     loaded,
     env,
     read,
-    assumed,
+    assumptions,
     examples: { variables: filled.map(({ name }) => name), files: [...examples.keys()] },
     gaps: { variables: open, files: [...absent] },
     missing: {
@@ -144,6 +144,12 @@ export async function completeStack(
       files: [...absent].filter((path) => !examples.has(path)),
     },
   };
+}
+
+function fileCommand(path: string, text: string): string {
+  if (text === '') return `touch ${quoteIfNeeded(path)}`;
+
+  return `printf ${quoteIfNeeded(`${text.replaceAll('\n', '\\n')}\\n`)} > ${quoteIfNeeded(path)}`;
 }
 
 /** Returns the file paths of a stack's configs and secrets, keyed by section and name. */

@@ -4,6 +4,8 @@ import { quoteIfNeeded } from '../../formats/words';
 import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { assumedNetworks, networkCommand } from './assumed-networks';
+import type { Assumption, AssumptionKind } from './assumption';
+import { statedAssumption } from './assumption';
 import type { Reserved } from './demands';
 import { demandsOf, pluginsOf, reservedBy } from './demands';
 import { commandsFor, machinesFor, machineToNode } from './machines';
@@ -12,10 +14,7 @@ import { pathOnAnyNode } from './path-templates';
 /** A cluster on which a stack can run, with the prerequisites that the stack's files don't create. */
 export interface FittingCluster {
   readonly view: ClusterView;
-  /**
-   * The commands that create the prerequisites on a real swarm. A prerequisite without a command is a shell comment.
-   */
-  readonly assumed: readonly string[];
+  readonly assumptions: readonly Assumption[];
   /** The folders that must exist on every machine. */
   readonly folders: readonly string[];
   readonly plugins: readonly EnginePlugin[];
@@ -40,34 +39,35 @@ export function fittingCluster(
   config: ComposeConfig,
   files: Pick<ReadonlySet<string>, 'has'> = new Set(),
 ): FittingCluster {
-  const assumed: string[] = [];
+  const assumptions: Assumption[] = [];
+  const assume = (kind: AssumptionKind, name: string, line: string) => assumptions.push({ kind, name, line });
+
   const networks = assumedNetworks(config);
-  assumed.push(...networks.map(networkCommand));
+  for (const network of networks) assume('network', network.Name, networkCommand(network));
+
   const external = (kind: 'secrets' | 'configs' | 'volumes') =>
     Object.entries(config[kind]).flatMap(([name, object]) => (object.external ? [object.name ?? name] : []));
   const secrets = external('secrets');
   const configs = external('configs');
-  for (const name of secrets) assumed.push(`docker secret create ${quoteIfNeeded(name)} FILE`);
-  for (const name of configs) assumed.push(`docker config create ${quoteIfNeeded(name)} FILE`);
-  for (const name of external('volumes')) assumed.push(onEach(`docker volume create ${quoteIfNeeded(name)}`));
+  for (const name of secrets) assume('secret', name, `docker secret create ${quoteIfNeeded(name)} FILE`);
+  for (const name of configs) assume('config', name, `docker config create ${quoteIfNeeded(name)} FILE`);
+  for (const name of external('volumes')) assume('volume', name, onEach(`docker volume create ${quoteIfNeeded(name)}`));
+
   const plugins = pluginsOf(Object.values(config.services), config);
   for (const { Name } of plugins)
-    assumed.push(onEach(`docker plugin install --grant-all-permissions ${quoteIfNeeded(Name)}`));
-  const folders = foldersOf(config);
-  for (const path of nonSystemFolders(config)) {
-    if (files.has(path)) assumed.push(`tar c ${quoteIfNeeded(path)} | ssh NODE tar x -C /  # to each node`);
-    else
-      assumed.push(
-        onEach(`${isFile.test(path) ? 'install -D /dev/null' : 'mkdir -p'} ${quoteIfNeeded(pathOnAnyNode(path))}`),
-      );
-  }
-  assumed.push(...sharesOf(config));
-  return {
-    view: { ...viewOf(secrets, configs), networks, nodes: nodesOf(config, assumed) },
-    assumed,
-    folders,
-    plugins,
-  };
+    assume('plugin', Name, onEach(`docker plugin install --grant-all-permissions ${quoteIfNeeded(Name)}`));
+
+  for (const path of nonSystemFolders(config)) assume('folder', path, folderCommand(path, files.has(path)));
+  assumptions.push(...sharesOf(config));
+
+  const view = { ...viewOf(secrets, configs), networks, nodes: nodesOf(config, assumptions) };
+  return { view, assumptions, folders: foldersOf(config), plugins };
+}
+
+function folderCommand(path: string, hasFiles: boolean): string {
+  if (hasFiles) return `tar c ${quoteIfNeeded(path)} | ssh NODE tar x -C /  # to each node`;
+
+  return onEach(`${isFile.test(path) ? 'install -D /dev/null' : 'mkdir -p'} ${quoteIfNeeded(pathOnAnyNode(path))}`);
 }
 
 /** Returns a machine size that holds the reservations and is at least the default size. */
@@ -85,12 +85,16 @@ export function defaultMachineSize(config: ComposeConfig): { readonly cpus: numb
 export const sizeComment = (who: string, { cpus, memory }: Pick<Reserved, 'cpus' | 'memory'>): string[] =>
   cpus > usualCpus || memory > usualMemory ? [`# ${who} ${cpus} CPUs and ${formatSize(memory)} of memory`] : [];
 
-function nodesOf(config: ComposeConfig, assumed: string[]): Node[] {
+function nodesOf(config: ComposeConfig, assumptions: Assumption[]): Node[] {
   const room = machineSizeFor(reservedBy(config));
   const GenericResources = [...room.generic].map(([Kind, Value]) => ({ DiscreteResourceSpec: { Kind, Value } }));
   const machines = machinesFor(demandsOf(config));
-  assumed.push(...machines.flatMap((machine) => commandsFor(machine, room.generic)));
-  assumed.push(...sizeComment('each machine has', room));
+  for (const machine of machines)
+    for (const line of commandsFor(machine, room.generic))
+      assumptions.push({ kind: 'node', name: machine.hostname, line });
+  for (const line of sizeComment('each machine has', room))
+    assumptions.push({ kind: 'setting', name: 'resources', line });
+
   return machines.map((machine) => {
     const node = machineToNode(machine);
     const Resources = { NanoCPUs: room.cpus * 1e9, MemoryBytes: room.memory, GenericResources };
@@ -125,9 +129,11 @@ const mountsOf = ({ volumes }: ComposeConfig) =>
     driver === 'local' && device !== '' ? [{ type, o, device }] : [],
   );
 
-const sharesOf = (config: ComposeConfig): string[] =>
+const sharesOf = (config: ComposeConfig): Assumption[] =>
   mountsOf(config).flatMap(({ type, o, device }) => {
     const [, host = '', path = ''] = /^(?:\/\/)?([^:/]*):?(\/.*)$/.exec(device) ?? [];
     const server = /(?:^|,)addr=([^,]+)/.exec(o)?.[1] ?? host;
-    return /^(?:nfs|cifs)/.test(type) ? [`# ${server} shares ${path} by ${type}`] : [];
+    return /^(?:nfs|cifs)/.test(type)
+      ? [statedAssumption('folder', device, `${server} shares ${path} by ${type}`)]
+      : [];
   });

@@ -3,6 +3,7 @@ import { closestSpelling } from '../../formats/spelling';
 import { quoteIfNeeded } from '../../formats/words';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { scopedName, shortName } from '../../stack/convert/namespace';
+import type { Assumption } from './assumption';
 
 /** A service of another stack on a shared network. */
 export interface Neighbour {
@@ -42,6 +43,12 @@ const nameOf = ({ host }: Neighbour): string => host.replaceAll('.', '-');
 
 export const neighbourCommand = (neighbour: Neighbour): string =>
   `docker service create --detach --name ${nameOf(neighbour)} --network name=${quoteIfNeeded(neighbour.network)},alias=${neighbour.host} IMAGE`;
+
+export const neighbourAssumption = (neighbour: Neighbour): Assumption => ({
+  kind: 'neighbour',
+  name: neighbour.host,
+  line: neighbourCommand(neighbour),
+});
 
 export function neighbourService(neighbour: Neighbour): Service {
   const Name = nameOf(neighbour);

@@ -61,7 +61,7 @@ const constraintSeparator = /[\s=!:]+|node\.labels\./;
 
 /** Returns a plan that promises nothing, because the deployment stopped at an example value. */
 function untried(plan: Plan, variables: readonly string[], options: PlanOptions): Plan {
-  const { stack, refusal = '', assumed } = plan;
+  const { stack, refusal = '', assumed, assumptions } = plan;
   const message = say(
     'Swarmscope doesn’t know whether Docker accepts the stack with the real value of {0}. The plan used an example value instead, which Docker refuses: {1}',
     shortList(variables),
@@ -70,5 +70,5 @@ function untried(plan: Plan, variables: readonly string[], options: PlanOptions)
   const doubt = { kind: 'specific', code: 'stand-in', services: [], message: wordsFor(options)(message) } as const;
 
   const nothing = { objects: [], rollouts: [], pending: [], lostNames: [] };
-  return { stack, ...nothing, isUntried: true, settledAt: 0, assumed, ...doubtLists([doubt]) };
+  return { stack, ...nothing, isUntried: true, settledAt: 0, assumed, assumptions, ...doubtLists([doubt]) };
 }

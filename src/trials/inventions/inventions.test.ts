@@ -122,8 +122,11 @@ it.each([
     ports: [{ mode: 'host', published, target: 53 }],
     deploy: { placement: { constraints: [`node.labels.${label}==yes`] } },
   });
-  const { assumed } = fittingCluster({ ...emptyConfig, services: { a: labelled('a', 53), b: labelled('b', port) } });
-  expect(assumed).toHaveLength(nodes);
+  const { assumptions } = fittingCluster({
+    ...emptyConfig,
+    services: { a: labelled('a', 53), b: labelled('b', port) },
+  });
+  expect(assumptions).toHaveLength(nodes);
 });
 
 it('a required variable may be empty, unless its operator has a colon', async () => {

@@ -12,6 +12,7 @@ import type { Rollout } from '../copy/rollout';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { WaitingTask } from '../copy/waiting-tasks';
 import type { LeftData } from '../data/left-data';
+import type { Assumption } from '../fitting/assumption';
 import type { Examples, MissingInputs } from '../fitting/complete-stack';
 import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours } from '../fitting/neighbours';
@@ -70,6 +71,8 @@ export interface Plan extends PlannedConnections {
    * The assumed prerequisites, as commands for a real swarm. Nothing is assumed for a cluster that the caller passed.
    */
   readonly assumed?: readonly string[];
+  /** The same prerequisites as data. No output includes this field. */
+  readonly assumptions?: readonly Assumption[];
   /** Images without a description, which are assumed to work. */
   readonly assumedImages?: readonly string[];
   /** Suggested popular images for undescribed or missing images that look like typos. */
@@ -164,7 +167,7 @@ export interface PlanOptions {
   /** Extra entries for the image catalogue, as YAML. */
   readonly images?: string;
   /** The assumptions made while reading the files. */
-  readonly assumed?: readonly string[];
+  readonly assumptions?: readonly Assumption[];
   readonly missing?: MissingInputs;
   /** The values and files that were invented while reading the files. */
   readonly examples?: Examples;

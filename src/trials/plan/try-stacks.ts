@@ -1,4 +1,5 @@
 // Deploys stacks to one copy of a swarm, or to a swarm that fits them.
+
 import { say } from '../../formats/message';
 import { fromBase64, toBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../../stack/checks';
@@ -21,10 +22,12 @@ import { RolloutRecorder } from '../copy/rollout';
 import { copySettleTimeout, settle } from '../copy/settled';
 import { TrialCluster } from '../copy/trial-cluster';
 import { missingImages, suggestImages } from '../fitting/assumed-images';
+import type { Assumption } from '../fitting/assumption';
+import { assumedLines } from '../fitting/assumption';
 import { hasMissingInputs, missingText } from '../fitting/complete-stack';
 import { defaultMachineSize, fittingCluster, foldersOf } from '../fitting/fitting-cluster';
 import type { Neighbour } from '../fitting/neighbours';
-import { neighbourCommand, neighbourService } from '../fitting/neighbours';
+import { neighbourAssumption, neighbourService } from '../fitting/neighbours';
 import { withExpandedPaths } from '../fitting/path-templates';
 import { shownRefusal, withFileValues } from './credentials';
 import { deploy } from './deployment';
@@ -93,7 +96,7 @@ async function deployTogether(
   const config = combinedConfig(stacks.map(withExpandedPaths));
   const files = mountedFiles(config, shared.disk);
   const fitting = shared.cluster ? undefined : fittingCluster(config, files);
-  const assumed = [...(fitting?.assumed ?? []), ...neighbours.map(neighbourCommand)];
+  const assumed = [...(fitting?.assumptions ?? []), ...neighbours.map(neighbourAssumption)];
 
   let cluster = shared.cluster ?? { ...fitting?.view, services: neighbours.map(neighbourService) };
   const inputs = [];
@@ -181,7 +184,7 @@ function withFileFacts(
   { plan, services }: TriedChange,
   options: PlanOptions,
   hidden: ReadonlyMap<string, string>,
-  assumed: readonly string[],
+  assumed: readonly Assumption[],
 ): Plan {
   const { refusal, assumedImages = [], notChecked = [] } = plan;
   const words = wordsFor(options);
@@ -200,11 +203,13 @@ function withFileFacts(
     notes.unshift(race.advice);
   }
 
+  const assumptions = [...(options.assumptions ?? []), ...assumed];
   return {
     ...plan,
     ...(refusal !== undefined && { refusalNotes: notes.map(words) }),
     ...doubtLists([...doubts.map(worded), ...notChecked, ...hiddenValueDoubts(hidden).map(worded)]),
-    assumed: [...(options.assumed ?? []), ...assumed],
+    assumptions,
+    assumed: assumedLines(assumptions),
     meantImages,
   };
 }

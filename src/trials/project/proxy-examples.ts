@@ -1,9 +1,11 @@
 // Fills the gaps around a repository's Traefik from the repository itself, so that its routes can be tried.
+
 import { assumedText } from '../../api';
 import type { ComposeService } from '../../stack/compose/types';
 import { networkName, networksOf } from '../../stack/convert/objects';
 import type { NamedStack } from '../../stack/project/together';
 import { imageDefinitionOf } from '../fitting/assumed-images';
+import { statedAssumption } from '../fitting/assumption';
 import type { CompleteStack } from '../fitting/complete-stack';
 import type { ExampleUse } from './examples';
 import { exampleUses } from './examples';
@@ -115,28 +117,34 @@ function describeOwnBuild(proxy: ComposeService, images: string | undefined) {
 export function withWorkingTraefik<Stack extends CompleteStack>(stack: Stack, images?: string): Stack {
   const { loaded } = stack;
   const services = { ...loaded.config.services };
-  const assumed = [...stack.assumed];
+  const assumptions = [...stack.assumptions];
 
   for (const [name, proxy] of traefikServicesOf(loaded)) {
     let { command, deploy, extras } = proxy;
     if (command?.includes('')) {
       command = command.filter((word) => word !== '');
-      assumed.unshift(`# variables fill the empty words in the command of ${name}`);
+      assumptions.unshift(
+        statedAssumption('setting', name, `variables fill the empty words in the command of ${name}`),
+      );
     }
 
     const constraints = deploy?.placement?.constraints ?? [];
     const hasSocket = proxy.volumes?.some(({ target }) => target?.endsWith('docker.sock'));
     if (hasSocket && !constraints.some((constraint) => constraint.includes('node.role'))) {
       deploy = { ...deploy, placement: { ...deploy?.placement, constraints: [...constraints, 'node.role==manager'] } };
-      assumed.unshift(`# the service ${name} runs only on managers, although no constraint says so`);
+      assumptions.unshift(
+        statedAssumption('setting', name, `the service ${name} runs only on managers, although no constraint says so`),
+      );
     }
 
     const description = describeOwnBuild(proxy, images);
     if (description) {
       extras = { ...extras, 'x-swarmscope': description };
-      assumed.unshift(`# the image ${proxy.image} is built from ${description.like}`);
+      assumptions.unshift(
+        statedAssumption('setting', name, `the image ${proxy.image} is built from ${description.like}`),
+      );
     }
     services[name] = { ...proxy, command, deploy, extras };
   }
-  return { ...stack, assumed, loaded: { ...loaded, config: { ...loaded.config, services } } };
+  return { ...stack, assumptions, loaded: { ...loaded, config: { ...loaded.config, services } } };
 }

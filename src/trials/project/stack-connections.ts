@@ -1,8 +1,11 @@
 // The connections of stack files, for `swarmscope connections` and the editor's preview.
+
 import { scopedName } from '../../stack/convert/namespace';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { TrialCluster } from '../copy/trial-cluster';
+import type { Assumption } from '../fitting/assumption';
+import { distinctAssumptions } from '../fitting/assumption';
 import type { MapService } from '../map/connection-map';
 import type { Plan, PlanFailure, PlanOptions } from '../plan/plan';
 import { planStacks } from '../plan/plan';
@@ -23,6 +26,8 @@ export interface StackConnections {
   /** The services that wouldn't run. */
   readonly failures: readonly PlanFailure[];
   readonly assumed: readonly string[];
+  /** The same assumptions as data. */
+  readonly assumptions?: readonly Assumption[];
 }
 
 /** Deploys stacks to one copy of a swarm, as a plan does, and returns their connections afterwards. */
@@ -58,6 +63,7 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
     refused: plans.flatMap(refusalOf),
     failures: plans.flatMap(({ failures = [] }) => failures),
     assumed: [...new Set(plans.flatMap(({ assumed = [] }) => assumed))],
+    assumptions: distinctAssumptions(plans.flatMap(({ assumptions = [] }) => assumptions)),
   };
 }
 

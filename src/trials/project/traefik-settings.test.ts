@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { projectOfFolder } from '../../stack/project/project';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
+import { assumedLines } from '../fitting/assumption';
 import { completeStack } from '../fitting/complete-stack';
 import { completeStacks } from './complete-stacks';
 import { traefikFitter } from './traefik-settings';
@@ -26,7 +27,10 @@ async function fitted(proxy: object, others: Record<string, string> = {}, app: o
     async ({ files }, exampleValues) =>
       fitProxy(await completeStack(files, from, { fillsGaps: true, readsDotEnv: false, exampleValues })),
   );
-  return { order: stacks.map(({ stack }) => stack), assumed: stacks.flatMap(({ assumed }) => assumed) };
+  return {
+    order: stacks.map(({ stack }) => stack),
+    assumed: stacks.flatMap(({ assumptions }) => assumedLines(assumptions)),
+  };
 }
 
 const mounts = (volume: string) => ({ volumes: [volume] });

@@ -1,4 +1,5 @@
 // Finds the settings that Traefik expects on the nodes or in an external config, among the repository's files.
+
 import { isAtOrBelow } from '../../formats/paths';
 import { decodeTextFile } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
@@ -6,6 +7,7 @@ import type { ComposeService } from '../../stack/compose/types';
 import type { StackHost } from '../../stack/deploy/deploy';
 import { baseName, isInFolder, pathParts } from '../../stack/project/disk';
 import type { Project } from '../../stack/project/types';
+import { statedAssumption } from '../fitting/assumption';
 import type { CompleteStack } from '../fitting/complete-stack';
 import { withWorkingTraefik } from './proxy-examples';
 import { traefikServicesOf } from './traefik-services';
@@ -80,7 +82,7 @@ function withTraefikSettings<Stack extends CompleteStack>(
   const { loaded } = stack;
   const services = { ...loaded.config.services };
   const configs = { ...loaded.config.configs };
-  const assumed = [...stack.assumed];
+  const assumptions = [...stack.assumptions];
 
   // A volume that the stack creates without options starts empty.
   const isFilledOnNodes = (type: string | undefined, source: string) => {
@@ -100,7 +102,7 @@ function withTraefikSettings<Stack extends CompleteStack>(
       const own = isFilledOnNodes(type, source) && find(source, target);
       if (!own) return mount;
 
-      assumed.unshift(`# ${source} on the nodes is a copy of ${own}`);
+      assumptions.unshift(statedAssumption('copy', source, `${source} on the nodes is a copy of ${own}`));
       return { type: 'bind', source: own, target, read_only };
     });
     services[name] = { ...proxy, volumes };
@@ -111,8 +113,8 @@ function withTraefikSettings<Stack extends CompleteStack>(
       if (!file) continue;
 
       configs[source] = { name: config.name, file };
-      assumed.unshift(`# the config ${config.name} is a copy of ${file}`);
+      assumptions.unshift(statedAssumption('copy', source, `the config ${config.name} is a copy of ${file}`));
     }
   }
-  return { ...stack, assumed, loaded: { ...loaded, config: { ...loaded.config, services, configs } } };
+  return { ...stack, assumptions, loaded: { ...loaded, config: { ...loaded.config, services, configs } } };
 }
