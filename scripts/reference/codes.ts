@@ -5,13 +5,13 @@ import type { ConnectionPage } from '../../src/program/explain/connection-pages'
 import { connectionPages } from '../../src/program/explain/connection-pages';
 import { doctorPages } from '../../src/program/explain/doctor-pages';
 import { labPages } from '../../src/program/explain/lab-pages';
-import { remarkPages } from '../../src/program/explain/plan-pages';
 import type { ShortPage } from '../../src/program/explain/short-page';
 import { meaningOf } from '../../src/program/explain/short-page';
 import { pages as checkPages } from '../../src/stack/checks/pages';
 import type { Page } from '../../src/stack/checks/pages/page';
 import { objectionPages } from '../../src/trials/plan/objection-pages';
 import type { Level } from '../../src/trials/plan/objections';
+import { remarkPages } from '../../src/trials/plan/remark-pages';
 import { code, codeBlock, linkTo, table } from './markdown';
 
 const tools: readonly Tool[] = ['check', 'doctor', 'lab'];

@@ -18,7 +18,7 @@ const reference = [
     file: 'plan.md',
     title: 'Codes of `plan`',
     contents: 'reasons against a deployment, and the assumptions of a plan',
-    source: 'src/trials/plan/objection-pages.ts and src/program/explain/plan-pages.ts',
+    source: 'src/trials/plan/objection-pages.ts and src/trials/plan/remark-pages.ts',
     blocks: planCodes,
   },
   {

@@ -58,12 +58,22 @@ async function main([name, ...rest]: readonly string[]): Promise<number> {
 /** Exits once stdout and stderr are flushed, even if a simulated swarm is still busy. */
 const end = (): void => void process.stdout.write('', () => process.stderr.write('', () => process.exit()));
 
-// A closed pipe, as with `head`, isn't an error. A full disk is.
-process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code === 'EPIPE') process.exit(0);
-  process.stderr.write(`swarmscope: The output cannot be written: ${error.message}\n`);
-  process.exit(1);
-});
+/** These commands may print for ever. The others go on after their reader has left, so that their status still counts. */
+const endlessCommands = ['sh', 'serve'];
+/** The status of a process that SIGPIPE has ended. */
+const closedPipeStatus = 141;
+
+function onOutputError({ code, message }: NodeJS.ErrnoException): void {
+  if (code !== 'EPIPE') {
+    process.stderr.write(`swarmscope: The output cannot be written: ${message}\n`);
+    process.exit(1);
+  }
+
+  if (endlessCommands.includes(process.argv[2] ?? '')) process.exit(process.exitCode ?? closedPipeStatus);
+}
+
+process.stdout.on('error', onOutputError);
+process.stderr.on('error', onOutputError);
 
 void main(process.argv.slice(2)).then(
   (status) => {

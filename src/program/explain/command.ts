@@ -19,17 +19,19 @@ const pageFormats = {
   json,
 };
 
-/** Messages show a code in brackets, and users may copy those too. */
-const brackets = /^\[|\]$/g;
+/** Matches what surrounds the code in a mark such as `[harm: lost-server:shop_api]`, since users copy that too. */
+const markStart = /^\[?(?:(?:failure|harm|doubt|accepted):\s*)?/;
+const markEnd = /(?::\S*|\])$/;
 
 export async function explain(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('explain', args);
   if (values.help) return printHelp('explain');
-  if (positionals.length > 1) throw new UsageError('give one code at most');
+
+  const code = positionals.join(' ').toLowerCase().replace(markStart, '').replace(markEnd, '');
+  if (code.includes(' ')) throw new UsageError('give one code at most');
 
   const all = allExplanations();
-  const code = positionals[0]?.toLowerCase().replace(brackets, '');
-  if (code === undefined) {
+  if (positionals.length === 0) {
     process.stdout.write(`${listFormats[values.format]([...all.values()])}\n`);
     return 0;
   }

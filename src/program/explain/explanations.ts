@@ -1,10 +1,10 @@
 import { causes } from '../../diagnosis/causes';
 import { pages, pageText } from '../../stack/checks/pages';
 import { objectionPages } from '../../trials/plan/objection-pages';
+import { remarkPages } from '../../trials/plan/remark-pages';
 import { connectionPages } from './connection-pages';
 import { doctorPages } from './doctor-pages';
 import { labPages } from './lab-pages';
-import { remarkPages } from './plan-pages';
 import type { ShortPage } from './short-page';
 import { meaningOf } from './short-page';
 

@@ -40,18 +40,26 @@ export function printHelp(name: CommandName): number {
   return 0;
 }
 
+const mainCommands = ['check', 'plan', 'connections', 'doctor'] as const;
+
 export function listOfCommands(): string {
   const all = Object.entries<Command>(commands);
   const width = Math.max(...all.map(([name]) => name.length));
   const list = (some: typeof all) => twoColumns(some.map(([name, { summary }]) => [name.padEnd(width), summary]));
 
+  const others = all.filter(([name]) => !mainCommands.some((main) => main === name));
+
   return `Usage: swarmscope COMMAND [OPTIONS]
 
-${list(all.filter(([, { readsSwarm }]) => !readsSwarm))}
+${list(mainCommands.map((name) => [name, commands[name]]))}
 
-These commands only read a running swarm:
+Like plan and connections, these commands only read a running swarm:
 
-${list(all.filter(([, { readsSwarm }]) => readsSwarm))}
+${list(others.filter(([, { readsSwarm }]) => readsSwarm))}
+
+Other commands:
+
+${list(others.filter(([, { readsSwarm }]) => !readsSwarm))}
 
 Run 'swarmscope COMMAND --help' for more information on a command.
 `;

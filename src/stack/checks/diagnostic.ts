@@ -1,3 +1,4 @@
+import type { PageCode } from './pages';
 import type { Message } from '../../formats/message';
 
 export { english, formatMessage, type Message, type MessageValue, say } from '../../formats/message';
@@ -36,7 +37,7 @@ export interface Diagnostic {
   readonly range: TextRange;
   readonly severity: Severity;
   /** The diagnostic code, a key of `pages`. A code never changes its meaning. */
-  readonly code: string;
+  readonly code: PageCode;
   readonly message: Message;
   readonly fixes: readonly Fix[];
   readonly related: readonly {

@@ -94,7 +94,7 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
   }));
 
   const warnings = [
-    ...guesses.flatMap(({ warning }) => (warning ? { code: 'guess', message: warning } : [])),
+    ...guesses.flatMap(({ warning }) => (warning ? { code: 'guess' as const, message: warning } : [])),
     ...warningsOf(context, services, written),
     ...course.warnings.filter(isOwn),
   ];

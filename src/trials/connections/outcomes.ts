@@ -3,11 +3,11 @@ import { describeTrouble } from '../../diagnosis/causes';
 import { shortList } from '../../diagnosis/finding';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Outcome } from './connection';
+import type { Outcome, OutcomeCode } from './connection';
 
 export const works: Outcome = { result: 'works' };
 export const worksInPart: Outcome = { result: 'works', isPartial: true };
-export const partly = (code: string, cause: Message): Outcome => ({ ...worksInPart, code, cause });
+export const partly = (code: OutcomeCode, cause: Message): Outcome => ({ ...worksInPart, code, cause });
 
 /** Returns a success that is partial if a proxy has settings on the way that aren't simulated. */
 export function unknownSettings(proxy: string, settings: readonly string[] = []): Outcome {
@@ -18,7 +18,7 @@ export function unknownSettings(proxy: string, settings: readonly string[] = [])
   return { ...partly('unknown-setting', cause), unknownSettings: names };
 }
 
-export const fails = (code: string, cause: Message, fix: Message): Outcome => ({ result: 'fails', code, cause, fix });
+export const fails = (code: OutcomeCode, cause: Message, fix: Message): Outcome => ({ result: 'fails', code, cause, fix });
 export const failsBy = (trouble: Trouble): Outcome => ({
   result: 'fails',
   code: trouble.kind,
@@ -26,7 +26,7 @@ export const failsBy = (trouble: Trouble): Outcome => ({
 });
 
 /** Returns an open result. Spread over another outcome, it withdraws all that explained that one. */
-export const notChecked = (cause: Message, code?: string): Outcome => ({
+export const notChecked = (cause: Message, code?: OutcomeCode): Outcome => ({
   result: 'not checked',
   cause,
   code,

@@ -42,13 +42,13 @@ export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
     );
 
   const worst = worstOf(outcomes);
-  const { result, code = '', cause, leadsTo = [] } = worst;
+  const { result, code, cause, leadsTo = [] } = worst;
   if (best.result !== 'works' || result === 'works' || !cause) return best;
 
   // Another route of the same stack may take one of several host names on purpose.
   const stack = stackOf(copy.service(route.owner ?? proxy.service));
   const isTaken = code === 'wrong-service' && leadsTo.some((name) => stackOf(copy.service(name)) !== stack);
-  return isTaken ? worst : { ...best, ...partly(code, cause) };
+  return isTaken ? worst : { ...best, ...partly(code ?? 'other-answer', cause) };
 }
 
 function tryAlternatives(copy: CopyView, trial: RouteTrial, requests: readonly RouteRequest[]): Outcome | undefined {

@@ -66,7 +66,7 @@ export function tryRoute(copy: CopyView, { service, router }: Connection): Outco
     // A file that the copy lacks may replace the proxy's settings, so a failure says nothing.
     if (hasUnknownSetup(proxy.container)) {
       const { cause } = unknownSetup(proxy.service);
-      const partial = { ...outcome, isPartial: true, code: 'unknown-setting', cause, proxy: proxy.service };
+      const partial: Outcome = { ...outcome, isPartial: true, code: 'unknown-setting', cause, proxy: proxy.service };
       return outcome.result === 'works' ? [partial] : [];
     }
 

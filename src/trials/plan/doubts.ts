@@ -13,6 +13,7 @@ import { scopedName } from '../../stack/convert/namespace';
 import { taggedImage } from '../../stack/deploy/image';
 import { hasUnclearExits, mayComplete } from '../copy/failures';
 import { passwordDoubts, writerDoubts } from '../data/doubts';
+import type { PlanCode } from './codes';
 import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
 import type { ChangeContext, ChangedService, Evidence, TrialService } from './evidence';
 import { distinctSpecs, nodesFor, openRisks } from './evidence';
@@ -26,19 +27,19 @@ import { mentions } from './risky-changes';
  */
 export interface Doubt<Text = Message> {
   readonly kind: 'specific' | 'standing';
-  readonly code: string;
+  readonly code: PlanCode;
   readonly services: readonly string[];
   readonly message: Text;
 }
 
-export const specificDoubt = (code: string, service: string, message: Message): Doubt => ({
+export const specificDoubt = (code: PlanCode, service: string, message: Message): Doubt => ({
   kind: 'specific',
   code,
   services: [service],
   message,
 });
 
-const standing = (code: string, services: readonly Pick<TrialService, 'name'>[], message: Message): Doubt => ({
+const standing = (code: PlanCode, services: readonly Pick<TrialService, 'name'>[], message: Message): Doubt => ({
   kind: 'standing',
   code,
   services: services.map(({ name }) => name),

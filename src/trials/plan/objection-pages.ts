@@ -3,15 +3,18 @@ import type { Level } from './objections';
 export interface ObjectionPage {
   readonly level: Level;
   readonly title: string;
+  /** The end of a plan's first line, after "but". The default is the title in lower case. */
+  readonly clause?: string;
   readonly what: string;
   readonly fix: string;
 }
 
 const watchTasks = 'After you deploy, run `swarmscope doctor --wait STACK` to watch the new tasks.';
+const lostValue = 'an unset variable changes a running value';
 const exportVariable = 'Export the variable before you deploy, because `docker stack deploy` doesn’t read `.env`.';
 
 /** The help pages of a plan's objections. Failing tasks and errors in the files have the codes of `doctor` and `check`. */
-export const objectionPages: Readonly<Record<string, ObjectionPage>> = {
+export const objectionPages = {
   refused: {
     level: 'failure',
     title: 'Docker refuses the deployment',
@@ -45,12 +48,14 @@ export const objectionPages: Readonly<Record<string, ObjectionPage>> = {
   'emptied-value': {
     level: 'harm',
     title: 'An unset variable empties a value',
+    clause: lostValue,
     what: 'The stack file uses a variable that isn’t set. The deployment would replace a value of the running service with an empty string.',
     fix: exportVariable,
   },
   'defaulted-value': {
     level: 'harm',
     title: 'A default replaces a running value',
+    clause: lostValue,
     what: 'A variable isn’t set, and its default differs from the value that the running service has.',
     fix: exportVariable,
   },
@@ -192,4 +197,4 @@ export const objectionPages: Readonly<Record<string, ObjectionPage>> = {
     what: 'Swarmscope couldn’t copy an object, or a service doesn’t run on the copy of the swarm. The plan may miss outages and lost data in that part.',
     fix: watchTasks,
   },
-};
+} satisfies Record<string, ObjectionPage>;

@@ -1,15 +1,18 @@
 // Lists what speaks against a change, and decides which of these objections stop it.
+
+import { objectionPageOf } from './codes';
 import { causeCodesFor } from '../../diagnosis/causes';
 import { scopedName } from '../../stack/convert/namespace';
+import type { PlanCode } from './codes';
 import type { Plan } from './plan';
-import { brokenConnectionsOf, isLostValue, otherConnectionChanges } from './verdict';
+import { brokenConnectionsOf, otherConnectionChanges } from './verdict';
 
 /** The levels of objections, worst first. `failure` and `harm` rest on evidence, and `doubt` on its lack. */
 export const levels = ['failure', 'harm', 'doubt'] as const;
 export type Level = (typeof levels)[number];
 
 export interface Objection {
-  readonly code: string;
+  readonly code: PlanCode;
   readonly level: Level;
   /** The first of `services`. */
   readonly service?: string | undefined;
@@ -127,7 +130,7 @@ function accepts(text: string, { objection, otherCodes = [] }: RaisedObjection, 
 
 type Entry = Pick<Objection, 'message'> & Partial<Pick<Objection, 'service' | 'services' | 'place' | 'fix'>>;
 
-function raise(entry: Entry, level: Level, code: string, summary: string, place = entry.place): RaisedObjection {
+function raise(entry: Entry, level: Level, code: PlanCode, summary: string, place = entry.place): RaisedObjection {
   const { service, services = service === undefined ? [] : [service], message, fix } = entry;
   const objection = { code, level, service: services[0], services, place, message, fix: fix || undefined };
   return { objection, entry, summary };
@@ -155,8 +158,10 @@ function* raisedBy(plan: Plan): Generator<RaisedObjection> {
     if (change.level) yield raise(change, change.level, change.code, summary);
   }
 
-  for (const warning of warnings.filter(isLostValue))
-    yield raise(warning, 'harm', warning.code, 'an unset variable changes a running value');
+  for (const warning of warnings) {
+    const page = objectionPageOf(warning.code);
+    if (page) yield raise(warning, page.level, warning.code, page.clause ?? page.title.toLowerCase());
+  }
 
   for (const flaw of flaws.filter(({ isNew, isRepeated }) => isNew && !isRepeated))
     yield raise(flaw, 'harm', flaw.code, 'the change brings in an error of check', `${flaw.file}:${flaw.line}`);

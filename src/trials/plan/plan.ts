@@ -20,6 +20,7 @@ import { withExampleDoubts } from '../inventions/examples';
 import type { PlannedLookup } from '../prepared/lookups';
 import type { MountedLine } from '../prepared/places';
 import type { ObjectChange } from './changes';
+import type { PlanCode } from './codes';
 import type { PlannedConnections } from './connections';
 import type { Doubt } from './doubts';
 import type { Guess } from './guesses';
@@ -51,7 +52,7 @@ export interface Plan extends PlannedConnections {
   readonly unusedData?: readonly LeftData<string>[];
   /** The reasons why an accepted deployment would fail, one per service. */
   readonly failures?: readonly PlanFailure[];
-  /** Effects that don't fail the deployment, such as edits that Docker ignores. */
+  /** Other effects, such as edits that Docker ignores. One whose code has an objection's page is that objection. */
   readonly warnings?: readonly PlanWarning[];
   /** The managers' quorum before and after the change, if the change affects it. */
   readonly quorum?: { readonly before: Quorum; readonly after: Quorum };
@@ -92,16 +93,16 @@ export interface Plan extends PlannedConnections {
 }
 
 export interface PlanWarning {
-  readonly code: string;
+  readonly code: PlanCode;
   readonly message: string;
-  /** The services that lose a value to an unset variable. */
+  readonly fix?: string | undefined;
   readonly services?: readonly string[];
 }
 
 export interface PlanFailure {
   readonly service: string;
   /** The code that `swarmscope doctor` uses for this failure. */
-  readonly code: string;
+  readonly code: PlanCode;
   readonly message: string;
   readonly evidence: readonly string[];
   /** The suggested fix; empty if the evidence is enough. */
@@ -116,7 +117,7 @@ export interface PlanFlaw {
   readonly line: number;
   readonly severity: Severity;
   /** The code that `swarmscope check` uses for this problem. */
-  readonly code: string;
+  readonly code: PlanCode;
   readonly message: string;
   readonly fix?: string;
   /** True if a failure, a broken connection or a left-behind volume already reports this problem. */

@@ -1,4 +1,5 @@
 // Finds the values that unset variables empty or replace with a default, and the errors that they cause.
+
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -13,6 +14,7 @@ import { beforeDeploy } from '../../stack/deploy/read';
 import type { Path } from '../../stack/yaml/values';
 import type { OpenVariable } from '../fitting/variables';
 import { openVariables } from '../fitting/variables';
+import type { PlanCode } from './codes';
 import { defaultedCode, emptiedCode } from './verdict';
 
 type Environment = Readonly<Record<string, string>>;
@@ -123,7 +125,7 @@ function placesOf<Use extends UnsetUse>(
 
 /** An unset variable that changes values of running services. */
 export interface LostValue {
-  readonly code: string;
+  readonly code: PlanCode;
   readonly variable: string;
   readonly services: readonly string[];
   readonly message: Message;

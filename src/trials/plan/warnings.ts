@@ -1,4 +1,5 @@
 // A surprising effect of a deployment that doesn't make it fail.
+
 import type { Labels, NetworkResource, Service } from '../../api';
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
@@ -9,11 +10,12 @@ import { withWantedValues } from '../../stack/compare/hidden-values';
 import { scopedName, stackLabel } from '../../stack/convert/namespace';
 import { convertNetwork, joinedNetworks } from '../../stack/convert/objects';
 import { taggedImage } from '../../stack/deploy/image';
+import type { PlanCode } from './codes';
 import { imageOf, portHolder } from './deployment';
 import type { ChangeContext, TrialService } from './evidence';
 
 export interface Warning {
-  readonly code: string;
+  readonly code: PlanCode;
   readonly message: Message;
 }
 

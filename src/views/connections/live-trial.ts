@@ -100,6 +100,6 @@ function specsShareNoNetwork(names: SwarmNames, client: Service | undefined, { c
   return code === 'no-shared-network' && client !== undefined && names.near(client, host).length === 0;
 }
 
-function withdrawn(connection: TriedConnection, reason: Message, code?: string): TriedConnection {
+function withdrawn(connection: TriedConnection, reason: Message, code?: TriedConnection['code']): TriedConnection {
   return { ...connection, ...notChecked(reason, code), fix: undefined, isPartial: undefined };
 }

@@ -173,7 +173,7 @@ it("sends a map once, in slices and without a route's settings, and ignores the 
 it.each([
   ['no-task', 'service s0_v0'],
   [untriedCode, 'entrance r1'],
-])('a route that loses its proxy after the code %s starts at %s', (code, from) => {
+] as const)('a route that loses its proxy after the code %s starts at %s', (code, from) => {
   const { show } = openModel(2);
   const unchecked = { ...route(1), result: 'not checked' as const, url: undefined };
   show([{ ...unchecked, code }]);

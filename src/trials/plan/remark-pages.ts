@@ -1,9 +1,9 @@
-import type { ShortPage } from './short-page';
+import type { ObjectionPage } from './objection-pages';
 
 const useSwarm = 'Plan against the running swarm with `--context` or `--host`.';
 
 /** The pages of a plan's remarks. Unlike objections, they never change the exit status. */
-export const remarkPages: Readonly<Record<string, ShortPage>> = {
+export const remarkPages = {
   'redirected-connection': {
     title: 'A connection leads to another service',
     what: 'The connection still works after the change, but it reaches a different service.',
@@ -74,4 +74,4 @@ export const remarkPages: Readonly<Record<string, ShortPage>> = {
     what: 'A snapshot leaves out values that may be credentials, so the plan can’t tell whether they change.',
     fix: useSwarm,
   },
-};
+} satisfies Record<string, Pick<ObjectionPage, 'title' | 'what' | 'fix'>>;
