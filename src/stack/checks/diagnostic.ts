@@ -1,5 +1,5 @@
-import type { PageCode } from './pages';
 import type { Message } from '../../formats/message';
+import type { PageCode } from './pages';
 
 export { english, formatMessage, type Message, type MessageValue, say } from '../../formats/message';
 

@@ -18,7 +18,12 @@ export function unknownSettings(proxy: string, settings: readonly string[] = [])
   return { ...partly('unknown-setting', cause), unknownSettings: names };
 }
 
-export const fails = (code: OutcomeCode, cause: Message, fix: Message): Outcome => ({ result: 'fails', code, cause, fix });
+export const fails = (code: OutcomeCode, cause: Message, fix: Message): Outcome => ({
+  result: 'fails',
+  code,
+  cause,
+  fix,
+});
 export const failsBy = (trouble: Trouble): Outcome => ({
   result: 'fails',
   code: trouble.kind,

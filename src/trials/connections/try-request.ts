@@ -48,7 +48,7 @@ export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
   // Another route of the same stack may take one of several host names on purpose.
   const stack = stackOf(copy.service(route.owner ?? proxy.service));
   const isTaken = code === 'wrong-service' && leadsTo.some((name) => stackOf(copy.service(name)) !== stack);
-  return isTaken ? worst : { ...best, ...partly(code ?? 'other-answer', cause) };
+  return isTaken ? worst : { ...best, isPartial: true, code, cause };
 }
 
 function tryAlternatives(copy: CopyView, trial: RouteTrial, requests: readonly RouteRequest[]): Outcome | undefined {

@@ -110,7 +110,10 @@ export function connectionNotes(connections: readonly TriedConnection[]): Messag
 }
 
 /** Returns the codes that `check` and `doctor` use for a broken connection's problem. */
-export const connectionCodes = ({ code = '', fault }: Pick<TriedConnection, 'fault'> & { code?: string }): readonly string[] => [
+export const connectionCodes = ({
+  code = '',
+  fault,
+}: Pick<TriedConnection, 'fault'> & { code?: string }): readonly string[] => [
   ...(fault?.kind === 'old-client' ? [fault.kind] : []),
   ...new Set([...(checksOfConnections[code] ?? []), ...causeCodesFor('check', code), ...causeCodesFor('doctor', code)]),
 ];

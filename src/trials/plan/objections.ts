@@ -1,9 +1,9 @@
 // Lists what speaks against a change, and decides which of these objections stop it.
 
-import { objectionPageOf } from './codes';
 import { causeCodesFor } from '../../diagnosis/causes';
 import { scopedName } from '../../stack/convert/namespace';
 import type { PlanCode } from './codes';
+import { objectionPageOf } from './codes';
 import type { Plan } from './plan';
 import { brokenConnectionsOf, otherConnectionChanges } from './verdict';
 
