@@ -1,4 +1,5 @@
 // Builds the result of a change from what the trial saw.
+
 import type { Node, Task } from '../../api';
 import { shortList } from '../../diagnosis/finding';
 import { byID } from '../../diagnosis/observation';
@@ -26,6 +27,7 @@ import { lostNameDoubts } from '../plan/names';
 import type { Failure, Outcome } from '../plan/outcome';
 import type { Plan, PlannedRollout } from '../plan/plan';
 import { servicePlans } from '../plan/services';
+import type { Warning } from '../plan/warnings';
 import { warningsOf } from '../plan/warnings';
 import type { Baseline } from './touched';
 import { triedServices } from './tried-services';
@@ -93,10 +95,10 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
     summary: words(entry.summary),
   }));
 
-  const warnings = [
+  const warnings: Warning[] = [
     ...guesses.flatMap(({ warning }) => (warning ? { code: 'guess' as const, message: warning } : [])),
     ...warningsOf(context, services, written),
-    ...course.warnings.filter(isOwn),
+    ...course.warnings.filter(isOwn).map(({ code, message }) => ({ code, message })),
   ];
 
   const unknown = undescribedImages(context, services);
@@ -123,7 +125,12 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
       evidence: evidence.map(words),
       fix: fix ? words(fix) : '',
     })),
-    warnings: warnings.map(({ code, message }) => ({ code, message: words(message) })),
+    warnings: warnings.map(({ code, message, services, fix }) => ({
+      code,
+      message: words(message),
+      services,
+      fix: fix && words(fix),
+    })),
     objects,
     services: servicePlans(part, services, words),
     rollouts,

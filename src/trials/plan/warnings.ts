@@ -17,6 +17,8 @@ import type { ChangeContext, TrialService } from './evidence';
 export interface Warning {
   readonly code: PlanCode;
   readonly message: Message;
+  readonly services?: readonly string[];
+  readonly fix?: Message;
 }
 
 /** Returns a change's warnings. `all` holds the copy's services after the change. */

@@ -99,7 +99,7 @@ it('a broken connection is underlined once, and not at all where check underline
   expect(underlinesFor(connections, [{ finding, service: 'shop_web', place: elsewhere }])).toEqual([]);
   expect(underlinesFor(connections, [{ finding, service: 'shop_other', place }])).toEqual([]);
 
-  const unrelated = { ...finding, code: 'other', severity: 'warning', host: undefined } as const;
+  const unrelated = { ...finding, code: 'bad-value', severity: 'warning', host: undefined } as const;
   expect(underlinesFor(connections, [{ finding: unrelated, service: 'shop_web', place }])).toHaveLength(1);
 });
 
