@@ -62,7 +62,7 @@ function hostTests() {
 }
 
 /** The program's lazily loaded bundles. src/program/main.ts loads its commands from them. */
-const parts = ['check', 'explain', 'lab', 'serve', 'sh', 'simulations', 'swarms'];
+const parts = ['check', 'explain', 'images', 'lab', 'serve', 'sh', 'simulations', 'swarms'];
 
 /** Returns the esbuild options for the bundles of the `swarmscope` program. */
 const program = () => [

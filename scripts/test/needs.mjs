@@ -24,10 +24,12 @@ const forEditor = {
 /** The packages of the real programs that tests compare with. Those tests are skipped if a package is missing. */
 const forComparison = {
   'bind9-dnsutils': () => !succeeds('dig', '-v'),
+  'docker-registry': () => !succeeds('docker-registry', '--version'),
   'docker.io': () => !succeeds('docker', '--version'),
   fish: () => !succeeds('fish', '--version'),
   git: () => !succeeds('git', '--version'),
   haproxy: () => !succeeds('haproxy', '-v'),
+  openssl: () => !succeeds('openssl', 'version'),
   // Debian installs this library for the system's Python, which the tests use.
   'python3-docker': () => !succeeds('/usr/bin/python3', '-c', 'import docker'),
   zsh: () => !succeeds('zsh', '--version'),

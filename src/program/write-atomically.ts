@@ -3,7 +3,7 @@ import { linkTarget, rename } from '../simulation/engine/listeners/replace-file'
 import { fileErrorText } from './usage';
 
 /** Writes a file atomically, so that a full disk leaves the old file intact. */
-export async function writeAtomically(file: string, text: string, mode: number): Promise<void> {
+export async function writeAtomically(file: string, text: string | Uint8Array, mode: number): Promise<void> {
   const target = linkTarget(file);
   const fresh = `${target}.${process.pid}`;
   try {

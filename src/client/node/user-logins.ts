@@ -31,9 +31,14 @@ export function userLogins(place: DockerEnvironment = {}): LoginLookup {
   };
 }
 
-async function loginAt(server: string, place: DockerEnvironment): Promise<Login | undefined> {
+/** Returns the user's credentials for a registry, by its key in config.json. Rejects if they can't be read. */
+export async function userCredentials(server: string, place: DockerEnvironment): Promise<Credentials | undefined> {
   const auths = authsOfEnvironment(place.env ?? process.env);
-  const found = credentialsFor({ auths }, server) ?? (await storedCredentials(server, place));
+  return credentialsFor({ auths }, server) ?? storedCredentials(server, place);
+}
+
+async function loginAt(server: string, place: DockerEnvironment): Promise<Login | undefined> {
+  const found = await userCredentials(server, place);
   return (
     found && {
       registry: server === dockerHub ? 'docker.io' : server,

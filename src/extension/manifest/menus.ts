@@ -202,6 +202,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'previewConnections', when: stackEditor, group: '1_swarmscope@4' },
     { command: 'showDifferences', when: stackEditor, group: '1_swarmscope@5' },
     { command: 'chooseVariables', when: stackEditor, group: '1_swarmscope@6' },
+    { command: 'readImages', when: stackEditor, group: '1_swarmscope@6' },
     { command: 'nameStack', when: stackEditor, group: '1_swarmscope@6' },
     { command: 'ignoreStackFile', when: stackEditor, group: '1_swarmscope@7' },
     { command: 'runSelection', when: dockerScript, group: '1_swarmscope@1' },

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { App } from '../app';
+import { registerReadImages } from '../images';
 import { registerPreview } from '../preview';
 import { StackDiagnostics } from './diagnostics';
 import { StackDocuments } from './documents';
@@ -27,6 +28,7 @@ export function registerStackFiles(app: App): StackDocuments {
   const diagnostics = new StackDiagnostics(app, documents);
   registerPages(context);
   registerPreview(app, documents, diagnostics);
+  registerReadImages(app, documents);
   context.subscriptions.push(
     diagnostics,
     projects,

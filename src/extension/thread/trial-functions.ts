@@ -8,6 +8,7 @@ import { probeCopy } from '../../trials/doctor/probe-copy';
 import { whatIf } from '../../trials/doctor/what-if';
 import { forecastRequests } from '../../trials/forecast/forecast-requests';
 import { planAndCheck } from '../../trials/prepared/plan-and-check';
+import { recordImages } from '../../trials/recording/record-images';
 import { runTest } from '../../trials/scenario/run-scenario';
 import { tryLiveConnections } from '../../views/connections/live-trial';
 import { tryPreview } from '../preview/model/try-preview';
@@ -23,6 +24,7 @@ export const trialFunctions = {
   planAndCheck,
   probeCopy,
   projectOfFolder,
+  recordImages,
   runTest,
   tryChaos,
   tryLiveConnections,

@@ -167,6 +167,29 @@ export const commands = {
     ],
   },
 
+  images: {
+    summary: "Record the facts of your stacks' images from their registries",
+    synopsis: '[OPTIONS] [FOLDER | STACK.yml...]',
+    takes: 'files',
+    options: {
+      ...shared.oneStack,
+      ...shared.targetSwarm,
+      images: { ...shared.images, text: "File to write (default: the project's images file)" },
+      platform: { value: 'OS/ARCH', text: 'Platform to read (default: that of the nodes, else linux/amd64)' },
+      'insecure-registry': {
+        value: 'HOST',
+        isRepeatable: true,
+        text: 'Let this registry use plain HTTP or any certificate, as a loopback address may',
+      },
+      prune: { text: 'Remove the records of images that no stack uses' },
+      format: shared.format('json'),
+    },
+    notes: [
+      "It reads each image's manifest and configuration with your Docker logins, and downloads no layer. The images file gets the facts and digests without credentials, so you can commit it, and later plans need no network. A project without an images file gets one, which swarmscope.yml then names.",
+      "The exit status is 1 if an image wasn't read, and 2 if a file can't be read or written. After Ctrl-C, the images that were read are recorded.",
+    ],
+  },
+
   explain: {
     summary: 'Explain a code of check, plan or doctor',
     synopsis: '[OPTIONS] [CODE]',

@@ -135,7 +135,8 @@ function readCode(value: ValueReader): string {
 
 /** The mistakes of a project file. Each line of the message starts with `FILE:LINE:COLUMN`. */
 export class ProjectFileError extends Error {
-  constructor({ path, document, problems }: Pick<ProjectFile, 'path' | 'document' | 'problems'>) {
+  constructor(readonly file: Pick<ProjectFile, 'path' | 'document' | 'problems' | 'images'>) {
+    const { path, document, problems } = file;
     const lines = problems.map(({ place, message }) => {
       const { line, column } = document.position(place.start);
       return `${path}:${line}:${column}: ${message}`;

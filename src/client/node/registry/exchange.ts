@@ -1,0 +1,117 @@
+// One HTTP request to a registry or its token service. It follows no redirect.
+import fs from 'node:fs/promises';
+import http from 'node:http';
+import https from 'node:https';
+import path from 'node:path';
+import { rootCertificates } from 'node:tls';
+import { HttpProxyAgent } from 'http-proxy-agent';
+import { HttpsProxyAgent } from 'https-proxy-agent';
+import { dockerFolder } from '../docker-contexts';
+import type { Variables } from './proxy';
+import { proxyFor } from './proxy';
+
+export interface Request {
+  readonly method: 'GET' | 'HEAD' | 'POST';
+  readonly url: URL;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+}
+
+export interface Response {
+  /** The address that answered. */
+  readonly url: URL;
+  readonly status: number;
+  readonly headers: http.IncomingHttpHeaders;
+  readonly body: Buffer;
+}
+
+export interface ExchangeOptions {
+  readonly env: Variables;
+  readonly signal: AbortSignal;
+  /** True if the server's certificate needn't be valid. */
+  readonly isInsecure: boolean;
+}
+
+const timeoutSeconds = 30;
+const maxMegabytes = 8;
+
+/** Rejects with an error that names the host. It never quotes the address, whose query may be a signature. */
+export async function exchange(request: Request, { env, signal, isInsecure }: ExchangeOptions): Promise<Response> {
+  const { url } = request;
+  const proxy = proxyFor(url, env);
+  const ca = await authoritiesFor(url, env);
+  signal.throwIfAborted();
+
+  const ending = new AbortController();
+  const end = () => ending.abort();
+  const timer = setTimeout(end, timeoutSeconds * 1_000);
+  signal.addEventListener('abort', end);
+
+  try {
+    const Agent = url.protocol === 'https:' ? HttpsProxyAgent : HttpProxyAgent;
+    const agent = proxy && new Agent(proxy, { signal: ending.signal });
+    return await send(request, { agent, ca, rejectUnauthorized: !isInsecure, signal: ending.signal });
+  } catch (error) {
+    signal.throwIfAborted();
+    const { code, message } = error as NodeJS.ErrnoException;
+    const why = ending.signal.aborted ? `no answer within ${timeoutSeconds} seconds` : reasonOf(code, message, url);
+    const way = proxy ? ` through the proxy ${proxy.host}` : '';
+    throw Object.assign(new Error(`the request to ${url.host}${way} failed: ${why}`), { code });
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener('abort', end);
+  }
+}
+
+function send({ method, url, headers, body }: Request, options: https.RequestOptions): Promise<Response> {
+  return new Promise((resolve, reject) => {
+    const { request } = url.protocol === 'https:' ? https : http;
+    const outgoing = request(url, { ...options, method, headers: { 'user-agent': 'swarmscope', ...headers } });
+
+    outgoing.on('error', reject);
+    outgoing.on('proxyConnect', ({ statusCode }: { readonly statusCode: number }) => {
+      if (statusCode !== 200) reject(new Error(`the proxy answered with status ${statusCode}`));
+    });
+    outgoing.on('response', (incoming) => {
+      const { statusCode: status = 0, headers } = incoming;
+      bodyOf(incoming).then((body) => resolve({ url, status, headers, body }), reject);
+    });
+    outgoing.end(body);
+  });
+}
+
+async function bodyOf(incoming: AsyncIterable<Buffer>): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of incoming) {
+    size += chunk.length;
+    if (size > maxMegabytes * 2 ** 20) throw new Error(`the answer is larger than the limit of ${maxMegabytes} MB`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
+
+const unknownAuthority = /SELF_SIGNED|UNABLE_TO_(?:GET|VERIFY)/;
+
+function reasonOf(code: string | undefined, message: string, { host }: URL): string {
+  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return "the name doesn't resolve";
+  if (code === 'ECONNREFUSED') return 'the connection was refused';
+  if (code === 'EPROTO') return `it doesn't speak HTTPS. To allow plain HTTP, add --insecure-registry ${host}`;
+  if (unknownAuthority.test(code ?? ''))
+    return `its certificate is from an unknown authority. Save that authority's certificate as ~/.docker/certs.d/${host}/ca.crt`;
+  return message || (code ?? 'no reason is known');
+}
+
+/** Returns the authorities to trust, if the user has added some for this host in one of Docker's `certs.d` folders. */
+async function authoritiesFor({ host, protocol }: URL, env: Variables): Promise<string[] | undefined> {
+  if (protocol !== 'https:') return undefined;
+
+  const added: string[] = [];
+  for (const settings of [dockerFolder({ env }), '/etc/docker']) {
+    const folder = path.join(settings, 'certs.d', process.platform === 'win32' ? host.replace(':', '') : host);
+    const names = await fs.readdir(folder).catch(() => []);
+    for (const name of names.filter((one) => one.endsWith('.crt')))
+      added.push(await fs.readFile(path.join(folder, name), 'utf8'));
+  }
+  return added.length > 0 ? [...rootCertificates, ...added] : undefined;
+}

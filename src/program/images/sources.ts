@@ -1,0 +1,56 @@
+// Turns the arguments of `swarmscope images` into the stacks whose images it reads.
+import path from 'node:path';
+import { isInFolder, repositoryOf } from '../../stack/project/disk';
+import type { Project } from '../../stack/project/types';
+import type { ImageSource } from '../../trials/recording/named-images';
+import { stackArguments } from '../arguments';
+import type { OptionValues } from '../options/read';
+import type { StackTarget } from '../plans/target';
+import { fileTarget } from '../plans/target';
+import { isFolder, openFolder, projectDisk, withOnlyStack } from '../project';
+import { variablesOf, withProjectVariables } from '../stack-files';
+import { UsageError } from '../usage';
+
+export interface SelectedSources {
+  readonly sources: readonly ImageSource[];
+  readonly project: Project | undefined;
+  /** The folder for a new project file. */
+  readonly folder: string;
+}
+
+/** A folder means all stacks of its project, because a plan deploys the neighbours too. */
+export async function selectSources(
+  values: OptionValues<'images'>,
+  positionals: readonly string[],
+): Promise<SelectedSources> {
+  const [first = '.', ...more] = stackArguments(values, positionals).files;
+  if (more.length > 0 && [first, ...more].some(isFolder))
+    throw new UsageError('give one folder, or the files of one stack');
+  if (values.prune && (!isFolder(first) || values.stack !== undefined))
+    throw new UsageError('--prune needs all stacks of the project, so give a folder and no --stack');
+
+  const env = variablesOf(values);
+  const sourceOf = ({ name, files, variables }: StackTarget): ImageSource => ({
+    stack: name ?? path.parse(first).name,
+    files: files.map((file) => path.resolve(file)),
+    env: withProjectVariables(env, variables),
+  });
+
+  if (isFolder(first)) {
+    const project = withOnlyStack(await openFolder(first), values.stack);
+    const stacks = values.stack === undefined ? [...project.stacks, ...project.neighbours] : project.stacks;
+    return { sources: stacks.map(sourceOf), project, folder: path.resolve(first) };
+  }
+
+  const { target, project } = await fileTarget('images', values, positionals);
+  for (const file of target.files)
+    if (!(await projectDisk.stat(file))) throw new Error(`open ${file}: no such file or directory`);
+  return { sources: [sourceOf(target)], project, folder: await homeOf(path.resolve(first)) };
+}
+
+/** A project file beside the stack would hide that folder from a search of the current folder. */
+async function homeOf(file: string): Promise<string> {
+  const here = process.cwd();
+  const isOwn = isInFolder(here, file) && (await repositoryOf(here, projectDisk)) !== undefined;
+  return isOwn ? here : path.dirname(file);
+}
