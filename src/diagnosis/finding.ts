@@ -35,6 +35,8 @@ export interface Finding<Code extends string = string> {
   readonly suggestedImage?: string | undefined;
   /** The IDs of the affected services. Absent when the whole swarm is affected. */
   readonly services?: readonly string[] | undefined;
+  /** The connections that share this cause, each with the service that declares it. */
+  readonly affects?: readonly { readonly title: Message; readonly service: string }[];
   /** The DNS name that the finding is about. */
   readonly host?: string;
   /** ID of the task whose log shows the cause. */

@@ -67,7 +67,7 @@ export interface Verdict {
  * ready, and a pending task may get another task's room. Other causes only have to outlast a retry.
  */
 const gracePeriods = { dependency: 2 * minute, room: 45_000, other: 10_000 };
-const isCrash = ({ code }: ServiceFinding): boolean =>
+export const isCrash = ({ code }: ServiceFinding): boolean =>
   ['crash-loop', 'task-failed', 'exit-loop', 'unhealthy'].includes(code);
 
 const isPaused = ({ UpdateStatus }: Service): boolean => Boolean(UpdateStatus?.State.endsWith('paused'));

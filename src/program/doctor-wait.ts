@@ -1,12 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Finding } from '../diagnosis';
 import { shortList } from '../diagnosis/finding';
 import type { WatchedService } from '../diagnosis/wait';
 import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { escapeCiCommands, oneLine } from '../formats/one-line';
+import { nodeTimers } from '../simulation/engine/listeners/host-timers';
+import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { Report } from '../trials/doctor/report';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { progressOf, waitForStack } from '../trials/doctor/wait';
+import { paletteOf } from './palette';
 import type { SwarmLocation } from './real-swarm';
 import { withSwarm } from './real-swarm';
 
@@ -16,9 +20,18 @@ export function waitWithProgress(place: SwarmLocation, stack: string, limits: Wa
   const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
   const progress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);
   const clock = { now: () => performance.now(), sleep };
-  const hint = (text: Message) =>
-    process.stderr.write((process.stderr.isTTY ? '\r\x1b[K' : '') + escapeCiCommands(`${oneLine(english(text))}\n`));
-  return withSwarm(place, (client) => waitForStack(client, stack, { ...limits, clock, progress, hint }));
+  const print = (line: string) =>
+    process.stderr.write((process.stderr.isTTY ? '\r\x1b[K' : '') + escapeCiCommands(`${line}\n`));
+  const hint = (text: Message) => print(oneLine(english(text)));
+  const crash = ({ message, evidence }: Finding) => {
+    print(`${seconds().padStart(5)}  ${paletteOf(process.stderr).bad('✗')} ${oneLine(english(message))}`);
+    for (const fact of evidence) print(`         ${oneLine(english(fact))}`);
+  };
+
+  useShellLibrary();
+  return withSwarm(place, (client) =>
+    waitForStack(client, stack, { ...limits, clock, progress, hint, crash, host: nodeTimers }),
+  );
 }
 
 type PollResult = readonly WatchedService[] | Message;

@@ -18,6 +18,7 @@ import type { Report } from '../trials/doctor/report';
 import { reportOfSnapshot, withFailure, withoutIgnored, withProbe, withWhatIf } from '../trials/doctor/report';
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import { whatIf } from '../trials/doctor/what-if';
+import { logReader } from '../trials/logs/read';
 import { parseDurationOption } from './arguments';
 import { waitWithProgress } from './doctor-wait';
 import { readIgnoredCodes } from './explain/codes';
@@ -93,8 +94,15 @@ async function examine(values: Values, stack: string | undefined): Promise<Repor
     const report = { ...found, findings };
     return values['what-if'] ? addWhatIf(report, async () => cluster, stack) : report;
   }
-  const swarm = await withSwarm(values, (client) => readForReport(client, { stack }));
-  let report = await fullReport({ swarm, stack, host: nodeTimers });
+  const { swarm, diagnosis } = await withSwarm(values, async (client) => {
+    const read = await readForReport(client, { stack });
+    return {
+      swarm: read,
+      diagnosis: await fullReport({ swarm: read, stack, host: nodeTimers, readLogs: logReader(client) }),
+    };
+  });
+
+  let report = diagnosis;
   if (values['what-if']) report = await addWhatIf(report, () => withSwarm(values, readCluster), stack);
   return values.probe ? addProbe(report, swarm, values) : report;
 }

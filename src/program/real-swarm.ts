@@ -80,12 +80,12 @@ export async function endpointOf({ context, host }: SwarmLocation): Promise<Engi
  * Reads the cluster that a command's options select, or returns undefined if they select none. Throws if it can't be
  * read.
  */
-export async function clusterOf({
-  cluster,
-  ...place
-}: SwarmLocation & { readonly cluster?: string }): Promise<ClusterView | undefined> {
+export async function clusterOf(
+  { cluster, ...place }: SwarmLocation & { readonly cluster?: string },
+  read: (client: EngineClient) => Promise<ClusterView> = readCluster,
+): Promise<ClusterView | undefined> {
   const isReal = place.context !== undefined || place.host !== undefined;
-  if (cluster === undefined) return isReal ? withSwarm(place, readCluster) : undefined;
+  if (cluster === undefined) return isReal ? withSwarm(place, read) : undefined;
   if (isReal) throw new UsageError('give one of --cluster, --context and --host');
   return readClusterFile(cluster);
 }

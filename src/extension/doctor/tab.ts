@@ -11,6 +11,7 @@ import { readForReport } from '../../trials/doctor/read-for-report';
 import type { Report } from '../../trials/doctor/report';
 import { withProbe, withWhatIf } from '../../trials/doctor/report';
 import type { WhatIf } from '../../trials/doctor/what-if';
+import { logReader } from '../../trials/logs/read';
 import { outageTexts } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import { pageHtml } from '../../views/page-html';
@@ -106,7 +107,8 @@ export class DoctorTab implements Tab {
       // one.
       const isSmall = real === undefined && swarm.tasks !== undefined && swarm.tasks.length <= maxExactTasks;
       const state = isSmall ? await client.lab.state() : undefined;
-      const diagnosis = await trials.run('fullReport', { swarm, state, host: timers, signal });
+      const readLogs = logReader(client, signal);
+      const diagnosis = await trials.run('fullReport', { swarm, state, host: timers, signal, readLogs });
       return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, diagnosis.findings) };
     });
     return this.#report;

@@ -1,14 +1,18 @@
 // Turns the results of connection tests into the doctor's findings.
+import type { Service } from '../../api';
 import type { Finding, Observation } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
-import { aboutService } from '../../diagnosis/finding';
+import { aboutService, theSwarm } from '../../diagnosis/finding';
 import { editFix, joinSentences } from '../../diagnosis/fixes';
 import { stackOf } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { CauseGroup } from '../connections/causes';
+import { groupByCause } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
+import { connectionKey } from '../connections/connection';
 import {
   connectionCodes,
   connectionLine,
@@ -16,13 +20,14 @@ import {
   distinctBrokenConnections,
   reasonLines,
 } from '../connections/words';
+import type { Connections } from './report';
 import type { Risk } from './risks';
 import { failuresByService } from './risks';
 
-/** Adds a warning for each broken connection. The connection of a failing client goes into that client's finding. */
+/** Adds a warning for each cause of broken connections. The connection of a failing client goes into that client's finding. */
 export function withBrokenConnections(
   findings: readonly Finding[],
-  connections: readonly TriedConnection[],
+  { tried: connections, quotes }: Connections,
   { services = [] }: Observation,
 ): Finding[] {
   const byName = new Map(services.map((service) => [service.Spec.Name, service]));
@@ -36,43 +41,79 @@ export function withBrokenConnections(
   };
   const failureOf = ({ kind, service }: TriedConnection) =>
     kind === 'reference' || kind === 'upstream' ? failures.get(byName.get(service)?.ID ?? '') : undefined;
-  const broken = distinctBrokenConnections(connections).filter(
-    (connection) => byName.has(connection.service) && !isReported(connection),
-  );
+  const quoteOf = (connection: TriedConnection) => quotes?.get(connectionKey(connection));
+  const broken = connections.filter((connection) => connection.result === 'fails' && !isReported(connection));
   const byClient = groupBy(broken, failureOf);
   const unserved = groupBy(
     connections.filter((connection) => connection.code === 'no-task' && isReported(connection)),
     failureOf,
   );
   const explained = findings.map((finding): Finding => {
-    const own = byClient.get(finding) ?? [];
+    const own = distinctBrokenConnections(byClient.get(finding) ?? []);
     const down = finding.code === 'mutual-wait' ? [] : (unserved.get(finding) ?? []);
     if (own.length + down.length === 0) return finding;
     const evidence = [
       ...finding.evidence,
       ...own.map((connection) =>
-        say('A connection fails on a simulated copy of the swarm: {0}', [connectionLine(connection)]),
+        quoteOf(connection)
+          ? say('A connection fails: {0}', [connectionLine(connection)])
+          : say('A connection fails on a simulated copy of the swarm: {0}', [connectionLine(connection)]),
       ),
       ...down.map((connection) => say('A server that the service needs is down: {0}', [connectionTitle(connection)])),
     ];
     return { ...finding, evidence, fix: joinSentences(finding.fix, own[0]?.fix), question: own[0]?.question };
   });
-  const warnings = (byClient.get(undefined) ?? []).map((connection): Finding => {
-    const service = byName.get(connection.service)!;
-    const cause = causeOf('broken-connection', connectionTitle(connection), connection.cause!);
-    return {
-      ...cause,
-      ...editFix(connection.fix ?? cause.fix, stackOf(service)),
-      otherCodes: connectionCodes(connection),
-      severity: 'warning',
-      subject: aboutService(service),
-      evidence: [say('This result comes from a simulated copy. No request was sent to your running services.')],
-      services: [connection.service, ...(connection.leadsTo ?? [])].flatMap((name) => byName.get(name)?.ID ?? []),
-      question: connection.question,
-    };
-  });
-  return [...explained, ...warnings];
+  const groups = groupByCause(byClient.get(undefined) ?? []);
+  return [...explained, ...groups.map((group) => findingOf(group, byName, quoteOf))];
 }
+
+/** The most connections that a finding's evidence names. JSON has all of them. */
+const maxListed = 10;
+
+/** Returns one warning for all connections with one cause. Its subject is the service that has to change. */
+function findingOf(
+  group: CauseGroup,
+  byName: ReadonlyMap<string, Service>,
+  quoteOf: (connection: TriedConnection) => Message | undefined,
+): Finding {
+  const { connections, fault } = group;
+  const first = connections[0]!;
+  const isShared = connections.length > 1;
+  const name = (isShared && fault?.service) || first.service;
+  const service = byName.get(name);
+  const changed = byName.get(fault?.service ?? name);
+
+  const cause = causeOf('broken-connection', connectionTitle(first), group.cause);
+  const affects = connections.map((connection) => ({
+    title: connectionTitle(connection),
+    service: connection.service,
+  }));
+  const involved = connections.flatMap(({ service, leadsTo = [] }) => [service, ...leadsTo]);
+  return {
+    ...cause,
+    ...(isShared && { message: say('{0} connections fail. {1}', connections.length, [group.cause]) }),
+    ...editFix(group.fix ?? cause.fix, changed && stackOf(changed)),
+    otherCodes: connectionCodes(first),
+    severity: 'warning',
+    // A plain container has no row of its own.
+    subject: service ? aboutService(service) : { ...theSwarm, name },
+    evidence: [
+      ...(isShared ? [affectedLine(affects.map(({ title }) => title))] : []),
+      connections.map(quoteOf).find(Boolean) ?? copyNote,
+    ],
+    affects,
+    services: [...new Set([name, ...involved])].flatMap((other) => byName.get(other)?.ID ?? []),
+    question: service && first.question,
+  };
+}
+
+function affectedLine(titles: readonly Message[]): Message {
+  const listed = titles.slice(0, maxListed);
+  if (listed.length === titles.length) return say('Affects: {0}', listed);
+  return say('Affects: {0}; and {1} more', listed, titles.length - listed.length);
+}
+
+const copyNote = say('This result comes from a simulated copy. No request was sent to your running services.');
 
 /** Drops the findings of `check` that a broken connection already reports. */
 export function withoutConnectionRisks(risks: readonly Risk[], connections: readonly TriedConnection[]): Risk[] {
@@ -86,7 +127,12 @@ export function withoutConnectionRisks(risks: readonly Risk[], connections: read
     connection.kind === 'reference'
       ? [...connectionCodes(connection), 'unknown-name'].includes(code) && host === connection.host
       : connectionCodes(connection).includes(code);
-  return risks.filter((risk) => !broken.get(risk.name)?.some((connection) => shows(connection, risk)));
+  const faults = new Set(
+    connections.flatMap(({ result, fault }) => (result === 'fails' && fault ? `${fault.kind} ${fault.service}` : [])),
+  );
+  const isShown = (risk: Risk) =>
+    faults.has(`${risk.code} ${risk.name}`) || broken.get(risk.name)?.some((connection) => shows(connection, risk));
+  return risks.filter((risk) => !isShown(risk));
 }
 
 /** Returns one line for each reason why connections weren't checked, and for each doubt that a partial result names. */

@@ -1,22 +1,38 @@
-// Completes the doctor's report by trying the services' connections on a copy of the swarm.
+// Completes the doctor's report with a copy of the swarm, and with the recent logs of its tasks.
+import type { Observation } from '../../diagnosis';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import type { CopyTrialOptions } from '../connections/try-on-copy';
 import { tryOnCopy } from '../connections/try-on-copy';
+import { withLogEvidence } from '../logs/evidence';
+import type { ReadLogs } from '../logs/read';
+import { isStandIn, withoutLocalConnections, withStandIns } from '../manager/stand-ins';
 import type { Connections, ExaminedSwarm, Report } from './report';
 import { reportOf } from './report';
+import { withTakenNames } from './taken-names';
 import { leaderProfile, withTriedRepairs } from './try-repairs';
 
 export { readForReport } from './read-for-report';
 
+export interface ExamineOptions extends CopyTrialOptions {
+  readonly cluster: CopyTrialOptions['cluster'] & Partial<Pick<Observation, 'now'>>;
+  /** Without this function, or without the swarm's `now`, no log is read. */
+  readonly readLogs?: ReadLogs | undefined;
+}
+
 /** Tries a swarm's connections on a copy. If copying fails, returns the reason instead of throwing. */
-export async function connectionsIn(options: CopyTrialOptions): Promise<Connections> {
-  const { nodes, tasks, networks } = options.cluster;
+export async function connectionsIn({ readLogs, ...options }: ExamineOptions): Promise<Connections> {
+  // An exact copy has the files itself, and has no place for further services.
+  const cluster = options.state ? options.cluster : withStandIns(options.cluster);
+  const { nodes, tasks, networks, services = [], now } = cluster;
   if (!nodes || !tasks || !networks) return { tried: [] };
+
   try {
-    return {
-      tried: await tryOnCopy({ ...options, profile: options.profile ?? leaderProfile(options.cluster) }),
-    };
+    const onCopy = await tryOnCopy({ ...options, cluster, profile: options.profile ?? leaderProfile(cluster) });
+    const tried = withTakenNames(withoutLocalConnections(onCopy, cluster), services);
+    if (!readLogs || now === undefined) return { tried };
+
+    return await withLogEvidence(tried, { ...cluster, now }, readLogs, isStandIn);
   } catch (error) {
     options.signal?.throwIfAborted();
     const why = shownText((error as Error).message);
@@ -28,7 +44,7 @@ export async function connectionsIn(options: CopyTrialOptions): Promise<Connecti
 export async function fullReport({
   swarm,
   ...options
-}: Omit<CopyTrialOptions, 'cluster'> & { readonly swarm: ExaminedSwarm }): Promise<Report> {
+}: Omit<ExamineOptions, 'cluster'> & { readonly swarm: ExaminedSwarm }): Promise<Report> {
   const report = reportOf(swarm, options.stack, await connectionsIn({ ...options, cluster: swarm }));
   return { ...report, findings: await withTriedRepairs({ ...options, cluster: swarm, findings: report.findings }) };
 }

@@ -113,7 +113,7 @@ export function reportMarkdown(report: Report): string {
 /** Returns the report as JSON data. The second line of a `fix` is its command. */
 export function reportData({ findings, unchecked, examined, whatIf, probe }: Report) {
   return {
-    findings: findings.map(({ code, severity, subject, message, evidence, fix, command }) => ({
+    findings: findings.map(({ code, severity, subject, message, evidence, fix, command, affects }) => ({
       code,
       severity,
       subject: subject.name,
@@ -121,6 +121,7 @@ export function reportData({ findings, unchecked, examined, whatIf, probe }: Rep
       evidence: evidence.map(english),
       fix: line(fix) + (command ? `\n${oneLine(command)}` : ''),
       page: manualPageOfCode(code),
+      affects: affects?.map(({ title }) => english(title)),
     })),
     unchecked: unchecked.map(english),
     examined: examined ?? null,

@@ -1,6 +1,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import { readObservation } from '../../diagnosis';
 import { withTimeout } from '../../diagnosis/requests';
+import { readManagerFacts } from '../manager/read';
 import type { ExaminedSwarm } from './report';
 import { stackServiceFilter } from './report';
 
@@ -26,5 +27,9 @@ export async function readForReport(
       () => client.volumes.list(),
     ),
   ]);
-  return { ...swarm, configs, volumes };
+
+  const { self, tasks, networks } = swarm;
+  const onManager =
+    self && tasks && networks && (await readManagerFacts(client, { ...swarm, configs }, self.NodeID, signal));
+  return { ...swarm, configs, volumes, onManager };
 }

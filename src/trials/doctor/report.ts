@@ -3,7 +3,7 @@ import type { Diagnosis, Finding, Observation } from '../../diagnosis';
 import { causeCodesFor, causeOf } from '../../diagnosis/causes';
 import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
 import { bySeverity, shortList, theSwarm, verbatim } from '../../diagnosis/finding';
-import { stackOf } from '../../diagnosis/observation';
+import { attachmentsOf, byID, stackOf } from '../../diagnosis/observation';
 import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
 import { latestChange } from '../../diagnosis/read';
 import { probeLabel } from '../../diagnosis/rules/leftovers';
@@ -13,12 +13,15 @@ import { orInEditor, say } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
 import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-users';
 import type { TriedConnection } from '../connections/connection';
+import { connectionKey } from '../connections/connection';
+import type { LogEvidence } from '../logs/evidence';
 import { uncheckedConnections, withBrokenConnections, withoutConnectionRisks } from './broken';
 import { movedFromData } from './moved';
 import { withMutualWaits } from './mutual-wait';
 import type { Risk } from './risks';
 import { runningSpecRisks, runningStacks, withRisks } from './risks';
 import { splitDatabases } from './split-data';
+import { stoppedProxies } from './stopped-proxy';
 import type { PowerLoss, WhatIf } from './what-if';
 
 export interface Report extends Diagnosis {
@@ -26,15 +29,24 @@ export interface Report extends Diagnosis {
   readonly examined?: { readonly nodes: number; readonly services: number; readonly networks: number } | undefined;
   /** A first line that replaces the counts of findings. */
   readonly headline?: Message;
+  /** Set if a wait has ended with steady tasks. `basis` is the line of `unchecked` that explains its status 0. */
+  readonly steady?:
+    | { readonly stack: string; readonly took: string; readonly basis: Message; readonly isUnexamined?: boolean }
+    | undefined;
+  /** What the connections' trial left open, and the connections that the logs show to fail. */
+  readonly connections?: Pick<Connections, 'failure' | 'isSettling'> & {
+    readonly unchecked: readonly Message[];
+    readonly logged: readonly TriedConnection[];
+  };
   readonly whatIf?: readonly PowerLoss[];
   readonly probe?: Matrix;
 }
 
 /** An observation with the objects that only the report needs. */
-export type ExaminedSwarm = Observation & Pick<ClusterView, 'configs' | 'volumes'>;
+export type ExaminedSwarm = Observation & Pick<ClusterView, 'configs' | 'volumes' | 'onManager'>;
 
 /** The results of a swarm's connections on a copy, or the reason why there are none. */
-export interface Connections {
+export interface Connections extends Partial<LogEvidence> {
   readonly tried: readonly TriedConnection[];
   readonly failure?: Message;
 }
@@ -54,11 +66,8 @@ const powerLoss = orInEditor(
 );
 
 /** Builds the doctor's report. Throws if the swarm has no such stack. */
-export function reportOf(
-  swarm: ExaminedSwarm,
-  stack?: string,
-  { tried, failure }: Connections = { tried: [] },
-): Report {
+export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Connections = { tried: [] }): Report {
+  const { tried, failure, quotes, isSettling, unread = [] } = connections;
   const { nodes, networks, tasks } = swarm;
   const services = swarm.services?.filter(stackServiceFilter(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
   if (stack !== undefined && services?.length === 0) {
@@ -68,10 +77,16 @@ export function reportOf(
   const diagnosis = diagnose(swarm, stackServiceFilter(stack));
   let findings = [
     ...diagnosis.findings.map((finding) => asNoteIfUnused(finding, swarm, tried)),
+    ...stoppedProxies(swarm, services ?? []),
     ...movedFromData(swarm, services ?? []),
     ...splitDatabases(swarm, services ?? []),
   ];
-  const unchecked = [...diagnosis.unchecked, ...(failure ? [failure] : uncheckedConnections(tried))];
+  const open = [
+    ...(failure ? [failure] : uncheckedConnections(tried)),
+    ...unreadOnManager(swarm, services ?? []),
+    ...unread,
+  ];
+  const unchecked = [...diagnosis.unchecked, ...open];
   let risks: Risk[] = [];
   try {
     const stacks = services && networks ? runningStacks(swarm, services) : [];
@@ -102,10 +117,26 @@ export function reportOf(
     networks &&
     tasks && { nodes: nodes.length, services: services.length, networks: networks.length };
   return {
-    findings: withRisks(withBrokenConnections(findings, tried, swarm), risks).sort(bySeverity),
+    findings: withRisks(withBrokenConnections(findings, connections, swarm), risks).sort(bySeverity),
     unchecked,
     examined,
+    connections: {
+      failure,
+      isSettling,
+      unchecked: open,
+      logged: tried.filter((one) => quotes?.has(connectionKey(one))),
+    },
   };
+}
+
+/** Returns what couldn't be read on the manager, without the proxies that share no network with these services. */
+function unreadOnManager({ onManager, services: all }: ExaminedSwarm, services: readonly Service[]): Message[] {
+  if (!onManager?.unread.length) return [];
+
+  const networks = new Set(services.flatMap(attachmentsOf).map(({ Target }) => Target));
+  const isNear = (proxy: Service | undefined) =>
+    !proxy || services.includes(proxy) || attachmentsOf(proxy).some(({ Target }) => networks.has(Target));
+  return onManager.unread.filter(({ owner }) => isNear(byID(all, owner))).map(({ why }) => why);
 }
 
 /** Turns an ambiguous name into a note if no service on its network uses it. */

@@ -6,6 +6,7 @@ import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { unlessShared } from '../data/words';
+import { isHarm } from './harm';
 import type { Report } from './report';
 import type { PowerLoss } from './what-if';
 import type { Downtime } from './what-if-clients';
@@ -22,7 +23,15 @@ export interface Table {
   readonly legend: Message;
 }
 
-export function headlineOf({ findings, examined, headline }: Report): Message {
+export function headlineOf({ findings, examined, headline, steady }: Report): Message {
+  if (steady && findings.some(isHarm))
+    return say(
+      "The tasks of {0} are steady after {1}, but the stack doesn't work as it should.",
+      steady.stack,
+      steady.took,
+    );
+  if (steady?.isUnexamined)
+    return say("The tasks of {0} are steady after {1}, but the rest couldn't be examined.", steady.stack, steady.took);
   if (headline) return headline;
   const [errors = 0, warnings = 0] = ['error', 'warning'].map(
     (wanted) => findings.filter(({ severity }) => severity === wanted).length,

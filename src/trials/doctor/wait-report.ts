@@ -66,8 +66,10 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
     failed: say('The deployment of {0} has failed after {1}.', stack, durationOf(took)),
     open: say("The stack {0} isn't well after {1}, and the time is up.", stack, durationOf(took)),
   };
+  const steady = outcome === 'well' ? { stack, took: durationOf(took), basis: basisOf(services, swarm) } : undefined;
   return {
     headline: headlines[outcome ?? 'open'],
+    steady,
     findings: mergeByCause(dependenciesFirst(findings, swarm)),
     unchecked: [
       ...(problem === undefined
@@ -77,7 +79,7 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
         ? [say('The outcome of {0} was still unknown when Swarmscope stopped waiting.', namesOf(open))]
         : []),
       ...(guess && outcome !== 'failed' ? [guess] : []),
-      ...(outcome === 'well' ? [basisOf(services, swarm)] : []),
+      ...(steady ? [steady.basis] : []),
     ],
   };
 }

@@ -1,19 +1,25 @@
 // Waits for a stack after a deployment. It only reads, with four requests for each poll.
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import type { Observation } from '../../diagnosis';
+import type { Finding, Observation } from '../../diagnosis';
 import { readObservation, stateOf } from '../../diagnosis';
+import { errorLine } from '../../diagnosis/failures';
 import { withMemory } from '../../diagnosis/history/memory';
+import { taskCredentialContext } from '../../diagnosis/known';
 import { byID, tasksByService } from '../../diagnosis/observation';
-import { withTimeout } from '../../diagnosis/requests';
+import { forEachConcurrently, logOf, withTimeout } from '../../diagnosis/requests';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
-import { atTimeout, DeploymentWatch } from '../../diagnosis/wait';
+import { atTimeout, DeploymentWatch, isCrash } from '../../diagnosis/wait';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
+import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { stackLabel } from '../../stack/convert/namespace';
+import type { Examination } from './after-wait';
+import { examineStack, withExamination } from './after-wait';
 import type { Report } from './report';
+import { withTriedRepairs } from './try-repairs';
 import type { WaitResult } from './wait-report';
 import { oneShotHint, reportOfWait } from './wait-report';
 
@@ -40,10 +46,16 @@ export interface StackWaitOptions extends WaitLimits {
   readonly progress?: (look: readonly WatchedService[] | Message) => void;
   /** Receives one message when the wait first has to guess whether services run once. Without it, the report has it. */
   readonly hint?: (text: Message) => void;
+  /** Receives each service's first crash as soon as it is seen, with the line of its log. */
+  readonly crash?: (finding: Finding) => void;
+  /** With timers for a copy, the wait examines a steady stack, and tries the fixes that it suggests. */
+  readonly host?: HostTimers;
 }
 
 /** The pause between polls, and the timeouts of a poll, of the first contact and of the final read, in milliseconds. */
 const times = { pause: 1_000, look: 15_000, contact: 5_000, explanation: 12_000 };
+/** The timeout for a crash's log, and the pause before a stack with a starting server is examined again, in milliseconds. */
+const delays = { log: 3_000, settling: 10_000 };
 /** The number of services whose logs the report reads. */
 const maxExplained = 20;
 
@@ -53,7 +65,7 @@ const maxExplained = 20;
 export async function waitForStack(
   client: EngineClient,
   stack: string,
-  { timeout, minUptime = 30_000, gracePeriod, clock, progress, hint }: StackWaitOptions,
+  { timeout, minUptime = 30_000, gracePeriod, clock, progress, hint, crash, host }: StackWaitOptions,
 ): Promise<Report> {
   const began = clock.now();
   const elapsed = () => clock.now() - began;
@@ -62,6 +74,8 @@ export async function waitForStack(
   let swarm: Observation = { now: 0 };
   let verdict: Verdict | undefined;
   let problem: string | undefined;
+  let examination: Examination | undefined;
+  const crashed = new Set<string>();
   for (;;) {
     const requestTimeout = Math.min(times.look, Math.max(times.contact, timeout - elapsed()));
     const seen = await withTimeout(requestTimeout, () => pollStack(client, stack)).catch((error: Error) => error);
@@ -81,6 +95,17 @@ export async function waitForStack(
         if (guess) hint?.(guess);
       }
       progress?.(verdict.services);
+      if (crash) await reportCrashes(client, verdict, swarm, crashed, crash);
+    }
+
+    examination = undefined;
+    if (host && verdict?.outcome === 'well' && problem === undefined) {
+      progress?.(say('Examining the connections, the data and the logs'));
+      examination = await examineStack(client, stack, host);
+      if (examination.isSettling && elapsed() + delays.settling < timeout) {
+        verdict = { ...verdict, outcome: undefined };
+        await clock.sleep(delays.settling);
+      }
     }
     if (verdict && (verdict.outcome || elapsed() >= timeout)) break;
     await clock.sleep(Math.max(0, Math.min(times.pause, timeout - elapsed())));
@@ -88,15 +113,49 @@ export async function waitForStack(
   const took = elapsed();
   // Don't pass a wait whose last poll failed, because the tasks may have crashed since the poll before.
   if (!verdict.outcome && problem === undefined) verdict = atTimeout(verdict);
-  const { explained, logs } = problem === undefined ? await readCauses(client, verdict, swarm) : noCauses;
-  return reportOfWait({
+  const { explained, whole } = problem === undefined ? await readCauses(client, verdict, swarm) : noCauses;
+  const report = reportOfWait({
     stack,
     verdict,
-    swarm: { ...swarm, logs },
+    swarm: { ...swarm, logs: whole?.logs },
     took,
     problem,
     explained,
     guess: hint ? undefined : guess,
+  });
+  if (!host) return report;
+
+  const tried = {
+    ...report,
+    findings: await withTriedRepairs({ findings: report.findings, cluster: whole ?? {}, host }),
+  };
+  if (verdict.outcome !== 'well') return tried;
+  return withExamination(tried, examination ?? (await examineStack(client, stack, host)));
+}
+
+/** Passes on the crashes of the services that aren't in `seen` yet, and adds those services to it. */
+async function reportCrashes(
+  client: EngineClient,
+  { services, outcome }: Verdict,
+  swarm: Observation,
+  seen: Set<string>,
+  report: (finding: Finding) => void,
+): Promise<void> {
+  // The report itself follows at once.
+  if (outcome) return;
+
+  const crashes = services.flatMap(({ service, state }) => {
+    const finding = state.findings.find((own) => isCrash(own) && own.severity !== 'note');
+    return finding && !seen.has(service.ID) ? [finding] : [];
+  });
+  for (const { subject } of crashes) seen.add(subject.id);
+
+  await forEachConcurrently(crashes.slice(0, maxExplained), async (finding) => {
+    const task = byID(swarm.tasks, finding.task);
+    const read = (signal: AbortSignal) =>
+      task ? logOf(client, task, 50, signal, taskCredentialContext(task, swarm)) : Promise.resolve([]);
+    const line = errorLine(await withTimeout(delays.log, read).catch(() => []));
+    report({ ...finding, evidence: line ? [say('Log: {0}', line)] : finding.evidence });
   });
 }
 
@@ -119,7 +178,7 @@ async function pollStack(client: EngineClient, stack: string) {
   };
 }
 
-type Causes = Pick<WaitResult, 'explained'> & Pick<Observation, 'logs'>;
+type Causes = Pick<WaitResult, 'explained'> & { readonly whole?: Observation };
 const noCauses: Causes = { explained: new Map() };
 
 /** Reads the whole swarm once, and returns the troubled services' findings with logs and causes outside the stack, by ID. */
@@ -139,5 +198,5 @@ async function readCauses(
   const listed = [...ids].flatMap((id) => byID(swarm.services, id) ?? []);
   const findingsOf = (service: Service) =>
     stateOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm).findings;
-  return { explained: new Map(listed.map((service) => [service.ID, findingsOf(service)])), logs: swarm.logs };
+  return { explained: new Map(listed.map((service) => [service.ID, findingsOf(service)])), whole: swarm };
 }

@@ -1,5 +1,6 @@
 import type { Config, NetworkResource, Node, Secret, Service, Task } from '../../../api';
 import type { VolumeSummary } from '../../../client/engine-client';
+import type { ManagerFacts } from './manager-facts';
 
 /** Data that the API shows only for the queried manager, and not for other nodes. */
 export interface ManagerView {
@@ -26,6 +27,8 @@ export interface ClusterView {
   /** The volumes of the queried manager. */
   readonly volumes?: readonly VolumeSummary[];
   readonly manager?: ManagerView;
+  /** Only a trial reads these facts. */
+  readonly onManager?: ManagerFacts | undefined;
   /** The address ranges from which new overlay networks get their subnets, and the size of each subnet. */
   readonly addressPool?: { readonly ranges: readonly string[]; readonly size: number };
   /** Fingerprints of the configs' contents by config name, for snapshots that omit the contents. */
