@@ -2,6 +2,7 @@ import type { Hide } from '../../../../formats/credentials';
 import { bytesOf } from '../../../../formats/octets';
 import { percentDecoded } from '../../../../formats/percent';
 import { toBase64 } from '../../../runtime/base64';
+import { swarmKeys } from './own-keys';
 
 /** Default passwords that are also common words in commands, paths and programs. */
 const commonPasswords =
@@ -11,8 +12,8 @@ const commonPasswords =
 const passwordPrefix = /(?:(?:^|\s)-p|--[\w-]*pass(?:word)?[= ]|(?:PASS(?:WORD)?|_PWD)=)["']?$/;
 
 /**
- * Matches strings that are too unusual to be a state name, an address or a path. Join tokens and unlock keys don't
- * match, because the shared swarm needs them.
+ * Matches strings that are too unusual to be a state name, an address or a path. Join tokens and unlock keys have a
+ * rule of their own.
  */
 const rare = /^(?!SWM(?:TKN|KEY)-|\d{4}-\d\d-)(?=.*[a-zA-Z]{2})(?=.+[^a-z./:_ -]).{8}/s;
 
@@ -36,6 +37,9 @@ export class Redactor {
   #short: RegExp | undefined;
   #long: readonly string[] = [];
 
+  /** `ownKeys` are the swarm's join tokens and unlock keys. They stay, because the shared swarm needs them. */
+  constructor(private readonly ownKeys: ReadonlySet<string> = new Set()) {}
+
   /** Returns the placeholder for a secret, and keeps the surrounding white space. */
   secret(text: string): string {
     const secret = text.trim();
@@ -55,11 +59,9 @@ export class Redactor {
     return text.replace(secret, standIn);
   }
 
-  /**
-   * Replaces a credential with a placeholder. Join tokens and unlock keys stay, because the shared swarm needs them.
-   */
+  /** Replaces a credential with a placeholder. */
   readonly hide: Hide = (credential, isInUrl) =>
-    /^SWM(?:TKN|KEY)-/.test(credential) ? credential : this.secret(isInUrl ? percentDecoded(credential) : credential);
+    this.ownKeys.has(credential) ? credential : this.secret(isInUrl ? percentDecoded(credential) : credential);
 
   /**
    * Registers a name that must stay intact even if it contains a password, because the swarm would break without it.
@@ -80,9 +82,14 @@ export class Redactor {
    * Replaces the known secrets in a text. A plain word is replaced only in free text, such as a command. `before` is
    * the preceding text.
    */
-  within(given: string, isFree = true, before = ''): string {
+  within(original: string, isFree = true, before = ''): string {
+    const isBinary = original.includes('\0');
+    const given = original.replace(swarmKeys, (key) => {
+      if (this.ownKeys.has(key)) return key;
+      return isBinary ? 'x'.repeat(key.length) : this.secret(key);
+    });
     if (this.#long.length === 0 && !this.#short) return given;
-    const isBinary = given.includes('\0');
+
     const standIn = (secret: string) => (isBinary ? 'x'.repeat(bytesOf(secret).length) : this.#standIns.get(secret)!);
     const text = this.#long.reduce((rest, secret) => rest.replaceAll(secret, standIn), given);
     if (!this.#short) return text;

@@ -9,12 +9,13 @@ import { splitPath } from '../../router/version';
 import type { StateRecord } from '../../state/state';
 import { portableDigest } from '../blobs';
 import { entryBodyFields } from '../entries';
-import type { JournalEntry, RequestEntry } from '../format';
+import type { JournalEntry, JournalHeader, RequestEntry } from '../format';
 import { isInput, isRequest } from '../format';
 import { blobLine, digestsOf, isBlobLine, readBlobLine } from '../with-blobs';
 import { redactArchive, redactBuildContext } from './archives';
 import type { Field } from './fields';
 import { mapBase64Text, mapFields, redactField } from './fields';
+import { OwnKeys } from './own-keys';
 import { isSecretFile, redactDockerfile, redactValue } from './passwords';
 import { Redactor } from './redactor';
 
@@ -25,7 +26,7 @@ export const withoutSecrets = (lines: readonly string[]): string[] => runToCompl
 export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator<void, string[]> {
   if (head === undefined) return [];
   const blobs = new Map<string, Uint8Array>();
-  const cleaner = new Cleaner(blobs);
+  const cleaner = new Cleaner(blobs, new Redactor(yield* ownKeysIn(head, lines)));
   // Two passes are needed: a password may appear in a command or log before the line that identifies it.
   for (const line of lines) {
     const blob = isBlobLine(line) && readBlobLine(line);
@@ -49,12 +50,23 @@ export function* leaveOutSecrets([head, ...lines]: readonly string[]): Generator
   return shown;
 }
 
+function* ownKeysIn(head: string, lines: readonly string[]): Generator<void, ReadonlySet<string>> {
+  const { requests = 0 }: JournalHeader = JSON.parse(head);
+  const own = new OwnKeys(requests);
+
+  for (const line of lines) {
+    if (!isBlobLine(line)) own.read(JSON.parse(line));
+    yield;
+  }
+  return own.keys;
+}
+
 /**
  * Removes the secrets from journal lines in two passes. The first collects the secrets; the second, after `close`,
  * produces the final lines.
  */
 class Cleaner {
-  readonly #redactor = new Redactor();
+  readonly #redactor: Redactor;
   readonly #configs = new Set<unknown>();
   readonly #triggers = new Map<string, readonly string[]>();
   /**
@@ -66,7 +78,12 @@ class Cleaner {
   #isClosed = false;
 
   /** `blobs` maps digests to large contents, and receives the changed ones. */
-  constructor(private readonly blobs: Map<string, Uint8Array>) {}
+  constructor(
+    private readonly blobs: Map<string, Uint8Array>,
+    redactor: Redactor,
+  ) {
+    this.#redactor = redactor;
+  }
 
   close(): void {
     this.#isClosed = true;
