@@ -16,6 +16,8 @@ export class ClientConnections {
   readonly #enter: (act: () => void) => void;
   /** Open response streams, such as events and logs. They end with their cluster. */
   readonly #streams = new Set<StreamSink>();
+  /** The functions that stop listening to a request's signal. Node keeps a signal's listeners, and so their cluster. */
+  readonly #releases = new Set<() => void>();
 
   /** `enter` runs an action at the current virtual time. */
   constructor(enter: (act: () => void) => void) {
@@ -38,12 +40,16 @@ export class ClientConnections {
       say(what, (kept) => waitFor(Promise.all([waiting, kept])));
     };
     const send = (act: () => void): void => (waiting ? waitFor(waiting.then(act)) : act());
-    request.signal?.addEventListener('abort', () => hear({ gone: true }));
+    const release = this.#onAbort(request.signal, () => hear({ gone: true }));
     request.input?.onData((chunk) => hear({ input: toBase64(chunk) }));
     request.input?.onEnd(() => hear({ end: true }));
     return (answer) => {
       const { stream } = answer;
-      if (!stream) return answer;
+      if (!stream) {
+        release();
+        return answer;
+      }
+
       return {
         ...answer,
         stream: (sink) => {
@@ -52,10 +58,25 @@ export class ClientConnections {
             end: () => send(() => sink.end()),
             onClose: (listener) => sink.onClose(listener),
           });
-          sink.onClose(() => hear({ gone: true }));
+          sink.onClose(() => {
+            release();
+            hear({ gone: true });
+          });
         },
       };
     };
+  }
+
+  /** Returns a function that removes the listener. */
+  #onAbort(signal: AbortSignal | undefined, listener: () => void): () => void {
+    const release = () => {
+      signal?.removeEventListener('abort', listener);
+      this.#releases.delete(release);
+    };
+
+    signal?.addEventListener('abort', listener);
+    this.#releases.add(release);
+    return release;
   }
 
   /**
@@ -80,5 +101,6 @@ export class ClientConnections {
   end(): void {
     for (const sink of [...this.#streams]) sink.end();
     this.#streams.clear();
+    for (const release of this.#releases) release();
   }
 }
