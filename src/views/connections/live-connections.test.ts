@@ -269,3 +269,52 @@ it.each([
   expect(waysOf(outline)).toEqual(waysOf(results).slice(0, shown));
   expect(connections.state).toEqual({ status: 'current', tried: results, note: '' });
 });
+
+it('a failed trial is repeated without a change of the swarm', async () => {
+  const { deploy, connections, runTrial, row } = await openLiveSwarm();
+  runTrial.mockRejectedValue(new Error('the thread ended'));
+  expect(await deploy(parted)).toEqual({});
+
+  runTrial.mockImplementation(runInThisThread);
+  await expect.poll(() => row('s_web').description, patiently).toContain("can't reach db");
+  expect(connections.state.status).toBe('current');
+});
+
+it("the connections are tried again if the manager didn't list the configs", async () => {
+  const { deploy, client, row } = await openLiveSwarm(true);
+  const list = vi.spyOn(client.configs, 'list').mockRejectedValue(new Error('deadline exceeded'));
+  await deploy({ api: whoami(), site: nginx('listen 80; location / { proxy_pass http://api:81; }') });
+  expect(row('s_site').description).not.toContain("can't reach");
+
+  list.mockRestore();
+  await expect.poll(() => row('s_site').description, patiently).toContain("can't reach api");
+});
+
+it("a trial's failure isn't shown if the swarm changed during it", async () => {
+  const { deploy, connections, runTrial } = await openLiveSwarm();
+  await deploy(sound);
+  const statuses: string[] = [];
+  connections.onDidChange(() => statuses.push(connections.state.status));
+
+  runTrial.mockImplementationOnce(async () => {
+    connections.labChanged('/lab/faults');
+    throw new Error('the request was cancelled');
+  });
+  connections.labChanged('/lab/faults');
+  await expect.poll(() => statuses, patiently).toEqual(['outdated', 'current']);
+});
+
+it("an empty swarm's results don't count for its first services", async () => {
+  const { pass, connections, model, direct } = await openLiveSwarm();
+  await pass();
+  const seen: boolean[] = [];
+  const stop = model.onDidChange(() => seen.push(connections.hasTriedServices));
+
+  await direct.services.create({ Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx' } } });
+  await model.refresh();
+  stop();
+  expect(new Set(seen)).toEqual(new Set([false]));
+
+  await pass(60_000);
+  expect(connections.hasTriedServices).toBe(true);
+});

@@ -37,6 +37,8 @@ export interface LiveConnectionsOptions {
 
 interface Results extends TriedSwarm {
   readonly failure?: string | undefined;
+  /** True if a request or the trial itself failed, so that another trial of the same swarm may do better. */
+  readonly needsRetry?: boolean;
   /** The revision, the moment and the wall time at the start of the trial. */
   readonly revision: number;
   readonly moment: string | undefined;
@@ -51,6 +53,9 @@ const delays = {
   /** The interval for looking at the results' age, and at the clock after a fault. */
   tick: 1_000,
   timeout: 60_000,
+  /** The delay of a retry doubles with each failure in a row. */
+  firstRetry: 3_000,
+  longestRetry: 300_000,
 };
 
 /**
@@ -90,6 +95,8 @@ export class LiveConnections {
   /** The wall times of the first and the last change that no trial has seen. */
   #burst: { readonly first: number; readonly last: number } | undefined;
   #restsUntil = 0;
+  /** The wall time and the delay of the last trial's retry, if it needs one. */
+  #retry: { readonly at: number; readonly delay: number } | undefined;
   #loads = 0;
   #running: AbortController | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -111,6 +118,11 @@ export class LiveConnections {
 
   get state(): ConnectionsState {
     return this.#state;
+  }
+
+  /** True if the results are those of a swarm with services. Those of an empty swarm outlast its first service briefly. */
+  get hasTriedServices(): boolean {
+    return this.#state.status === 'current' && (this.#results?.services.size ?? 0) > 0;
   }
 
   onDidChange(listener: () => void): () => void {
@@ -169,6 +181,7 @@ export class LiveConnections {
     this.#followUps = [];
     this.#faults = '';
     this.#restsUntil = 0;
+    this.#retry = undefined;
     this.#reader = new TrialInputReader(this.#options.model, this.#options.client);
     this.#facts.reset();
     this.#publish();
@@ -219,7 +232,7 @@ export class LiveConnections {
   /** Takes in the changes, and starts a trial if one is due. Returns the delay of the next step, if one is needed. */
   #step(): number | undefined {
     const { model, travel } = this.#options;
-    if (this.#facts.update() || this.#takeFollowUps()) this.#invalidate();
+    if (this.#facts.update() || this.#takeFollowUps() || this.#takeRetry()) this.#invalidate();
     this.#publish();
     if (!this.#facts.isComplete) return 0;
 
@@ -235,7 +248,7 @@ export class LiveConnections {
     const isLoading = this.#loads > 0 || travel?.going || travel?.following;
     if (!isPossible || isLoading || this.#running) return undefined;
     if (this.#results?.revision === this.#revision) {
-      return model.simulated && this.#followUps.length === 0 ? undefined : delays.tick;
+      return model.simulated && this.#followUps.length === 0 && !this.#retry ? undefined : delays.tick;
     }
 
     const delay = this.#nextStart() - Date.now();
@@ -250,6 +263,13 @@ export class LiveConnections {
     const count = this.#followUps.length;
     this.#followUps = this.#followUps.filter((time) => time > now);
     return this.#followUps.length < count;
+  }
+
+  #takeRetry(): boolean {
+    if (!this.#retry || this.#retry.at > Date.now()) return false;
+
+    this.#retry = { ...this.#retry, at: Number.POSITIVE_INFINITY };
+    return true;
   }
 
   #nextStart(): number {
@@ -270,6 +290,7 @@ export class LiveConnections {
       (error: unknown) => ({
         tried: noConnections,
         failure: t("The connections couldn't be tested: {0}", messageOf(error)),
+        needsRetry: true,
       }),
     );
     if (abort.signal.aborted) return;
@@ -277,6 +298,9 @@ export class LiveConnections {
     // A change may have caused the failure, as leaving a moment cancels its requests. The next trial decides.
     const isOvertaken = basis.revision !== this.#revision || basis.moment !== this.#options.travel?.moment;
     if (outcome.failure === undefined || !isOvertaken || this.#waiting.size > 0) this.#store({ ...basis, ...outcome });
+
+    const delay = Math.min(this.#retry ? 2 * this.#retry.delay : delays.firstRetry, delays.longestRetry);
+    this.#retry = outcome.needsRetry ? { at: Date.now() + delay, delay } : undefined;
 
     // A swarm that changes all the time gets at most half of a core.
     this.#restsUntil = Date.now() + (Date.now() - basis.began);
@@ -292,7 +316,7 @@ export class LiveConnections {
     this.#present = this.#results;
   }
 
-  async #tryAll(signal: AbortSignal): Promise<Pick<Results, 'tried' | 'surelyUsed' | 'failure'>> {
+  async #tryAll(signal: AbortSignal): Promise<Pick<Results, 'tried' | 'surelyUsed' | 'failure' | 'needsRetry'>> {
     const { services } = this.#facts;
     if (services.length === 0) return { tried: noConnections };
 
@@ -312,7 +336,8 @@ export class LiveConnections {
 
     const trial = { ...input, knownFailures, takePart, signal, ...(!this.#results && { showOutline }) };
     const { failure, surelyUsed } = await this.#options.runTrial(trial);
-    return { tried, surelyUsed, failure: failure && t('Not checked: {0}', formatMessage(failure, t)) };
+    const needsRetry = this.#reader.lacksConfigs;
+    return { tried, surelyUsed, needsRetry, failure: failure && t('Not checked: {0}', formatMessage(failure, t)) };
   }
 
   #publish(): void {

@@ -38,6 +38,9 @@ export class TrialInputReader {
     private readonly client: EngineClient,
   ) {}
 
+  /** True if the manager didn't list the configs for the last input, although it needed them. */
+  lacksConfigs = false;
+
   async read(facts: readonly ServiceFacts[]): Promise<TrialInput> {
     const { objects, simulated } = this.model;
     const { lab } = this.client;
@@ -66,9 +69,11 @@ export class TrialInputReader {
     const references = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Configs ?? []);
     const used = [...new Set(references.map(({ ConfigID = '' }) => ConfigID))];
 
+    this.lacksConfigs = false;
     if (!used.every((id) => this.#configs.has(id))) {
       const listed = await withTimeout(configsTimeout, () => this.client.configs.list()).catch(() => undefined);
       if (listed) this.#configs = new Map(listed.map((config) => [config.ID, config]));
+      this.lacksConfigs = !listed;
     }
 
     return used.flatMap((id) => this.#configs.get(id) ?? []);

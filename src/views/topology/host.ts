@@ -207,7 +207,7 @@ export class TopologyHost {
 
     if (!this.#isViewDecided && tried.length > 0)
       this.#environment.post({ kind: 'view', view: 'connections', isDefault: true });
-    this.#isViewDecided ||= tried.length > 0 || (status === 'current' && services.size > 0);
+    this.#isViewDecided ||= tried.length > 0 || connections.hasTriedServices;
 
     const drawn = tried.length > 0 ? [...services.values()] : [];
     this.#map.show({
