@@ -43,7 +43,7 @@ export async function trackChange(
   how: ProgressOptions = {},
 ): Promise<void> {
   if (!input.form) showProgress(app, ids, title, how);
-  else if (input.flag('wait')) await converge(app, ids);
+  else if (input.flag('wait')) await converge(app, ids, how);
 }
 
 /** Runs `docker service scale`, with undo. Prompts for the count, or takes `{ service, replicas, wait? }`. */

@@ -15,15 +15,18 @@ import { notifyWithUndo } from './undo';
  */
 const sickTimeouts = { person: 10_000, program: 120_000 };
 
-/** Waits until the services have converged, for a program's call. Rejects with the reason if they can't. */
-export async function converge(app: App, ids: readonly string[]): Promise<void> {
+/**
+ * Waits until the services have converged, for a program's call. Rejects with the reason if they can't, or if the swarm
+ * rolls their update back.
+ */
+export async function converge(app: App, ids: readonly string[], { isRollback }: ProgressOptions = {}): Promise<void> {
   const client = app.session.clientForCommand();
   const follow = () => followServices(client, app.model, ids, { sickTimeout: sickTimeouts.program });
   let ending = await follow();
   // Keep waiting, because a job may take hours.
   while (ending.outcome === 'unknown') ending = await follow();
   if (ending.outcome === 'removed') throw new EngineApiError(404, `service ${ids.join(', ')} not found`);
-  if (ending.outcome === 'failed') throw new Error(ending.text);
+  if (ending.outcome === 'failed' || (ending.outcome === 'rolled back' && !isRollback)) throw new Error(ending.text);
 }
 
 /** A completed change's message, and the function that undoes it. */
