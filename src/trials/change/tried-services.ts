@@ -71,7 +71,7 @@ function replacesTasks({ tasks, updates, isJob }: PlannedRollout, old: Baseline)
 }
 
 /** True if a service with failures returns to the program of its previous spec, or of a task that still runs. */
-function isRevert(service: StoredService | undefined, running: readonly TaskSpec[], wanted: TaskSpec): boolean {
+export function isRevert(service: StoredService | undefined, running: readonly TaskSpec[], wanted: TaskSpec): boolean {
   const failures = service?.Precedents?.filter(isFailure) ?? [];
   if (!service || failures.length === 0) return false;
 

@@ -85,3 +85,46 @@ it('a reverted edit keeps the values that were changed again later', () => {
   const now = { Image: 'web:3', Env: ['A=3', 'B=2', 'C=2', 'D=3'] };
   expect(revertEdit(before, after, now)).toEqual({ Image: 'web:3', Env: ['A=3', 'B=1', 'D=3'] });
 });
+
+it.each([false, true])('a rollback is a conflict if its target has changed meanwhile: %s', async (changes) => {
+  const stack = `target-${changes}`;
+  const deployTag = (tag: string) => deploy(stack, `services: {web: {image: "nginx:${tag}"}}`);
+  await deployTag('1.26');
+  await deployTag('1.28');
+
+  const rollback = await prepareChange(client, async (to) => {
+    const { ID, Version, Spec } = await to.services.inspect(`${stack}_web`);
+    const path = `/services/${ID}/update?version=${Version.Index}&rollback=previous`;
+    await to.transport.request({ method: 'POST', path, body: Spec });
+  });
+  if (changes) {
+    await deployTag('1.27');
+    await deployTag('1.28');
+  }
+
+  const { conflicts, sent } = await apply(rollback);
+  expect([conflicts.length, sent.length]).toEqual(changes ? [1, 0] : [0, 1]);
+});
+
+it.each([
+  ['creation', { path: '/networks/create', body: { Name: 'n', Driver: 'absent' } }, 0],
+  ['update', { path: '/nodes/swarm-1/update?version=1', body: { Role: 'worker', Availability: 'active' } }, 1],
+])('only a refused creation stops the later steps: %s', async (name, refused, count) => {
+  const change = await prepareChange(client, async (to) => {
+    await to.transport.request({ method: 'POST', ...refused });
+    await to.networks.create({ Name: `after-${name}`, Driver: 'overlay' });
+  });
+
+  const { failed, sent, unsent } = await applyChange(client, change, { pause: () => trial.pass(5_000) });
+  expect([failed.length, sent.length, unsent.length]).toEqual([1, count, 1 - count]);
+});
+
+it('the same port over TCP and over UDP is edited apart', () => {
+  const tcp = { PublishedPort: 53, TargetPort: 53, Protocol: 'tcp' };
+  const udp = { ...tcp, Protocol: 'udp' };
+  const other = { ...tcp, PublishedPort: 80 };
+
+  expect(repeatEdit({ Ports: [other] }, { Ports: [other, udp] }, { Ports: [other, tcp] }).Ports).toEqual(
+    expect.arrayContaining([other, tcp, udp]),
+  );
+});
