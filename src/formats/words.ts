@@ -32,7 +32,10 @@ export function splitWords(line: string): string[] {
 
 export const singleQuoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
-/** Quotes a word for a shell if necessary. */
+/** Quotes a word for a shell if necessary. Each value in a printed command goes through this function. */
 export const quoteIfNeeded = (text: string) => (/^[\w./:=@%+,-]+$/.test(text) ? text : singleQuoted(text));
+
+/** Builds a comment for the user's shell. A line break would end it, and make the rest a command. */
+export const commentLine = (text: string): string => `# ${text.replace(/[\r\n]+/g, ' ')}`;
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { shownPath } from '../../client/user-files/node/disk';
+import { singleQuoted } from '../../formats/words';
 import type { Block } from '../../terminal/completion/blocks';
 import { scriptBlocks } from '../../terminal/completion/blocks';
 import { t } from '../../views/model/l10n';
@@ -79,7 +80,7 @@ class Scripts implements vscode.CodeLensProvider {
     await bringFiles();
     const place = shownPath(document.uri.fsPath);
     const ends = /^\s*(?:exit\b|exec\b|set\s+-\w*[eu])/m.test(document.getText());
-    return this.#run('', `${ends ? 'bash' : 'source'} '${place.replaceAll("'", "'\\''")}'`);
+    return this.#run('', `${ends ? 'bash' : 'source'} ${singleQuoted(place)}`);
   }
 
   async #run(name: string, text: string): Promise<number | undefined> {

@@ -1,4 +1,5 @@
 // Writes the shells' completion scripts from the table. They don't start the program, so they answer at once.
+import { singleQuoted } from '../../formats/words';
 import { commands, optionsOf, subcommandsOf } from './table';
 import type { Command, Option } from './types';
 
@@ -25,7 +26,6 @@ const afterFirstClause = /(?:[.;] | \().*/;
 const shortText = ({ text }: Option): string => text.replace(afterFirstClause, '');
 
 /** Quotes a text without backslashes, in a way that all three shells understand. */
-const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 function bash(codes: readonly string[]): string {
   const kinds = { files: '-f', folder: '-d', code: '-W "$codes"' };
@@ -76,14 +76,14 @@ function zsh(codes: readonly string[]): string {
   const cases = allCommands.map(([name, command]) => {
     const argument = `${command.takes === 'files' ? '*' : '1'}:argument:${action(offerForArgument(command))}`;
     const specs = [...currentOptions(command).flatMap(specsOf), argument];
-    return `${name}) _arguments ${specs.map(quoted).join(' \\\n      ')} ;;`;
+    return `${name}) _arguments ${specs.map(singleQuoted).join(' \\\n      ')} ;;`;
   });
 
   return `#compdef swarmscope
 _swarmscope() {
   local -a codes=(${codes.join(' ')})
   local -a names=(
-    ${allCommands.map(([name, { summary }]) => quoted(`${name}:${summary}`)).join('\n    ')}
+    ${allCommands.map(([name, { summary }]) => singleQuoted(`${name}:${summary}`)).join('\n    ')}
   )
   if ((CURRENT == 2)); then _describe command names; return; fi
   shift words
@@ -106,10 +106,10 @@ function fish(codes: readonly string[]): string {
     const options = currentOptions(command).map(([long, option]) => {
       const short = option.short ? ` -s ${option.short}` : '';
       const value = option.value ? ` -r ${flags(offerForValue(option))}` : '';
-      return `${within} -l ${long}${short}${value} -d ${quoted(shortText(option))}`;
+      return `${within} -l ${long}${short}${value} -d ${singleQuoted(shortText(option))}`;
     });
     return [
-      `complete -c swarmscope -n __fish_use_subcommand -f -a ${name} -d ${quoted(command.summary)}`,
+      `complete -c swarmscope -n __fish_use_subcommand -f -a ${name} -d ${singleQuoted(command.summary)}`,
       `${within} ${flags(offerForArgument(command))}`,
       ...options,
     ];

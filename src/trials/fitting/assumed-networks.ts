@@ -46,6 +46,6 @@ export function assumedNetworks(config: ComposeConfig): NetworkResource[] {
 }
 
 export function networkCommand({ Name, IPAM }: NetworkResource): string {
-  const subnets = (IPAM.Config ?? []).map(({ Subnet }) => `--subnet ${Subnet}`);
+  const subnets = (IPAM.Config ?? []).map(({ Subnet }) => `--subnet ${quoteIfNeeded(Subnet ?? '')}`);
   return ['docker network create --driver overlay', ...subnets, quoteIfNeeded(Name)].join(' ');
 }

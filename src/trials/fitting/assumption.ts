@@ -1,4 +1,5 @@
 // What a trial takes for granted, because no swarm says whether it is there.
+import { commentLine } from '../../formats/words';
 
 export type AssumptionKind =
   | 'variable'
@@ -32,7 +33,7 @@ export interface Assumption {
 export const statedAssumption = (kind: AssumptionKind, name: string, fact: string): Assumption => ({
   kind,
   name,
-  line: `# ${fact}`,
+  line: commentLine(fact),
   text: `Swarmscope assumes that ${fact}.`,
 });
 

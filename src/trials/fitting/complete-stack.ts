@@ -149,7 +149,8 @@ export async function completeStack(
 function fileCommand(path: string, text: string): string {
   if (text === '') return `touch ${quoteIfNeeded(path)}`;
 
-  return `printf ${quoteIfNeeded(`${text.replaceAll('\n', '\\n')}\\n`)} > ${quoteIfNeeded(path)}`;
+  const format = `${text}\n`.replace(/[%\\]/g, '$&$&').replaceAll('\n', '\\n');
+  return `printf ${quoteIfNeeded(format)} > ${quoteIfNeeded(path)}`;
 }
 
 /** Returns the file paths of a stack's configs and secrets, keyed by section and name. */

@@ -1,6 +1,6 @@
 import type { EnginePlugin, Node } from '../../api';
 import { formatSize } from '../../formats/size';
-import { quoteIfNeeded } from '../../formats/words';
+import { commentLine, quoteIfNeeded } from '../../formats/words';
 import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { assumedNetworks, networkCommand } from './assumed-networks';
@@ -83,7 +83,9 @@ export function defaultMachineSize(config: ComposeConfig): { readonly cpus: numb
 
 /** Returns a shell comment with a machine's size, if that exceeds the default. */
 export const sizeComment = (who: string, { cpus, memory }: Pick<Reserved, 'cpus' | 'memory'>): string[] =>
-  cpus > usualCpus || memory > usualMemory ? [`# ${who} ${cpus} CPUs and ${formatSize(memory)} of memory`] : [];
+  cpus > usualCpus || memory > usualMemory
+    ? [commentLine(`${who} ${cpus} CPUs and ${formatSize(memory)} of memory`)]
+    : [];
 
 function nodesOf(config: ComposeConfig, assumptions: Assumption[]): Node[] {
   const room = machineSizeFor(reservedBy(config));

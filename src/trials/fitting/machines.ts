@@ -1,6 +1,6 @@
 import type { Node } from '../../api';
 import { architectureOf, kernelName } from '../../api';
-import { quoteIfNeeded } from '../../formats/words';
+import { commentLine, quoteIfNeeded } from '../../formats/words';
 import type { Constraint } from '../../simulation/swarm/constraint';
 import { constraintHolds } from '../../simulation/swarm/constraint';
 import type { Demand } from './demands';
@@ -32,7 +32,8 @@ const isDefaultMachine = ({ hostname, named }: Machine): boolean => !named && /^
  * shell comments. `resources` holds a new machine's generic resources.
  */
 export function commandsFor(machine: Machine, resources: ReadonlyMap<string, number> = new Map()): string[] {
-  const { hostname, role, labels, engineLabels, architecture, id, address, exists } = machine;
+  const { role, labels, engineLabels, architecture, id, address, exists } = machine;
+  const hostname = quoteIfNeeded(machine.hostname);
   const options = Object.entries(labels).map(([name, value]) => `--label-add ${quoteIfNeeded(`${name}=${value}`)}`);
   const engine = [
     ...Object.entries(engineLabels).map(([name, value]) => ['label', `${name}=${value}`] as const),
@@ -52,11 +53,11 @@ export function commandsFor(machine: Machine, resources: ReadonlyMap<string, num
         ]),
     ...(exists || !isThere
       ? []
-      : engine.map(([option, value]) => `# ${hostname} runs dockerd --${option} ${quoteIfNeeded(value)}`)),
+      : engine.map(([option, value]) => commentLine(`${hostname} runs dockerd --${option} ${quoteIfNeeded(value)}`))),
     ...(options.length > 0 ? [`docker node update ${options.join(' ')} ${hostname}`] : []),
-    ...(id === undefined || exists ? [] : [`# ${hostname} is the node ${id}`]),
-    ...(address === undefined || exists ? [] : [`# ${hostname} has the address ${address}`]),
-    ...(architecture === 'x86_64' || exists ? [] : [`# ${hostname} is an ${architecture} machine`]),
+    ...(id === undefined || exists ? [] : [commentLine(`${hostname} is the node ${id}`)]),
+    ...(address === undefined || exists ? [] : [commentLine(`${hostname} has the address ${address}`)]),
+    ...(architecture === 'x86_64' || exists ? [] : [commentLine(`${hostname} is an ${architecture} machine`)]),
   ];
 }
 

@@ -208,7 +208,8 @@ function commandsForRoom({ machine: { hostname }, services }: Host): string[] {
   return [
     ...sizeComment(`${hostname} has`, { cpus, memory }),
     ...plugins.map(
-      ({ Name }) => `ssh ${hostname} docker plugin install --grant-all-permissions ${quoteIfNeeded(Name)}`,
+      ({ Name }) =>
+        `ssh ${quoteIfNeeded(hostname)} docker plugin install --grant-all-permissions ${quoteIfNeeded(Name)}`,
     ),
   ];
 }

@@ -1,4 +1,5 @@
 import { groupBy } from '../../formats/collections';
+import { commentLine } from '../../formats/words';
 import type { ClusterView, Diagnostic } from '../../stack/checks';
 import { checkStacks, english, groupDiagnostics } from '../../stack/checks';
 import { say } from '../../stack/checks/diagnostic';
@@ -190,7 +191,9 @@ export function assumedHosts(stack: LoadedStack, { stack: name, refusal, assumed
     const { subject = '', host } = diagnostic;
     const joined = Object.keys(services[subject]?.networks ?? {}).filter((key) => networks[key]?.external);
     if (faults.has(placeOf(diagnostic)) || assumed.some((line) => line.includes(`alias=${host} `))) return [];
-    return [`# another stack has "${host}" on ${joined.map((key) => networks[key]?.name ?? key).join(' or ')}`];
+    return [
+      commentLine(`another stack has "${host}" on ${joined.map((key) => networks[key]?.name ?? key).join(' or ')}`),
+    ];
   });
   return [...new Set(lines)];
 }

@@ -1,4 +1,5 @@
 import { messageOf } from '../../api/errors';
+import { quoteIfNeeded } from '../../formats/words';
 import type { LiveConnections } from '../connections/live-connections';
 import { engineWords } from '../model/forms/plain-words';
 import { t } from '../model/l10n';
@@ -415,7 +416,7 @@ export class DnsHost {
     const open = (await this.#openResolvers()).find(({ answering }) => answering?.id === question.from);
     if (open) return this.#environment.copy(digCommand(open.address, question));
     const { name, node } = this.#asker(question.from);
-    return this.#environment.copy(`docker exec ${name} dig ${digArguments(question)}`, node);
+    return this.#environment.copy(`docker exec ${quoteIfNeeded(name)} dig ${digArguments(question)}`, node);
   }
 
   async #openResolvers() {

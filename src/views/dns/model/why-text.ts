@@ -1,4 +1,5 @@
 import type { DnsHop } from '../../../api';
+import { quoteIfNeeded } from '../../../formats/words';
 import { formatDateTime } from '../../model/age';
 import type { Translate } from '../../model/l10n';
 
@@ -73,7 +74,7 @@ export function hostsText(hop: Hop<'hosts-file'>, t: Translate): string {
       ),
       t(
         'the record disappears when the container starts again, or when you run {0}',
-        `docker network disconnect -f ${network} ${container}`,
+        `docker network disconnect -f ${quoteIfNeeded(network)} ${quoteIfNeeded(container)}`,
       ),
     ].join('; ');
   }
