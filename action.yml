@@ -8,7 +8,7 @@ inputs:
   files:
     description: >-
       Stack files, folders or patterns such as deploy/**/*.yml, one on each line. By default, the stacks of
-      swarmscope.yml, or all stacks of the repository. For plan, several files make one stack
+      swarmscope.yml, or all stacks of the repository. For plan, a base file and its overrides make one stack
     default: ""
   stack:
     description: The name of the stack
@@ -78,7 +78,8 @@ runs:
           count=${#files[@]}
           # As in the paths of a workflow, **.yml also looks into folders.
           for file in $(sed -E 's,(^|/)\*\*([^/]),\1**/*\2,g' <<<"$pattern"); do
-            if [ -f "$file" ]; then files+=("$file"); fi
+            # A pattern that ends with ** has the files of its folders already.
+            if [ -f "$file" ] || { [ -d "$file" ] && [[ $pattern != *'**' && $pattern != *'**/*' ]]; }; then files+=("$file"); fi
           done
           if [ ${#files[@]} = "$count" ]; then
             echo "::error::No file matches $pattern"

@@ -27,6 +27,8 @@ describe.runIf(process.platform === 'linux')('the GitHub action', () => {
   it.each([
     ['deploy/**/*.yml', ['deploy/a.yml', 'deploy/x/y/b c.yml']],
     ['deploy/**.yml', ['deploy/a.yml', 'deploy/x/y/b c.yml']],
+    ['deploy/x*', ['deploy/x']],
+    ['**/y', ['deploy/x/y']],
     ['deploy/x/**', ['deploy/x/y/b c.yml']],
     ['deploy/*.yml \r\n\r\ndeploy/[d].yaml\n', ['deploy/a.yml', 'deploy/[d].yaml']],
   ])('the action checks every file that matches %j', (FILES, files) => {

@@ -1,10 +1,13 @@
 // The project of a command's folder or files, on the real disk.
+
 import type { Dirent, Stats } from 'node:fs';
 import fs from 'node:fs';
 import path from 'node:path';
 import { english } from '../formats/message';
 import { oneLineIn } from '../formats/one-line';
 import type { FolderEntry, ProjectDisk } from '../stack/project/disk';
+import { repositoryOf } from '../stack/project/disk';
+import { stacksOfFiles } from '../stack/project/given-files';
 import { projectOfFile, projectOfFolder, stacksWithFiles } from '../stack/project/project';
 import { leftOutLines } from '../stack/project/text';
 import type { Project, ProjectStack } from '../stack/project/types';
@@ -42,6 +45,54 @@ export const shownPath = (file: string): string => path.relative('.', file) || '
 /** Opens a folder's project. Throws if it has no stack, or if its project file has a mistake. */
 export const openFolder = async (folder: string): Promise<Project> =>
   requireStacks(await projectOfFolder(path.resolve(folder), projectDisk), folder);
+
+/**
+ * Returns the project that several arguments make, or undefined if they are the files of one stack. With `name`,
+ * files are always one stack.
+ */
+export async function openTogether(names: readonly string[], name: string | undefined): Promise<Project | undefined> {
+  const files = names.filter((given) => !isFolder(given)).map((file) => path.resolve(file));
+  const folders: Project[] = [];
+  for (const folder of names.filter(isFolder)) folders.push(await openFolder(folder));
+  if (folders.length === 0 && name !== undefined) return undefined;
+
+  const { project, stacks: owners } = await projectAround(files);
+  if (folders.length === 0 && owners.length > 0) return undefined;
+
+  const guessed = await stacksOfFiles(files, projectDisk);
+  if (folders.length === 0 && guessed.length < 2) return undefined;
+  if (guessed.length === 0 && files.length > 0) throw new UsageError('one of the stack files is missing or unreadable');
+
+  const ofFiles = guessed.flatMap((stack) => {
+    const listed = project ? stacksWithFiles(project, stack.files) : [];
+    return listed.length > 0 ? listed : { ...stack, variables: project?.variables ?? [] };
+  });
+  const stacks = distinctStacks([...folders.flatMap((folder) => folder.stacks), ...ofFiles]);
+  const root = (await repositoryOf(process.cwd(), projectDisk)) ?? process.cwd();
+  const main: Project = project ??
+    folders[0] ?? { root, stacks, neighbours: [], leftOut: [], variables: [], ignore: [] };
+
+  return {
+    ...main,
+    stacks,
+    neighbours: [...main.stacks, ...main.neighbours].filter((other) => !stacks.some((own) => own.name === other.name)),
+    leftOut: folders.flatMap(({ leftOut }) => leftOut),
+    files: folders.length > 0 ? [...new Set(folders.flatMap((folder) => folder.files ?? []))] : main.files,
+  };
+}
+
+function distinctStacks(all: readonly ProjectStack[]): ProjectStack[] {
+  const byName = new Map<string, ProjectStack>();
+  for (const stack of all) {
+    const [first] = byName.get(stack.name)?.files ?? stack.files;
+    if (first !== stack.files[0]) {
+      const both = `${shownPath(first)} and ${shownPath(stack.files[0])}`;
+      throw new UsageError(`${both} would both be the stack ${stack.name}: give the folder above them instead`);
+    }
+    byName.set(stack.name, stack);
+  }
+  return [...byName.values()];
+}
 
 export function requireStacks(project: Project, folder: string): Project {
   if (project.stacks.length > 0) return project;

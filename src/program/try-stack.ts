@@ -1,4 +1,5 @@
 // The steps that the commands share which try stacks on a simulated cluster.
+
 import path from 'node:path';
 import { defaultProfile, profileFor } from '../api';
 import { disk } from '../client/user-files/node/disk';
@@ -9,6 +10,8 @@ import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { LoadedStack } from '../stack';
 import { readStack } from '../stack/deploy/read';
 import { guessStackName, statedStackName } from '../stack/language';
+import { repositoryOf } from '../stack/project/disk';
+import { isIgnoredByGit } from '../stack/project/git-ignore';
 import type { Project } from '../stack/project/types';
 import { mountedFiles } from '../trials/copy/mounted-files';
 import type { CompleteStack, CompletionOptions } from '../trials/fitting/complete-stack';
@@ -18,7 +21,7 @@ import type { OptionValues } from './options/read';
 import type { trial } from './options/shared';
 import type { StackTarget } from './plans/target';
 import { fileTarget } from './plans/target';
-import { withProjectCluster } from './project';
+import { projectDisk, withProjectCluster } from './project';
 import { clusterOf } from './real-swarm';
 import { readImagesFile, stackFiles, variablesOf, withProjectVariables } from './stack-files';
 import { isUsageError, printError } from './usage';
@@ -70,18 +73,26 @@ export async function readTrialStack(
   options: Partial<CompletionOptions>,
 ): Promise<TrialStack> {
   const from = stackFiles.from(withProjectVariables(env, variables));
-  const completion = { fillsGaps: !cluster, ...options };
+  const completion = { fillsGaps: !cluster, isIgnored: isIgnoredFile, ...options };
   const complete = await completeStack(files, from, completion);
 
   const garbled = complete.loaded.sources.find(({ document }) => isUtf16(document.text));
   if (garbled) throw new Error(`${garbled.name}: ${utf16WithoutBomError}`);
 
   const documents = new Map(complete.loaded.sources.map(({ document }) => [document.text, document]));
+  // A checkout is meant to lack the files that Git ignores, so their absence is no mistake in the stack.
+  const read = (file: string) => (complete.ignoredFiles.includes(file) ? complete.read(file) : from.read(file));
   return {
     ...complete,
-    written: () => readStack(files, { ...from, documents }, { keepUnset: true }),
+    written: () => readStack(files, { ...from, read, documents }, { keepUnset: true }),
     withExamples: () => completeStack(files, from, { ...completion, fillsAll: true }),
   };
+}
+
+/** Without a repository, as in an exported archive, the `.gitignore` files below the current folder count. */
+async function isIgnoredFile(file: string): Promise<boolean> {
+  const root = (await repositoryOf(path.dirname(file), projectDisk)) ?? process.cwd();
+  return isIgnoredByGit(root, file, projectDisk);
 }
 
 /** Returns the given stack name, or else the one that the files mention, or else guesses it from the path. */

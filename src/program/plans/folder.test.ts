@@ -77,7 +77,7 @@ it('gives one stack its name, its override and its neighbours', async () => {
   expect(report.rollouts.flatMap(({ tasks }: { tasks: unknown[] }) => tasks)).toHaveLength(4);
 
   fs.rmSync(at('swarmscope.yml'));
-  expect((await planJson(at('shop/stack.yml'))).routes).toEqual(['shop_web not checked']);
+  expect((await planJson(at('shop/stack.yml'))).report.assumed[0]).toContain('an ordinary Traefik 3');
 });
 
 it('takes the running stacks as neighbours, and names those without a file', async () => {
@@ -131,14 +131,13 @@ it('invents values for labels that fit the proxy', async () => {
 });
 
 it.each(['/srv/nas/traefik.yml:/traefik.yml', '/srv/nas/traefik:/etc/traefik'])(
-  "--assume takes the repository's settings of Traefik for %s",
+  "takes the repository's settings of Traefik for %s",
   async (mount) => {
     const stack = fs.readFileSync(at('proxy/stack.yml'), 'utf8').replace(/^ *(?:command:|- --).*\n/gm, '');
     write('proxy/stack.yml', stack.replace('volumes: [', `volumes: ["${mount}", `));
     write('proxy/traefik.yml', 'entryPoints: {web: {address: ":80"}}\nproviders: {swarm: {network: edge}}\n');
-    expect((await planJson(at())).routes).toContain('blog_site not checked');
 
-    const { routes, report } = await planJson(at(), '--assume');
+    const { routes, report } = await planJson(at());
     expect(routes).toContain('blog_site works');
     expect(report.assumed[0]).toContain('on the nodes is a copy of');
   },

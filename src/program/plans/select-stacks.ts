@@ -3,18 +3,19 @@
 import { existsSync } from 'node:fs';
 import { quoteIfNeeded } from '../../formats/words';
 import { beforeDeploy } from '../../stack';
+import { filesOfProject } from '../../stack/project/project';
 import type { Project, ProjectStack } from '../../stack/project/types';
 import type { Assumption } from '../../trials/fitting/assumption';
 import { statedAssumption } from '../../trials/fitting/assumption';
+import { isSampleFile } from '../../trials/fitting/sample-variables';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
 import { completeStacks } from '../../trials/project/complete-stacks';
-import { traefikFitter } from '../../trials/project/traefik-settings';
+import { repositoryFitter } from '../../trials/project/repository-fitter';
 import { stackArguments } from '../arguments';
-import { isFolder, openFolder, withOnlyStack } from '../project';
+import { isFolder, openFolder, openTogether, projectDisk, withOnlyStack } from '../project';
 import { stackFiles } from '../stack-files';
 import type { Surroundings, TrialStack, TrialValues } from '../try-stack';
 import { readTrialStack, stackNameOf, surroundingsOf } from '../try-stack';
-import { UsageError } from '../usage';
 import type { SingleTarget, StackTarget } from './target';
 import { fileTarget, targetOf } from './target';
 
@@ -34,6 +35,8 @@ export interface StackSelection {
   readonly project: Project | undefined;
   /** The project, if the arguments mean all stacks of a folder. */
   readonly folder?: Project;
+  /** True if the stacks come from a search, so that nobody has said where their variables are. */
+  readonly isSearched?: boolean;
 }
 
 /** Throws if the swarm or a single stack can't be read, or if a folder has no stack. */
@@ -45,19 +48,18 @@ export async function selectStacks(
 ): Promise<StackSelection> {
   const [first = '.', ...more] = stackArguments(values, positionals).files;
   const mayBeFolder = usesProject && !values['compose-file']?.length;
-  if (mayBeFolder && more.length > 0 && [first, ...more].some(isFolder))
-    throw new UsageError('give one folder, or the files of one stack');
+  const isOneFolder = mayBeFolder && more.length === 0 && isFolder(first);
+  const maybeSeveral = mayBeFolder && more.length > 0;
 
-  if (!mayBeFolder || !isFolder(first))
-    return selectOne(await fileTarget(command, values, positionals, usesProject), values);
+  let opened = isOneFolder ? await openFolder(first) : undefined;
+  if (maybeSeveral) opened = await openTogether([first, ...more], values.stack);
+  if (!opened) return selectOne(await fileTarget(command, values, positionals, usesProject), values);
 
-  const project = withOnlyStack(await openFolder(first), values.stack);
+  const project = withOnlyStack(opened, values.stack);
   const { stacks, neighbours } = project;
-  const chosen = stacks.find(({ name }) => name === values.stack);
-  if (chosen) return selectOne({ project, target: targetOf(chosen), neighbours }, values);
-
   const wanted = stacks.map((stack) => ({ ...targetOf(stack), stack: stack.name }));
-  return { wanted, neighbours, project, folder: project, surroundings: await surroundingsOf(values, project) };
+  const folder = values.stack === undefined ? project : undefined;
+  return { wanted, neighbours, project, folder, isSearched: true, surroundings: await surroundingsOf(values, project) };
 }
 
 async function selectOne({ target, project, neighbours }: SingleTarget, values: TrialValues): Promise<StackSelection> {
@@ -72,7 +74,7 @@ async function selectOne({ target, project, neighbours }: SingleTarget, values: 
  * assumptions about the neighbours.
  */
 export async function readStacks(
-  { wanted, surroundings, project, neighbours }: StackSelection,
+  { wanted, surroundings, project, neighbours, isSearched }: StackSelection,
   { assume }: TrialValues,
 ) {
   if (process.stderr.isTTY && wanted.length > 1)
@@ -83,17 +85,21 @@ export async function readStacks(
     .filter(({ name }) => !wanted.some(({ stack }) => stack === name))
     .map((other): Source => ({ ...targetOf(other), stack: other.name, isNeighbour: true }));
 
-  const fitsProxy = assume && !surroundings.cluster && project !== undefined;
-  const fitProxy = fitsProxy
-    ? await traefikFitter(project, stackFiles.read, existsSync, surroundings.images)
+  // Without a swarm, the repository is all that there is to read.
+  const repository = !surroundings.cluster &&
+    project && { ...project, files: await filesOfProject(project, projectDisk) };
+  const fitted = repository
+    ? await repositoryFitter(repository, stackFiles.read, existsSync, surroundings.images)
     : undefined;
+  const samples = repository ? repository.files.filter(isSampleFile) : [];
+  const fillsUncommitted = isSearched && !surroundings.cluster;
 
   // The neighbours come first, so that a clash with one of them shows in a plan.
   const { stacks, unread } = await completeStacks([...others, ...wanted], async (source, exampleValues) => {
-    const filling = source.isNeighbour ? { fillsGaps: true, fillsAll: true } : { fillsAll: assume };
-    const known = exampleValues ? undefined : source.known;
-    const stack = known ?? (await readTrialStack(source, surroundings, { ...filling, exampleValues }));
-    return fitProxy?.(stack) ?? stack;
+    const filling = source.isNeighbour ? { fillsGaps: true, fillsAll: true } : { fillsAll: assume, fillsUncommitted };
+    const known = exampleValues || samples.length > 0 ? undefined : source.known;
+    const stack = known ?? (await readTrialStack(source, surroundings, { ...filling, exampleValues, samples }));
+    return fitted?.(stack) ?? stack;
   });
 
   const isWanted = ({ stack }: UnreadStack) => wanted.some((source) => source.stack === stack);

@@ -15,6 +15,7 @@ import { checkSharedNames } from './discovery/shared-names';
 import { Report } from './report';
 import { dependsOnUnreadEntries } from './rules/compose-only';
 import { checkConstraints, checkPreferences } from './rules/constraints';
+import { checkDescriptions } from './rules/descriptions';
 import { checkEngine } from './rules/engine';
 import { checkEnvironment } from './rules/environment';
 import { checkFileModes } from './rules/file-modes';
@@ -29,6 +30,7 @@ import { checkLocalData } from './rules/local-data';
 import { checkLocalImages } from './rules/local-image';
 import { checkLocalhostProbes } from './rules/localhost-probe';
 import { checkMerge } from './rules/merge';
+import { checkMisspeltNetworks } from './rules/misspelt-network';
 import { checkMovedData } from './rules/moved-data';
 import { checkNameServers, checkNames, checkObjectNames } from './rules/names';
 import { checkNetworkDrivers } from './rules/networks';
@@ -124,6 +126,7 @@ export function* checkStacksInSteps(
       checkMerge,
       checkIgnored,
       checkOldForms,
+      checkDescriptions,
       checkReferences,
       () => checkLocalImages(view, report, cluster),
       checkNames,
@@ -155,6 +158,7 @@ export function* checkStacksInSteps(
       () => checkObjects(view, report, cluster, contents, project),
       () => checkDiscovery(view, report, names, neighbours),
       checkNetworkLabels,
+      () => cluster?.networks || checkMisspeltNetworks(view, report, project ?? view.config),
       () => checkLabelPlaces(view, report, neighbours),
       checkProxies,
       () => checkProxyNetworks(view, report, neighbours, contents),

@@ -2,11 +2,21 @@ import type { ServiceSpec } from '../../api';
 import { descriptionLabel } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { readDescription } from '../../simulation/daemon/images/description';
-import type { ComposeConfig } from '../compose/types';
+import type { ComposeConfig, ComposeService } from '../compose/types';
 import { scopedName } from '../convert/namespace';
 import { StackError } from './errors';
 
-const key = 'x-swarmscope';
+export const descriptionKey = 'x-swarmscope';
+
+/** Returns the mistake in a service's description of its image, if it has one. */
+export function descriptionFault({ extras, image }: ComposeService, name: string): string | undefined {
+  try {
+    if (extras?.[descriptionKey] !== undefined) readDescription(extras[descriptionKey], descriptionKey, image ?? name);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
 
 /**
  * Returns the services' `x-swarmscope` image descriptions as label values, by full service name. Throws a StackError
@@ -14,14 +24,12 @@ const key = 'x-swarmscope';
  */
 export function descriptionsOf({ services }: ComposeConfig, stack: string): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
-  for (const [name, { extras, image = name }] of Object.entries(services)) {
-    if (extras?.[key] === undefined) continue;
-    try {
-      readDescription(extras[key], key, image);
-    } catch (error) {
-      throw new StackError(`service ${name}: ${(error as Error).message}`);
-    }
-    found.set(scopedName(stack, name), JSON.stringify(extras[key]));
+  for (const [name, service] of Object.entries(services)) {
+    const fault = descriptionFault(service, name);
+    if (fault !== undefined) throw new StackError(`service ${name}: ${fault}`);
+
+    const description = service.extras?.[descriptionKey];
+    if (description !== undefined) found.set(scopedName(stack, name), JSON.stringify(description));
   }
   return found;
 }

@@ -8,10 +8,11 @@ import { folderOf, toAbsolutePath } from '../compose/paths';
 import { SourceDocument } from '../yaml/source';
 import type { YamlValue } from '../yaml/values';
 import { isMap } from '../yaml/values';
+import type { Deployment } from './deployments';
 import type { ProjectDisk } from './disk';
-import { baseName } from './disk';
+import { baseName, relativePath } from './disk';
 import { nameFromPath } from './names';
-import { hasServices, isStackFile } from './stack-file';
+import { hasServices, hasSwarmOnlySettings, isStackFile } from './stack-file';
 import { sharedObjects } from './together';
 import type { LeftOut, ProjectStack } from './types';
 
@@ -23,6 +24,8 @@ export interface Candidate {
   readonly loaded: LoadedStack;
   /** True if the files themselves show that they are for a swarm. */
   readonly isForSwarm: boolean;
+  /** Set if the repository has a command that deploys these files. The lowest rank is the most credible. */
+  readonly deployed?: { readonly name: string | undefined; readonly rank: number };
 }
 
 /** The search doesn't look into larger files. */
@@ -34,11 +37,12 @@ const deployKey = /^[ \t]+deploy[ \t]*:/m;
 /** A cluster's description has `services` too. */
 const nodesKey = /^nodes[ \t]*:/m;
 
-/** Reads the YAML files of a search in `folder`. */
+/** Reads the YAML files of a search. `deploymentsOf` says how the repository deploys the files that have services. */
 export async function readCandidates(
   folder: string,
   paths: readonly string[],
   disk: ProjectDisk,
+  deploymentsOf: (paths: readonly string[]) => Promise<readonly Deployment[]>,
 ): Promise<{ readonly candidates: Candidate[]; readonly leftOut: LeftOut[] }> {
   const leftOut: LeftOut[] = [];
   const leaveOther = (path: string) =>
@@ -60,7 +64,26 @@ export async function readCandidates(
       });
   }
 
-  const paired = await pairOverrides(singles);
+  const deployed = deployedCandidates(singles, await deploymentsOf([...singles.keys()]));
+  const isDeployed = ({ files }: Candidate) => deployed.some((one) => files.every((file) => one.files.includes(file)));
+  const all = [...deployed, ...(await pairOverrides(singles)).filter((candidate) => !isDeployed(candidate))];
+  const order = new Map(paths.map((path, at) => [path, at]));
+  all.sort((a, b) => (order.get(a.path) ?? 0) - (order.get(b.path) ?? 0));
+
+  const isHidden = ({ path }: Candidate) => hiddenFolder.test(relativePath(folder, path));
+  const hasVisibleStack = all.some((one) => !isHidden(one) && (one.isForSwarm || hasSwarmSettings(one)));
+  const paired = all.filter((candidate) => {
+    const { path, isForSwarm } = candidate;
+    if (candidate.deployed) return true;
+
+    if (isHidden(candidate) && (hasVisibleStack || !isForSwarm))
+      leftOut.push({ path, kind: 'compose', reason: say('the file is in a hidden folder') });
+    else if (isComposeBeside(candidate, deployed))
+      leftOut.push({ path, kind: 'compose', reason: say('a Compose file that no deploy command names') });
+    else return true;
+    return false;
+  });
+
   const isFolderOfStacks =
     stackWord.test(baseName(folder)) ||
     paired.some(({ isForSwarm }) => isForSwarm) ||
@@ -79,6 +102,25 @@ export async function readCandidates(
     else leaveOther(candidate.path);
   }
   return { candidates, leftOut };
+}
+
+const hiddenFolder = /(?:^|\/)\.[^/]*\//;
+const composeName = /(?:^|[._-])compose[._-]/i;
+
+function deployedCandidates(singles: ReadonlyMap<string, Candidate>, deployments: readonly Deployment[]): Candidate[] {
+  return deployments.map(({ files, name }, rank) => {
+    const chain = files.flatMap((file) => singles.get(file) ?? []).reverse();
+    return { ...chain.reduce(onBase), isForSwarm: true, deployed: { name, rank } };
+  });
+}
+
+/** True for a Compose file in the folder of a deployed stack, unless it shows that it is for a swarm too. */
+function isComposeBeside(candidate: Candidate, deployed: readonly Candidate[]): boolean {
+  const { path, loaded } = candidate;
+  const text = loaded.sources.at(-1)?.document.text ?? '';
+  if (!composeName.test(baseName(path)) || stackWord.test(baseName(path)) || hasSwarmOnlySettings(text)) return false;
+
+  return deployed.some(({ files }) => folderOf(files[0]) === folderOf(path));
 }
 
 /** A file that creates a bridge network is meant for Compose, so it gives nothing to a stack. */
@@ -102,6 +144,12 @@ async function readSmallText(path: string, disk: ProjectDisk): Promise<string | 
 
   const text = await disk.read(path).then(decodeTextFile, () => undefined);
   return text === undefined || isUtf16(text) ? undefined : text;
+}
+
+/** Reads a file that the user has named. Returns undefined if it is unreadable, or if it is a pipe. */
+export async function readCandidate(path: string, disk: ProjectDisk): Promise<Candidate | undefined> {
+  const text = (await disk.stat(path))?.kind === 'file' ? await readSmallText(path, disk) : undefined;
+  return text === undefined ? undefined : single(path, text);
 }
 
 const load = (first: string, files: readonly StackFile[]): LoadedStack =>
@@ -139,7 +187,7 @@ async function pairOverrides(singles: ReadonlyMap<string, Candidate>): Promise<C
   return chains.filter(({ last }) => !overridden.has(last)).map(({ chain }) => chain.reduce(onBase));
 }
 
-function onBase(override: Candidate, base: Candidate): Candidate {
+export function onBase(override: Candidate, base: Candidate): Candidate {
   const sources = [...base.loaded.sources, ...override.loaded.sources];
   const files = sources.map(({ name, document }) => ({ name, text: document.text, document }));
   return {

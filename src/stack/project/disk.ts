@@ -1,4 +1,5 @@
 // The file system as a project needs it. All paths are absolute, in the form of the user's system.
+import { decodeTextFile } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 
 export interface FolderEntry {
@@ -29,6 +30,14 @@ export function relativePath(folder: string, path: string): string {
   return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/');
 }
 
+/** Returns the number of names at the end of two paths that are the same. */
+export function sharedEnd(one: string, other: string): number {
+  const first = pathParts(one).reverse();
+  const second = pathParts(other).reverse();
+  const different = first.findIndex((part, at) => part !== second[at]);
+  return different < 0 ? first.length : different;
+}
+
 export const isInFolder = (folder: string, path: string): boolean => relativePath(folder, path).split('/')[0] !== '..';
 
 const driveLetter = /^[a-z]:$/i;
@@ -44,6 +53,21 @@ export async function repositoryOf(folder: string, disk: ProjectDisk): Promise<s
   for (const above of foldersUpFrom(folder)) if (await disk.stat(toAbsolutePath(above, '.git'))) return above;
   return undefined;
 }
+
+const gitLink = /^gitdir: (.+?)\s*$/m;
+const submoduleStore = /[\\/]\.git[\\/](?:.+[\\/])?modules[\\/]/;
+
+/** Returns the folder with a repository's Git data. In a submodule or a work tree, `.git` is a file that names it. */
+export async function gitFolderOf(repository: string, disk: ProjectDisk): Promise<string> {
+  const path = toAbsolutePath(repository, '.git');
+  if ((await disk.stat(path))?.kind !== 'file') return path;
+
+  const linked = gitLink.exec(await disk.read(path).then(decodeTextFile, () => ''))?.[1];
+  return linked === undefined ? path : toAbsolutePath(repository, linked);
+}
+
+export const isSubmodule = async (repository: string, disk: ProjectDisk): Promise<boolean> =>
+  submoduleStore.test(await gitFolderOf(repository, disk));
 
 /** True if a path stays in a repository, also through links. `.git` is outside, because CI keeps its token there. */
 export async function staysInRepository(root: string, path: string, disk: ProjectDisk): Promise<boolean> {

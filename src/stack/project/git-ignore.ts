@@ -41,6 +41,18 @@ export function isIgnoredBy(rules: readonly IgnoreRules[], path: string, isFolde
   return false;
 }
 
+const patternSign = /[\\*?[\] ]/g;
+
+/** Returns the rules for the contents of a folder that isn't ignored. A nearer rule may have overruled an outer one. */
+export function rulesInside(rules: readonly IgnoreRules[], path: string): IgnoreRules[] {
+  return rules.map((own) => {
+    if (!isIgnoredBy([own], path, true)) return own;
+
+    const exception = `!/${relativePath(own.folder, path).replace(patternSign, '\\$&')}/`;
+    return { ...own, patterns: ignoreRules(own.folder, []).patterns.add(own.patterns).add(exception) };
+  });
+}
+
 /** True if a `.gitignore` in `root` or below covers a file, which needn't exist. */
 export const isIgnoredByGit = async (root: string, file: string, disk: ProjectDisk): Promise<boolean> =>
   isIgnoredBy(await gitRulesAbove(root, file, disk), file);

@@ -47,9 +47,20 @@ export function nameFromPath(candidate: Candidate): string {
   return guessStackName(file, Object.keys(candidate.loaded.config.services));
 }
 
+/** Returns the names that the deploy commands give. Of two stacks with one name, the more credible keeps it. */
+function givenNames(candidates: readonly Candidate[]): Map<Candidate, string> {
+  const holders = new Map<string, Candidate>();
+  for (const candidate of candidates.toSorted((a, b) => (a.deployed?.rank ?? 0) - (b.deployed?.rank ?? 0))) {
+    const name = candidate.deployed?.name;
+    if (name !== undefined && !holders.has(name)) holders.set(name, candidate);
+  }
+  return new Map([...holders].map(([name, candidate]) => [candidate, name]));
+}
+
 /** Gives each stack a name of its own. */
 export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, string> {
-  const names = new Map(candidates.map((candidate) => [candidate, nameFromPath(candidate)]));
+  const given = givenNames(candidates);
+  const names = new Map(candidates.map((candidate) => [candidate, given.get(candidate) ?? nameFromPath(candidate)]));
   const clashes = () =>
     [...groupBy(names, ([, name]) => name.toLowerCase()).values()].filter(({ length }) => length > 1);
 
@@ -58,7 +69,7 @@ export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, str
     for (const same of clashes()) {
       if (new Set(same.map(([{ path }]) => folderOf(path))).size === 1) continue;
 
-      for (const [candidate] of same) {
+      for (const [candidate] of same.filter(([one]) => !given.has(one))) {
         const parts = [...new Set(tellingParts(candidate.files[0]))].slice(0, depth);
         names.set(candidate, asStackName(parts.reverse().join('-'), candidate));
       }
@@ -69,9 +80,8 @@ export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, str
     names.set(candidate, name);
     taken.add(name);
   };
-  const lesser = clashes().flatMap((same) =>
-    same.sort(([a], [b]) => Number(b.isForSwarm) - Number(a.isForSwarm)).slice(1),
-  );
+  const claimOf = (candidate: Candidate) => Number(given.has(candidate)) + Number(candidate.isForSwarm);
+  const lesser = clashes().flatMap((same) => same.sort(([a], [b]) => claimOf(b) - claimOf(a)).slice(1));
   for (const [candidate, name] of lesser) {
     let number = 2;
     while (taken.has(`${name}-${number}`)) number++;
@@ -79,7 +89,7 @@ export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, str
   }
 
   // A file that calls its own service `shop_api` works only as `shop`.
-  for (const candidate of candidates) {
+  for (const candidate of candidates.filter((one) => !given.has(one))) {
     const { sources, config } = candidate.loaded;
     const texts = sources.map(({ document }) => document.text);
     const stated = statedStackName(texts, config);

@@ -25,6 +25,7 @@ export interface ProjectFile {
   readonly variables: readonly string[];
   readonly cluster?: string;
   readonly images?: string;
+  readonly copies: Readonly<Record<string, string>>;
   readonly exclude: readonly string[];
   readonly ignore: readonly string[];
   /** The named files that are missing, which is no mistake because `.gitignore` covers them. */
@@ -32,7 +33,7 @@ export interface ProjectFile {
   readonly problems: readonly ReadProblem[];
 }
 
-export const projectKeys = ['stacks', 'variables', 'cluster', 'images', 'exclude', 'ignore'];
+export const projectKeys = ['stacks', 'variables', 'cluster', 'images', 'copies', 'exclude', 'ignore'];
 export const stackKeys = ['files', 'variables'];
 const engineKeys = ['host', 'context', 'engine'];
 
@@ -50,7 +51,7 @@ export async function readProjectFile(
   const document = new SourceDocument(text);
   const problems = syntaxProblems(document);
   const top = new ValueReader(document, [], problems.length > 0 ? undefined : document.value);
-  const named: { readonly file: string; readonly value: ValueReader }[] = [];
+  const named: { readonly file: string; readonly value: ValueReader; readonly mayBeFolder: boolean }[] = [];
 
   const optional = <T>(value: ValueReader, read: (value: ValueReader) => T) =>
     value.isPresent ? readOrReport(document, problems, () => read(value)) : undefined;
@@ -60,9 +61,9 @@ export async function readProjectFile(
     for (const [key, entry] of optional(value, () => value.entries()) ?? [])
       if (!known.includes(key)) problems.push({ place: entry.place, message: unknownKeyText(key, known) });
   };
-  const readPath = (value: ValueReader) => {
+  const readPath = (value: ValueReader, mayBeFolder = false) => {
     const file = toAbsolutePath(folderOf(path), relativePathIn(value));
-    named.push({ file, value });
+    named.push({ file, value, mayBeFolder });
     return file;
   };
 
@@ -76,7 +77,12 @@ export async function readProjectFile(
     const files = list(value.isMap ? value.at('files') : value, readPath);
     return { name, place, files, variables: list(value.at('variables'), readPath) };
   });
+  const copies = (optional(top.at('copies'), (value) => value.entries()) ?? []).flatMap(([source, value]) => {
+    const file = readOrReport(document, problems, () => readPath(value, true));
+    return file === undefined ? [] : [[source, file] as const];
+  });
   const settings = {
+    copies: Object.fromEntries(copies),
     variables: list(top.at('variables'), readPath),
     cluster: optional(top.at('cluster'), readPath),
     images: optional(top.at('images'), readPath),
@@ -85,7 +91,7 @@ export async function readProjectFile(
   };
 
   const absent = new Set<string>();
-  for (const { file, value } of named) {
+  for (const { file, value, mayBeFolder } of named) {
     const report = (what: string) => problems.push({ place: value.place, message: `"${value.text()}" ${what}` });
     if (!(await staysInRepository(root, file, disk))) {
       report('is outside the repository');
@@ -95,7 +101,7 @@ export async function readProjectFile(
     const kind = (await disk.stat(file))?.kind;
     if (kind === undefined && (await isIgnoredByGit(root, file, disk))) absent.add(file);
     else if (kind === undefined) report("doesn't exist. Paths are relative to this file");
-    else if (kind !== 'file') report("isn't a file");
+    else if (kind !== 'file' && !(mayBeFolder && kind === 'folder')) report("isn't a file");
   }
 
   problems.sort((a, b) => a.place.start - b.place.start);

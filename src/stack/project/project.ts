@@ -3,18 +3,19 @@ import { say } from '../../formats/message';
 import { decodeStrictText } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import { readCandidates } from './candidates';
+import { findDeployments } from './deployments';
 import type { ProjectDisk } from './disk';
-import { foldersUpFrom, isInFolder, relativePath, repositoryOf, staysInRepository } from './disk';
+import { foldersUpFrom, isInFolder, isSubmodule, relativePath, repositoryOf, staysInRepository } from './disk';
 import { nameStacks } from './names';
 import type { ProjectFile } from './project-file';
 import { ProjectFileError, readProjectFile } from './project-file';
 import type { SearchScope } from './search';
-import { searchYamlFiles } from './search';
+import { filesAbove, SearchLimitError, searchFiles } from './search';
 import type { LeftOut, Project, ProjectStack } from './types';
 import { projectFileNames } from './types';
 import { findVariants } from './variants';
 
-type Found = Pick<Project, 'stacks' | 'leftOut' | 'traefikToml'>;
+type Found = Pick<Project, 'stacks' | 'leftOut' | 'files'>;
 
 const maxFileMegabytes = 1;
 
@@ -30,7 +31,7 @@ export async function projectOfFolder(folder: string, disk: ProjectDisk): Promis
 
   const { root, file } = nearest;
   const home = folderOf(file.path);
-  const project = withSettings(root, file, await findStacks({ root, folder: home, exclude: file.exclude }, disk));
+  const project = withSettings(root, file, await findWithin(root, file, folder, disk));
   if (isInFolder(folder, home)) return project;
 
   const isAsked = ({ files }: ProjectStack) => files.some((path) => isInFolder(folder, path));
@@ -48,9 +49,36 @@ export async function projectOfFile(stackFile: string, disk: ProjectDisk): Promi
   if (!nearest) return undefined;
 
   const { root, file } = nearest;
-  const isComplete = file.stacks.length > 0 && file.stacks.every(({ files }) => files.length > 0);
+  const found = listsAllFiles(file) ? nothingFound : await findWithin(root, file, folderOf(stackFile), disk);
+  return withSettings(root, file, found);
+}
+
+/** Returns a project's files, and searches for them if its stacks needed no search. A huge folder gives none. */
+export async function filesOfProject({ root, file, files }: Project, disk: ProjectDisk): Promise<readonly string[]> {
+  if (files || file === undefined) return files ?? [];
+
+  const { exclude } = await readProjectFile(file, await readText(file, disk), root, disk);
+  const searched = await searchFiles({ root, folder: folderOf(file), exclude }, disk).catch(() => undefined);
+  return searched?.files ?? [];
+}
+
+const nothingFound: Found = { stacks: [], leftOut: [] };
+
+const listsAllFiles = ({ stacks }: ProjectFile): boolean =>
+  stacks.length > 0 && stacks.every(({ files }) => files.length > 0);
+
+/** Searches a project file's folder. If that is too large, its list of stacks or the folder `asked` is enough. */
+async function findWithin(root: string, file: ProjectFile, asked: string, disk: ProjectDisk): Promise<Found> {
   const scope = { root, folder: folderOf(file.path), exclude: file.exclude };
-  return withSettings(root, file, isComplete ? { stacks: [], leftOut: [] } : await findStacks(scope, disk));
+  try {
+    return await findStacks(scope, disk);
+  } catch (error) {
+    if (!(error instanceof SearchLimitError)) throw error;
+    if (listsAllFiles(file)) return { ...nothingFound, files: [] };
+    if (isInFolder(asked, scope.folder)) throw error;
+
+    return findStacks({ ...scope, folder: asked, excludeFrom: scope.folder }, disk);
+  }
 }
 
 /** Finds a folder's stacks without regard to a project file in or above it. */
@@ -71,14 +99,13 @@ export function stacksWithFiles({ stacks, leftOut }: Project, files: readonly st
 }
 
 async function nearestProjectFile(start: string, disk: ProjectDisk) {
-  const repository = await repositoryOf(start, disk);
   for (const folder of foldersUpFrom(start)) {
     for (const name of projectFileNames) {
       const path = toAbsolutePath(folder, name);
       const stat = await disk.stat(path);
       if (stat?.kind !== 'file') continue;
 
-      const root = repository ?? folder;
+      const root = (await repositoryOf(folder, disk)) ?? folder;
       if (!(await staysInRepository(root, path, disk))) throw new Error(`${path}: it links outside the repository`);
       if (stat.size > maxFileMegabytes * 2 ** 20)
         throw new Error(`${path}: the file is larger than the limit of ${maxFileMegabytes} MB`);
@@ -87,7 +114,9 @@ async function nearestProjectFile(start: string, disk: ProjectDisk) {
       if (file.problems.length > 0) throw new ProjectFileError(file);
       return { root, file };
     }
-    if (folder === repository) break;
+
+    // A submodule belongs to the project around it, unlike any other repository.
+    if ((await disk.stat(toAbsolutePath(folder, '.git'))) && !(await isSubmodule(folder, disk))) break;
   }
   return undefined;
 }
@@ -101,8 +130,10 @@ async function readText(path: string, disk: ProjectDisk): Promise<string> {
 }
 
 async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found> {
-  const searched = await searchYamlFiles(scope, disk);
-  const { candidates, leftOut } = await readCandidates(scope.folder, searched.files, disk);
+  const searched = await searchFiles(scope, disk);
+  const files = [...new Set([...searched.files, ...(await filesAbove(scope, disk))])];
+  const deploymentsOf = (paths: readonly string[]) => findDeployments(scope.root, files, paths, disk);
+  const { candidates, leftOut } = await readCandidates(scope.folder, searched.yamlFiles, disk, deploymentsOf);
   const variants = findVariants(scope.folder, candidates);
   const names = nameStacks(candidates.filter((candidate) => !variants.has(candidate)));
 
@@ -120,13 +151,13 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
   return {
     stacks: [...names].map(([{ files }, name]) => ({ name, files, variables: [] })),
     leftOut: [...unused, ...leftOut, ...searched.leftOut],
-    traefikToml: searched.traefikToml,
+    files,
   };
 }
 
 /** Applies a project file to the result of a search. */
 function withSettings(root: string, file: ProjectFile, searched: Found): Project {
-  const { path, cluster, images, ignore, absent } = file;
+  const { path, cluster, images, ignore, absent, copies } = file;
   const present = (paths: readonly string[]) => paths.filter((named) => !absent.has(named));
   const withVariables = (stack: ProjectStack) => ({
     ...stack,
@@ -141,8 +172,8 @@ function withSettings(root: string, file: ProjectFile, searched: Found): Project
     .filter((entry) => !used.has(entry.path))
     .map((entry) => ({ ...entry, stack: entry.stack && withVariables(entry.stack) }));
   const variables = present(file.variables);
-  const { traefikToml } = searched;
-  return { root, file: path, stacks, neighbours: [], leftOut, traefikToml, variables, cluster, images, ignore };
+  const { files } = searched;
+  return { root, file: path, stacks, neighbours: [], leftOut, files, copies, variables, cluster, images, ignore };
 }
 
 /** A project file that lists stacks has only those. */

@@ -4,9 +4,10 @@ import { compareNatural } from '../../formats/natural';
 import { skippedFolders } from '../../formats/paths';
 import { toAbsolutePath } from '../compose/paths';
 import type { FolderEntry, ProjectDisk } from './disk';
-import { staysInRepository } from './disk';
+import { foldersUpFrom, isInFolder, relativePath, repositoryOf, staysInRepository } from './disk';
 import type { IgnoreRules } from './git-ignore';
-import { gitRulesAbove, gitRulesIn, ignoreRules, isIgnoredBy } from './git-ignore';
+import { gitRulesAbove, gitRulesIn, ignoreRules, isIgnoredBy, rulesInside } from './git-ignore';
+import { trackedPaths } from './git-index';
 import type { LeftOut } from './types';
 import { projectFileNames } from './types';
 
@@ -14,74 +15,131 @@ import { projectFileNames } from './types';
 export const searchLimits = { entries: 100_000, yamlFiles: 5_000 };
 
 export const yamlEnding = /\.ya?ml$/i;
-const traefikTomlName = /traefik.*\.toml$/i;
 
 export interface SearchScope {
   readonly root: string;
   readonly folder: string;
   readonly exclude: readonly string[];
+  /** The folder that `exclude` is relative to, if it isn't `folder`. */
+  readonly excludeFrom?: string;
+}
+
+export interface SearchResult {
+  readonly yamlFiles: readonly string[];
+  /** All files that are neither ignored nor excluded. */
+  readonly files: readonly string[];
+  readonly leftOut: readonly LeftOut[];
+}
+
+export class SearchLimitError extends Error {
+  constructor(folder: string, limit: number, what: string) {
+    super(
+      `${folder} has more than ${limit.toLocaleString('en')} ${what}, which is the limit of the search for stacks. Name a smaller folder, or list the stacks in swarmscope.yml`,
+    );
+  }
+}
+
+/** What Git knows in one folder. */
+interface GitView {
+  readonly rules: readonly IgnoreRules[];
+  isTracked(path: string): Promise<boolean>;
 }
 
 const isProjectFile = ({ name }: FolderEntry): boolean => projectFileNames.some((known) => known === name);
 
-/** Lists the YAML files in and below a folder. Like Git, it follows no link to a folder. Throws above the limits. */
-export async function searchYamlFiles(
-  { root, folder: start, exclude }: SearchScope,
+/** Lists the files in and below a folder. Like Git, it follows no link to a folder. Throws above the limits. */
+export async function searchFiles(
+  { root, folder: start, exclude, excludeFrom = start }: SearchScope,
   disk: ProjectDisk,
-): Promise<{ readonly files: string[]; readonly traefikToml: string[]; readonly leftOut: LeftOut[] }> {
+): Promise<SearchResult> {
   const files: string[] = [];
-  const traefikToml: string[] = [];
+  const yamlFiles: string[] = [];
   const leftOut: LeftOut[] = [];
-  const excluded = [ignoreRules(start, exclude)];
+  const excluded = [ignoreRules(excludeFrom, exclude)];
   let seen = 0;
 
-  function leave(path: string, kind: LeftOut['kind'], reason: Message): void {
-    leftOut.push({ path, kind, reason });
-  }
-
-  async function visitFolder(folder: string, above: readonly IgnoreRules[]): Promise<void> {
+  async function visitFolder(folder: string, above: GitView): Promise<void> {
+    const leave = (kind: LeftOut['kind'], reason: Message) => void leftOut.push({ path: folder, kind, reason });
     const entries = await disk.list(folder).catch(() => undefined);
-    if (!entries) return leave(folder, 'unread', say('the folder can’t be read'));
+    if (!entries) return leave('unread', say('the folder can’t be read'));
     if (folder !== start && entries.some(isProjectFile))
-      return leave(folder, 'project', say('the folder has its own swarmscope.yml'));
+      return leave('project', say('the folder has its own swarmscope.yml'));
 
     seen += entries.length;
-    if (seen > searchLimits.entries) throw tooMany(start, searchLimits.entries, 'files and folders');
+    if (seen > searchLimits.entries) throw new SearchLimitError(start, searchLimits.entries, 'files and folders');
 
-    const own = entries.some(({ name }) => name === '.gitignore') ? await gitRulesIn(folder, disk) : [];
+    // The rules of a repository end at a submodule.
+    const has = (wanted: string) => entries.some(({ name }) => name === wanted);
+    const outer = has('.git') ? gitViewOf(folder, [], disk) : above;
+    const own = has('.gitignore') ? await gitRulesIn(folder, disk) : [];
+    const git = { ...outer, rules: [...own, ...outer.rules] };
+
     for (const entry of [...entries].sort((a, b) => compareNatural(a.name, b.name))) {
       if (skippedFolders.has(entry.name) || isProjectFile(entry)) continue;
-      await visitEntry(toAbsolutePath(folder, entry.name), entry, [...own, ...above]);
+      await visitEntry(toAbsolutePath(folder, entry.name), entry, git);
     }
   }
 
-  async function visitEntry(path: string, entry: FolderEntry, rules: readonly IgnoreRules[]): Promise<void> {
-    const isToml = entry.kind === 'file' && traefikTomlName.test(entry.name);
-    if (isToml && !isIgnoredBy(rules, path, false) && !isIgnoredBy(excluded, path, false)) traefikToml.push(path);
-
+  async function visitEntry(path: string, entry: FolderEntry, git: GitView): Promise<void> {
     const isLink = entry.kind === 'link';
     const kind = isLink ? (await disk.stat(path))?.kind : entry.kind;
     const isFolder = kind === 'folder';
-    if (!isFolder && !(kind === 'file' && yamlEnding.test(entry.name))) return;
+    if (!isFolder && kind !== 'file') return;
 
-    if (isIgnoredBy(rules, path, isFolder)) return leave(path, 'ignored', say('covered by .gitignore'));
-    if (isIgnoredBy(excluded, path, isFolder)) return leave(path, 'excluded', say('excluded by swarmscope.yml'));
-    if (isLink && isFolder) return leave(path, 'unread', say('a symbolic link to a folder'));
+    const isYaml = !isFolder && yamlEnding.test(entry.name);
+    const leave = (kind: LeftOut['kind'], reason: Message) => {
+      if (isFolder || isYaml) leftOut.push({ path, kind, reason });
+    };
+
+    const isCovered = isIgnoredBy(git.rules, path, isFolder);
+    if (isCovered && !(await git.isTracked(path))) return leave('ignored', say('covered by .gitignore'));
+    if (isIgnoredBy(excluded, path, isFolder)) return leave('excluded', say('excluded by swarmscope.yml'));
+    if (isLink && isFolder) return leave('unread', say('a symbolic link to a folder'));
     if (isLink && !(await staysInRepository(root, path, disk)))
-      return leave(path, 'unread', say('a symbolic link that leads out of the repository'));
-    if (isFolder) return visitFolder(path, rules);
+      return leave('unread', say('a symbolic link that leads out of the repository'));
+    if (isFolder) return visitFolder(path, isCovered ? git : { ...git, rules: rulesInside(git.rules, path) });
 
     files.push(path);
-    if (files.length > searchLimits.yamlFiles) throw tooMany(start, searchLimits.yamlFiles, 'YAML files');
+    if (isYaml) yamlFiles.push(path);
+    if (yamlFiles.length > searchLimits.yamlFiles)
+      throw new SearchLimitError(start, searchLimits.yamlFiles, 'YAML files');
   }
 
   // A user who names an ignored folder wants it searched.
-  const above = await gitRulesAbove(root, start, disk);
-  await visitFolder(start, isIgnoredBy(above, start, true) ? [] : above);
-  return { files, traefikToml, leftOut };
+  const repository = (await repositoryOf(start, disk)) ?? root;
+  const above = await gitRulesAbove(repository, start, disk);
+  await visitFolder(
+    start,
+    gitViewOf(repository, isIgnoredBy(above, start, true) ? [] : rulesInside(above, start), disk),
+  );
+  return { files, yamlFiles, leftOut };
 }
 
-const tooMany = (folder: string, limit: number, what: string): Error =>
-  new Error(
-    `${folder} has more than ${limit.toLocaleString('en')} ${what}, which is the limit of the search for stacks. Name a smaller folder, or list folders under "exclude" in swarmscope.yml`,
-  );
+const usualScriptFolders = ['.github/workflows', 'scripts'];
+
+/** Lists the files in the folders above a searched folder, and their usual scripts, which may deploy its stacks. */
+export async function filesAbove({ root, folder }: SearchScope, disk: ProjectDisk): Promise<string[]> {
+  const above = foldersUpFrom(folder).filter((path) => path !== folder && isInFolder(root, path));
+  const usual = above.length > 0 ? usualScriptFolders.map((name) => toAbsolutePath(root, name)) : [];
+
+  const files: string[] = [];
+  for (const path of [...above, ...usual]) {
+    if (!(await staysInRepository(root, path, disk))) continue;
+
+    const entries = await disk.list(path).catch(() => []);
+    files.push(...entries.filter(({ kind }) => kind === 'file').map(({ name }) => toAbsolutePath(path, name)));
+  }
+  return files;
+}
+
+/** Reads the repository's index only when a rule covers a path. */
+function gitViewOf(repository: string, rules: readonly IgnoreRules[], disk: ProjectDisk): GitView {
+  let tracked: Promise<ReadonlySet<string>> | undefined;
+  return {
+    rules,
+    async isTracked(path) {
+      tracked ??= trackedPaths(repository, disk);
+      return (await tracked).has(relativePath(repository, path));
+    },
+  };
+}

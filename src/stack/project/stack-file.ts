@@ -1,3 +1,6 @@
+import { SourceDocument } from '../yaml/source';
+import { isMap } from '../yaml/values';
+
 /** Builds a pattern for a key of a block or flow mapping, and the start of its value. */
 const key = (names: string, value = ''): RegExp =>
   new RegExp(String.raw`(?:^|[{,])[ \t]*["']?(?:${names})["']?[ \t]*:[ \t]*["']?${value}`, 'm');
@@ -19,9 +22,22 @@ const gpus = key('capabilities|gpus');
 
 const isKubernetes = (text: string): boolean => /^apiVersion[ \t]*:/m.test(text);
 
-/** Rules out Kubernetes files by their header, and CI files because their `services` is a list. */
-export const hasServices = (text: string): boolean =>
-  /^["']?services["']?[ \t]*:(?!\s*[-[])/m.test(text) && !isKubernetes(text);
+/** Matches the start of a file whose top-level keys don't start their lines: it is in flow style, or indented. */
+const unusualStart = /^(?:[ \t]*(?:#.*)?\r?\n|---\s)*(?:[ \t]*\{|[ \t]+["'\w])/;
+const servicesKey = /\bservices["']?[ \t]*:/;
+
+/** Rules out Kubernetes files by their header, CI files because their `services` is a list. */
+export function hasServices(text: string): boolean {
+  if (!servicesKey.test(text)) return false;
+  if (!unusualStart.test(text)) return /^["']?services["']?[ \t]*:(?!\s*[-[])/m.test(text) && !isKubernetes(text);
+
+  const { value } = new SourceDocument(text);
+  return isMap(value) && isMap(value.services) && !('apiVersion' in value) && !('nodes' in value);
+}
+
+/** True if a file has a setting that only a swarm honours. */
+export const hasSwarmOnlySettings = (text: string): boolean =>
+  (key('deploy').test(text) && swarmOnly.some((pattern) => pattern.test(text))) || key('driver', 'overlay').test(text);
 
 /**
  * Returns true if there is good evidence that a YAML file is for a swarm. `deploy:` alone isn't enough, as Compose
@@ -33,7 +49,7 @@ export function isStackFile(name: string, source: string): boolean {
   if (!hasServices(text)) return false;
   const deploys = has(key('deploy'));
   if (/^(?:docker-)?stack\b|swarm/i.test(name) || /\bdocker stack deploy\b/.test(source)) return true;
-  if ((deploys && swarmOnly.some(has)) || has(key('driver', 'overlay'))) return true;
+  if (hasSwarmOnlySettings(text)) return true;
   if (has(gpus)) return false;
   if (/(?<![a-z]|full[-_])stack/i.test(name)) return true;
   return deploys && usualInSwarms.some(has) && !composeOnly.some(has);

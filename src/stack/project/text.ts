@@ -43,6 +43,7 @@ ${entries.join('\n')}
 # variables: common.env      # for all stacks; a stack can have its own "variables" too
 # cluster: cluster.yml       # a description, or a snapshot from 'swarmscope snapshot'
 # images: images.yml         # descriptions of your images
+# copies: {/srv/conf: conf}  # the repository's files for paths on the nodes, and for external configs
 # exclude: [archive/**]      # files and folders that the search skips
 # ignore: [idle-connection]  # codes of messages to leave out
 `;

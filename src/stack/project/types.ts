@@ -30,8 +30,10 @@ export interface Project {
   /** The project file's stacks outside that folder. */
   readonly neighbours: readonly ProjectStack[];
   readonly leftOut: readonly LeftOut[];
-  /** The TOML files that are named after Traefik, and may have its settings. */
-  readonly traefikToml?: readonly string[] | undefined;
+  /** All files that the search has seen. Undefined if there was no search. */
+  readonly files?: readonly string[] | undefined;
+  /** The repository's file or folder for a path on the nodes or for an external config, as the project file says. */
+  readonly copies?: Readonly<Record<string, string>> | undefined;
   /** The files with the variables of all stacks. */
   readonly variables: readonly string[];
   readonly cluster?: string;

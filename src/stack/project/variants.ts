@@ -47,6 +47,7 @@ function traitsOf(folder: string, candidate: Candidate): Traits {
   const isProduction = words.some((word) => productionWord.test(word));
   // Each drawback outweighs all that follow it.
   const drawbacks = [
+    !candidate.deployed,
     !candidate.isForSwarm,
     words.length > 0 && !isProduction,
     Object.values(services).some(({ build }) => build),
@@ -72,7 +73,11 @@ const entrancesOf = ({ ports = [], deploy }: ComposeService): string[] => [
 
 /** Equal services alone prove nothing, as many stacks have a `web` with nginx. So the paths must be related too. */
 function areVariants(a: Traits, b: Traits): boolean {
+  const [one, other] = [a, b].map(({ candidate }) => candidate.deployed?.name);
+  // Files that are deployed under two names are two stacks, unless one of them is for tests.
+  if (one && other && one !== other && !a.hasVariantWord && !b.hasVariantWord) return false;
   if (a.candidate.files[0] === b.candidate.files[0]) return true;
+  if (one && one === other) return [...a.images.keys()].some((service) => b.images.has(service));
 
   const isBeside = a.folder === b.folder;
   const isSameSubject = a.subject === b.subject;

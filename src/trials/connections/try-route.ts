@@ -7,6 +7,7 @@ import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
 import { stackLabel } from '../../stack/convert/namespace';
+import { assumedProxy } from '../fitting/assumption';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
 import { droppedOutcome } from './dropped-routes';
@@ -98,6 +99,8 @@ const isConstrained = ({ route }: ListedRoute): boolean => route.dropped?.reason
 
 /** Returns true if a route that fails on a proxy may be meant for another, which the copy can't ask. */
 function mayBeForOtherProxy(copy: CopyView, listed: ListedRoute, service: string): boolean {
+  if (listed.proxy.service === assumedProxy) return false;
+
   const own = copy.service(service);
   const proxy = copy.service(listed.proxy.service);
   const networks = copy.networksOf(own);

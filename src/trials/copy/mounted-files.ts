@@ -6,7 +6,7 @@ import { foldersOf, nonSystemFolders } from '../fitting/fitting-cluster';
 import type { TrialCluster } from './trial-cluster';
 
 /** A mount above these limits is assumed to hold data, which no server needs in order to start. */
-const most = { files: 500, bytes: 4 * 1024 ** 2 };
+export const mountLimits = { files: 500, bytes: 4 * 1024 ** 2 };
 
 /** File contents by mounted path. */
 export type MountedFiles = ReadonlyMap<string, LabFiles>;
@@ -14,16 +14,24 @@ export type MountedFiles = ReadonlyMap<string, LabFiles>;
 /** Reads the local files that a stack's services mount. Skips folders that are empty or hold only hidden files. */
 export function mountedFiles(config: ComposeConfig, disk?: Files): MountedFiles {
   const found = new Map<string, LabFiles>();
-  // Include paths deep under /tmp: every node has /tmp, but not the files of a project that is stored there.
-  const paths = [...nonSystemFolders(config), ...foldersOf(config).filter((path) => /^\/tmp\/[^/]+\/./.test(path))];
-  for (const path of disk ? paths : []) {
-    const contents = path.startsWith('/') && contentsOf(disk!, path);
-    if (contents) found.set(path, contents);
+  for (const path of disk ? localMounts(config) : []) {
+    const contents = contentsOf(disk!, path);
+    if (typeof contents === 'object') found.set(path, contents);
   }
   return found;
 }
 
-function contentsOf(disk: Files, source: string): LabFiles | undefined {
+/** Returns the local paths that `mountedFiles` skips for their size. */
+export const oversizedMounts = (config: ComposeConfig, disk?: Files): string[] =>
+  disk ? localMounts(config).filter((path) => contentsOf(disk, path) === 'too large') : [];
+
+function localMounts(config: ComposeConfig): string[] {
+  // Include paths deep under /tmp: every node has /tmp, but not the files of a project that is stored there.
+  const paths = [...nonSystemFolders(config), ...foldersOf(config).filter((path) => /^\/tmp\/[^/]+\/./.test(path))];
+  return paths.filter((path) => path.startsWith('/'));
+}
+
+function contentsOf(disk: Files, source: string): LabFiles | 'too large' | undefined {
   const contents: Record<string, LabFile> = {};
   let files = 0;
   let bytes = 0;
@@ -37,9 +45,9 @@ function contentsOf(disk: Files, source: string): LabFiles | undefined {
     } else if (kind === 'file') {
       files++;
       bytes += size;
-      if (bytes <= most.bytes) contents[path] = labFileFromText(disk.read(path) ?? '', mode);
+      if (bytes <= mountLimits.bytes) contents[path] = labFileFromText(disk.read(path) ?? '', mode);
     }
-    if (paths.length > most.files || bytes > most.bytes) return undefined;
+    if (paths.length > mountLimits.files || bytes > mountLimits.bytes) return 'too large';
   }
   return files > 0 ? contents : undefined;
 }

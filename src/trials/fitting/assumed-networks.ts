@@ -1,8 +1,10 @@
 // Invents the external networks of stack files, so that a plan needs no swarm.
+
 import type { NetworkResource } from '../../api';
 import { quoteIfNeeded } from '../../formats/words';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { defaultNetwork, networksOf } from '../../stack/convert/objects';
+import { misspeltNetworks } from '../../stack/project/proxy-networks';
 
 const ownNetworks = new Set(['bridge', 'host', 'ingress', 'none', defaultNetwork]);
 
@@ -21,6 +23,8 @@ export function assumedNetworks(config: ComposeConfig): NetworkResource[] {
     }
   }
 
+  // No container outside the swarm waits on a misspelt network, so a route through it fails.
+  const misspelt = misspeltNetworks(config);
   let large = 0;
   return [...addresses].map(([Name, count]) => ({
     Name,
@@ -35,7 +39,7 @@ export function assumedNetworks(config: ComposeConfig): NetworkResource[] {
       Config: count > addressesInDefaultSubnet ? [{ Subnet: `10.${140 + large++}.0.0/16` }] : [],
     },
     Internal: false,
-    Attachable: true,
+    Attachable: !misspelt.has(Name),
     Ingress: false,
     ConfigFrom: { Network: '' },
     ConfigOnly: false,

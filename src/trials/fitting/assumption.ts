@@ -42,3 +42,7 @@ export const assumedLines = (assumptions: readonly Assumption[]): string[] => as
 export const distinctAssumptions = (assumptions: readonly Assumption[]): Assumption[] => [
   ...new Map(assumptions.map((assumption) => [assumption.line, assumption])).values(),
 ];
+
+/** The stack of the ordinary Traefik that stands in for a missing one, and its service. */
+export const assumedProxyStack = 'assumed';
+export const assumedProxy = `${assumedProxyStack}_traefik`;

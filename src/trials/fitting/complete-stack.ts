@@ -10,7 +10,9 @@ import type { StackHost } from '../../stack/deploy/deploy';
 import type { StackFiles } from '../../stack/deploy/read';
 import { readStack } from '../../stack/deploy/read';
 import type { Assumption } from './assumption';
+import { statedAssumption } from './assumption';
 import { requiredLines } from './required-variables';
+import { withSampleValues } from './sample-variables';
 import type { OpenVariable } from './variables';
 import { openVariables } from './variables';
 
@@ -48,6 +50,8 @@ export interface CompleteStack {
   readonly examples: Examples;
   /** All unset variables and missing files, whether or not examples replaced them. */
   readonly gaps: { readonly variables: readonly OpenVariable[]; readonly files: readonly string[] };
+  /** The missing files that Git ignores, and that have a stand-in. */
+  readonly ignoredFiles: readonly string[];
   readonly assumptions: readonly Assumption[];
 }
 
@@ -59,6 +63,12 @@ export interface CompletionOptions {
   readonly fillsGaps: boolean;
   /** If true, also uses example values for required variables and all other missing files. */
   readonly fillsAll?: boolean;
+  /** If true, also uses example values for required variables, and for the missing files that `isIgnored` accepts. */
+  readonly fillsUncommitted?: boolean;
+  /** Tells whether Git ignores a file, so that a checkout is meant to lack it. */
+  readonly isIgnored?: (path: string) => Promise<boolean>;
+  /** The repository's files with example values, such as `.env.example`. They are preferred to our own examples. */
+  readonly samples?: readonly string[];
   /** If true, reads the `.env` file beside the first stack file before falling back to example values. */
   readonly readsDotEnv?: boolean;
   /** Example values to use in place of the usual ones, by variable. */
@@ -72,8 +82,17 @@ export interface CompletionOptions {
 export async function completeStack(
   names: readonly string[],
   disk: StackFiles,
-  { fillsGaps, fillsAll = false, readsDotEnv = fillsGaps, exampleValues }: CompletionOptions,
+  options: CompletionOptions,
 ): Promise<CompleteStack> {
+  const {
+    fillsGaps,
+    fillsAll = false,
+    fillsUncommitted,
+    readsDotEnv = fillsGaps,
+    exampleValues,
+    samples = [],
+  } = options;
+  const fillsRequired = fillsAll || fillsUncommitted;
   const from: StackFiles = { ...disk, documents: new Map() };
   const assumptions: Assumption[] = [];
   const first = await readStack(names, from, { skipInterpolation: true });
@@ -89,15 +108,16 @@ export async function completeStack(
       assumptions.push({ kind: 'file', name: beside, line: 'set -a; . ./.env; set +a' });
     }
   }
-  const open = openVariables(files, lookupIn(env)).map((variable) => ({
-    ...variable,
-    example: exampleValues?.get(variable.name) ?? variable.example,
-  }));
-  const filled = open.filter(({ isRequired }) => (isRequired ? fillsAll : fillsGaps));
+  const sampled = await withSampleValues(openVariables(files, lookupIn(env)), folder, samples, from.read);
+  const open = sampled.map((variable): OpenVariable => {
+    const example = exampleValues?.get(variable.name);
+    return example === undefined ? variable : { ...variable, example, sample: undefined };
+  });
+  const filled = open.filter(({ isRequired }) => (isRequired ? fillsRequired : fillsGaps));
   env = { ...env, ...Object.fromEntries(filled.map(({ name, example }) => [name, example])) };
-  for (const { name, example } of filled)
-    assumptions.push({ kind: 'variable', name, line: `export ${name}=${example && quoteIfNeeded(example)}` });
+  assumptions.push(...filled.map(variableAssumption));
   const absent = new Set<string>();
+  const ignored = new Set<string>();
   /** Example contents for missing files, by path. */
   const examples = new Map<string, string>();
   const read = async (path: string): Promise<Uint8Array> => {
@@ -124,7 +144,9 @@ export async function completeStack(
     const services = variables.get(path);
     // A missing secret or config gets placeholder text, because the engine rejects empty ones.
     const lines = services?.flatMap((service) => requiredLines(service)) ?? [assumedText];
-    if (fillsAll || (fillsGaps && (services || guessed.has(path)))) examples.set(path, [...new Set(lines)].join('\n'));
+    if (await options.isIgnored?.(path)) ignored.add(path);
+    const isExpected = services || guessed.has(path) || (fillsUncommitted && ignored.has(path));
+    if (fillsAll || (fillsGaps && isExpected)) examples.set(path, [...new Set(lines)].join('\n'));
   }
   const loaded = await readStack(names, {
     ...from,
@@ -137,13 +159,21 @@ export async function completeStack(
     env,
     read,
     assumptions,
+    ignoredFiles: [...ignored].filter((path) => examples.has(path)),
     examples: { variables: filled.map(({ name }) => name), files: [...examples.keys()] },
     gaps: { variables: open, files: [...absent] },
     missing: {
-      variables: open.filter(({ isRequired }) => isRequired && !fillsAll).map(({ name }) => name),
+      variables: open.filter(({ isRequired }) => isRequired && !fillsRequired).map(({ name }) => name),
       files: [...absent].filter((path) => !examples.has(path)),
     },
   };
+}
+
+/** A sample's value stays out of the output, because people leave real passwords in such files. */
+function variableAssumption({ name, example, sample }: OpenVariable): Assumption {
+  if (sample !== undefined) return statedAssumption('variable', name, `${name} has its value from ${sample}`);
+
+  return { kind: 'variable', name, line: `export ${name}=${example && quoteIfNeeded(example)}` };
 }
 
 function fileCommand(path: string, text: string): string {

@@ -3,6 +3,7 @@ import { formatSize } from '../../formats/size';
 import { commentLine, quoteIfNeeded } from '../../formats/words';
 import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
+import { misspeltNetworks } from '../../stack/project/proxy-networks';
 import { assumedNetworks, networkCommand } from './assumed-networks';
 import type { Assumption, AssumptionKind } from './assumption';
 import { statedAssumption } from './assumption';
@@ -43,7 +44,9 @@ export function fittingCluster(
   const assume = (kind: AssumptionKind, name: string, line: string) => assumptions.push({ kind, name, line });
 
   const networks = assumedNetworks(config);
-  for (const network of networks) assume('network', network.Name, networkCommand(network));
+  const misspelt = misspeltNetworks(config);
+  for (const network of networks.filter(({ Name }) => !misspelt.has(Name)))
+    assume('network', network.Name, networkCommand(network));
 
   const external = (kind: 'secrets' | 'configs' | 'volumes') =>
     Object.entries(config[kind]).flatMap(([name, object]) => (object.external ? [object.name ?? name] : []));

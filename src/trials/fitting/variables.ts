@@ -9,6 +9,8 @@ export interface OpenVariable {
   readonly isRequired: boolean;
   /** An example value that makes the files valid. */
   readonly example: string;
+  /** The repository's file that has the example, such as `.env.example`. */
+  readonly sample?: string;
 }
 
 interface Use {
@@ -97,7 +99,7 @@ const examplesByPath: readonly (readonly [place: RegExp, example: Example])[] = 
   [/\/protocol$/, 'tcp'],
   [/\/ports\/\d+\/mode$/, 'ingress'],
   [/\/volumes\/\d+\/type$/, 'volume'],
-  [/\/volumes\/\d+(\/source)?$/, ({ before }, word) => (before === '' || before.endsWith(':') ? `/srv/${word}` : word)],
+  [/\/volumes\/\d+(\/source)?$/, mountedPath],
   [/^services\/[^/]+\/working_dir$/, (_, word) => `/srv/${word}`],
   [/\/(user|uid|gid)$/, '1000'],
   [/\/(configs|secrets)\/\d+\/mode$/, '292'],
@@ -169,6 +171,14 @@ function exampleFor(name: string, use: Use, unused: NextNumber): ChosenExample {
   return { text: use.path[0] === 'services' ? exampleByName(name, word) : word, isBound: false, isFree: true };
 }
 
+const dockerSocket = '/var/run/docker.sock';
+
+function mountedPath({ before, after }: Use, word: string): string {
+  if (before === '' && after.startsWith(`:${dockerSocket}`)) return dockerSocket;
+
+  return before === '' || before.endsWith(':') ? `/srv/${word}` : word;
+}
+
 function image({ before, after }: Use, word: string): string {
   if (before.endsWith('@')) return `sha256:${'0'.repeat(64)}`;
   if (before.endsWith(':') || /tag|version/.test(word)) return 'latest';
@@ -202,7 +212,8 @@ function constraint({ before, after }: Use, word: string): string {
   if (before === '') return `node.labels.${word}`;
   const key = /^\s*([\w.]+)\s*[=!]=\s*$/.exec(before)?.[1] ?? '';
   const known = {
-    'node.role': 'worker',
+    // A manager can run every service, and some need one.
+    'node.role': before.includes('!=') ? 'worker' : 'manager',
     'node.ip': '192.0.2.1',
     'node.platform.os': 'linux',
     'node.platform.arch': 'x86_64',

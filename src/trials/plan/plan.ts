@@ -19,6 +19,7 @@ import { missedNeighbours } from '../fitting/neighbours';
 import { withExampleDoubts } from '../inventions/examples';
 import type { PlannedLookup } from '../prepared/lookups';
 import type { MountedLine } from '../prepared/places';
+import { tryWithProxy } from '../project/assumed-proxy';
 import type { ObjectChange } from './changes';
 import type { PlanCode } from './codes';
 import type { PlannedConnections } from './connections';
@@ -189,7 +190,7 @@ export async function planStack(options: PlanOptions): Promise<Plan> {
  * that describe the cluster are the same for all stacks.
  */
 export async function planStacks(stacks: readonly PlanOptions[]): Promise<Plan[]> {
-  const { results } = await tryWithAssumptions(stacks);
+  const results = await tryWithProxy(stacks, async (all) => (await tryWithAssumptions(all)).results);
 
   const plans: Plan[] = [];
   for (const { options, plan } of results)

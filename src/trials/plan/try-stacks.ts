@@ -29,6 +29,7 @@ import { defaultMachineSize, fittingCluster, foldersOf } from '../fitting/fittin
 import type { Neighbour } from '../fitting/neighbours';
 import { neighbourAssumption, neighbourService } from '../fitting/neighbours';
 import { withExpandedPaths } from '../fitting/path-templates';
+import { unreadInputDoubts, withUsableDescriptions } from '../fitting/unread-inputs';
 import { shownRefusal, withFileValues } from './credentials';
 import { deploy } from './deployment';
 import type { Doubt } from './doubts';
@@ -56,8 +57,15 @@ export async function tryStacks(
   }
 
   const readable = stacks.filter((options) => !results.has(options));
-  for (const result of await deployTogether(readable, neighbours, guesses)) results.set(result.options, result);
+  const tried = await deployTogether(readable.map(withUsableDescriptions), neighbours, guesses);
+  for (const [index, options] of readable.entries()) results.set(options, withUnreadInputs(tried[index]!, options));
   return stacks.flatMap((options) => results.get(options) ?? []);
+}
+
+function withUnreadInputs({ plan, guesses }: TriedStack, options: PlanOptions): TriedStack {
+  const words = wordsFor(options);
+  const doubts = unreadInputDoubts(options).map((doubt) => ({ ...doubt, message: words(doubt.message) }));
+  return { options, guesses, plan: { ...plan, ...doubtLists([...doubts, ...(plan.notChecked ?? [])]) } };
 }
 
 /** Tries another reading of a stack's files without the other stacks, and returns Docker's refusal. */
@@ -74,14 +82,7 @@ function refusedBeforeTrial({ stack, loaded, missing, showValues }: PlanOptions)
   if (missing && hasMissingInputs(missing) && isReadable) return { ...empty, refusal: missingText(missing), missing };
 
   const { refusal } = beforeDeploy(loaded);
-  if (refusal !== undefined) return { ...empty, refusal: showValues ? refusal : shownRefusal(refusal) };
-
-  try {
-    descriptionsOf(loaded.config, stack);
-    return undefined;
-  } catch (error) {
-    return { ...empty, refusal: (error as Error).message };
-  }
+  return refusal === undefined ? undefined : { ...empty, refusal: showValues ? refusal : shownRefusal(refusal) };
 }
 
 async function deployTogether(

@@ -14,6 +14,10 @@ import { traefikServicesOf, traefikVersionFor } from './traefik-services';
 const entryPointFlag = /^--entrypoints\.([^.]+)\.address=.*:(?:80|443)$/i;
 const networkFlag = /^--providers\.\w+\.network=(.+)/i;
 
+/** Matches the flags and labels that Traefik refuses unless they are true or false. */
+const switchSetting =
+  /^(?:--|traefik\.)(?:[\w.-]+\.)?(?:api|ping|accesslog|docker|swarm|swarmmode|exposedbydefault|watch|dashboard|insecure|debug|insecureskipverify|tlschallenge|httpchallenge|dnschallenge|permanent|passhostheader)=$/i;
+
 /** What other stacks have to know about a Traefik. */
 export interface ProxyNames {
   readonly stack: string;
@@ -43,12 +47,18 @@ export function proxyExamples(named: NamedStack & CompleteStack, proxy: ProxyNam
     [/^traefik\..*\.server\.scheme=$/i, 'http'],
     [/^(?:traefik|--entrypoints)\..*\.middlewares=$/i, ''],
     [/^(?:traefik|--providers)\.\w+\.network=$/i, proxy.network],
+    [/^--providers\.(?:docker|swarm)\.endpoint=$/i, 'unix:///var/run/docker.sock'],
+    [/^--providers\.\w+\.constraints=$/i, ''],
+    [/^--entrypoints\.(?:web|http)\.address=:$/i, '80'],
+    [/^--entrypoints\.(?:websecure|https)\.address=:$/i, '443'],
+    [switchSetting, 'true'],
   ];
   const external = Object.entries(named.loaded.config.networks).filter(([, network]) => network.external);
   const onlyShared = external.length === 1 && named.stack !== proxy.stack ? external[0]?.[0] : undefined;
 
   const values = new Map<string, string>();
-  const uses = [...exampleUses(named)];
+  const sampled = new Set(named.gaps.variables.filter(({ sample }) => sample).map(({ name }) => name));
+  const uses = [...exampleUses(named)].filter(({ variable }) => !sampled.has(variable));
   const published = new Set(uses.filter(({ path }) => path[2] === 'ports').map(({ variable }) => variable));
   for (const use of uses) {
     const { variable, path, before, after } = use;

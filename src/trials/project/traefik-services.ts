@@ -1,8 +1,7 @@
 // Recognizes Traefik in a stack file.
+import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { LoadedStack } from '../../stack/compose/load';
 import type { ComposeService } from '../../stack/compose/types';
-
-const traefikImage = /(?:^|\/)traefik(?:[:@]|$)/;
 
 /** Each major version of Traefik has its own flag for reading a swarm. */
 const swarmFlags = [
@@ -15,7 +14,14 @@ const swarmFlags = [
 export const traefikVersionFor = ({ command = [] }: ComposeService): string | undefined =>
   swarmFlags.find(([flag]) => command.some((word) => flag.test(word)))?.[1];
 
+/** Returns the major version that a Traefik's flags are written for, or else that of its image. */
+export function traefikMajorOf(service: ComposeService): 1 | 2 | 3 | undefined {
+  const version = traefikVersionFor(service) ?? imageFacts(service.image ?? '').version?.value;
+  return ([1, 2, 3] as const).find((major) => major === Number.parseInt(String(version), 10));
+}
+
 export const traefikServicesOf = ({ config }: LoadedStack): [string, ComposeService][] =>
   Object.entries(config.services).filter(
-    ([, service]) => traefikImage.test(service.image ?? '') || traefikVersionFor(service) !== undefined,
+    ([, service]) =>
+      imageFacts(service.image ?? '').family?.value === 'traefik' || traefikVersionFor(service) !== undefined,
   );

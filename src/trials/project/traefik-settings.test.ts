@@ -5,7 +5,7 @@ import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { assumedLines } from '../fitting/assumption';
 import { completeStack } from '../fitting/complete-stack';
 import { completeStacks } from './complete-stacks';
-import { traefikFitter } from './traefik-settings';
+import { repositoryFitter } from './repository-fitter';
 
 const yaml = 'entryPoints: {}\nproviders: {}\n';
 const toml = '[entryPoints.web]\n[providers.swarm]\n';
@@ -20,7 +20,7 @@ async function fitted(proxy: object, others: Record<string, string> = {}, app: o
   });
 
   const project = await projectOfFolder('/repo', disk);
-  const fitProxy = await traefikFitter(project, disk.read, () => false);
+  const fitProxy = await repositoryFitter(project, disk.read, () => false);
   const from = { folder: '/repo', env: {}, read: disk.read };
   const { stacks } = await completeStacks(
     project.stacks.map(({ name, files }) => ({ stack: name, files })),

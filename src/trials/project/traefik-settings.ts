@@ -3,38 +3,30 @@
 import { isAtOrBelow } from '../../formats/paths';
 import { decodeTextFile } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
-import type { ComposeService } from '../../stack/compose/types';
+import type { ComposeConfig, ComposeMount, ComposeService } from '../../stack/compose/types';
 import type { StackHost } from '../../stack/deploy/deploy';
 import { baseName, isInFolder, pathParts } from '../../stack/project/disk';
-import type { Project } from '../../stack/project/types';
 import { statedAssumption } from '../fitting/assumption';
 import type { CompleteStack } from '../fitting/complete-stack';
-import { withWorkingTraefik } from './proxy-examples';
 import { traefikServicesOf } from './traefik-services';
+
+/** Tells whether this machine has a path. */
+type Exists = (path: string) => boolean;
 
 /** These match the top-level sections of a static configuration, in YAML and TOML. Traefik 1 has `[docker]`. */
 const entryPointSection = /^entrypoints:|^[ \t]*\[entrypoints[.\]]/im;
 const providerSection = /^providers:|^[ \t]*\[(?:providers|docker)[.\]]/im;
 
-/**
- * Returns a function that fills the gaps around a stack's Traefik. `exists` tells whether this machine has a mounted
- * path, and `images` has the user's entries for the catalogue.
- */
-export async function traefikFitter(
-  { leftOut, traefikToml = [] }: Pick<Project, 'leftOut' | 'traefikToml'>,
-  read: StackHost['read'],
-  exists: (path: string) => boolean,
-  images?: string,
-) {
-  const yaml = leftOut.filter(({ kind }) => kind === 'other').map(({ path }) => path);
+const settingsEnding = /\.(?:ya?ml|toml)$/i;
+
+/** Returns the files that are a static configuration of Traefik. */
+export async function staticSettingsAmong(paths: readonly string[], read: StackHost['read']): Promise<string[]> {
   const files: string[] = [];
-  for (const path of [...yaml, ...traefikToml]) {
+  for (const path of paths.filter((candidate) => settingsEnding.test(candidate))) {
     const text = await read(path).then(decodeTextFile, () => '');
     if (entryPointSection.test(text) && providerSection.test(text)) files.push(path);
   }
-
-  return <Stack extends CompleteStack>(stack: Stack): Stack =>
-    withWorkingTraefik(withTraefikSettings(stack, files, exists), images);
+  return files;
 }
 
 const configFlag = /(?:^| )--configfile[= ](\S+)/i;
@@ -74,21 +66,24 @@ function likeliest(paths: readonly string[], folder: string, expected: string): 
   return left.length === 1 ? left[0] : undefined;
 }
 
-function withTraefikSettings<Stack extends CompleteStack>(
+/** A volume that the stack creates without options starts empty. */
+function isFilledOnNodes({ type, source = '' }: ComposeMount, { volumes }: ComposeConfig, exists: Exists): boolean {
+  return type === 'bind' ? !exists(source) : Boolean(volumes[source]?.external || volumes[source]?.driver_opts);
+}
+
+/** Gives a stack's Traefik the static configuration that it expects, whatever the repository calls that file. */
+export async function withTraefikSettings<Stack extends CompleteStack>(
   stack: Stack,
-  files: readonly string[],
-  exists: (path: string) => boolean,
-): Stack {
+  staticSettings: () => Promise<readonly string[]>,
+  exists: Exists,
+): Promise<Stack> {
   const { loaded } = stack;
+  if (traefikServicesOf(loaded).length === 0) return stack;
+
+  const files = await staticSettings();
   const services = { ...loaded.config.services };
   const configs = { ...loaded.config.configs };
   const assumptions = [...stack.assumptions];
-
-  // A volume that the stack creates without options starts empty.
-  const isFilledOnNodes = (type: string | undefined, source: string) => {
-    const volume = loaded.config.volumes[source];
-    return type === 'bind' ? !exists(source) : Boolean(volume?.external || volume?.driver_opts);
-  };
 
   for (const [name, proxy] of traefikServicesOf(loaded)) {
     const find = (source: string, target: string) => {
@@ -98,8 +93,8 @@ function withTraefikSettings<Stack extends CompleteStack>(
     };
 
     const volumes = proxy.volumes?.map((mount) => {
-      const { type, source = '', target = '', read_only } = mount;
-      const own = isFilledOnNodes(type, source) && find(source, target);
+      const { source = '', target = '', read_only } = mount;
+      const own = isFilledOnNodes(mount, loaded.config, exists) && find(source, target);
       if (!own) return mount;
 
       assumptions.unshift(statedAssumption('copy', source, `${source} on the nodes is a copy of ${own}`));
@@ -117,4 +112,24 @@ function withTraefikSettings<Stack extends CompleteStack>(
     }
   }
   return { ...stack, assumptions, loaded: { ...loaded, config: { ...loaded.config, services, configs } } };
+}
+
+const fileProviderFlag = /^--providers\.file\.(?:directory|filename)=(.+)/i;
+
+/** States that the folders of Traefik's settings which stay unread change nothing about the labels. */
+export function withUnreadFolders<Stack extends CompleteStack>(stack: Stack, exists: Exists): Stack {
+  const unread = traefikServicesOf(stack.loaded).flatMap(([, { command = [], volumes = [] }]) => {
+    if (!command.some((word) => word.toLowerCase().startsWith('--providers'))) return [];
+
+    const places = command.flatMap((word) => fileProviderFlag.exec(word)?.[1] ?? []);
+    const hasSettings = ({ target = '' }: ComposeMount) =>
+      isAtOrBelow('/etc/traefik', target) ||
+      places.some((place) => isAtOrBelow(place, target) || isAtOrBelow(target, place));
+    return volumes.filter((mount) => hasSettings(mount) && (mount.type !== 'bind' || !exists(mount.source ?? '')));
+  });
+
+  const stated = unread.map(({ source = '' }) =>
+    statedAssumption('proxy', source, `the unread files in ${source} override none of Traefik's flags and labels`),
+  );
+  return { ...stack, assumptions: [...stack.assumptions, ...stated] };
 }

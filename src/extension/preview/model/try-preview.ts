@@ -9,12 +9,13 @@ import { beforeDeploy } from '../../../stack/deploy/read';
 import { inDeploymentOrder } from '../../../stack/project/together';
 import type { Project } from '../../../stack/project/types';
 import { completeStack } from '../../../trials/fitting/complete-stack';
+import { isSampleFile } from '../../../trials/fitting/sample-variables';
 import { shownRefusal } from '../../../trials/plan/credentials';
 import type { PlanOptions } from '../../../trials/plan/plan';
 import { completeStacks } from '../../../trials/project/complete-stacks';
+import { repositoryFitter } from '../../../trials/project/repository-fitter';
 import type { StackConnections } from '../../../trials/project/stack-connections';
 import { connectionsOfStacks } from '../../../trials/project/stack-connections';
-import { traefikFitter } from '../../../trials/project/traefik-settings';
 
 export interface PreviewSource {
   readonly stack: string;
@@ -26,7 +27,7 @@ export interface PreviewInputs extends Pick<PlanOptions, 'host' | 'read' | 'sign
   /** The name of the stack whose file is previewed. */
   readonly own: string;
   readonly sources: readonly PreviewSource[];
-  readonly project?: Pick<Project, 'leftOut' | 'traefikToml' | 'cluster' | 'images'> | undefined;
+  readonly project?: Project | undefined;
   /** The unsaved texts by path. If this is absent, the trial reads no bind mounts from this machine. */
   readonly unsaved?: ReadonlyMap<string, string> | undefined;
 }
@@ -46,7 +47,8 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   const images = project?.images && decodeTextFile(await read(project.images));
   const profile = cluster?.engine === undefined ? undefined : profileFor(cluster.engine);
 
-  const fitTraefik = project && !cluster ? await traefikFitter(project, read, disk.exists, images) : undefined;
+  const samples = cluster ? [] : project?.files?.filter(isSampleFile);
+  const fitted = project && !cluster ? await repositoryFitter(project, read, disk.exists, images) : undefined;
   const { stacks, unread } = await completeStacks(sources, async ({ files, env }, exampleValues) => {
     const from = { folder: folderOf(files[0] ?? ''), env, read };
     const stack = await completeStack(files, from, {
@@ -54,8 +56,9 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
       fillsAll: true,
       readsDotEnv: false,
       exampleValues,
+      samples,
     });
-    return fitTraefik?.(stack) ?? stack;
+    return fitted?.(stack) ?? stack;
   });
 
   const isOwn = ({ stack }: { readonly stack: string }) => stack === own;

@@ -34,6 +34,19 @@ export const filePages = {
     rule: 'The version is a string from "3.0" to "3.13". Without a version, or with "3", Docker uses the newest one. All files of a stack need the same version.',
     mend: 'Remove the `version` line, or write `version: "3.8"`.',
   },
+  'bad-description': {
+    title: 'The description under x-swarmscope has a mistake',
+    what: 'Docker ignores the key and deploys the service. A plan goes on without the description, and the simulated swarm refuses it.',
+    rule: '`x-swarmscope` describes a service’s image to the simulation. It takes the keys of an entry in the images file, except `name`.',
+    mend: 'Correct the key that the message names.',
+    example: 'x-swarmscope:\n  ports: [3000]\n  startTime: 8s',
+  },
+  'misspelt-network': {
+    title: 'An external network is almost called like the proxy’s',
+    what: 'Docker refuses the stack, because the network doesn’t exist. If it does exist, Traefik can’t reach the service.',
+    rule: 'Traefik reaches a service only over a network that both have joined. The names have to match exactly.',
+    mend: 'Give the network the name that Traefik’s stack uses.',
+  },
   'refused-key': {
     title: 'docker stack deploy refuses the file because of this key',
     what: 'The key comes from an older version of the file format. Docker stops with an error instead of ignoring it.',

@@ -13,6 +13,14 @@ const placed = (deploy: string, image = 'myagent:latest') => services(`a: {image
 const runningOn = (node: string) =>
   `{ID: t${node}, NodeID: ${node}, CreatedAt: now, DesiredState: running, Status: {State: running, Timestamp: now}, Spec: {ContainerSpec: {Image: "loaded:latest"}}}`;
 
+const behindProxy = (
+  network: string,
+) => `networks: {${network}: {external: true}, front: {external: true, name: edge-net}}
+${services(
+  'proxy: {image: "traefik:v3.6", networks: [front]}',
+  `web: {image: nginx, networks: [${network}], deploy: {labels: [traefik.http.services.web.loadbalancer.server.port=80]}}`,
+)}`;
+
 export const fileCases = {
   'yaml-syntax': [
     { bad: 'services:\n  a:\n\timage: x\n', marks: '\t', fine: 'services:\n  a:\n    image: x\n' },
@@ -22,6 +30,14 @@ export const fileCases = {
     { bad: `version: "2.1"\n${service('')}`, marks: '"2.1"', fine: `version: "3.1"\n${service('')}` },
     { bad: `version: "3.14"\n${service('')}`, marks: '"3.14"', fine: `version: "3"\n${service('')}` },
   ],
+  'bad-description': [
+    {
+      bad: service('x-swarmscope: {startTime: soon}'),
+      marks: 'x-swarmscope',
+      fine: service('x-swarmscope: {startTime: 8s}'),
+    },
+  ],
+  'misspelt-network': [{ bad: behindProxy('edge_net'), marks: 'edge_net', fine: behindProxy('edge-net') }],
   'refused-key': [
     { bad: service('mem_limit: 5m'), marks: 'mem_limit', fine: service('deploy: {resources: {limits: {memory: 5M}}}') },
   ],

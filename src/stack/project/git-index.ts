@@ -1,0 +1,76 @@
+// Reads which files Git tracks. Its ignore rules don't apply to them.
+import { decodeTextFile } from '../../formats/text';
+import { toAbsolutePath } from '../compose/paths';
+import type { ProjectDisk } from './disk';
+import { gitFolderOf } from './disk';
+
+const signature = 0x44_49_52_43;
+const headerSize = 12;
+/** An entry starts with the file's times, mode, owner and size. */
+const statSize = 40;
+const extendedFlag = 0x40_00;
+const sha256Setting = /^\s*objectformat\s*=\s*sha256/im;
+
+/** Returns the paths in a Git index of version 2, 3 or 4. A damaged index gives the paths before the damage. */
+export function pathsInIndex(bytes: Uint8Array, hashSize = 20): string[] {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  if (bytes.length < headerSize || view.getUint32(0) !== signature) return [];
+
+  const isCompressed = view.getUint32(4) === 4;
+  const decoder = new TextDecoder();
+  const paths: string[] = [];
+  let name = new Uint8Array();
+  let start = headerSize;
+
+  for (let left = view.getUint32(8); left > 0; left--) {
+    let at = start + statSize + hashSize + 2;
+    if (at >= bytes.length) break;
+    if (view.getUint16(at - 2) & extendedFlag) at += 2;
+
+    // Version 4 says how many bytes to drop from the previous name, and then what to append.
+    let dropped = name.length;
+    if (isCompressed) [dropped, at] = readOffset(bytes, at);
+
+    const end = bytes.indexOf(0, at);
+    if (end < 0 || dropped > name.length || name.length > maxPathBytes) break;
+
+    name = Uint8Array.from([...name.subarray(0, name.length - dropped), ...bytes.subarray(at, end)]);
+    paths.push(decoder.decode(name));
+    start = isCompressed ? end + 1 : start + ((end - start + 8) & ~7);
+  }
+  return paths;
+}
+
+const maxPathBytes = 4_096;
+
+/** Reads Git's integer of variable length, and returns it with the position after it. */
+function readOffset(bytes: Uint8Array, start: number): [value: number, next: number] {
+  let value = -1;
+  let at = start;
+  let byte: number;
+  do {
+    byte = bytes[at++] ?? 0;
+    value = (value + 1) * 128 + (byte & 127);
+  } while (byte & 128);
+  return [value, at];
+}
+
+/** Returns the files that a repository tracks and the folders above them, as paths from its top folder. */
+export async function trackedPaths(repository: string, disk: ProjectDisk): Promise<ReadonlySet<string>> {
+  const gitFolder = await gitFolderOf(repository, disk);
+  const read = async (name: string) => {
+    const path = toAbsolutePath(gitFolder, name);
+    if ((await disk.stat(path))?.kind !== 'file') return new Uint8Array();
+    return disk.read(path).catch(() => new Uint8Array());
+  };
+  const hashSize = sha256Setting.test(decodeTextFile(await read('config'))) ? 32 : 20;
+
+  const tracked = new Set<string>();
+  for (let path of pathsInIndex(await read('index'), hashSize)) {
+    while (path !== '' && !tracked.has(path)) {
+      tracked.add(path);
+      path = path.slice(0, Math.max(0, path.lastIndexOf('/')));
+    }
+  }
+  return tracked;
+}
