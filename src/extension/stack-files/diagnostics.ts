@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import type { Diagnostic, Message } from '../../stack/checks';
-import { checkStacksInSteps, formatMessage, groupDiagnostics, readContents } from '../../stack/checks';
+import { checkStacksInSteps, formatMessage, groupDiagnostics } from '../../stack/checks';
+import { isTraefik } from '../../stack/checks/discovery/traefik';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
@@ -12,6 +13,8 @@ import { FileWatch } from './file-watch';
 import { severityOf } from './model/severity';
 import { pageLink } from './pages';
 import { projectNodes } from './project-nodes';
+import type { TraefikStacks } from './traefik';
+import { contentsOf } from './traefik';
 
 /** The debounce delays before a file is checked, after a keystroke and after a cluster change, in milliseconds. */
 const typingDelay = 250;
@@ -43,6 +46,7 @@ export interface FixOffer {
 export class StackDiagnostics implements vscode.Disposable {
   readonly #app: App;
   readonly #documents: StackDocuments;
+  readonly #traefikStacks: TraefikStacks;
   readonly #collection = vscode.languages.createDiagnosticCollection('swarmscope');
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #offers = new Map<string, { readonly version: number; readonly offers: readonly FixOffer[] }>();
@@ -57,7 +61,8 @@ export class StackDiagnostics implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
 
-  constructor(app: App, documents: StackDocuments) {
+  constructor(app: App, documents: StackDocuments, traefikStacks: TraefikStacks) {
+    this.#traefikStacks = traefikStacks;
     this.#app = app;
     this.#documents = documents;
     this.#subscriptions = [
@@ -71,6 +76,7 @@ export class StackDiagnostics implements vscode.Disposable {
       }),
       vscode.extensions.onDidChange(() => this.#scheduleAll(typingDelay)),
       documents.names.onDidChange(() => this.#scheduleAll(typingDelay)),
+      traefikStacks.onDidChange(() => this.#scheduleAll(0)),
       documents.variables.onDidChange(() => this.#scheduleAll(0)),
       new vscode.Disposable(
         app.model.onDidChange(({ nodes, services, networks }) => {
@@ -159,9 +165,10 @@ export class StackDiagnostics implements vscode.Disposable {
     // A real swarm says more than the project's description, and that says more than the simulation.
     const nodes = active && !this.#app.model.simulated ? undefined : await projectNodes(project, read);
     const cluster = nodes ? { ...active, nodes } : active;
-    const contents = await readContents(stack, read);
+    const proxies = await this.#proxiesBeside(document);
+    const contents = await contentsOf([stack, ...proxies.map((proxy) => proxy.stack)], read);
     const found = await inSlices(
-      checkStacksInSteps([{ stack, name, isBaseAssumed: stack !== alone, ...(dotEnv && { dotEnv }) }], {
+      checkStacksInSteps([{ stack, name, isBaseAssumed: stack !== alone, ...(dotEnv && { dotEnv }) }, ...proxies], {
         cluster,
         contents,
         ignore: [...setting('stackFiles.ignore', document), ...(project?.ignore ?? [])],
@@ -169,6 +176,14 @@ export class StackDiagnostics implements vscode.Disposable {
       isWanted,
     );
     if (found && isWanted() && this.#documents.isStackDocument(document)) this.#show(document, found);
+  }
+
+  /** Returns the project's other stacks that run a Traefik, whose version decides which labels are right. */
+  async #proxiesBeside(document: vscode.TextDocument) {
+    const views = document.getText().includes('traefik.') ? await this.#traefikStacks.beside(document) : [];
+    return views
+      .filter(({ services }) => services.some(([, { image }]) => isTraefik(image)))
+      .map(({ loaded, name }) => ({ stack: loaded, name, isNeighbour: true }));
   }
 
   #show(document: vscode.TextDocument, found: readonly Diagnostic[]): void {

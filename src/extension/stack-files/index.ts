@@ -10,6 +10,7 @@ import { checkProjectFiles } from './project-diagnostics';
 import { StackProjects } from './projects';
 import { StackQuickFixes } from './quick-fixes';
 import { StackNames } from './stack-names';
+import { TraefikStacks } from './traefik';
 import { currentSwarm, StackVariables } from './variables';
 
 export function registerStackFiles(app: App): StackDocuments {
@@ -25,7 +26,8 @@ export function registerStackFiles(app: App): StackDocuments {
   );
   const variables = new StackVariables(app);
   const documents = new StackDocuments(names, variables, projects, () => app.model.objects.services.values());
-  const diagnostics = new StackDiagnostics(app, documents);
+  const traefikStacks = new TraefikStacks(documents);
+  const diagnostics = new StackDiagnostics(app, documents, traefikStacks);
   registerPages(context);
   registerPreview(app, documents, diagnostics);
   registerReadImages(app, documents);
@@ -36,7 +38,8 @@ export function registerStackFiles(app: App): StackDocuments {
     names,
     variables,
     documents,
-    new StackLanguage(app, documents),
+    traefikStacks,
+    new StackLanguage(app, documents, traefikStacks),
     vscode.languages.registerCodeActionsProvider(
       [{ language: 'yaml' }, { language: 'dockercompose' }],
       new StackQuickFixes(diagnostics),

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import type { LiveCluster, Occurrence, OutlineEntry, Proposal, StackSymbols } from '../../stack/language';
 import {
   complete,
+  completeTraefikLabel,
   hints,
   hover,
   imageAt,
@@ -9,6 +10,8 @@ import {
   outline,
   rename,
   stackKeys,
+  traefikDefinitions,
+  traefikLabelAt,
   whyNotRenamable,
 } from '../../stack/language';
 import { assumedImageAdvice } from '../../views/model/assumed-images';
@@ -22,6 +25,8 @@ import { eachSecond } from '../ui/each-second';
 import { activeClusterView } from './context';
 import { rangeOf, say } from './diagnostics';
 import type { StackDocuments } from './documents';
+import type { TraefikStacks } from './traefik';
+import { locationOfName } from './traefik';
 
 const selector = [{ language: 'yaml' }, { language: 'dockercompose' }];
 
@@ -56,6 +61,7 @@ export class StackLanguage
   constructor(
     private readonly app: App,
     private readonly documents: StackDocuments,
+    private readonly traefikStacks: TraefikStacks,
   ) {
     const { languages } = vscode;
     const redraw = eachSecond(() => this.#hintsChanged.fire());
@@ -65,7 +71,7 @@ export class StackLanguage
       { dispose: app.model.onDidChange(({ clock }) => clock && redraw()) },
       documents.names.onDidChange(() => this.#hintsChanged.fire()),
       languages.registerHoverProvider(selector, this),
-      languages.registerCompletionItemProvider(selector, this, '[', '/', '@', '='),
+      languages.registerCompletionItemProvider(selector, this, '[', '/', '@', '=', '.', ','),
       languages.registerDefinitionProvider(selector, this),
       languages.registerReferenceProvider(selector, this),
       languages.registerDocumentHighlightProvider(selector, this),
@@ -115,10 +121,14 @@ export class StackLanguage
     // Omit the format's keys if a YAML extension already completes them.
     const place = [document.getText(), document.offsetAt(position)] as const;
     const keys = hasExtension('redhat.vscode-yaml', 'docker.docker') ? [] : stackKeys(...place);
-    return [...found, ...keys, ...imageKeys(...place)].map(({ label, kind, detail, range, insert }, index) => {
+    const project = traefikLabelAt(...place) && (await this.traefikStacks.projectOf(document, symbols.view));
+    const labels = project ? completeTraefikLabel(...place, symbols.view, project) : [];
+    const all = [...found, ...labels, ...keys, ...imageKeys(...place)];
+    return all.map(({ label, kind, detail, range, insert, opensNext }, index) => {
       const item = new vscode.CompletionItem({ label, description: say(detail) }, itemKinds[kind]);
       item.documentation = say(detail);
       if (insert !== undefined) item.insertText = insert;
+      if (opensNext) item.command = { command: 'editor.action.triggerSuggest', title: '' };
       item.range = rangeOf(document, range);
       item.sortText = `!${String(index).padStart(5, '0')}`;
       return item;
@@ -126,7 +136,13 @@ export class StackLanguage
   }
 
   async provideDefinition(document: vscode.TextDocument, position: vscode.Position): Promise<vscode.Location[]> {
-    return this.#places(document, position, (symbols, found) => symbols.definitions(found));
+    const own = await this.#places(document, position, (symbols, found) => symbols.definitions(found));
+    const place = [document.getText(), document.offsetAt(position)] as const;
+    const symbols = own.length === 0 && traefikLabelAt(...place) ? await this.#symbols(document) : undefined;
+    if (!symbols) return own;
+
+    const project = await this.traefikStacks.projectOf(document, symbols.view);
+    return traefikDefinitions(...place, symbols.view, project).map((found) => locationOfName(document.uri, found));
   }
 
   async provideReferences(

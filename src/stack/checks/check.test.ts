@@ -12,6 +12,7 @@ import type { Case } from './testing/case';
 import { dataCases } from './testing/data-cases';
 import { discoveryCases } from './testing/discovery-cases';
 import { fileCases } from './testing/file-cases';
+import { proxyCases } from './testing/proxy-cases';
 
 const env = { HOME: '/home/me', SET: 'value' };
 
@@ -37,6 +38,7 @@ const cases: Readonly<Record<Exclude<PageCode, 'lost-in-merge' | 'override-file'
   ...fileCases,
   ...discoveryCases,
   ...dataCases,
+  ...proxyCases,
 };
 
 describe('the checks of a stack file', () => {

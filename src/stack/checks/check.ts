@@ -5,6 +5,7 @@ import { runToCompletion } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
 import type { LoadedStack } from '../compose/load';
 import { combinedConfig } from '../project/together';
+import { traefikSetupOf } from '../proxies/traefik-setup';
 import { reportBaseFile } from './base-file';
 import type { ClusterView } from './cluster/cluster-view';
 import type { Diagnostic } from './diagnostic';
@@ -12,7 +13,9 @@ import { checkDiscovery } from './discovery/check';
 import { StackNames } from './discovery/names';
 import { Neighbours } from './discovery/neighbours';
 import { checkSharedNames } from './discovery/shared-names';
+import { traefiksOf } from './discovery/traefik';
 import { Report } from './report';
+import { checkCertificateOrders } from './rules/certificate-orders';
 import { dependsOnUnreadEntries } from './rules/compose-only';
 import { checkConstraints, checkPreferences } from './rules/constraints';
 import { checkDescriptions } from './rules/descriptions';
@@ -37,6 +40,7 @@ import { checkNetworkDrivers } from './rules/networks';
 import { checkObjects } from './rules/objects';
 import { checkOldClients } from './rules/old-clients';
 import { checkOldForms } from './rules/old-forms';
+import { checkOwnNames } from './rules/own-name';
 import { checkPlacement } from './rules/placement';
 import { checkPortConflicts, checkRoundRobin, checkTargetPorts } from './rules/ports';
 import { checkProxies } from './rules/proxies';
@@ -47,6 +51,7 @@ import { checkRefusals } from './rules/refusals';
 import { checkSharedUpstreams } from './rules/shared-upstream';
 import { checkStrayCharacters } from './rules/stray-characters';
 import { checkSubnets } from './rules/subnets';
+import { checkTraefikSettings } from './rules/traefik-settings';
 import { checkUpdates } from './rules/updates';
 import { checkVariables } from './rules/variables';
 import { checkVolumes } from './rules/volumes';
@@ -155,12 +160,18 @@ export function* checkStacksInSteps(
       ...view.layers.map((layer) => () => checkHealthCommands(layer, report)),
       () => checkLocalhostProbes(view, report, profiles[engine], contents),
       () => checkHealth(view, report, names),
+      () => checkOwnNames(view, report, names),
       () => checkObjects(view, report, cluster, contents, project),
       () => checkDiscovery(view, report, names, neighbours),
       checkNetworkLabels,
       () => cluster?.networks || checkMisspeltNetworks(view, report, project ?? view.config),
       () => checkLabelPlaces(view, report, neighbours),
       checkProxies,
+      () => {
+        const setups = traefiksOf(view, neighbours).map((traefik) => traefikSetupOf(traefik, contents));
+        checkTraefikSettings(view, report, setups);
+        checkCertificateOrders(view, report, setups, cluster);
+      },
       () => checkProxyNetworks(view, report, neighbours, contents),
       () => checkUpstreams(view, report, names, contents),
       () => checkSharedUpstreams(view, report, contents),

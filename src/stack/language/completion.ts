@@ -16,6 +16,8 @@ export interface Proposal {
   readonly range: TextRange;
   /** The text to insert, if it differs from the label. */
   readonly insert?: string;
+  /** True if the editor should complete again after inserting the text. */
+  readonly opensNext?: boolean;
 }
 
 type Name = Omit<Proposal, 'range'>;

@@ -8,6 +8,7 @@ import { addressUse, capacityOf, deployedNetwork, deployedService, subnetsOf, ta
 import { aboutImage, imageKey, imageNotes } from './image-notes';
 import { keyNote } from './key-notes';
 import type { Occurrence, StackSymbols } from './symbols';
+import { hoverTraefikLabel } from './traefik-labels';
 
 export interface Hover {
   readonly range: TextRange;
@@ -18,7 +19,8 @@ export interface Hover {
 
 export function hover(symbols: StackSymbols, offset: number, cluster?: LiveCluster): Hover | undefined {
   const found = symbols.at(offset);
-  if (!found) return hoverKey(symbols, offset);
+  if (!found)
+    return hoverTraefikLabel(symbols.view.loaded.sources[0]?.document.text ?? '', offset) ?? hoverKey(symbols, offset);
   const about = describers[found.kind](symbols, found, cluster);
   return about && { range: found.range, ...about };
 }

@@ -12,3 +12,4 @@ export { rename, whyNotRenamable } from './rename';
 export { guessStackName, statedStackName } from './stack-name';
 export type { Occurrence } from './symbols';
 export { StackSymbols } from './symbols';
+export { completeTraefikLabel, traefikDefinitions, traefikLabelAt } from './traefik-labels';

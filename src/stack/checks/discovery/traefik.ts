@@ -1,3 +1,4 @@
+import { imageFacts } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
 import type { StackView } from '../stack-view';
 import type { Neighbours } from './neighbours';
@@ -6,7 +7,7 @@ import { ownServices } from './neighbours';
 /** A Traefik proxy in this stack, in another checked stack, or running in the cluster. */
 export interface Traefik {
   readonly name: string;
-  readonly service: Pick<ComposeService, 'image' | 'command' | 'environment'>;
+  readonly service: ComposeService;
   /** The proxy's stack, unless the proxy is known only from the cluster. */
   readonly stack?: StackView;
   /** Returns true if the proxy is attached to this network of the checked stack. */
@@ -14,7 +15,7 @@ export interface Traefik {
   readonly usesMesh: boolean;
 }
 
-export const isTraefik = (image = ''): boolean => /(?:^|\/)traefik(?:[:@]|$)/.test(image);
+export const isTraefik = (image = ''): boolean => imageFacts(image).family?.value === 'traefik';
 
 export const usesMesh = ({ ports = [] }: ComposeService): boolean =>
   ports.length > 0 && ports.every(({ mode }) => mode !== 'host');
@@ -47,13 +48,19 @@ export function traefiksOf(view: StackView, neighbours: Neighbours): Traefik[] {
   return [
     ...written,
     ...running.map(({ Spec }): Traefik => {
-      const { Image, Args, Env } = Spec.TaskTemplate.ContainerSpec!;
+      const { Image, Args, Env, Configs, Mounts } = Spec.TaskTemplate.ContainerSpec!;
       const networks = (Spec.TaskTemplate.Networks ?? Spec.Networks ?? []).map(
         ({ Target }) => cluster!.networks?.find(({ Id }) => Id === Target)?.Name ?? Target,
       );
       return {
         name: Spec.Name,
-        service: { image: Image, command: [...(Args ?? []), ...(Env ?? [])] },
+        service: {
+          image: Image,
+          command: Args ?? [],
+          environment: Object.fromEntries((Env ?? []).map((pair) => pair.split(/=(.*)/s))),
+          configs: (Configs ?? []).map(({ File }) => ({ target: File?.Name })),
+          volumes: (Mounts ?? []).map(({ Target }) => ({ target: Target })),
+        },
         isOn: (network) => networks.includes(view.networkName(network) ?? ''),
         usesMesh: usesMesh({ ports: Spec.EndpointSpec?.Ports?.map(({ PublishMode }) => ({ mode: PublishMode })) }),
       };

@@ -2,10 +2,11 @@ import { dataPages } from './data';
 import { discoveryPages } from './discovery';
 import { filePages } from './file';
 import type { Page } from './page';
+import { proxyPages } from './proxies';
 import { swarmPages } from './swarm';
 
 /** The help pages by diagnostic code. Codes never change, because users filter by them. */
-export const pages = { ...filePages, ...swarmPages, ...discoveryPages, ...dataPages };
+export const pages = { ...filePages, ...swarmPages, ...discoveryPages, ...proxyPages, ...dataPages };
 export type PageCode = keyof typeof pages;
 
 const frame = { rule: 'The rule', mend: 'Solution', code: 'Code: {0}' };

@@ -1,3 +1,4 @@
+import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
@@ -49,14 +50,18 @@ export function checkHealth(view: StackView, report: Report, names: StackNames):
 /** Matches commands that block until another service answers. */
 const waitCommand = /\bwait-for(-it)?(\.sh)?\b|\bdockerize\b.*-wait|\buntil\b.*\bdo\b|\bwhile\s+!.*\bdo\b/s;
 
+/** Returns a service's health command if it delays the service's name. One that can't fail doesn't. */
+export function gatingHealthTest({ healthcheck }: ComposeService): string | undefined {
+  const test = healthcheck?.test?.join(' ') ?? '';
+  const alwaysPasses = /^(?:NONE|)$|(\|\||;)\s*(true|exit 0|:)\s*['"]?\s*$/.test(test);
+  return healthcheck?.disable || alwaysPasses ? undefined : test;
+}
+
 export function dependenciesOf(view: StackView, name: string, names: StackNames): Dependency[] {
   const service = view.config.services[name]!;
-  const test = service.healthcheck?.test?.join(' ') ?? '';
-  // A health check that can't fail doesn't delay its service's DNS record.
-  const isGate = test !== '' && !service.healthcheck?.disable && !/(\|\||;)\s*(true|exit 0|:)\s*['"]?\s*$/.test(test);
   const isWaiting = waitCommand.test([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
   const texts = [
-    ...(isGate ? serviceTexts(view, name, 'healthcheck') : []),
+    ...(gatingHealthTest(service) ? serviceTexts(view, name, 'healthcheck') : []),
     ...(isWaiting
       ? serviceTexts(view, name, 'command').filter(({ text }) => waitCommand.test(text) || !/\s/.test(text))
       : []),

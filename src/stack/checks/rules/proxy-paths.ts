@@ -1,8 +1,12 @@
 // Checks the path of a request through a proxy: its client address and its upstream address.
 
+import { isSwitchedOff } from '../../../formats/proxies/traefik/faults';
 import { decodeUtf8File } from '../../../formats/text';
+import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ComposeService } from '../../compose/types';
+import type { TraefikSetup } from '../../proxies/traefik-setup';
+import { settingOf, traefikSetupOf } from '../../proxies/traefik-setup';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
@@ -21,6 +25,9 @@ import { commandAndEnvText, followsSwarm } from './watchers';
 /** Matches a provider's default network in Traefik's YAML or TOML. No other setting has this key. */
 const networkSetting = /(?<![\w-])network["']?[ \t]*[:=][ \t]*["']?\w/i;
 
+const networkLabel = /^traefik\.\w+\.network$/;
+const dockerSetting = /^providers\.docker(?:\.|$)/i;
+
 /**
  * Reports routed services for which Traefik may pick a network that it isn't attached to, because neither a label nor a
  * default names the network.
@@ -32,32 +39,51 @@ export function checkProxyNetworks(
   contents: FileContents,
 ): void {
   const proxies = traefiksOf(view, neighbours);
-  const hasDefault = ({ service, stack }: Traefik) =>
-    /(?:docker|swarm)[._]network\b/i.test(commandAndEnvText(service)) ||
-    (stack !== undefined && networkSetting.test(settingFiles(stack, service, contents)));
-  if (proxies.some(hasDefault)) return;
-  const proxy = proxies.find(({ service }) => followsSwarm(service));
+  const setups = proxies.map((traefik) => traefikSetupOf(traefik, contents));
   for (const [name, service] of view.services) {
-    const labels = Object.keys(service.deploy?.labels ?? {});
-    if (!labels.some((key) => routeLabel.test(key)) || labels.some((key) => /^traefik\.\w+\.network$/.test(key)))
-      continue;
+    const isRouted = (labels: object = {}) => Object.keys(labels).some((key) => routeLabel.test(key));
+    const isOfContainers = !isRouted(service.deploy?.labels);
+    const labels = (isOfContainers ? service.labels : service.deploy?.labels) ?? {};
+    if (!isRouted(labels) || Object.keys(labels).some((key) => networkLabel.test(key))) continue;
+
+    const reader = setups.find((setup) =>
+      isOfContainers ? readsContainers(setup) : followsSwarm(setup.traefik.service),
+    );
+    const hasDefault = isOfContainers
+      ? !reader || settingOf(reader.settings, 'providers.docker.network') !== undefined
+      : proxies.some((proxy) => namesNetwork(proxy, contents));
+    if (hasDefault) continue;
+
     const networks = view.networksOf(service);
     const isNear = (key: string) =>
       proxies.length > 0 ? proxies.some(({ isOn }) => isOn(key)) : view.config.networks[key]?.external;
-    const [near, far] = [networks.find(isNear), networks.find((key) => !isNear(key))];
+    const near = networks.find(isNear);
+    const far = networks.find((key) => !isNear(key));
     if (!near || !far || isHiddenFromTraefik(view, name)) continue;
+
     const message = say(
       'Traefik has no default network, so it may pick the network "{0}" to reach "{1}", and then answers 504. Add the label "traefik.{2}.network={3}".',
       far,
       name,
-      /swarmmode/i.test(commandAndEnvText(proxy?.service ?? {})) ? 'docker' : 'swarm',
+      isOfContainers || /swarmmode/i.test(commandAndEnvText(reader?.traefik.service ?? {})) ? 'docker' : 'swarm',
       view.networkName(near) ?? `STACK_${near}`,
     );
     // Only a hint if the Traefik is unknown or configured by a file, because it may have a default network.
-    const severity = proxy ? 'warning' : 'information';
+    const severity = reader ? 'warning' : 'information';
     report.add(view, ['services', name, 'networks'], severity, 'proxy-network', message, { key: true });
   }
 }
+
+const namesNetwork = ({ service, stack }: Traefik, contents: FileContents): boolean =>
+  /(?:docker|swarm)[._]network\b/i.test(commandAndEnvText(service)) ||
+  (stack !== undefined && networkSetting.test(settingFiles(stack, service, contents)));
+
+/** Returns true if a Traefik certainly has the Docker provider, which reads containers and has its own settings. */
+const readsContainers = ({ settings, source }: TraefikSetup): boolean =>
+  source !== 'unread' &&
+  settings.some(([key]) => dockerSetting.test(key)) &&
+  !isSwitchedOff(settingOf(settings, 'providers.docker')) &&
+  settingOf(settings, 'providers.docker.swarmmode')?.toLowerCase() !== 'true';
 
 /** Returns the text of a service's configs and mounted configuration files, without comments. */
 export function settingFiles(view: StackView, service: ComposeService, contents: FileContents): string {
@@ -73,7 +99,7 @@ export function settingFiles(view: StackView, service: ComposeService, contents:
  */
 export function checkUpstreams(view: StackView, report: Report, names: StackNames, contents: FileContents): void {
   for (const [name, service] of contents.size > 0 ? view.services : []) {
-    if (!/nginx|openresty/.test(service.image ?? '')) continue;
+    if (likelySoftware(imageFacts(service.image)).family !== 'nginx') continue;
     const text = settingFiles(view, service, contents);
     const upstreams = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, upstream]) => upstream);
     for (const [, directive, host = '', rest = ''] of text.matchAll(

@@ -1,8 +1,9 @@
 // The directives of Caddy that the simulation imitates, or that can't affect a route. A trial request names all others.
+
+import { settingList } from '../../../../formats/proxies/known-settings';
 import type { ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import type { HttpRequest } from '../../../../simulation/unix';
 import type { Files } from '../../../../simulation/unix/files';
-import { settingList } from '../trial/known-settings';
 import { noteUnknown } from '../trial/visits';
 import type { CaddySite, Directive } from './caddyfile';
 import { conditionsOfMatcher, matcherOf, matchingDirectives, withMatchers } from './matchers';

@@ -1,11 +1,11 @@
 // The Caddyfiles that caddy-docker-proxy collects from its base file, the swarm's configs and labels.
 import { inFile, inLabel } from '../../../../formats/place';
+import { settingList } from '../../../../formats/proxies/known-settings';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import { fromBase64 } from '../../../../simulation/runtime/base64';
 import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { settingList } from '../trial/known-settings';
 import type { Caddyfile } from './caddyfile';
 
 const siteLabel = /^caddy(?:_\d+)?$/;

@@ -1,10 +1,10 @@
 // Lists the routes that Docker Flow Proxy has from the services' labels, for the connection checks.
 import { inLabel } from '../../../../formats/place';
+import { settingList } from '../../../../formats/proxies/known-settings';
 import type { Labelled } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { ProxyRoute } from '../../../../simulation/daemon/proxy-routes';
 import type { Process } from '../../../../simulation/unix';
 import { askedHost, askedPath } from '../../common/site';
-import { settingList } from '../trial/known-settings';
 import { RequestParts } from '../trial/requests';
 import type { ProxyService } from './proxy-service';
 import { matchesProxyService } from './proxy-service';

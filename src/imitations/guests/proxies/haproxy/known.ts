@@ -1,8 +1,8 @@
 // The settings of HAProxy that the simulation imitates, or that can't affect a route. A trial request names all others.
 
+import { settingList } from '../../../../formats/proxies/known-settings';
 import type { Files } from '../../../../simulation/unix/files';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { settingList } from '../trial/known-settings';
 import type { Line, Section } from './rules';
 import { keywordArguments, testsOfCondition, undefinedAcls, wordAfter } from './rules';
 

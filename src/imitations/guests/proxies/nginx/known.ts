@@ -1,5 +1,5 @@
 // The directives of nginx that the simulation imitates, or that can't affect a route. A trial request names all others.
-import { settingList } from '../trial/known-settings';
+import { settingList } from '../../../../formats/proxies/known-settings';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
 import { readLocation } from './locations';

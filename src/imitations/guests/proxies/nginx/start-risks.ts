@@ -1,7 +1,8 @@
 // Finds harmless directives whose values or combinations may keep the real nginx from starting. They concern all routes.
+
+import { settingList } from '../../../../formats/proxies/known-settings';
 import type { Files } from '../../../../simulation/unix/files';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { settingList } from '../trial/known-settings';
 import type { Directive } from './conf';
 import { namedArgument, nginxDirectivesNamed } from './conf';
 import type { Scope } from './request';

@@ -72,7 +72,10 @@ function shownRouter(router: Router, routes: Routes, { setup, faultOf }: Overvie
     rule,
     ...(hasPriority && { priority }),
     ...(router.tls && {
-      tls: { ...(routes.protocol === 'http' && { options: 'default' }), ...shownFields('tls', options, 'tls.') },
+      tls: {
+        ...(routes.protocol === 'http' && { options: 'default' }),
+        ...shownFields('routers.*.tls', options, 'tls.'),
+      },
     }),
     ...(error.length > 0 && { error }),
     status: fault ? 'disabled' : error.length > 0 ? 'warning' : 'enabled',
@@ -102,7 +105,7 @@ function listsOf(routes: Routes, state: Overview) {
     prometheus: hasTraefikOption(settings, 'metrics.prometheus'),
   }).flatMap(([name, isThere]) => (isHttp && isThere ? `${name}@internal` : []));
   const services = [...routes.services].map(([name, service]) => {
-    const { sticky, server: _, ...rest } = shownFields('loadBalancer', service.options, 'loadbalancer.');
+    const { sticky, server: _, ...rest } = shownFields('services.*.loadBalancer', service.options, 'loadbalancer.');
     const states = service.urls.map((url) => [url, !isHttp || state.isUp(service, url) ? 'UP' : 'DOWN']);
     return {
       loadBalancer: isHttp
@@ -124,7 +127,7 @@ function listsOf(routes: Routes, state: Overview) {
     services: listed([...own.map((name) => ({ ...usage((router) => router.service === name), name })), ...services]),
     middlewares: listed(
       [...routes.middlewares].map(([name, options]) => ({
-        ...shownFields('middlewares', options),
+        ...shownFields('middlewares.*', options),
         ...usage((router) => router.middlewares.includes(name)),
         name,
         type: [...options.keys()][0]!.split('.')[0],

@@ -1,10 +1,12 @@
 // Decides whether Traefik can read from an engine, through its socket or through a proxy for that socket.
+
 import type { SocketProxy } from '../../../../api';
 import { proxyPasses } from '../../../../api';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { healthCheckRequest } from '../../common/site';
+import type { Tag } from './version';
 import { isReleaseFrom } from './version';
 
 export interface EngineAccess {
@@ -23,7 +25,7 @@ export function engineAccess(
   neighbours: Neighbours,
   endpoint: string,
   isSwarm: boolean,
-  image: string,
+  tag: Tag,
 ): EngineAccess {
   const [, host, port = 2375] = tcpEndpoint.exec(endpoint) ?? [];
   if (host === undefined) return socketAccess(process, neighbours, endpoint || usualEndpoint, isSwarm);
@@ -49,8 +51,8 @@ export function engineAccess(
 
   // Release 3.6.12 has no routes unless it may inspect the tasks' nodes. The first such release isn't known.
   const lacksNodes =
-    isSwarm && isReleaseFrom('3.0', image) && !serving.some((proxy) => proxyPasses(proxy, 'GET', '/nodes'));
-  if (serving.length === 0 || (lacksNodes && isReleaseFrom('3.6.12', image))) return { asked: undefined, isSure: true };
+    isSwarm && isReleaseFrom('3.0', tag) && !serving.some((proxy) => proxyPasses(proxy, 'GET', '/nodes'));
+  if (serving.length === 0 || (lacksNodes && isReleaseFrom('3.6.12', tag))) return { asked: undefined, isSure: true };
   return { asked: 'a manager', isSure: serving.length === proxies.length && !lacksNodes };
 }
 

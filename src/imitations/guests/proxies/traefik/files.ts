@@ -1,31 +1,13 @@
-import { parse as parseToml, TomlError } from 'smol-toml';
-import { parse, YAMLParseError } from 'yaml';
+import { TomlError } from 'smol-toml';
+import { YAMLParseError } from 'yaml';
 import { hiddenValue } from '../../../../formats/credentials';
 import { isAtOrBelow } from '../../../../formats/paths';
+import type { TraefikEntry } from '../../../../formats/proxies/traefik/faults';
+import { parseTraefikFile, traefikFileName } from '../../../../formats/proxies/traefik/file';
+import { flattenTraefikFile, traefikStaticFiles } from '../../../../formats/proxies/traefik/sources';
 import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import { faultOfLabel } from './fields';
 import { expandFileTemplate } from './rule';
-
-const isRead = /\.(?:ya?ml|toml)$/;
-
-type Value = readonly [name: string, value: string];
-
-/**
- * Flattens a file's settings into dotted names, as in flags and labels: `{api: {insecure: true}}` becomes
- * `api.insecure`. List items are joined with commas.
- */
-function named(value: unknown, name = ''): readonly Value[] {
-  if (Array.isArray(value) && value.every((one) => typeof one !== 'object')) return [[name, value.join(',')]];
-  const inner = typeof value === 'object' && value !== null ? Object.entries(value) : [];
-  if (inner.length === 0) return [[name, String(value === null || typeof value === 'object' ? true : value)]];
-  return inner.flatMap(([key, one]) => named(one, name === '' ? key : `${name}.${key}`));
-}
-
-function parseSettings(path: string, text: string): unknown {
-  if (path.endsWith('.toml')) return parseToml(text.trimStart(), { integersAsBigInt: 'asNeeded' });
-  return parse(text, { merge: true, logLevel: 'error' });
-}
 
 /** Matches the errors of strict YAML that Go's parser may accept. */
 const strictOnly = /^(?:Comments must be|Source contains multiple)/;
@@ -40,7 +22,7 @@ function isLenientlyValid({ message }: YAMLParseError, text: string): boolean {
 
 function readSettings({ fs }: Process, path: string, text = fs.read(path) ?? ''): unknown {
   try {
-    return parseSettings(path, text);
+    return parseTraefikFile(path, text);
   } catch {
     return undefined;
   }
@@ -50,7 +32,7 @@ function readSettings({ fs }: Process, path: string, text = fs.read(path) ?? '')
 export function syntaxErrorIn({ fs }: Process, path: string): string | undefined {
   const text = fs.read(path) ?? '';
   try {
-    parseSettings(path, text);
+    parseTraefikFile(path, text);
     return undefined;
   } catch (error) {
     // The placeholder for a hidden credential may have broken the file.
@@ -63,21 +45,28 @@ export function syntaxErrorIn({ fs }: Process, path: string): string | undefined
 }
 
 /** Returns the settings in Traefik's static configuration file, or undefined if there is no readable file. */
-export function settingsFile(process: Process, given: string | undefined): readonly Value[] | undefined {
+export function settingsFile(process: Process, given: string | undefined): readonly TraefikEntry[] | undefined {
   const path = settingsPath(process, given);
   const read = path === undefined ? undefined : readSettings(process, path);
-  return read ? named(read) : undefined;
+  return read ? flattenTraefikFile(read) : undefined;
 }
 
+const staticPaths = ({ cwd }: Process, given: string | undefined): readonly string[] =>
+  given ? [normalizePath(given, cwd), ...traefikStaticFiles] : traefikStaticFiles;
+
 /** Returns the path of Traefik's static configuration file, if it exists. */
-export function settingsPath(process: Process, given: string | undefined): string | undefined {
-  const usual = ['/etc/traefik', ''].flatMap((folder) =>
-    ['toml', 'yaml', 'yml'].map((end) => `${folder}/traefik.${end}`),
-  );
-  return (given ? [normalizePath(given, process.cwd), ...usual] : usual).find(
-    (one) => isRead.test(one) && process.fs.exists(one),
-  );
-}
+export const settingsPath = (process: Process, given: string | undefined): string | undefined =>
+  staticPaths(process, given).find((path) => traefikFileName.test(path) && process.fs.exists(path));
+
+/** Returns true if a mount whose files the simulation doesn't know may hold a static configuration file. */
+export const mayHideSettings = (process: Process, given: string | undefined): boolean =>
+  staticPaths(process, given).some((path) => isOnNodes(process, path));
+
+const isOnNodes = ({ machine }: Process, path: string): boolean =>
+  machine?.mounts.some(
+    ({ assumed, type, target }) =>
+      (assumed || type === 'volume') && (isAtOrBelow(path, target) || isAtOrBelow(target, path)),
+  ) ?? false;
 
 /**
  * Returns the file provider's error if its folder is missing. Versions 2.9 and 2.10 fail earlier, when they try to
@@ -99,49 +88,67 @@ export function folderFault(
   return version < 300 ? { message: `${message}: ${error}` } : { message, error };
 }
 
-/**
- * Returns the settings in the files of Traefik's file provider, converted to labels. With `word`, skips files whose
- * text doesn't match that pattern.
- */
-export function routesInFiles(process: Process, options: ReadonlyMap<string, string>, word?: RegExp) {
-  const [folder, file] = ['directory', 'filename']
-    .map((key) => options.get(`providers.file.${key}`))
-    .map((path) => path && normalizePath(path, process.cwd));
-  const inFolder = folder && process.fs.isFolder(folder) ? process.fs.list(folder) : [];
-  const paths = file ? [file] : inFolder.filter((name) => isRead.test(name)).map((name) => `${folder}/${name}`);
-  return paths.flatMap((path) => {
-    const text = process.fs.read(path) ?? '';
-    if (word && !word.test(text)) return [];
-    const expanded = expandFileTemplate(text, process.env);
-    const labels = Object.fromEntries(named(readSettings(process, path, expanded) ?? '', 'traefik'));
-    return { name: path, labels, isTemplate: expanded.includes('{{') };
+/** A file of the file provider. */
+export interface RoutesFile {
+  readonly name: string;
+  readonly entries: readonly TraefikEntry[];
+  /** The same entries as labels. */
+  readonly labels: Readonly<Record<string, string>>;
+  /** False if the file isn't valid, or is a template that the simulation can't expand. */
+  readonly isUnderstood: boolean;
+}
+
+const deepestFolder = 20;
+
+/** Lists the files in a folder and below it, in the order in which Traefik reads them. */
+function filesBelow(fs: Process['fs'], folder: string, depth = 0): string[] {
+  const names = fs.isFolder(folder) && depth < deepestFolder ? fs.list(folder).toSorted() : [];
+  return names.flatMap((name) => {
+    const path = normalizePath(name, folder);
+    if (fs.isFolder(path)) return filesBelow(fs, path, depth + 1);
+    return traefikFileName.test(name) ? path : [];
   });
 }
 
-const dynamicSetting = /^traefik\.(?:(?:http|tcp|udp)\.(?:routers|services|middlewares|serverstransports)|tls)\./i;
-const serverSetting = /\.loadbalancer\.servers\.\d+\.(?:url|weight|preservepath)$/i;
+export function readRoutesFile(process: Process, path: string): RoutesFile {
+  const text = expandFileTemplate(process.fs.read(path) ?? '', process.env);
+  const content = readSettings(process, path, text);
+  const entries = flattenTraefikFile(content);
+  const labels = Object.fromEntries(entries.map(([key, value]) => [`traefik.${key}`, value]));
+  return { name: path, entries, labels, isUnderstood: content !== undefined && !text.includes('{{') };
+}
+
+/** Returns the absolute paths in the settings of the file provider. */
+export function providerPaths({ cwd }: Process, options: ReadonlyMap<string, string>) {
+  const pathOf = (key: string) => {
+    const given = options.get(`providers.file.${key}`);
+    return given ? normalizePath(given, cwd) : undefined;
+  };
+  return { folder: pathOf('directory'), file: pathOf('filename') };
+}
 
 /**
- * Returns the file or folder of the file provider whose effect the simulation doesn't know, if there is one. Only the
- * nodes may have it, or it may have a mistake for which Traefik refuses all the provider's files.
+ * Returns the files of Traefik's file provider. With a `directory`, Traefik ignores the `filename`. With `word`, skips
+ * files whose text doesn't match that pattern.
  */
+export function routesInFiles(process: Process, options: ReadonlyMap<string, string>, word?: RegExp): RoutesFile[] {
+  const { folder, file } = providerPaths(process, options);
+  const paths = folder ? filesBelow(process.fs, folder) : [file ?? []].flat();
+  return paths
+    .filter((path) => process.fs.exists(path) && (word?.test(process.fs.read(path) ?? '') ?? true))
+    .map((path) => readRoutesFile(process, path));
+}
+
+/** Returns the file or folder of the file provider if it may have more than the simulation can read. */
 export function unreadRoutesPath(
   process: Process,
   options: ReadonlyMap<string, string>,
-  files: ReturnType<typeof routesInFiles>,
+  files: readonly RoutesFile[],
 ): string | undefined {
-  const { cwd, fs, machine } = process;
-  const given = options.get('providers.file.directory') ?? options.get('providers.file.filename');
-  if (given === undefined) return undefined;
+  const { folder, file } = providerPaths(process, options);
+  const path = folder ?? file;
+  if (path === undefined) return undefined;
 
-  const path = normalizePath(given, cwd);
-  const isOnNodes = machine?.mounts.some(
-    ({ assumed, type, target }) =>
-      (assumed || type === 'volume') && (isAtOrBelow(path, target) || isAtOrBelow(target, path)),
-  );
-  const hasFolders = fs.isFolder(path) && fs.list(path).some((name) => fs.isFolder(`${path}/${name}`));
-  if (isOnNodes || hasFolders || files.length === 0) return path;
-
-  const isSound = (key: string) => dynamicSetting.test(key) && (serverSetting.test(key) || !faultOfLabel(key));
-  return files.find(({ isTemplate, labels }) => isTemplate || !Object.keys(labels).every(isSound))?.name;
+  if (isOnNodes(process, path) || files.length === 0) return path;
+  return files.find(({ isUnderstood }) => !isUnderstood)?.name;
 }

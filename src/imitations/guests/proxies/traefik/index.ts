@@ -1,4 +1,5 @@
-import type { Guest, GuestServer } from '../../../../simulation/daemon/guest';
+import type { Guest, GuestHost, GuestServer } from '../../../../simulation/daemon/guest';
+import { proxyVersionOf } from '../../../../simulation/daemon/proxy-versions';
 import { millisecond } from '../../../../simulation/runtime';
 import { failedStartWith } from '../../common/start';
 import type { Tool } from '../../common/tools';
@@ -6,20 +7,24 @@ import { outsideBuilds, serverTool } from '../../common/tools';
 import { Traefik } from './traefik';
 import { traefikVersion } from './version';
 
+const open = ({ container, process, neighbours, image = '' }: GuestHost) =>
+  new Traefik(process, neighbours, image, proxyVersionOf(image, container.definition));
+
 const server: GuestServer = {
-  open: ({ process, neighbours, image }) => new Traefik(process, neighbours, image),
-  check({ container, process, neighbours }) {
-    const { hasSwarmMode, trouble, warning } = new Traefik(process, neighbours);
+  open,
+  check(host) {
+    const { container, process } = host;
+    const { hasSwarmMode, trouble, warning } = open(host);
     if (warning && !trouble) process.stdout(warning);
     // The versions that reject the `swarmMode` flag also reject that setting in a file.
     const refusal = container.definition.refuses?.find(({ any }) => any?.includes('providers.docker.swarmmode'));
     return failedStartWith(hasSwarmMode && refusal ? refusal.log.replace('FLAG', 'FILE') : trouble);
   },
-  log(usual, { container, process, neighbours, image }, part) {
+  log(usual, host, part) {
     if (part !== 'logs') return usual;
-    const site = new Traefik(process, neighbours, image);
+    const site = open(host);
     const { file } = site;
-    const more = site.startLines + site.refusalLines + (container.definition.anyTool ? '' : site.folderLine);
+    const more = site.startLines + site.refusalLines + (host.container.definition.anyTool ? '' : site.folderLine);
     return (file === undefined ? usual : usual.replace('from flags.', () => `from file: ${file}`)) + more;
   },
 };
@@ -35,7 +40,10 @@ const tool: Tool = {
 
 export const traefik: Guest = {
   servers: { traefik: server },
-  shortCommand: ({ argv, container }) => traefikVersion(container.definition, container.config.Image ?? '', argv),
+  shortCommand({ argv, container: { config, definition } }) {
+    if (definition.behaviour.site !== 'traefik') return undefined;
+    return traefikVersion(definition, proxyVersionOf(config.Image ?? '', definition).version, argv);
+  },
   command: outsideBuilds(
     (command, { behaviour }) =>
       behaviour.site === 'traefik' &&

@@ -1,62 +1,6 @@
-// The settings of Traefik that the simulation imitates, or that can't affect a route. A trial request names all others.
-import { settingList } from '../trial/known-settings';
-import { hasWrongType } from './fields';
+// Names the settings of Traefik on a trial request's way that the simulation doesn't understand.
+import { understoodByTraefik as lists } from '../../../../formats/proxies/traefik/understood';
 import type { Options, Setup } from './setup';
-
-const addresses = String.raw`(?:\s*(?:\d+(?:\.\d+){3}(?:/(?:[12]?\d|3[0-2]))?|[\da-f]*:[\da-f:]+(?:/\d+)?)\s*(?:,|$))+`;
-
-const lists = {
-  static: settingList(String.raw`
-    configfile global global.{checknewversion,sendanonymoususage}=BOOL core.defaultrulesyntax=v[23]
-    api api.{dashboard,insecure,debug,disabledashboardad}=BOOL ping ping.{entrypoint,manualrouting,terminatingstatuscode}
-    log log.{level,format,filepath,nocolor,maxsize,maxage,maxbackups,compress,otlp*}
-    accesslog accesslog.{format,filepath,fields*,otlp*} accesslog.bufferingsize=\d+ accesslog.addinternals=BOOL
-    accesslog.filters.{statuscodes,retryattempts,minduration}
-    metrics metrics.{addinternals,prometheus*,datadog*,statsd*,influxdb2*,otlp*} tracing tracing.{otlp*,servicename,samplerate}
-    certificatesresolvers.*.acme.{email,storage,caserver,keytype,preferredchain,certificatesduration,eab.*}
-    certificatesresolvers.*.acme.{http,tls,dns}challenge* experimental.{plugins,localplugins}.*
-    serverstransport.{insecureskipverify,rootcas,maxidleconnsperhost} serverstransport.forwardingtimeouts.*=TIME|\d+s?
-    providers.{docker,swarm,providersthrottleduration} providers.file.{directory,filename,watch}
-    providers.{docker,swarm}.{constraints,defaultrule,endpoint,network} providers.docker.swarmmode=BOOL
-    providers.{swarm.,docker.swarmmode}refreshseconds=TIME|[1-9]\d*
-    providers.{docker,swarm}.{exposedbydefault,allowemptyservices}=BOOL providers.{docker,swarm}.watch=true
-    providers.{docker,swarm}.httpclienttimeout=TIME|\d+ providers.{docker,swarm}.usebindportip=false`),
-  entrypoints: settingList(String.raw`
-    address=(?:0\.0\.0\.0|\[::\])?:\d+(?:/tcp)? {asdefault,reuseport}=BOOL http2.* http3 http3.* observability.*
-    {forwardedheaders,proxyprotocol}.insecure=BOOL {forwardedheaders,proxyprotocol}.trustedips=${addresses}
-    http.middlewares http.redirections.entrypoint.{to,scheme,permanent,priority} http.encodedcharacters.*
-    http.tls http.tls.{certresolver,domains*} http.tls.options=default
-    transport.{lifecycle.*,keepalivemax*} transport.respondingtimeouts.*=TIME|\d+s?`),
-  routers: settingList(String.raw`
-    rule rulesyntax entrypoints middlewares service priority=-?\d+ observability.*
-    tls=BOOL tls.{certresolver,domains*} tls.options=default`),
-  services: settingList(String.raw`
-    loadbalancer.server.port=\d+ loadbalancer.server.scheme=http|h2c loadbalancer.{server,servers.*}.url=(?:http|h2c)://.+
-    loadbalancer.{server,servers.*}.weight=[1-9]\d* loadbalancer.passhostheader=BOOL loadbalancer.strategy=wrr
-    loadbalancer.sticky loadbalancer.sticky.cookie* loadbalancer.responseforwarding.flushinterval=-?\d+m?s?
-    loadbalancer.healthcheck.{path,port,hostname,status} loadbalancer.healthcheck.{scheme,mode}=http
-    loadbalancer.healthcheck.{interval,unhealthyinterval,timeout}=TIME|\d+ loadbalancer.healthcheck.method=GET
-    weighted.services.*.{name,weight}`),
-  middlewares: settingList(String.raw`
-    addprefix.prefix=/.* stripprefix.prefixes stripprefixregex.regex replacepath.path
-    {replacepathregex,redirectregex}.{regex,replacement} redirect{regex,scheme}.permanent=BOOL redirectscheme.{scheme,port}
-    basicauth.users=[^:]+:.+|\(.* digestauth.users=[^:]+:[^:]+:.+|\(.*
-    {basic,digest}auth.{usersfile,realm,removeheader,headerfield} ip{allow,white}list.sourcerange=${addresses}
-    ip{allow,white}list.rejectstatuscode forwardauth.address=https?://.+
-    forwardauth.{trustforwardheader,auth*headers,authresponseheadersregex,addauthcookiestoresponse,headerfield}
-    compress=true compress.{excludedcontenttypes,includedcontenttypes,minresponsebodybytes} contenttype=true
-    errors.{service,query} errors.status=[-\d,\s]+
-    circuitbreaker.expression=(?:NetworkErrorRatio\(\)|ResponseCodeRatio\(500,\s?600,\s?0,\s?600\))\s?>\s?0\.\d+
-    circuitbreaker.{checkperiod,fallbackduration,recoveryduration}=TIME
-    retry.attempts=[1-9]\d* retry.initialinterval=\d+m?s? inflightreq.amount=[1-9]\d*
-    ratelimit.{average,burst}=\d+ ratelimit.period=TIME|\d+ buffering.{maxrequest,memrequest,memresponse}bodybytes=\d+
-    headers.{custom*,accesscontrol*,contentsecuritypolicy*,referrerpolicy,permissionspolicy,featurepolicy,publickey}
-    headers.{addvaryheader,framedeny,contenttypenosniff,browserxssfilter,forcestsheader,isdevelopment}=BOOL
-    headers.{stsincludesubdomains,stspreload,sslredirect,ssltemporaryredirect}=BOOL headers.stsseconds=\d+
-    headers.{hostsproxyheaders,sslproxyheaders.*,sslhost}`),
-  'tls.options': settingList(`
-    minversion=VersionTLS1[0-3] ciphersuites curvepreferences preferserverciphersuites snistrict=false`),
-};
 
 const pluginSettings = /(?<=^plugin\.[^.]+)\..*/;
 const entryPointSetting = /^entrypoints\.([^.]+)\.(.+)/;
@@ -64,12 +8,12 @@ const entryPointSetting = /^entrypoints\.([^.]+)\.(.+)/;
 /** Returns the full names of the unknown settings of a router, service, middleware or set of TLS options. */
 export function unknownOptions(kind: keyof typeof lists, name: string, options: Options): string[] {
   return [...options]
-    .filter(([key, value]) => !lists[kind](key, value) || hasWrongType(kind, key, value))
+    .filter(([key, value]) => !lists[kind](key, value))
     .map(([key]) => `${kind}.${withoutProvider(name)}.${key.replace(pluginSettings, '')}`);
 }
 
 /** Returns the names of the unknown static settings that apply to the requests on an entry point. */
-export function unknownStaticOptions({ options, isKnown }: Setup, entryPoint: string): string[] {
+export function unknownStaticOptions({ options, isKnown, refusal }: Setup, entryPoint: string): string[] {
   if (!isKnown) return ['providers'];
 
   const isUnknown = ([name, value]: readonly [string, string]) => {
@@ -77,7 +21,8 @@ export function unknownStaticOptions({ options, isKnown }: Setup, entryPoint: st
     if (key === undefined) return !lists.static(name, value);
     return owner === entryPoint.toLowerCase() && !lists.entrypoints(key, value);
   };
-  return [...options].filter(isUnknown).map(([name]) => name);
+  const unknown = [...options].filter(isUnknown).map(([name]) => name);
+  return [...unknown, ...refusal.doubts.map((key) => key.toLowerCase())];
 }
 
 export const withoutProvider = (name: string): string => name.replace(/@[^@]*$/, '');

@@ -4,6 +4,7 @@ import { groupBy } from '../../../../formats/collections';
 import { hiddenValue } from '../../../../formats/credentials';
 import type { Place } from '../../../../formats/place';
 import { inFile, inLabel } from '../../../../formats/place';
+import { callsIn, placeholderIn } from '../../../../formats/proxies/traefik/rules';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type {
   Backend,
@@ -18,6 +19,7 @@ import { httpRequest } from '../../../../simulation/unix';
 import { askedHost } from '../../common/site';
 import type { Listener } from '../trial/requests';
 import { noteUnknown } from '../trial/visits';
+import { servicesWithContainerLabels } from './containers';
 import { unknownOptions, unknownStaticOptions, withoutProvider } from './known';
 import { replaced } from './middlewares';
 import type { Protocol, Router, Routes } from './routes';
@@ -25,7 +27,7 @@ import { expandChains, mayExist, routerError, routesOf, withProviderSuffix } fro
 import { goRegex, normalizeTraefikName, partsOfRule } from './rule';
 import { backendAt, membersOf } from './services';
 import type { Options, Setup } from './setup';
-import { hasTraefikOption, hasUnreadFile } from './setup';
+import { hasTraefikOption, hasUnreadFile, readsContainers } from './setup';
 
 type Details = Omit<ProxyRoute, 'id' | 'name' | 'declaredIn' | 'owner'>;
 
@@ -38,6 +40,13 @@ const matchesAnyHost = /`\*`|regexp|clientip|alpn/i;
 
 const nothing: Details = { requests: [], servers: [] };
 const droppedFor = (error: string): Details => ({ ...nothing, dropped: { reason: 'error', error } });
+const unseen = (owner: string): Details => ({
+  ...nothing,
+  intended: [owner],
+  dropped: { reason: 'no access' },
+  unknown: undefined,
+});
+const providerOf = (id: string): string => id.slice(id.lastIndexOf('@') + 1);
 const identityOf = ({ id, owner }: Router) => ({ id, name: withoutProvider(id), owner });
 
 /** Returns true if a `redirectRegex` sends a request to a URL that its own router doesn't take. */
@@ -61,7 +70,6 @@ export class Listing {
   readonly time: number;
   /** The routers by their IDs. A router has a copy for each entry point that has settings for it. */
   readonly #copies: Readonly<Record<Protocol, ReadonlyMap<string, readonly Router[]>>>;
-  readonly #provider: string;
 
   constructor(
     private readonly process: Process,
@@ -72,20 +80,40 @@ export class Listing {
     this.http = routesOf(process, neighbours, setup, 'http', true);
     this.tcp = routesOf(process, neighbours, setup, 'tcp', true);
     this.#copies = { http: groupBy(this.http.routers, ({ id }) => id), tcp: groupBy(this.tcp.routers, ({ id }) => id) };
-    this.#provider = hasTraefikOption(setup.options, 'providers.swarm') ? 'swarm' : 'docker';
   }
 
   routes(): ProxyRoute[] {
     if (!this.setup.isKnown || hasUnreadFile(this.setup)) return [];
 
-    const labelled = this.neighbours.services('a manager').flatMap((service) => this.#ofLabels(service));
-    return [...labelled, ...this.#ofFiles('http'), ...this.#ofFiles('tcp')];
+    return [...this.#ofServices(), ...this.#ofFiles('http'), ...this.#ofFiles('tcp')];
+  }
+
+  /** Returns the routes in the labels of the swarm's services, and of their containers if Traefik reads those. */
+  #ofServices(): ProxyRoute[] {
+    const { options } = this.setup;
+    const hasSwarmProvider = hasTraefikOption(options, 'providers.swarm');
+    const withContainers = readsContainers(options) ? servicesWithContainerLabels(this.neighbours) : [];
+    const ofContainers = withContainers.flatMap((service) => this.#ofLabels(service, 'docker'));
+
+    // A file that serves both providers has its labels twice, and one set is enough.
+    const routed = new Set(hasSwarmProvider ? [] : ofContainers.map(({ owner }) => owner));
+    const ofServices = this.neighbours
+      .services('a manager')
+      .filter(({ name }) => !routed.has(name))
+      .flatMap((service) => {
+        if (hasSwarmProvider) return this.#ofLabels(service, 'swarm');
+        const routes = this.#ofLabels(service, 'docker');
+        return readsContainers(options) ? routes.map((route) => ({ ...route, ...unseen(service.name) })) : routes;
+      });
+    return [...ofServices, ...ofContainers];
   }
 
   /** Records which of the `matching` routers takes a trial request, and the unknown settings up to that router. */
   noteRouter(visit: ProxyVisit, request: HttpRequest, entryPoint: string, matching: readonly Router[]): void {
     noteUnknown(visit, unknownStaticOptions(this.setup, entryPoint));
-    noteUnknown(visit, this.http.unread.values());
+    // Files that the simulation can't read are assumed to override nothing.
+    for (const [provider, setting] of this.http.unread)
+      if (provider !== 'file' || matching.length === 0) visit.unknown.add(setting);
     if (request.tls) noteUnknown(visit, unknownOptions('tls.options', 'default', this.http.defaultTls));
     for (const { name, entryPoints, rule } of this.tcp.routers) {
       const mayMatch = matchesAnyHost.test(rule) || rule.includes(askedHost(request));
@@ -101,16 +129,28 @@ export class Listing {
     visit.route = identityOf(router);
     visit.tied = matching.filter((other) => other !== router && other.priority === router.priority).map(identityOf);
     noteUnknown(visit, unknownOptions('routers', router.id, router.options));
+    for (const name of [router.id, router.service, ...expandChains(this.http, router.middlewares)])
+      noteUnknown(visit, this.http.doubts.get(name) ?? []);
     if (clientMatcher.test(router.rule)) visit.unknown.add('ClientIP');
   }
 
   #ofFiles(protocol: Protocol): ProxyRoute[] {
-    return [...this.#copies[protocol]].flatMap(([id, [router]]) =>
-      router?.file ? this.#route(protocol, id, inFile(router.file)) : [],
-    );
+    const { lost } = this[protocol];
+    const served = [...this.#copies[protocol]].flatMap(([id, [router]]) => {
+      const isLost = lost.some((other) => other.id === id && other.file === router?.file);
+      return router?.file && !isLost ? this.#route(protocol, id, inFile(router.file)) : [];
+    });
+
+    const dropped = lost.map(({ id, file, error }) => ({
+      id: `${protocol} ${id} ${file}`,
+      name: withoutProvider(id),
+      declaredIn: inFile(file),
+      ...droppedFor(error),
+    }));
+    return [...served, ...dropped];
   }
 
-  #ofLabels(service: Labelled): ProxyRoute[] {
+  #ofLabels(service: Labelled, provider: string): ProxyRoute[] {
     const declared = new Map<string, readonly [protocol: Protocol, id: string, label: string]>();
     for (const [label, value] of Object.entries(service.labels)) {
       if (label.toLowerCase() === 'traefik.enable' && !/^(?:1|t|true)$/i.test(value)) return [];
@@ -118,10 +158,10 @@ export class Listing {
       const [, kind, name, isRule] = routerLabel.exec(label) ?? [];
       const protocol = kind?.toLowerCase() as Protocol | undefined;
       const key = `${protocol} ${name}`;
-      if (protocol && (isRule || !declared.has(key))) declared.set(key, [protocol, `${name}@${this.#provider}`, label]);
+      if (protocol && (isRule || !declared.has(key))) declared.set(key, [protocol, `${name}@${provider}`, label]);
     }
 
-    if (declared.size === 0) return this.#ofDefaultRule(service);
+    if (declared.size === 0) return this.#ofDefaultRule(service, provider);
     return [...declared.values()].map(([protocol, id, label]) =>
       this.#route(protocol, id, inLabel(label), service.name),
     );
@@ -131,16 +171,16 @@ export class Listing {
    * Returns the route that Traefik makes for a service without router labels. Nobody wants that route if the labels
    * only hold middlewares or a service for other routers, or if they are Traefik's own.
    */
-  #ofDefaultRule({ name, labels }: Labelled): ProxyRoute[] {
+  #ofDefaultRule({ name, labels }: Labelled, provider: string): ProxyRoute[] {
     const keys = Object.keys(labels);
     const label = keys.find((key) => exposingLabel.test(key));
     if (!label || keys.some((key) => middlewareLabel.test(key)) || this.#isTraefik(name)) return [];
 
-    const id = `${normalizeTraefikName(name)}@${this.#provider}`;
+    const id = `${normalizeTraefikName(name)}@${provider}`;
     const [router] = this.#copies.http.get(id) ?? [];
     const isWanted = router
       ? !this.http.routers.some((other) => other.service === router.service && other.owner !== name)
-      : this.setup.options.has(`providers.${this.#provider}.defaultrule`);
+      : this.setup.options.has(`providers.${provider}.defaultrule`);
     return isWanted ? [this.#route('http', id, inLabel(label), name)] : [];
   }
 
@@ -156,7 +196,8 @@ export class Listing {
 
   #detailsOf(routes: Routes, id: string, owner: string | undefined): Details {
     const copies = this.#copies[routes.protocol].get(id) ?? [];
-    if (owner && (copies.length === 0 || routes.skipped.has(owner))) return this.#whyMissing(routes, id, owner);
+    if (owner && (copies.length === 0 || routes.skipped.has(`${owner}@${providerOf(id)}`)))
+      return this.#whyMissing(routes, id, owner);
 
     const errors = copies.map((copy) => this.#errorOf(copy, routes));
     const served = copies.filter((_, at) => errors[at] === undefined);
@@ -169,18 +210,26 @@ export class Listing {
       return { ...this.#targetOf(router, routes, owner), requests: [], unknown: [`tcp.${rule}`] };
 
     const requests = this.#requestsFor(router, served);
+    const [literal] = router.syntax === 'v3' ? callsIn(router.rule).flatMap((call) => placeholderIn(call) ?? []) : [];
+    if (literal && requests.length === 0 && !clientMatcher.test(router.rule))
+      return droppedFor(
+        `Traefik 3 takes the placeholder ${literal} of version 2 literally, so the rule matches no request`,
+      );
+
     const target = this.#targetOf(router, routes, owner);
     const redirected = served.map((copy) => this.#afterRedirect(copy, requests, target));
     const [meant] = redirected.includes(target) ? [target] : redirected;
-    return { ...nothing, ...meant, requests, unknown: requests.length > 0 ? undefined : [rule] };
+    return { ...nothing, ...meant, requests, unknown: requests.length > 0 && !literal ? undefined : [rule] };
   }
 
   #whyMissing(routes: Routes, id: string, owner: string): Details {
-    const unread = routes.unread.get(this.#provider);
+    const provider = providerOf(id);
+    const unread = routes.unread.get(provider);
     const conflict = routes.complaints.find(({ routerName }) => routerName === withoutProvider(id))?.message;
-    let dropped: DroppedRoute | undefined = routes.skipped.get(owner);
+    let dropped: DroppedRoute | undefined = routes.skipped.get(`${owner}@${provider}`);
     if (conflict) dropped ??= { reason: 'error', error: conflict };
-    if (!unread) dropped ??= routes.swarmFault;
+    const isOfContainers = provider === 'docker' && readsContainers(this.setup.options);
+    if (!unread && (!isOfContainers || routes.swarmFault?.reason === 'error')) dropped ??= routes.swarmFault;
 
     const unknown = dropped ? undefined : [unread ?? `routers.${withoutProvider(id)}`];
     return { ...nothing, intended: [owner], dropped, unknown };

@@ -1,19 +1,28 @@
 // Builds Traefik's routers, middlewares and services from labels and files.
 
+import type { RuleSyntax } from '../../../../formats/proxies/traefik/rules';
+import { checkedRule } from '../../../../formats/proxies/traefik/rules';
+import { decodedInFile, traefikLabels } from '../../../../formats/proxies/traefik/sources';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { DroppedRoute } from '../../../../simulation/daemon/proxy-routes';
 import { stripPrefixLength } from '../../../../simulation/network/address';
+import type { Store } from '../../../../simulation/swarm/store';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
+import type { Seen } from './containers';
+import { containersSeen, taskOf } from './containers';
 import { engineAccess } from './engine-access';
-import { faultOfLabel, splitCommaList } from './fields';
-import { routesInFiles, unreadRoutesPath } from './files';
+import { splitCommaList } from './fields';
+import type { RoutesFile } from './files';
+import { providerPaths, readRoutesFile, routesInFiles, unreadRoutesPath } from './files';
 import { withFrontends } from './frontends';
-import type { Rule, Syntax } from './rule';
+import type { Refusal } from './refusals';
+import { refusalOf } from './refusals';
+import type { Rule } from './rule';
 import { convertV1Rule, defaultRule, normalizeTraefikName, readConstraints, readRule, serviceName } from './rule';
 import type { Options, Setup } from './setup';
-import { hasTraefikOption, isTraefikOptionOn, ownLabels } from './setup';
-import type { Host } from './tasks';
+import { hasTraefikOption, isTraefikOptionOn, ownLabels, readsContainers } from './setup';
+import type { Discovery, Host } from './tasks';
 import { hostsInSwarm } from './tasks';
 import { apiRefusal, refusesMixedLabels } from './version';
 
@@ -30,6 +39,8 @@ export interface Router {
   readonly rule: string;
   /** The original rule from a Traefik 1 label. */
   readonly firstRule?: string | undefined;
+  /** The syntax of the rule, or undefined if both are accepted. */
+  readonly syntax: RuleSyntax | undefined;
   /** The compiled rule, or the error message if the rule is invalid. */
   readonly fits: Rule | string;
   readonly options: Options;
@@ -51,6 +62,13 @@ export interface Service {
   readonly isOutOfReach?: boolean;
 }
 
+/** A router in a file that Traefik doesn't serve as the file says. */
+export interface LostRouter {
+  readonly id: string;
+  readonly file: string;
+  readonly error: string;
+}
+
 export interface Routes {
   readonly protocol: Protocol;
   readonly routers: readonly Router[];
@@ -58,8 +76,11 @@ export interface Routes {
   readonly services: ReadonlyMap<string, Service>;
   /** The errors that Traefik logs about labels it ignores. */
   readonly complaints: readonly Complaint[];
-  /** The reason why Traefik ignores all labels of a service, by the service's name. */
+  /** The reason why Traefik ignores all labels of a service or its containers, by `SERVICE@PROVIDER`. */
   readonly skipped: ReadonlyMap<string, DroppedRoute>;
+  /** The settings for which Traefik may ignore a router, middleware or service, by its name. */
+  readonly doubts: ReadonlyMap<string, readonly string[]>;
+  readonly lost: readonly LostRouter[];
   /** The reason why Traefik sees none of the swarm's services. */
   readonly swarmFault: DroppedRoute | undefined;
   /** The providers that may have more than the simulation can read, each with the setting or path that causes this. */
@@ -109,9 +130,25 @@ function addressOf(process: Process, neighbours: Neighbours, name: string, wante
   ].slice(0, 1);
 }
 
+/** Returns the address of a container. Traefik picks a task's address as it does for the swarm's services. */
+function hostsOfContainer(
+  process: Process,
+  neighbours: Neighbours,
+  name: string,
+  task: ReturnType<typeof taskOf>,
+  discovery: Discovery,
+): readonly Host[] {
+  const store = task && neighbours.swarm('a manager');
+  const ofTask = { ...discovery, task: task?.id, isVirtual: false, isAhead: true };
+  const hosts = store ? hostsInSwarm(process, store, task.service, ofTask) : [];
+  return hosts.length > 0
+    ? hosts
+    : addressOf(process, neighbours, name, discovery.network).map((address) => ({ address }));
+}
+
 /** Returns the prefix of the labels that select a service's network and load balancer. */
-export const labelPrefix = ({ version, image }: Setup): string =>
-  `traefik.${version >= 300 && refusesMixedLabels(image) ? 'swarm' : 'docker'}`;
+export const labelPrefix = ({ version, tag }: Setup): string =>
+  `traefik.${version >= 300 && refusesMixedLabels(tag) ? 'swarm' : 'docker'}`;
 
 const otherProvider = /^providers\.(?!docker|swarm|file|providersthrottle)(\w+)/;
 const transportOption = /^traefik\.\w+\.serverstransports\.([^.]+)/i;
@@ -129,19 +166,19 @@ function seenBy(
   provider: Provider,
   setting: (name: string) => string,
   found: Gathered,
-) {
+): { readonly seen: readonly Seen[]; readonly store?: Store | undefined } {
   const name = provider.slice(1);
   const isSwarm = provider === '@swarm' || /^true$/i.test(setting('swarmmode'));
-  const { asked, isSure } = engineAccess(process, neighbours, setting('endpoint'), isSwarm, found.setup.image);
+  const { asked, isSure } = engineAccess(process, neighbours, setting('endpoint'), isSwarm, found.setup.tag);
   if (!isSure) found.unread.set(name, `providers.${name}.endpoint`);
   if (!asked) return { seen: [] };
 
-  const error = apiRefusal(found.setup.image, neighbours.minApiVersion);
-  if (isSwarm) found.swarmFault = error ? { reason: 'error', error } : undefined;
+  const error = apiRefusal(found.setup.tag, neighbours.minApiVersion);
+  if (isSwarm || error) found.swarmFault = error ? { reason: 'error', error } : undefined;
   if (error) return { seen: [] };
   return isSwarm
     ? { seen: neighbours.services(asked), store: neighbours.swarm(asked) }
-    : { seen: neighbours.containers() };
+    : { seen: containersSeen(neighbours, found.isTrial) };
 }
 
 /**
@@ -154,6 +191,8 @@ const meaningOf = (options: Options): string =>
     .sort()
     .join();
 
+const definedKinds = ['routers', 'middlewares', 'services'];
+
 /** Collects the routers, middlewares and services of all providers. */
 class Gathered {
   readonly routers = new Map<string, Router>();
@@ -162,6 +201,8 @@ class Gathered {
   readonly complaints: Complaint[] = [];
   readonly skipped = new Map<string, DroppedRoute>();
   readonly unread = new Map<string, string>();
+  readonly doubts = new Map<string, readonly string[]>();
+  readonly lost: LostRouter[] = [];
   readonly transports = new Set<string>();
   readonly defaultTls = new Map<string, string>();
   swarmFault: DroppedRoute | undefined = { reason: 'no access' };
@@ -183,6 +224,14 @@ class Gathered {
     if (this.setup.isKnown) this.#meanings.set(key, (this.#meanings.get(key) ?? new Map()).set(owner ?? '', meaning));
   }
 
+  /** Records settings for which Traefik may ignore all that some labels define. */
+  doubt(labels: Labelled['labels'], provider: string, settings: readonly string[], ...more: string[]): void {
+    if (settings.length === 0) return;
+
+    const names = definedKinds.flatMap((kind) => [...this.groups(labels, kind, provider).keys()]);
+    for (const name of [...names, ...more]) this.doubts.set(name, settings);
+  }
+
   addService(name: string, owner: string, service: Service): void {
     this.#note('Service', name, owner, meaningOf(service.options));
     this.services.set(name, service);
@@ -195,7 +244,7 @@ class Gathered {
   add(
     labels: Labelled['labels'],
     provider: string,
-    usual: { owner?: string; file?: string; rule?: string; service?: string } = {},
+    usual: { owner?: string; container?: string; file?: string; rule?: string; service?: string } = {},
     own = this.groups(labels, 'routers', provider),
   ): void {
     const { options: settings, isKnown, syntax, version } = this.setup;
@@ -203,14 +252,14 @@ class Gathered {
     const all = [...this.setup.entryPoints.keys()].filter((one) => one !== 'traefik').sort();
     const preferred = all.filter((one) => isTraefikOptionOn(settings, `entrypoints.${one.toLowerCase()}.asdefault`));
     for (const [name, options] of this.groups(labels, 'middlewares', provider)) {
-      this.#note('Middleware', name, usual.owner, meaningOf(options));
+      this.#note('Middleware', name, usual.container, meaningOf(options));
       this.middlewares.set(name, options);
     }
     for (const [name, options] of own) {
       const rule = options.get('rule') || (isTcp ? '' : (usual.rule ?? ''));
       if (isTcp && rule === '') continue;
       const named = splitCommaList(isKnown ? options.get('entrypoints') : options.get('entrypoints')?.toLowerCase());
-      const form = /^v[23]$/.exec(options.get('rulesyntax') ?? '')?.[0] as Syntax | undefined;
+      const form = /^v[23]$/.exec(options.get('rulesyntax') ?? '')?.[0] as RuleSyntax | undefined;
       const known = {
         rule,
         priority: Number(options.get('priority')) || (isTcp && rule === 'HostSNI(`*`)' ? -1 : rule.length),
@@ -219,7 +268,7 @@ class Gathered {
         tls: hasTraefikOption(options, 'tls'),
         service: withProviderSuffix(options.get('service')?.trim() || (usual.service ?? ''), name),
       };
-      this.#note('Router', name, usual.owner, JSON.stringify(known));
+      this.#note('Router', name, usual.container, JSON.stringify(known));
       const fits = readRule(rule, form ?? syntax, version);
       const { owner, file } = usual;
       this.routers.set(name, {
@@ -230,6 +279,7 @@ class Gathered {
         file,
         options,
         fits,
+        syntax: form ?? syntax,
         firstRule: options.get('firstrule'),
       });
     }
@@ -277,6 +327,16 @@ function atEntryPoints(router: Router, { options }: Setup): Router[] {
   return entryPoints.length > 0 ? [{ ...router, entryPoints }, ...copies] : copies;
 }
 
+const swarmLabel = /^traefik\.swarm\./i;
+
+/** Judges the labels that a provider decodes. */
+function refusalOfLabels(labels: Labelled['labels'], engine: Provider, { setup, isTrial }: Gathered): Refusal {
+  const read = Object.entries(labels).filter(([key]) => engine === '@swarm' || !swarmLabel.test(key));
+  // A simulated swarm has to decide, so there an unlisted version refuses what all listed ones refuse.
+  const version = isTrial || setup.table.isInTable ? setup.table : { release: undefined, isInTable: true };
+  return refusalOf('labels', setup.isKnown ? traefikLabels(read, version.release) : [], version);
+}
+
 /** Adds the routes from the labels of the services or containers that a provider sees. */
 function addLabelled(
   process: Process,
@@ -297,10 +357,13 @@ function addLabelled(
   const constraints = settings.get(`providers.${providerName}.constraints`) ?? '';
   const meetsConstraints = readConstraints(constraints);
   if (!meetsConstraints) found.unread.set(providerName, `providers.${providerName}.constraints`);
-  const readsSwarmLabels = engine === '@swarm' && refusesMixedLabels(setup.image);
+  const readsSwarmLabels = engine === '@swarm' && refusesMixedLabels(setup.tag);
   const usualPrefix = labelPrefix(setup);
 
-  for (const { name, labels: written, port: exposed, runs, isUnwell } of seen) {
+  for (const { name, labels: written, port: exposed, runs, isUnwell, isElsewhere } of seen) {
+    const task = store ? undefined : taskOf(written);
+    const owner = task?.service ?? name;
+    const skip = (reason: DroppedRoute) => found.skipped.set(owner + engine, reason);
     const usual = normalizeTraefikName(serviceName(name, written));
     const labels = isKnown ? written : withFrontends(written, usual, convertV1Rule);
     const label = (wanted: string) =>
@@ -311,15 +374,15 @@ function addLabelled(
     if (readsSwarmLabels && hasDockerLabels && isFor(/^traefik\.swarm\./)) {
       const error = 'both Docker and Swarm labels are defined';
       found.complaints.push({ message: `Skip container ${name}`, error, providerName });
-      found.skipped.set(name, { reason: 'error', error });
+      skip({ reason: 'error', error });
       continue;
     }
     if (meetsConstraints?.(written) === false) {
-      found.skipped.set(name, { reason: 'constraints', constraints });
+      skip({ reason: 'constraints', constraints });
       continue;
     }
     if (!/^(?:1|t|true|)$/i.test(label('enable') ?? setting('exposedbydefault'))) {
-      found.skipped.set(name, { reason: 'not enabled' });
+      skip({ reason: 'not enabled' });
       continue;
     }
     const isHttp = !isFor(/^traefik\.(?:tcp|udp)\.(?:routers|services)\./i);
@@ -329,11 +392,15 @@ function addLabelled(
     const network = extra('network') || setting('network') || undefined;
     const isVirtual = /^true$/i.test(extra('lbswarm') ?? ofFirst('backend.loadbalancer.swarm') ?? '');
     // A fix keeps the prefix that the service uses, because Traefik skips a service that has both.
-    const prefix = hasDockerLabels ? 'traefik.docker' : usualPrefix;
+    const prefix = hasDockerLabels || !store ? 'traefik.docker' : usualPrefix;
     const discovery = { network, isVirtual, seconds, prefix, usualNetwork: setting('network'), isAhead: found.isTrial };
+    if (isVirtual && store?.named('service', name)?.Spec.EndpointSpec?.Mode === 'dnsrr') {
+      skip({ reason: 'error', error: `Ignored dnsrr endpoint-mode not supported, service name: ${name}` });
+      continue;
+    }
     let hosts: readonly Host[] = [];
     if (store) hosts = hostsInSwarm(process, store, name, discovery);
-    else if (!isUnwell) hosts = addressOf(process, neighbours, name, network).map((address) => ({ address }));
+    else if (!isUnwell) hosts = hostsOfContainer(process, neighbours, name, task, discovery);
     const isOutOfReach = hosts.length === 0 && !isUnwell && (runs?.() ?? true);
     if (hosts.length === 0 && !isOutOfReach && setting('allowemptyservices') !== 'true') continue;
     const own = usual + engine;
@@ -345,13 +412,16 @@ function addLabelled(
     const portOf = (options: Options) => Number(options.get('loadbalancer.server.port') ?? ofFirst('port') ?? exposed);
     const [lacking] =
       [...named].find(([, options]) => Number.isNaN(portOf(options)) && !options.has('loadbalancer.server.url')) ?? [];
+    const refusal = refusalOfLabels(labels, engine, found);
+    // Only its own node knows which port a container's image exposes.
+    if (isElsewhere && lacking && !refusal.error) continue;
     const error =
-      (isKnown && Object.keys(labels).sort().map(faultOfLabel).find(Boolean)) ||
+      refusal.error ||
       (lacking && (isHttp || isTcp) && `service "${lacking.replace(engine, '')}" error: port is missing`);
     if (error) {
       // Traefik 1 skips a service without a port, and logs that below error level.
       if (version >= 200) found.complaints.push({ error, container: usual, providerName });
-      found.skipped.set(name, { reason: 'error', error });
+      skip({ reason: 'error', error: refusal.explained ?? error });
       continue;
     }
     for (const [service, options] of named) {
@@ -369,7 +439,7 @@ function addLabelled(
           options,
           urls,
           isOutOfReach,
-          owners: store && [...(found.services.get(service)?.owners ?? []), name],
+          owners: (store ?? task) && [...new Set([...(found.services.get(service)?.owners ?? []), owner])],
           hosts: [...(found.services.get(service)?.hosts ?? []), ...hosts],
         });
     }
@@ -387,31 +457,96 @@ function addLabelled(
       found.complaints.push({ message, providerName, routerName });
     }
     const rule = defaultRule(setting('defaultrule') || undefined, setting('domain') || undefined, name, labels);
-    found.add(labels, engine, { owner: name, rule, service: [...named.keys()][0]! }, given);
+    const doubts = refusal.doubts.map((key) => key.replace(/^http\./i, '').toLowerCase());
+    found.doubt(labels, engine, isElsewhere ? [...doubts, 'providers.docker'] : doubts, own);
+    found.add(labels, engine, { owner, container: name, rule, service: [...named.keys()][0]! }, given);
   }
 }
 
-/** Adds the routes of the file provider. */
+const serverAddress = /^loadbalancer\.servers\.\d+\.(?:url|address)$/;
+
+/** Records that Traefik serves none of a file's routers. */
+function loseFile({ name: file, labels }: RoutesFile, error: string, found: Gathered): void {
+  for (const id of found.groups(labels, 'routers', '@file').keys())
+    if (!found.routers.has(id)) found.lost.push({ id, file, error });
+}
+
+/** Adds the routes of a file. If an earlier file has defined a name, Traefik keeps that definition. */
+function addFile({ name: file, labels }: RoutesFile, found: Gathered): void {
+  const replaced = new Map<string, string>();
+  for (const [name, options] of found.groups(labels, 'services', '@file')) {
+    const urls = [...options].flatMap(([key, url]) => (serverAddress.test(key) ? url : []));
+    const first = found.services.get(name);
+    if (!first) found.services.set(name, { options, urls, file });
+    else if (String(first.urls) !== String(urls))
+      replaced.set(name, `service "${name}" is already configured in ${first.file}, and the first file wins`);
+  }
+
+  const routers = found.groups(labels, 'routers', '@file');
+  for (const [id, options] of routers) {
+    const first = found.routers.get(id);
+    if (first) routers.delete(id);
+
+    const isOther = first && meaningOf(first.options) !== meaningOf(options);
+    const error = isOther
+      ? `router "${id}" is already configured in ${first.file}, and the first file wins`
+      : replaced.get(withProviderSuffix(options.get('service') ?? '', id));
+    if (error) found.lost.push({ id, file, error });
+  }
+
+  const earlier = [...found.middlewares];
+  found.add(labels, '@file', { file }, routers);
+  for (const [name, options] of earlier) found.middlewares.set(name, options);
+
+  for (const [label, value] of Object.entries(labels)) {
+    const [, key] = defaultTlsOption.exec(label) ?? [];
+    if (key) found.defaultTls.set(key, value);
+
+    const [, transport] = transportOption.exec(label) ?? [];
+    if (transport) found.transports.add(`${transport}@file`);
+  }
+}
+
+/** Adds the routes of the file provider. Traefik drops all its files if it refuses one. */
 function addFiles(process: Process, found: Gathered): void {
-  const files = routesInFiles(process, found.setup.options);
-  const unread = found.isTrial && unreadRoutesPath(process, found.setup.options, files);
+  const { options, table, version } = found.setup;
+  const files = routesInFiles(process, options);
+  // Traefik 2.2 and earlier ignore unknown names in these files.
+  const judged = files.filter(({ isUnderstood }) => isUnderstood && version >= 203);
+  const refusals = judged.map(({ name, entries }) => ({
+    name,
+    ...refusalOf('routes', decodedInFile('routes', entries, table.release), table),
+  }));
+
+  const refused = refusals.find(({ error }) => error);
+  if (refused) {
+    const error = `${refused.name}: ${refused.error}`;
+    const message = 'Error while building configuration (for the first time)';
+    found.complaints.push({ message, error, providerName: 'file' });
+    for (const file of files) loseFile(file, `${refused.name}: ${refused.explained}`, found);
+    return;
+  }
+
+  const doubted = [
+    ...refusals.filter(({ doubts }) => doubts.length > 0),
+    ...files.filter((file) => !file.isUnderstood),
+  ];
+  for (const file of files) {
+    addFile(file, found);
+    found.doubt(
+      file.labels,
+      '@file',
+      doubted.map(({ name }) => name),
+    );
+  }
+
+  const unread = found.isTrial && unreadRoutesPath(process, options, files);
   if (unread) found.unread.set('file', unread);
 
-  for (const { name: file, labels } of files) {
-    for (const [name, options] of found.groups(labels, 'services', '@file')) {
-      const urls = [...options].flatMap(([key, url]) =>
-        /^loadbalancer\.servers\.\d+\.(?:url|address)$/.test(key) ? url : [],
-      );
-      found.services.set(name, { options, urls, file });
-    }
-    found.add(labels, '@file', { file });
-    for (const [label, value] of Object.entries(labels)) {
-      const [, key] = defaultTlsOption.exec(label) ?? [];
-      if (key) found.defaultTls.set(key, value);
-
-      const [, transport] = transportOption.exec(label) ?? [];
-      if (transport) found.transports.add(`${transport}@file`);
-    }
+  const { folder, file } = providerPaths(process, options);
+  if (folder && file && !unread && !files.some(({ name }) => name === file)) {
+    const error = `providers.file.directory is set, so Traefik doesn't read ${file}`;
+    loseFile(readRoutesFile(process, file), error, found);
   }
 }
 
@@ -450,11 +585,11 @@ export function expandChains(routes: Routes, names: readonly string[], above: re
 }
 
 /** Returns the error in a TCP rule, if any. TCP rules have few matchers, and can match a host name only with TLS. */
-function faultOfTcpRule({ rule, tls }: Router): string | undefined {
-  const calls = [...rule.matchAll(/(\w+)\(([`"]).*?\2\s*\)/g)];
-  const unknown = calls.find(([, name = '']) => !/^(?:alpn|clientip|hostsni(?:regexp)?)$/i.test(name));
-  if (unknown || calls.length === 0) return `error while parsing rule ${rule}`;
-  const namesHost = calls.some(([call]) => /^hostsni\((?!.\*.\))/i.test(call));
+function faultOfTcpRule({ rule, tls, syntax = 'v2' }: Router): string | undefined {
+  const parsed = checkedRule(rule, syntax, 'tcp');
+  if ('step' in parsed) return `error while ${parsed.step} rule ${rule}${parsed.error && `: ${parsed.error}`}`;
+
+  const namesHost = parsed.calls.some(({ name, values }) => name.toLowerCase() === 'hostsni' && values[0] !== '*');
   return namesHost && !tls
     ? `invalid rule: ${JSON.stringify(rule)} , has HostSNI matcher, but no TLS on router`
     : undefined;
@@ -464,9 +599,7 @@ function faultOfTcpRule({ rule, tls }: Router): string | undefined {
 export function mayExist(name: string, { isTrial, unread }: Routes, options: Options): boolean {
   const provider = name.slice(name.lastIndexOf('@') + 1);
   // A copy of a swarm lacks the containers that run outside its services.
-  const readsContainers =
-    hasTraefikOption(options, 'providers.docker') && !isTraefikOptionOn(options, 'providers.docker.swarmmode');
-  return isTrial && (unread.has(provider) || (provider === 'docker' && readsContainers));
+  return isTrial && (unread.has(provider) || (provider === 'docker' && readsContainers(options)));
 }
 
 /** Returns the reason why Traefik disables a router, or undefined if the router works. */

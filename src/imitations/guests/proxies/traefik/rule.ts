@@ -1,3 +1,10 @@
+import type { Condition, RuleSyntax } from '../../../../formats/proxies/traefik/rules';
+import {
+  callsIn,
+  checkedRule,
+  parseRule,
+  rulePlaceholder as placeholder,
+} from '../../../../formats/proxies/traefik/rules';
 import type { TemplateFunction } from '../../../../formats/template';
 import { Template } from '../../../../formats/template';
 import { cidrsOverlap } from '../../../../simulation/network/ipam';
@@ -7,9 +14,6 @@ import { askedHost, askedPath } from '../../common/site';
 import { anyWord, examplesOf, RequestParts } from '../trial/requests';
 
 export type Rule = (request: HttpRequest) => boolean;
-
-/** The rule syntax of Traefik 2 or Traefik 3. */
-export type Syntax = 'v2' | 'v3';
 
 /** Compiles a Go regular expression. Returns undefined if it is invalid. */
 export function goRegex(text: string): RegExp | undefined {
@@ -87,37 +91,34 @@ const withWildcards: Matchers<HttpRequest> = {
 /** Matchers that take a name and a value, not a list of alternatives. */
 const pairs = /^(?:header|label|query)/;
 
-/** Thrown if a rule is well formed but one of its matchers rejects its arguments. */
-class WrongValues extends Error {}
-
 /**
  * Compiles a rule such as ``Host(`a.test`) && (PathPrefix(`/x`) || !Method(`GET`))``, or returns Traefik's error
  * message. Without `syntax`, accepts both v2 and v3.
  */
-export function readRule(text: string, syntax?: Syntax, version = 211): Rule | string {
-  const read = (form: Syntax) =>
-    readCondition(text, form === 'v2' ? ofSecond : version < 307 ? ofThird : withWildcards, form === 'v2');
+export function readRule(text: string, syntax?: RuleSyntax, version = 211): Rule | string {
+  const ofVersion = version < 307 ? ofThird : withWildcards;
+  const read = (form: RuleSyntax) => {
+    const rule = checkedRule(text, form);
+    return 'step' in rule ? rule : testOf(rule.condition, form === 'v2' ? ofSecond : ofVersion);
+  };
   const rule = read(syntax ?? 'v2');
   const other = syntax ? undefined : read('v3');
   if (typeof rule === 'function')
     return typeof other === 'function' ? (request) => rule(request) || other(request) : rule;
   if (typeof other === 'function') return other;
-  const [step, why] = [rule instanceof WrongValues ? 'adding' : 'parsing', rule.message && `: ${rule.message}`];
+
+  const { step } = rule;
+  const why = rule.error && `: ${rule.error}`;
   return version < 305
     ? `error while ${step} rule ${text}${why}`
     : `error while parsing rule ${text}: ${step} rule ${text}${why}`;
 }
 
-const matcherCall = /(\w+)\s*\(((?:\s*(?:`[^`]*`|"[^"]*"),?)+)/g;
-const quotedValue = /`[^`]*`|"[^"]*"/g;
-const placeholder = /\{[a-z_]\w*[:}]/i;
-
 /** Returns the hosts, paths, methods, headers and parameters that a rule mentions. */
 export function partsOfRule(rule: string): RequestParts {
   const parts = new RequestParts();
-  for (const [, name = '', list = ''] of rule.matchAll(matcherCall)) {
+  for (const { name, values } of callsIn(rule)) {
     const matcher = name.toLowerCase();
-    const values = (list.match(quotedValue) ?? []).map((value) => value.slice(1, -1));
     const [key = '', second = ''] = values;
     const wanted = matcher.endsWith('regexp') ? (examplesOf(second).at(-1) ?? '') : second;
 
@@ -133,6 +134,7 @@ function addPart(parts: RequestParts, matcher: string, value: string): void {
   const isTemplate = placeholder.test(value);
   if (matcher === 'method') parts.methods.push(value.toUpperCase());
   else if (matcher === 'hostregexp') parts.addHostPattern(isTemplate ? ofTemplate(value, '.') : value);
+  else if (matcher.startsWith('host') && isTemplate) parts.addHostPattern(ofTemplate(value, '.'));
   else if (matcher.startsWith('host')) parts.hosts.push(value.replace('*', anyWord));
   else if (matcher === 'pathregexp') parts.addPathPattern(value);
   else if (isTemplate) parts.addPathPattern(ofTemplate(value, '/'));
@@ -150,73 +152,28 @@ const ofLabels: Matchers<Labels> = {
 export function readConstraints(text: string): ((labels: Labels) => boolean) | undefined {
   if (text === '') return () => true;
 
-  const test = /"[^"]*\\/.test(text) ? undefined : readCondition(text, ofLabels, true);
-  return typeof test === 'function' ? test : undefined;
+  const rule = parseRule(text);
+  const isValid = !('step' in rule) && rule.calls.every(({ name }) => Object.hasOwn(ofLabels, name.toLowerCase()));
+  return isValid ? testOf(rule.condition, ofLabels) : undefined;
 }
 
-/**
- * Parses a condition into a test, or returns an error. Since Traefik 3, a matcher takes only one value. The error's
- * message is empty if Go's wording is unknown.
- */
-function readCondition<Subject>(text: string, known: Matchers<Subject>, takesLists: boolean) {
-  type Test = (subject: Subject) => boolean;
-  const tokens = text.match(/&&|\|\||[()!,]|`[^`]*`|"[^"]*"|'[^']*'|\w+/g) ?? [];
-  let at = 0;
-  const either = (): Test => {
-    let left = both();
-    while (tokens[at] === '||') {
-      at++;
-      const [one, other] = [left, both()];
-      left = (request) => one(request) || other(request);
-    }
-    return left;
-  };
-  const both = (): Test => {
-    let left = single();
-    while (tokens[at] === '&&') {
-      at++;
-      const [one, other] = [left, single()];
-      left = (request) => one(request) && other(request);
-    }
-    return left;
-  };
-  const single = (): Test => {
-    const token = tokens[at++];
-    if (token === '!') {
-      const inner = single();
-      return (request) => !inner(request);
-    }
-    if (token === '(') {
-      const inner = either();
-      if (tokens[at++] !== ')') throw new Error();
-      return inner;
-    }
-    const name = token?.toLowerCase() ?? '';
-    const test = Object.hasOwn(known, name) ? known[name] : undefined;
-    if (tokens[at++] !== '(') throw new Error();
-    if (!test) throw new Error(`unsupported function: ${token}`);
-    const values: string[] = [];
-    for (; at < tokens.length && tokens[at] !== ')'; at++)
-      if (/^[`"]/.test(tokens[at]!)) values.push(tokens[at]!.slice(1, -1));
-      else if (tokens[at] !== ',')
-        throw new Error(/^'.{2,}'$/.test(tokens[at]!) ? `1:${text.indexOf("'") + 1}: illegal rune literal` : '');
-    at++;
-    if (pairs.test(name)) return (request) => test(request, values[0] ?? '', values[1]);
-    const refuse = (why: string) => new WrongValues(`error while adding rule ${token}: ${why}`);
-    if (values.length !== 1 && !takesLists)
-      throw refuse(`unexpected number of parameters; got ${values.length}, expected one of [1]`);
-    if (values.includes(''))
-      throw new WrongValues(`error while checking rule ${token}: empty args for matcher ${token}, []`);
-    if (/^path(?:prefix)?$/.test(name) && !takesLists && !values[0]!.startsWith('/'))
-      throw refuse(`path "${values[0]}" does not start with a '/'`);
-    return (request) => values.some((value) => test(request, value));
-  };
-  try {
-    const rule = either();
-    return at === tokens.length ? rule : new Error();
-  } catch (error) {
-    return error as Error;
+function testOf<Subject>(condition: Condition, known: Matchers<Subject>): (subject: Subject) => boolean {
+  if ('not' in condition) {
+    const inner = testOf(condition.not, known);
+    return (subject) => !inner(subject);
   }
+  if ('operator' in condition) {
+    const left = testOf(condition.left, known);
+    const right = testOf(condition.right, known);
+    if (condition.operator === '&&') return (subject) => left(subject) && right(subject);
+    return (subject) => left(subject) || right(subject);
+  }
+
+  const { values } = condition.call;
+  const name = condition.call.name.toLowerCase();
+  const test = known[name] ?? (() => false);
+  if (pairs.test(name)) return (subject) => test(subject, values[0] ?? '', values[1]);
+  return (subject) => values.some((value) => test(subject, value));
 }
 
 /** Converts a Traefik 1 rule such as `Host:a.test,b.test;PathPrefix:/x` to the syntax of later versions. */

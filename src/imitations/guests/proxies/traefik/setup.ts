@@ -1,19 +1,33 @@
 // Traefik's static configuration, which it reads at startup.
+
+import type { TraefikEntry } from '../../../../formats/proxies/traefik/faults';
+import { isSwitchedOff } from '../../../../formats/proxies/traefik/faults';
+import type { RuleSyntax } from '../../../../formats/proxies/traefik/rules';
+import { decodedInFile, traefikFlags, traefikVariables } from '../../../../formats/proxies/traefik/sources';
+import type { TraefikVersion } from '../../../../formats/proxies/traefik/table';
+import type { ProxyVersion } from '../../../../simulation/daemon/proxy-versions';
+import { traefikTableVersion } from '../../../../simulation/daemon/proxy-versions';
 import type { Process } from '../../../../simulation/unix';
-import { settingsFile, settingsPath } from './files';
-import type { Syntax } from './rule';
+import { mayHideSettings, settingsFile, settingsPath } from './files';
+import type { Refusal } from './refusals';
+import { refusalOf } from './refusals';
 import { normalizeTraefikName } from './rule';
+import type { Tag } from './version';
 import { releaseOf } from './version';
 
 /** Settings, keyed by lower-case name. */
 export type Options = ReadonlyMap<string, string>;
 
-/** Returns true if a setting or group with this name is present and isn't `false`. */
+/** Returns true if a setting or group with this name is present and isn't switched off. */
 export const hasTraefikOption = (options: Options, name: string): boolean =>
-  options.get(name) !== 'false' && [...options.keys()].some((key) => key === name || key.startsWith(`${name}.`));
+  !isSwitchedOff(options.get(name)) && [...options.keys()].some((key) => key === name || key.startsWith(`${name}.`));
 
 export const isTraefikOptionOn = (options: Options, name: string): boolean =>
   /^(?:1|t|true)$/i.test(options.get(name) ?? '');
+
+/** Returns true if the Docker provider reads the labels of the containers on Traefik's node. */
+export const readsContainers = (options: Options): boolean =>
+  hasTraefikOption(options, 'providers.docker') && !isTraefikOptionOn(options, 'providers.docker.swarmmode');
 
 export interface Setup {
   readonly options: Options;
@@ -27,66 +41,64 @@ export interface Setup {
    */
   readonly isKnown: boolean;
   readonly image: string;
+  readonly tag: Tag;
   /** The version as a number: 211 means 2.11. */
   readonly version: number;
+  readonly table: TraefikVersion;
+  /** What this version makes of the static settings. The error is complete. */
+  readonly refusal: Refusal;
   /** The rule syntax, or undefined if both are accepted. */
-  readonly syntax: Syntax | undefined;
+  readonly syntax: RuleSyntax | undefined;
   /** The port of each entry point, by name. */
   readonly entryPoints: ReadonlyMap<string, number>;
 }
 
-type Setting = readonly [name: string, value: string];
+const flagOfFirst = /^\s*--docker\b/;
 
-const bareFlag = /^--?[\w.[\]-]+$/;
-/** Traefik takes the flags below a name that the user chooses for switches, unless they hold a list. */
-const takenForSwitch = /^--?(?:entrypoints|certificatesresolvers)\.(?!.*\.(?:middlewares|trustedips|resolvers)$)/i;
-const switchValue = /^(?:true|false)$/i;
+function flagSettings({ argv }: Process): TraefikEntry[] {
+  if (!argv.some((word) => flagOfFirst.test(word))) return traefikFlags(argv).flatMap(withEntryPointParts);
 
-/**
- * Joins each flag with a value in the next word, as in `--configFile /traefik.yml`. A switch takes no such value.
- * Traefik 2 and 3 ignore all from the first word that belongs to no flag.
- */
-function joinedFlags(argv: readonly string[]): string[] {
-  const flags: string[] = [];
-  for (const word of argv) {
-    const last = flags.at(-1);
-    if (word.startsWith('-')) flags.push(word);
-    else if (last === undefined) continue;
-    else if (bareFlag.test(last) && !takenForSwitch.test(last) && !switchValue.test(word))
-      flags[flags.length - 1] = `${last}=${word}`;
-    else break;
-  }
-  return flags;
+  // Traefik 1 ignores spaces before a flag. A backslash at the end of a line in a stack file leaves such spaces.
+  return argv.flatMap((word) => traefikFlags([word.trimStart()])).flatMap(withEntryPointParts);
 }
 
-function flagSettings({ argv }: Process): Setting[] {
-  // Traefik 1 ignores spaces before a flag. A backslash at the end of a line in a stack file leaves such spaces.
-  const words = argv.some((word) => /^\s*--docker\b/.test(word))
-    ? argv.map((word) => word.trimStart())
-    : joinedFlags(argv);
-  return words.flatMap((word) => {
-    const [, name, value = 'true'] = /^--?([\w.[\]-]+)(?:=(.*))?$/s.exec(word) ?? [];
-    // Traefik 1 defines an entry point in one flag: `--entrypoints='Name:https Address::443 TLS'`.
-    const entryPoint = /^entrypoints$/i.test(name ?? '') && /\bname:(\S+)/i.exec(value)?.[1];
-    const parts = entryPoint ? value.split(/\s+/).map((part) => part.split(/:(.*)/s)) : [[name, value]];
-    return parts.flatMap(([key, one = 'true']) =>
-      key ? [[entryPoint ? `${name}.${entryPoint}.${key}` : key, one] as const] : [],
-    );
+/** Traefik 1 defines an entry point in one flag: `--entrypoints='Name:https Address::443 TLS'`. */
+function withEntryPointParts([name, value]: TraefikEntry): TraefikEntry[] {
+  const entryPoint = /^entrypoints$/i.test(name) && /\bname:(\S+)/i.exec(value)?.[1];
+  if (!entryPoint) return [[name, value]];
+
+  return value.split(/\s+/).flatMap((part): TraefikEntry[] => {
+    const [key, own = 'true'] = part.split(/:(.*)/s);
+    return key ? [[`${name}.${entryPoint}.${key}`, own]] : [];
   });
 }
 
-const variableSettings = ({ env }: Process): Setting[] =>
+const variablesOfFirst = ({ env }: Process): TraefikEntry[] =>
   [...env]
     .filter(([name]) => name.startsWith('TRAEFIK_'))
     .map(([name, value]) => [name.slice(8).toLowerCase().replaceAll('_', '.'), value]);
+
+/** Returns the settings that Traefik 2 or 3 decodes: those of the first source that has any. */
+function firstSource(
+  process: Process,
+  inFile: readonly TraefikEntry[] | undefined,
+  flags: readonly TraefikEntry[],
+  { release }: TraefikVersion,
+): { readonly entries: readonly TraefikEntry[]; readonly errorStart: string } {
+  if (inFile?.length) return { entries: decodedInFile('static', inFile, release), errorStart: '' };
+  if (flags.length > 0) return { entries: flags, errorStart: 'failed to decode configuration from flags: ' };
+
+  const errorStart = 'failed to decode configuration from environment variables: ';
+  return { entries: traefikVariables([...process.env], release), errorStart };
+}
 
 /** Returns true if Traefik has a static configuration file that the simulation can't read. */
 export const hasUnreadFile = ({ file, isRead }: Setup): boolean => file !== undefined && !isRead;
 
 /** Infers Traefik's version from its settings and the image tag. Returns undefined if neither reveals it. */
-function versionOf(options: Options, image: string): number | undefined {
-  const [major = 0, minor = 0] = releaseOf(image).version.split('.').map(Number);
-  const tagged = /(?:^|\/)traefik(?::v?\d|:latest|@|$)/.test(image) ? major * 100 + minor : 0;
+function versionOf(options: Options, tag: Tag): number | undefined {
+  const [major = 0, minor = 0] = releaseOf(tag).version.split('.').map(Number);
+  const tagged = tag === undefined ? 0 : major * 100 + minor;
   if (hasTraefikOption(options, 'docker')) return 107;
   if (hasTraefikOption(options, 'providers.swarm')) return major === 3 ? 300 + minor : 304;
   if (options.has('providers.docker.swarmmode')) return major === 2 ? 200 + minor : 211;
@@ -103,16 +115,20 @@ function placeOf(options: Options, page: 'api' | 'metrics.prometheus' | 'ping'):
     : undefined;
 }
 
-export function setupOf(process: Process, image: string): Setup {
+export function setupOf(process: Process, image: string, proxyVersion: ProxyVersion): Setup {
+  const tag = proxyVersion.version;
   const flags = flagSettings(process);
-  const file = settingsPath(process, flags.findLast(([name]) => /^configfile$/i.test(name))?.[1]);
+  const given = flags.findLast(([name]) => /^configfile$/i.test(name))?.[1];
+  const file = settingsPath(process, given);
   const inFile = settingsFile(process, file);
-  const sources = [inFile ?? [], flags, variableSettings(process)];
-  // Traefik 1 merges its sources. Later versions read only the first one that has any settings.
-  const isFirst = sources.flat().some(([name]) => /^docker(?:$|\.)/i.test(name));
-  const written = isFirst ? sources.flat() : (sources.find(({ length }) => length > 0) ?? []);
+  const table = traefikTableVersion(proxyVersion);
+  const { entries, errorStart } = firstSource(process, inFile, flags, table);
+  // Traefik 1 merges its sources.
+  const merged = [...(inFile ?? []), ...flags, ...variablesOfFirst(process)];
+  const isFirst = !table.isInTable && merged.some(([name]) => /^docker(?:$|\.)/i.test(name));
+  const written = isFirst || releaseOf(tag).version.startsWith('1.') ? merged : entries;
   const options = new Map(written.map(([name, value]) => [name.toLowerCase(), value]));
-  const version = versionOf(options, image);
+  const version = versionOf(options, tag);
   const isKnown = hasTraefikOption(options, 'providers') && version !== 107;
   const entryPoints = new Map<string, number>();
   for (const [name, value] of written) {
@@ -127,7 +143,49 @@ export function setupOf(process: Process, image: string): Setup {
   if (isNeeded && !entryPoints.has('traefik')) entryPoints.set('traefik', 8_080);
   const isOld = (version ?? 0) < 300 || options.get('core.defaultrulesyntax') === 'v2';
   const syntax = (version ?? 0) < 200 ? undefined : isOld ? 'v2' : 'v3';
-  return { image, options, file, isRead: inFile !== undefined, isKnown, version: version ?? 211, syntax, entryPoints };
+
+  const { explained: error, doubts } = refusalOf('static', entries, table);
+  // A file that the simulation can't read would replace the flags and variables.
+  const isSure = inFile !== undefined || (file === undefined && !mayHideSettings(process, given));
+  return {
+    image,
+    tag,
+    options,
+    file,
+    isRead: inFile !== undefined,
+    isKnown,
+    version: version ?? 211,
+    table,
+    refusal: { error: error && isSure ? errorStart + error : undefined, doubts },
+    syntax,
+    entryPoints,
+  };
+}
+
+const listenAddress = /^(.*):(\d+)(\/udp)?/i;
+const anyHost = /^(?:|0\.0\.0\.0|\[::\])$/;
+
+/** Returns the error of an entry point that can't listen. Traefik's own entry point on port 8080 counts too. */
+export function listenError({ options, entryPoints, isKnown }: Setup): string | undefined {
+  const taken: { readonly host: string; readonly port: string; readonly isShared: boolean }[] = [];
+
+  for (const [name, number] of isKnown ? entryPoints : []) {
+    const setting = `entrypoints.${name.toLowerCase()}`;
+    const address = options.get(`${setting}.address`) ?? `:${number}`;
+    const failure = `error while building entryPoint ${name}: building listener: error opening listener: listen tcp`;
+    if (/\d|^true$/.test(address) && !address.includes(':'))
+      return `${failure}: address ${address}: missing port in address`;
+
+    const [, host = '', digits = '0', protocol = ''] = listenAddress.exec(address) ?? [];
+    const own = { host, port: digits + protocol, isShared: isTraefikOptionOn(options, `${setting}.reuseport`) };
+    const overlaps = (other: typeof own) =>
+      other.port === own.port &&
+      !(other.isShared && own.isShared) &&
+      (other.host === host || anyHost.test(host) || anyHost.test(other.host));
+    if (digits !== '0' && taken.some(overlaps)) return `${failure} ${address}: bind: address already in use`;
+    taken.push(own);
+  }
+  return undefined;
 }
 
 /** Returns Traefik's internal routers and middlewares, as labels. */

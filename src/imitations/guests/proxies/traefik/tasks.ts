@@ -27,6 +27,8 @@ export interface Discovery {
   readonly usualNetwork: string;
   /** True to get the tasks that the next listing will have. */
   readonly isAhead: boolean;
+  /** The only task that counts, for the Docker provider, which sees each container by itself. */
+  readonly task?: string | undefined;
 }
 
 const serves = ({ Status, DesiredState }: StoredTask): boolean =>
@@ -121,6 +123,7 @@ export function hostsInSwarm(process: Process, store: Store, name: string, disco
     ? [...store.tasksOfService(service.ID).values()].filter(serves)
     : listedAt(time, process, store, service);
   return tasks
+    .filter(({ ID }) => ID === (discovery.task ?? ID))
     .flatMap(({ ID, NetworksAttachments = [] }) => {
       const hosts = choose(
         ID,

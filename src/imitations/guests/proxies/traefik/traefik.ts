@@ -5,6 +5,7 @@ import type { Neighbours } from '../../../../simulation/daemon/containers/networ
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { ProxyRoute, ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import { beginVisit, recordCall } from '../../../../simulation/daemon/proxy-routes';
+import type { ProxyVersion } from '../../../../simulation/daemon/proxy-versions';
 import { noteTroubles } from '../../../../simulation/network/troubles';
 import { timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
@@ -31,12 +32,8 @@ import { expandChains, labelPrefix, routerError, routesOf, withProviderSuffix } 
 import { isClientInRange } from './rule';
 import { backendAt, membersOf, noteService, passesHealthCheck } from './services';
 import type { Options, Setup } from './setup';
-import { hasTraefikOption, hasUnreadFile, isTraefikOptionOn, setupOf } from './setup';
+import { hasTraefikOption, hasUnreadFile, isTraefikOptionOn, listenError, setupOf } from './setup';
 import { apiRefusal, releaseOf, startLines } from './version';
-
-/** The valid fields of an entry point and of the Docker and Swarm providers, in Traefik 2 and 3. */
-const fields =
-  /^(?:address|allow\w+|asdefault|enablehttp3|forwardedheaders|http[23]?|observability|proxyprotocol|reuseport|transport|udp|constraints|defaultrule|endpoint|exposedbydefault|httpclienttimeout|network|password|refreshseconds|swarmmode\w*|tls|usebindportip|username|watch)$/;
 
 /** A response. `isPassed` is true if it came from a backend. */
 type Reply = HttpReply & { readonly isPassed?: boolean };
@@ -84,9 +81,10 @@ export class Traefik implements Server {
   constructor(
     private readonly process: Process,
     private readonly neighbours: Neighbours,
-    private readonly image = '',
+    image: string,
+    version: ProxyVersion,
   ) {
-    this.#setup = setupOf(process, image);
+    this.#setup = setupOf(process, image, version);
     this.#options = this.#setup.options;
     this.#middlewares = new Middlewares(process, this.#setup.version);
     const setting = `${labelPrefix(this.#setup)}.lbswarm=false`;
@@ -141,20 +139,8 @@ export class Traefik implements Server {
     const syntaxError = this.file && !this.#setup.isRead && syntaxErrorIn(this.process, this.file);
     if (syntaxError) return `command traefik error: ${syntaxError}\n`;
 
-    const addresses = new Set<string>();
-    for (const [name, value] of this.#has('providers') ? this.#options : []) {
-      const [, entryPoint, field] = /^(?:entrypoints\.([^.]+)|providers\.(?:docker|swarm))\.([^.]+)/.exec(name) ?? [];
-      if (field && !fields.test(field))
-        return `command traefik error: failed to decode configuration: field not found, node: ${field}\n`;
-      if (field !== 'address' || !/\d|^true$/.test(value)) continue;
-      const why = addresses.has(value)
-        ? ` ${value}: bind: address already in use`
-        : !value.includes(':') && `: address ${value}: missing port in address`;
-      if (why)
-        return `command traefik error: error while building entryPoint ${entryPoint}: building listener: error opening listener: listen tcp${why}\n`;
-      addresses.add(value);
-    }
-    return undefined;
+    const error = this.#setup.refusal.error ?? listenError(this.#setup);
+    return error && `command traefik error: ${error}\n`;
   }
 
   /** The line that Traefik logs when it asks a worker node for services. */
@@ -177,7 +163,7 @@ export class Traefik implements Server {
     const option = (name: string) => this.#options.get(`log.${name}`);
     const isWanted = /^(?:debug|info|trace)$/i.test(option('level') ?? '') && option('filepath') === undefined;
     const providers = ['file', 'docker', 'swarm'].filter((one) => this.#has(`providers.${one}`));
-    return isWanted ? startLines(this.image, providers, option('format') === 'json') : '';
+    return isWanted ? startLines(this.#setup.tag, providers, option('format') === 'json') : '';
   }
 
   /** The startup line about a missing folder of the file provider. */
@@ -189,7 +175,7 @@ export class Traefik implements Server {
 
   /** The startup lines that Traefik logs if the engine rejects its API version. */
   get refusalLines(): string {
-    const error = apiRefusal(this.image, this.neighbours.minApiVersion);
+    const error = apiRefusal(this.#setup.tag, this.neighbours.minApiVersion);
     if (!error || this.#options.has('log.filepath')) return '';
     const failed = 'Failed to retrieve information of the docker client and server host';
     const message = this.#setup.version < 300 ? `${failed}: ${error}` : failed;
@@ -336,7 +322,7 @@ export class Traefik implements Server {
     const { path } = parsePath(request.path);
     if (request.method !== 'GET') return goResponse(405, '');
     if (path === '/api/version') {
-      const { version: Version, codename: Codename } = releaseOf(this.image);
+      const { version: Version, codename: Codename } = releaseOf(this.#setup.tag);
       return json(200, { Version, Codename, startDate: timestamp(this.process.processes.get(1)?.started ?? 0) });
     }
     const routes = this.#routes('http');

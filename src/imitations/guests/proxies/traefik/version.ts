@@ -8,10 +8,13 @@ const releases = `1.7.34 maroilles 1.16, 2.0.7 montdor 1.13, 2.1.9 cantal 1.13, 
   2.11.24 mimolette 1.23, 3.0.4 beaufort 1.22, 3.1.7 comte 1.23, 3.2.5 munster 1.23, 3.3.7 saintnectaire 1.23, 3.4.0 chaource 1.23,
   3.5.6 chabichou 1.24, 3.6.24 ramequin 1.25, 3.7.9 langres 1.25`;
 
-/** Returns the release for an image tag. An unlisted release gets the codename of a build from source. */
-export function releaseOf(image: string) {
+/** The numbers of a Traefik's version, such as `3.6`. It is `latest` or undefined if they aren't known. */
+export type Tag = string | undefined;
+
+/** Returns the release for a tag. An unlisted release gets the codename of a build from source. */
+export function releaseOf(given: Tag) {
   // In the image catalogue, `traefik:latest` is 3.4.
-  const tag = (/\btraefik:v?(\d[\d.]*)/.exec(image)?.[1] ?? '3').replace(/^3$/, '3.4');
+  const tag = (given ?? 'latest').replace(/^(?:3|latest)$/, '3.4');
   const all = releases.split(',').map((one) => one.trim().split(' '));
   const [newest = tag, codename = 'cheddar', go = '1.24'] =
     all.findLast(([version]) => version!.startsWith(`${tag.split('.', 2).join('.')}.`)) ?? [];
@@ -22,29 +25,24 @@ export function releaseOf(image: string) {
  * Returns the engine's error if it rejects API version 1.24, which Traefik uses before 2.11.31 and 3.6.1. A short tag
  * means its newest release.
  */
-export function apiRefusal(image: string, minApiVersion: string): string | undefined {
-  const [, major, minor = 99, patch = 99] = /\btraefik:v?(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(image) ?? [];
+export function apiRefusal(tag: Tag, minApiVersion: string): string | undefined {
+  const [major, minor = 99, patch = 99] = tag?.split('.') ?? [];
   const release = Number(major) * 10_000 + Number(minor) * 100 + Number(patch);
   return release < (major === '3' ? 30_601 : 21_131) && Number(minApiVersion.split('.')[1]) > 24
     ? `Error response from daemon: client version 1.24 is too old. Minimum supported API version is ${minApiVersion}, please upgrade your client to a newer version`
     : undefined;
 }
 
-export const isReleaseFrom = (first: string, image: string): boolean =>
-  compareNatural(releaseOf(image).version, first) >= 0;
+export const isReleaseFrom = (first: string, tag: Tag): boolean => compareNatural(releaseOf(tag).version, first) >= 0;
 
 /** Returns true from release 3.2.2 on, which skips a service that has both `traefik.docker.*` and `traefik.swarm.*`. */
-export const refusesMixedLabels = (image: string): boolean => isReleaseFrom('3.2.2', image);
+export const refusesMixedLabels = (tag: Tag): boolean => isReleaseFrom('3.2.2', tag);
 
 /** Returns the program for `traefik version`, or undefined for other commands. */
-export function traefikVersion(
-  { created, behaviour }: ImageDefinition,
-  image: string,
-  argv: readonly string[],
-): Program | undefined {
-  if (behaviour.site !== 'traefik' || !/(?:^|\/)traefik version$/.test(argv.join(' '))) return undefined;
+export function traefikVersion({ created }: ImageDefinition, tag: Tag, argv: readonly string[]): Program | undefined {
+  if (!/(?:^|\/)traefik version$/.test(argv.join(' '))) return undefined;
   return ({ machine, stdout }) => {
-    const { version, codename, go } = releaseOf(image);
+    const { version, codename, go } = releaseOf(tag);
     stdout(
       `Version:      ${version}\nCodename:     ${codename}\nGo version:   go${go}\nBuilt:        ${created}\nOS/Arch:      linux/${machine?.architecture ?? 'amd64'}\n`,
     );
@@ -59,8 +57,8 @@ const providerTypes: Readonly<Record<string, string>> = {
 };
 
 /** Returns the startup messages of Traefik 2 or 3, as a template for the server's log. */
-export function startLines(image: string, providers: readonly string[], isJson: boolean): string {
-  const { version } = releaseOf(image);
+export function startLines(tag: Tag, providers: readonly string[], isJson: boolean): string {
+  const { version } = releaseOf(tag);
   const time = '{{time %Y-%m-%dT%H:%M:%SZ}}';
   const isSecond = version.startsWith('2.');
   const line = (text: string): string => {

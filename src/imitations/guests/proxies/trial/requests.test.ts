@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { settingList } from './known-settings';
+import { settingList } from '../../../../formats/proxies/known-settings';
 import { examplesOf } from './requests';
 
 it.each([

@@ -105,7 +105,7 @@ describe('Traefik', () => {
       ...routed({ web: ['R.middlewares=safe@file'] }),
     });
 
-    expect(proxy.tryAll()).toEqual({ web: 'forward s_web/ 200, unknown /rules, unknown safe@file' });
+    expect(proxy.tryAll()).toEqual({ web: 'forward s_web/ 200, unknown safe@file' });
   });
 
   it('has routes behind a socket proxy on a manager, and none behind one on a worker', async () => {

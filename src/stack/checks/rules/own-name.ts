@@ -1,0 +1,76 @@
+import { say } from '../diagnostic';
+import type { StackNames } from '../discovery/names';
+import type { ServiceText } from '../discovery/texts';
+import { serviceTexts } from '../discovery/texts';
+import { entryBefore } from '../edits';
+import type { Report } from '../report';
+import { fix } from '../report';
+import type { StackView } from '../stack-view';
+import { gatingHealthTest } from './health';
+
+/** Matches the settings whose host a server looks up before it answers: where it listens, and who forms its quorum. */
+const startSetting =
+  /voters|quorum|zoo_servers|initial[-_]cluster$|(?<!advertised[-_.])listen|(?:^|[-_.])bind|nodename|network[._]host|rpc_address/i;
+/** A client of Kafka asks any address for the advertised one, and then goes there. */
+const advertisedSetting = /advertised[-_.]listeners|advertise-kafka-addr/i;
+const kafkaClient = /\bkafka-[\w-]+|\bk(?:afka)?cat\b|\brpk\b/;
+/** Matches a host before a port, or after `@` or `//`. */
+const hostInAddress = /(?<![\w.-])[a-z][\w.-]*(?=:\d)|(?<=@|\/\/)[a-z][\w.-]*(?![\w.@:-])/gi;
+const hostSetting = /(?:host|addr|address|ip|bind)$/i;
+const flagWithValue = /--?([\w.-]+)[= ](?!-)(\S+)/g;
+
+/** Returns a text's settings, each with the offset of its value. A flag's name may be in the word before. */
+function settingsIn({ place, key, text, before }: ServiceText): (readonly [name: string, value: string, at: number])[] {
+  if (place === 'environment') return [[key, text, 0]];
+
+  const last = /(?:^| )(--?[\w.-]+ )$/.exec(before.slice(-100))?.[1] ?? '';
+  return [...(last + text).matchAll(flagWithValue)].map(({ 0: whole, 1: name = '', 2: value = '', index }) => [
+    name,
+    value,
+    index + whole.length - value.length - last.length,
+  ]);
+}
+
+/** Returns the hosts in a text that a server needs before it can pass the health check `test`. */
+function neededHosts(text: ServiceText, test: string): { readonly host: string; readonly offset: number }[] {
+  return settingsIn(text).flatMap(([name, value, at]) => {
+    if (!startSetting.test(name) && !(advertisedSetting.test(name) && kafkaClient.test(test))) return [];
+
+    const hosts = value.matchAll(hostSetting.test(name) ? /[\w.-]+/g : hostInAddress);
+    return [...hosts].map(({ 0: host, index }) => ({ host, offset: text.offset + at + index }));
+  });
+}
+
+/**
+ * Reports a server that needs its service's name in order to become healthy. That name resolves only once a task is
+ * healthy (DISC-53), whereas a container's own hostname resolves at once.
+ */
+export function checkOwnNames(view: StackView, report: Report, names: StackNames): void {
+  for (const [name, service] of view.services) {
+    const test = gatingHealthTest(service);
+    if (!test) continue;
+
+    const early = [service.hostname, ...(service.extra_hosts ?? [])].map((entry) => entry?.split(/[:=]/)[0]);
+    const isLate = (host: string) =>
+      !early.includes(host) && names.find(host).some((owner) => owner.service === name && owner.kind !== 'hostname');
+    const texts = [...serviceTexts(view, name, 'environment'), ...serviceTexts(view, name, 'command')];
+    const [first] = texts.flatMap((text) =>
+      neededHosts(text, test).flatMap((found) => (isLate(found.host) ? { ...found, path: text.path } : [])),
+    );
+    // A template may give the task this very hostname.
+    if (!first || service.hostname?.includes('{{')) continue;
+
+    const { host, offset, path } = first;
+    const message = say(
+      '"{0}" needs the name "{1}" to pass its health check, but that name resolves only after the task is healthy. Set "hostname: {1}".',
+      name,
+      host,
+    );
+    const place = path.slice(0, 3);
+    const setHostname = fix(view, place, say('Set "hostname: {0}"', host), (file) =>
+      entryBefore(file, place, `hostname: ${host}`),
+    );
+    const fixes = service.hostname === undefined ? [setHostname] : [];
+    report.add(view, path, 'warning', 'own-name-too-late', message, { part: { offset, length: host.length }, fixes });
+  }
+}

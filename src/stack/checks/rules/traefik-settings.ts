@@ -1,0 +1,167 @@
+// Checks Traefik's labels, flags, variables and rules against the table of its settings.
+import type { SettingFault } from '../../../formats/proxies/traefik/faults';
+import { traefikFaults } from '../../../formats/proxies/traefik/faults';
+import type { ListedEntry } from '../../../formats/proxies/traefik/sources';
+import {
+  traefikFlags,
+  traefikLabelPrefix,
+  traefikLabels,
+  traefikVariablePrefix,
+  traefikVariables,
+} from '../../../formats/proxies/traefik/sources';
+import { traefikSettings } from '../../../formats/proxies/traefik/table';
+import { closestSpelling } from '../../../formats/spelling';
+import { unsetText } from '../../compose/interpolate';
+import type { Pair } from '../../proxies/pairs';
+import { changeWord, keyRangeOf, labelSetsOf, pairsAt } from '../../proxies/pairs';
+import { settingMessage } from '../../proxies/traefik-messages';
+import type { TraefikSetup } from '../../proxies/traefik-setup';
+import { readersOf } from '../../proxies/traefik-setup';
+import type { Severity } from '../diagnostic';
+import { say } from '../diagnostic';
+import type { Report } from '../report';
+import type { StackView } from '../stack-view';
+import { checkTraefikRules } from './traefik-rules';
+
+export function checkTraefikSettings(view: StackView, report: Report, setups: readonly TraefikSetup[]): void {
+  for (const setup of setups)
+    if (setup.traefik.stack === view && !setup.isFirstVersion) checkStatic(view, report, setup);
+
+  for (const [name, service] of view.services) {
+    if (!service.labels && !service.deploy?.labels) continue;
+
+    const readers = readersOf(view, service, setups);
+    for (const labels of labelSetsOf(view, name)) {
+      if (labels.some(({ key, value }) => key === 'traefik.enable' && /^false$/i.test(value))) continue;
+
+      checkLabels(report, labels, readers.setups, readers.isNear);
+      checkIgnoredLabels(report, labels);
+      checkTraefikRules(report, labels, readers);
+    }
+  }
+}
+
+/** Matches a text that a variable or another tool's template will still change. */
+const unfinished = new RegExp(`${unsetText}|\\$|\\{\\{`);
+
+type Found = SettingFault & { readonly entry: ListedEntry };
+
+function isAboutFinishedText({ kind, entry: [key, value] }: Found): boolean {
+  if (kind === 'value') return !unfinished.test(value);
+  return !unfinished.test(key.replaceAll(unsetText, ''));
+}
+
+/** Spells a name as the file spells the wrong one: in lower case, in upper case, or like the reference. */
+function spelledLike(written: string, name: string): string {
+  if (written === written.toLowerCase()) return name.toLowerCase();
+  return written === written.toUpperCase() ? name.toUpperCase() : name;
+}
+
+/** `prefix` is the text in front of the entry's key, such as `traefik.`. */
+function reportFault(
+  report: Report,
+  pair: Pair,
+  prefix: string,
+  fault: SettingFault,
+  severity: Severity,
+  release: string | undefined,
+): void {
+  const part = { offset: prefix.length + fault.part.offset, length: fault.part.text.length };
+  const written = pair.key.slice(part.offset, part.offset + part.length);
+  const nearest = fault.kind === 'name' && fault.nearest ? spelledLike(written, fault.nearest) : undefined;
+
+  const range = keyRangeOf(pair, part);
+  const fixes = nearest ? changeWord(pair, range, written, nearest) : [];
+  const message = settingMessage({ ...fault, part: { ...fault.part, text: written } }, release, nearest);
+  report.add(pair.view, pair.path, severity, 'traefik-setting', message, { range, fixes });
+}
+
+/** Reports the labels that every Traefik which may read them refuses. */
+function checkLabels(report: Report, labels: readonly Pair[], setups: readonly TraefikSetup[], isNear: boolean): void {
+  const entries = labels.map(({ key, value }) => [key, value] as const);
+  const faultsIn = (release: string | undefined) =>
+    traefikFaults('labels', traefikLabels(entries, release), release).filter(isAboutFinishedText);
+
+  const release = setups[0]?.release;
+  for (const fault of faultsIn(release)) {
+    const [, , index] = fault.entry;
+    const pair = labels[index];
+    const isRefusedIn = (other: string | undefined) => faultsIn(other).some(({ entry }) => entry[2] === index);
+    if (!pair || !setups.slice(1).every((setup) => isRefusedIn(setup.release))) continue;
+
+    const isSure = setups.every(({ isInTable }) => isInTable) && (isNear || isRefusedIn(undefined));
+    reportFault(report, pair, traefikLabelPrefix, fault, isSure ? 'error' : 'warning', release);
+  }
+}
+
+/** Reports a slip in a label's first two words, for which Traefik skips the label without an error. */
+function checkIgnoredLabels(report: Report, labels: readonly Pair[]): void {
+  for (const pair of labels) {
+    const words = pair.key.split('.');
+    const [first = '', second = ''] = words;
+    if (second === '' || traefikLabels([[pair.key, '']], undefined).length > 0) continue;
+
+    const isOfTraefik = first === 'traefik';
+    // A prefix such as `traefik2` or `xtraefik` is no slip.
+    if (!isOfTraefik && first.includes('traefik')) continue;
+
+    const word = isOfTraefik ? second : first;
+    const nearest = closestSpelling(word, isOfTraefik ? traefikSettings.labels.fields.keys() : ['traefik'], 2);
+    if (!nearest) continue;
+
+    const meant = traefikLabels([[words.with(Number(isOfTraefik), nearest).join('.'), pair.value]], undefined);
+    if (meant.length === 0 || traefikFaults('labels', meant, undefined).length > 0) continue;
+
+    const range = keyRangeOf(pair, { offset: isOfTraefik ? traefikLabelPrefix.length : 0, length: word.length });
+    const message = say(
+      'Traefik ignores this label, because it doesn’t know "{0}". Did you mean "{1}"?',
+      word,
+      nearest,
+    );
+    const fixes = changeWord(pair, range, word, nearest);
+    report.add(pair.view, pair.path, 'warning', 'traefik-setting', message, { range, fixes });
+  }
+}
+
+function checkStatic(view: StackView, report: Report, setup: TraefikSetup): void {
+  const { traefik, release, isInTable, source } = setup;
+  const { entrypoint, command = [] } = traefik.service;
+  const severityIn = (own: TraefikSetup['source']) =>
+    isInTable && source === own && !entrypoint ? 'error' : 'warning';
+
+  // The flags of another program, such as a shell, aren't Traefik's.
+  const [program = ''] = entrypoint?.slice(-1) ?? command;
+  const startsTraefik = entrypoint ? /traefik$|entrypoint\.sh$/.test(program) : /^-|traefik$/.test(program);
+  const flags = startsTraefik ? traefikFlags(command) : [];
+  for (const fault of traefikFaults('static', flags, release).filter(isAboutFinishedText)) {
+    const pair = pairOfFlag(view, traefik.name, fault.entry);
+    reportFault(report, pair, '', fault, severityIn('flags'), release);
+  }
+
+  const pairs = flags.length > 0 ? [] : pairsAt(view, ['services', traefik.name, 'environment']);
+  const variables = traefikVariables(
+    pairs.map(({ key, value }) => [key, value]),
+    release,
+  );
+  for (const fault of traefikFaults('static', variables, release).filter(isAboutFinishedText)) {
+    const pair = pairs[fault.entry[2]];
+    // A variable without a value gets the value of the deploying shell.
+    if (pair?.value) reportFault(report, pair, traefikVariablePrefix, fault, severityIn('variables'), release);
+  }
+}
+
+/** Finds a flag in a command, which is a list or one text. */
+function pairOfFlag(stack: StackView, service: string, [key, value]: ListedEntry): Pair {
+  const command = ['services', service, 'command'];
+  const flag = new RegExp(`(?<=(?:^|[\\s"'])--?)${key.replace(/\W/g, '\\$&')}(?![\\w.])`);
+
+  for (const view of stack.layers.toReversed()) {
+    const written = view.at(command);
+    const paths = Array.isArray(written) ? written.map((_, index) => [...command, index]) : [command];
+    for (const path of paths) {
+      const keyOffset = String(view.at(path)).search(flag);
+      if (keyOffset >= 0) return { view, path, key, value, keyOffset };
+    }
+  }
+  return { view: stack, path: command, key, value, keyOffset: undefined };
+}

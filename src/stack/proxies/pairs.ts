@@ -1,0 +1,80 @@
+// The labels and variables of a service, with the places of their keys and values.
+import type { Fix, TextRange } from '../checks/diagnostic';
+import { say } from '../checks/diagnostic';
+import type { StackView } from '../checks/stack-view';
+import { goText } from '../yaml/scalars';
+import type { Path } from '../yaml/values';
+import { isList, isMap } from '../yaml/values';
+
+/** A `key=value` in a list, an entry of a mapping, or a flag. */
+export interface Pair {
+  /** The view of the one file that has the pair. */
+  readonly view: StackView;
+  readonly path: Path;
+  readonly key: string;
+  readonly value: string;
+  /** The offset of the key in the text at `path`. It is undefined for the key of a mapping. */
+  readonly keyOffset: number | undefined;
+}
+
+export interface TextPart {
+  readonly offset: number;
+  readonly length: number;
+}
+
+/** Returns the pairs at a path. A later file replaces the pair of an earlier one. */
+export function pairsAt(stack: StackView, path: Path): Pair[] {
+  const pairs = stack.layers.flatMap((view): Pair[] => {
+    const content = view.at(path) ?? null;
+    if (isMap(content)) {
+      return Object.entries(content).map(([key, item]) => {
+        const value = item === null ? '' : goText(item);
+        return { view, path: [...path, key], key, value, keyOffset: undefined };
+      });
+    }
+
+    return (isList(content) ? content : []).map((item, index) => {
+      const [key = '', value = ''] = goText(item).split(/=(.*)/s);
+      return { view, path: [...path, index], key, value, keyOffset: 0 };
+    });
+  });
+  return [...new Map(pairs.map((pair) => [pair.key, pair])).values()];
+}
+
+/** Returns a service's own labels, and then those of its containers. */
+export const labelSetsOf = (view: StackView, service: string): readonly [ofService: Pair[], ofContainers: Pair[]] => [
+  pairsAt(view, ['services', service, 'deploy', 'labels']),
+  pairsAt(view, ['services', service, 'labels']),
+];
+
+export const valueOffsetOf = ({ key, keyOffset }: Pair): number =>
+  keyOffset === undefined ? 0 : keyOffset + key.length + 1;
+
+/** Finds a part of a text in the file, even if the text has variables. Returns the whole range if the part isn't there. */
+function rangeOfPart({ view, path }: Pair, text: string, { offset, length }: TextPart): TextRange {
+  const { document } = view.sourceOf(path);
+  return document.locatePart(path, text, offset, length);
+}
+
+export function keyRangeOf(pair: Pair, part: TextPart): TextRange {
+  const { view, path, key, keyOffset } = pair;
+  if (keyOffset !== undefined)
+    return rangeOfPart(pair, String(view.at(path)), { ...part, offset: keyOffset + part.offset });
+
+  const whole = view.keyRange(path);
+  const at = view.sourceOf(path).document.text.slice(whole.start, whole.end).indexOf(key);
+  const start = whole.start + at + part.offset;
+  return at < 0 ? whole : { start, end: start + part.length };
+}
+
+export function valueRangeOf(pair: Pair, part: TextPart): TextRange {
+  const text = pair.view.at(pair.path);
+  if (typeof text !== 'string') return pair.view.rangeOf(pair.path);
+  return rangeOfPart(pair, text, { ...part, offset: valueOffsetOf(pair) + part.offset });
+}
+
+/** Returns a quick fix that replaces a word, or none if the file spells that word differently. */
+export function changeWord({ view, path }: Pair, range: TextRange, word: string, text: string): Fix[] {
+  const written = view.sourceOf(path).document.text.slice(range.start, range.end);
+  return written === word ? [{ title: say('Change to "{0}"', text), edits: [{ ...range, text }] }] : [];
+}

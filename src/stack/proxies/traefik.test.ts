@@ -1,0 +1,172 @@
+import { describe, expect, it } from 'vitest';
+import { checkStacks } from '../checks';
+import { english } from '../checks/diagnostic';
+import { StackView } from '../checks/stack-view';
+import { loadStack } from '../compose/load';
+import { completeTraefikLabel, hoverTraefikLabel, traefikDefinitions } from '../language/traefik-labels';
+import type { ProjectDisk } from '../project/disk';
+import { readRoutesTexts, traefikProjectOf, traefikSetupsFor } from './traefik-names';
+
+const load = (name: string, text: string) =>
+  loadStack({ files: [{ name, text }], folder: '/repo', env: { DOMAIN: 'shop.test' }, keepUnset: true });
+
+const edge = 'networks: {edge: {external: true}, back: {}}\n';
+const proxy = (tag: string, flags = '', more = '') => `${edge}services:
+  traefik:
+    image: traefik:${tag}
+    command: [--entrypoints.web.address=:80, --certificatesresolvers.le.acme.email=a, ${flags}]
+    networks: [edge]
+    deploy: {labels: [traefik.http.middlewares.zip.compress=true]}
+    ${more}
+`;
+const shop = (...labels: string[]) => `${edge}services:
+  shop:
+    image: nginx
+    networks: [back, edge]
+    deploy:
+      labels:
+${labels.map((label) => `        ${label}\n`).join('')}`;
+
+function findings(text: string, beside?: string) {
+  const others = beside ? [{ stack: load('proxy.yml', beside), name: 'proxy', isNeighbour: true }] : [];
+  const found = checkStacks([{ stack: load('shop.yml', text), name: 'shop' }, ...others]);
+  return found.filter(({ code }) => code.startsWith('traefik-'));
+}
+
+const severities = (text: string, beside?: string) => findings(text, beside).map(({ severity }) => severity);
+
+function fixed(text: string, beside?: string): string {
+  const { start = 0, end = 0, text: added = '' } = findings(text, beside)[0]?.fixes[0]?.edits[0] ?? {};
+  return text.slice(0, start) + added + text.slice(end);
+}
+
+describe('check', () => {
+  it('judges a label by the version of the Traefik in another stack', () => {
+    const text = shop('- traefik.http.routers.shop.observability.metrics=false');
+
+    expect(severities(text)).toEqual([]);
+    expect(severities(text, proxy('v3.3'))).toEqual([]);
+    expect(findings(text, proxy('v3.2')).map(({ message }) => english(message))).toEqual([
+      'Traefik 3.2.5 has no setting "observability" here. It came with version 3.3.0.',
+    ]);
+  });
+
+  it('only warns of a name that a newer Traefik may have', () => {
+    const text = shop('- traefik.http.routers.shop.novelty=1');
+    const tags = ['v3.6', 'latest', 'v3.99', '$TAG'];
+
+    expect(severities(text)).toEqual(['error']);
+    expect(tags.flatMap((tag) => severities(text, proxy(tag)))).toEqual(['error', 'warning', 'warning', 'warning']);
+  });
+
+  it.each([
+    ['- traefik.http.routers.$DOMAIN_ID.entrypoint=$POINT', 'entrypoint=', 'entrypoints='],
+    ['"traefik.http.services.a.loadBalancer.passHostHeaders": "true"', 'Headers', 'Header'],
+    ['- treafik.enable=true', 'treafik', 'traefik'],
+    ['- traefik.http.routers.a.rule=Hosts(`a`)', 'Hosts', 'Host'],
+    ['- traefik.http.routers.a.rule=Host(`$DOMAIN`, `b`)', '`, `', '`) || Host(`'],
+    ['traefik.http.routers.a.rule: HostHeader(`a`)', 'HostHeader', 'Host'],
+  ])('the quick fix repairs %s', (label, wrong, right) => {
+    const text = fixed(shop(label), proxy('v3.6'));
+
+    expect(text).toBe(shop(label.replace(wrong, right)));
+    expect(severities(text, proxy('v3.6'))).toEqual([]);
+  });
+
+  it('takes the syntax of a rule from the router, or else from the static settings', () => {
+    const rule = '- traefik.http.routers.a.rule=Host(`a`, `b`)';
+
+    expect(severities(shop(rule))).toEqual([]);
+    expect(severities(shop(rule), proxy('v3.6'))).toEqual(['error']);
+    expect(severities(shop(rule), proxy('v3.6', '--core.defaultRuleSyntax=v2'))).toEqual([]);
+    expect(severities(shop(rule, '- traefik.http.routers.a.rulesyntax=v2'), proxy('v3.6'))).toEqual([]);
+    expect(severities(shop(rule), proxy('v3.6', '', 'volumes: ["/srv:/etc/traefik"]'))).toEqual(['warning']);
+  });
+
+  it('leaves alone what a variable without a value decides, and a disabled service', () => {
+    const labels = ['rule=$RULE', 'priority=$RANK', 'tls.$KEY=1'].map((label) => `- traefik.http.routers.a.${label}`);
+
+    expect(severities(shop(...labels, '- traefik.http.routers.b.rule=Path(`$WAY`)'))).toEqual([]);
+    expect(severities(shop('- traefik.enable=false', '- traefik.http.router.a=1'))).toEqual([]);
+  });
+
+  it('repairs a flag or variable, which is no error if a file may replace it', () => {
+    const variable = 'services: {t: {image: "traefik:v3.6", environment: {TRAEFIK_LOG_LEVL: INFO, TRAEFIK_HOST: a}}}';
+
+    expect(fixed(proxy('v3.6', '--log.levl=INFO'))).toBe(proxy('v3.6', '--log.level=INFO'));
+    expect(fixed(variable)).toBe(variable.replace('LEVL', 'LEVEL'));
+    expect(severities(proxy('v3.6', '--log.levl=INFO', 'volumes: ["/srv:/etc/traefik"]'))).toEqual(['warning']);
+    expect(severities(proxy('1.7', '--docker.swarmmode'))).toEqual([]);
+  });
+});
+
+describe('the editor', () => {
+  const routes = 'http:\n  middlewares:\n    auth:\n      basicAuth: {users: [a]}\n';
+  const disk: ProjectDisk = {
+    list: async () => [{ name: 'a.yml', kind: 'file' }],
+    stat: async (path) => ({ kind: path === '/repo/dynamic' ? 'folder' : 'file', size: 1 }),
+    read: async () => new TextEncoder().encode(routes),
+    realPath: async (path) => path,
+  };
+
+  /** `|` marks the cursor. */
+  async function at(label: string, tag = 'v3.6') {
+    const marked = shop(...(label.startsWith('-') ? ['- traefik.http.routers.front.tls=true'] : []), label);
+    const text = marked.replace('|', '');
+    const view = new StackView(load('shop.yml', text), 'shop');
+    const beside = proxy(tag, '--providers.file.directory=/rules', 'volumes: ["./dynamic:/rules"]');
+    const other = new StackView(load('proxy.yml', beside), 'proxy');
+    const setups = traefikSetupsFor(view, [other], new Map());
+    const project = traefikProjectOf([view, other], setups, await readRoutesTexts(setups, disk));
+    return [text, marked.indexOf('|'), view, project] as const;
+  }
+  const offers = async (label: string, tag?: string) =>
+    completeTraefikLabel(...(await at(label, tag))).map((proposal) => proposal.insert ?? proposal.label);
+
+  it.each([
+    ['- tra|', ['traefik.']],
+    ['- traefik.http.|', ['middlewares.', 'routers.', 'services.']],
+    ['- traefik.http.routers.|', ['front.', 'shop.']],
+    ['- traefik.http.middlewares.a.stripprefix.|', ['forceslash=', 'prefixes=']],
+    ['traefik.swarm.|', ['lbswarm: ', 'network: ']],
+    ['- traefik.http.routers.a.middlewares=zip,|', ['zip', 'auth@file']],
+    ['- "traefik.http.routers.a.entrypoints=|"', ['web']],
+    ['traefik.http.routers.a.tls.certresolver: l|', ['le']],
+    ['- traefik.swarm.network=|', ['edge', 'shop_back']],
+    ['- com.example.|', []],
+  ])('completes %s', async (label, expected) => {
+    expect(await offers(label)).toEqual(expected);
+  });
+
+  it('offers only the keys of the project’s version', async () => {
+    expect(await offers('- traefik.http.routers.a.|', 'v3.6')).toContain('rulesyntax=');
+    expect(await offers('- traefik.http.routers.a.|', 'v2.11')).not.toContain('rulesyntax=');
+  });
+
+  it('explains a key, and not its value', async () => {
+    const lines = async (label: string) => {
+      const [text, offset] = await at(label);
+      return hoverTraefikLabel(text, offset)?.lines.map(english);
+    };
+
+    expect(await lines('- traefik.http.middlewares.a.ratelimit.per|iod=1s')).toEqual([
+      'Limits the number of requests of each client in a period.',
+      'The value of "period" is a time such as 10s.',
+      'It came with Traefik 2.2.0.',
+    ]);
+    expect(await lines('- traefik.enable=tr|ue')).toBeUndefined();
+  });
+
+  it.each([
+    ['z|ip,auth@file', ['proxy.yml zip']],
+    ['zip,au|th@file', ['/repo/dynamic/a.yml auth']],
+    ['au|th', []],
+  ])('finds the definition of %s', async (names, expected) => {
+    const found = traefikDefinitions(...(await at(`- traefik.http.routers.a.middlewares=${names}`)));
+    const places = found.map(({ file, locate }) => {
+      const { text, range } = locate();
+      return `${file} ${text.slice(range.start, range.end)}`;
+    });
+    expect(places).toEqual(expected);
+  });
+});
