@@ -567,3 +567,10 @@ export function profileFor(version: string): ProfileName {
   const major = Number.parseInt(version, 10);
   return profileNames.find((name) => !(major < profiles[name].since)) ?? defaultProfile;
 }
+
+const strictReleases = /^29\.[0-2](?!\d)/;
+
+/** Returns the oldest API version that a release accepts by default. Docker 29.3 lowered it again. */
+export function minApiVersionOf(version: string): string {
+  return strictReleases.test(version) ? '1.44' : profiles[profileFor(version)].minApiVersion;
+}

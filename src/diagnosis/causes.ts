@@ -182,7 +182,8 @@ export const traceCauses = {
     page: pages.balancers,
     explain: ({ port }) =>
       say('The engine accepts IPv6 connections on port {0}, but the routing mesh carries only IPv4.', port),
-    fix: () => say('Connect to an IPv4 address such as 127.0.0.1, or publish the port with mode: host.'),
+    fix: () =>
+      say('Connect to an IPv4 address such as 127.0.0.1, publish the port with mode: host, or upgrade to Docker 29.9.'),
   },
   'subnet-hides-address': {
     doctor: ['subnet-overlap'],
@@ -514,7 +515,7 @@ const observed = {
   'mesh-failed': entry(
     (nodes: string) => say('The routing mesh fails on {0}.', nodes),
     say(
-      'There are three likely causes: a firewall removed the iptables chain DOCKER-INGRESS, your LAN overlaps the ingress subnet, or net.ipv4.ip_forward is off in the network namespace ingress_sbox.',
+      'There are three likely causes: a firewall removed Docker’s rules for published ports, your LAN overlaps the ingress subnet, or net.ipv4.ip_forward is off in the network namespace ingress_sbox.',
     ),
   ),
   'probe-leftovers': entry(

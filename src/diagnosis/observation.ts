@@ -10,6 +10,8 @@ export interface Observation {
   readonly now: number;
   /** The `Swarm` field of the queried engine's `/info`. */
   readonly self?: SwarmInfo | undefined;
+  /** The oldest API version that the queried engine accepts. */
+  readonly minApiVersion?: string | undefined;
   /** The root certificate, in PEM. */
   readonly trustRoot?: string | undefined;
   readonly nodes?: readonly Node[] | undefined;

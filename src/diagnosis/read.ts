@@ -79,7 +79,9 @@ export async function readObservation(
 
   const [version, info, cluster, nodes, services, listed] = await Promise.all([
     // `/version` goes first: without a quorum the other requests can hang, and over SSH they would block it.
-    withTimeout(listTimeout, get('/version'), signal).catch(() => undefined),
+    withTimeout(listTimeout, get<{ readonly MinAPIVersion?: unknown } | null>('/version'), signal).catch(
+      () => undefined,
+    ),
     attempt('docker info', get<SystemInfo>('/info')),
     attempt('docker swarm ca', get<Swarm>('/swarm')),
     attempt('docker node ls', get<Node[]>('/nodes')),
@@ -116,6 +118,7 @@ export async function readObservation(
   const read: Observation = {
     now,
     started,
+    minApiVersion: typeof version?.MinAPIVersion === 'string' ? version.MinAPIVersion : undefined,
     self,
     trustRoot,
     nodes,

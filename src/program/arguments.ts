@@ -1,25 +1,36 @@
 import { statSync } from 'node:fs';
 import type { ProfileName } from '../api';
-import { profileFor } from '../api';
+import { profileFor, profiles } from '../api';
 import { parseDuration } from '../formats/duration';
-import { UsageError } from './usage';
+import { printError, UsageError } from './usage';
 
 const dockerVersion = /^v?(\d+(?:\.\d+)*)$/;
 
-/** Returns the engine that `--engine` or its former name selects. Throws UsageError. */
-export function engineOf({
-  engine,
-  profile,
-}: {
+interface EngineValues {
   readonly engine?: string;
   readonly profile?: ProfileName;
-}): ProfileName | undefined {
+}
+
+/** Returns the version of Docker that `--engine` or its former name gives. Throws UsageError. */
+export function engineVersionOf({ engine, profile }: EngineValues): string | undefined {
   if (engine === undefined) return profile;
   if (profile !== undefined) throw new UsageError('give either --engine or its former name, --profile');
 
   const version = dockerVersion.exec(engine)?.[1];
   if (!version) throw new UsageError(`--engine must be a version of Docker such as 29, not '${engine}'`);
-  return profileFor(version);
+  return version;
+}
+
+/** Returns the profile for `--engine`, and says so if that imitates another release. Throws UsageError. */
+export function engineOf(values: EngineValues): ProfileName | undefined {
+  const version = engineVersionOf(values);
+  if (version === undefined) return undefined;
+
+  const profile = profileFor(version);
+  const [simulated] = profiles[profile].engineVersion.split('+');
+  if (!`${simulated}.`.startsWith(`${version}.`))
+    printError(`--engine ${version} simulates Docker ${simulated}, the nearest version that Swarmscope has`);
+  return profile;
 }
 
 export const stackName = /^\w[\w-]*$/;

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { diagnose } from '../diagnose';
+import type { Observation } from '../observation';
 import { readObservation } from '../read';
+import type { ServiceOptions } from '../testing/swarm';
 import { testSwarm, troubles, withEngines } from '../testing/swarm';
 
 /**
@@ -46,4 +48,56 @@ it('the diagnosis warns of engine 29.0.0 on a swarm-scoped bridge, and lists loc
   expect(bridge('29.0.0').found).toContain('#51491');
   expect(bridge('29.0.1')).toEqual({ found: '', unchecked: expect.not.stringContaining('29.0.0') });
   expect((await swarmOn({}))('29.0.0')).toEqual({ found: '', unchecked: expect.stringContaining('29.0.0') });
+});
+
+/** Opens a swarm with a service on all nodes. Returns a function that diagnoses an edited copy on one engine version. */
+async function swarmWith(options: ServiceOptions) {
+  const swarm = await testSwarm();
+  await swarm.network('net');
+  await swarm.create('web', { replicas: 6, network: 'net', ...options });
+  await swarm.pass(120);
+  const observation = await readObservation(swarm.client);
+
+  return (version: string, edit = (same: Observation) => same) => {
+    const versions = { 'swarm-1': version, 'swarm-2': version, 'swarm-3': version };
+    const { findings } = diagnose(edit({ ...observation, nodes: withEngines(observation.nodes!, versions) }));
+    const alarms = findings.filter(({ severity }) => severity !== 'note');
+    return alarms.map(({ code, message, fix }) => `${code}: ${english(message)} ${fix && english(fix)}`).join('\n');
+  };
+}
+
+it('the diagnosis warns of engine 28.0.0 only if a service uses the routing mesh', async () => {
+  const published = await swarmWith({ EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 80 }] } });
+  expect(published('28.0.0')).toMatch(/^engine-fault: .*published ports.*28\.0\.1/);
+  expect(published('28.0.1')).toBe('');
+  expect((await swarmWith({}))('28.0.0')).toBe('');
+});
+
+it('a finding about missing names advises an upgrade only before engine 29.9.0', async () => {
+  const on = await swarmWith({});
+  const withoutOneName = (swarm: Observation): Observation => {
+    const lost = swarm.tasks?.find(({ NodeID }) => NodeID !== swarm.self?.NodeID)?.ID ?? '';
+    const networks = JSON.parse(JSON.stringify(swarm.networks).replaceAll(lost, 'x'.repeat(lost.length)));
+    return { ...swarm, networks };
+  };
+
+  for (const version of ['28.5.2', '29.7.2', '29.8.2'])
+    expect(on(version, withoutOneName), version).toMatch(/name-missing: .*7946.*upgrade .* to Docker 29\.9\.0/);
+  for (const version of ['29.9.0', '29.10.1', 'dev'])
+    expect(on(version, withoutOneName), version).toMatch(/name-missing: (?!.*upgrade)/);
+  expect(on('29.7.2')).toBe('');
+});
+
+it("the diagnosis explains a registry's own error, and blames engine 29.6 only for a refused login", async () => {
+  const on = await swarmWith({ container: { Image: 'nginx:broken' } });
+  const failingWith = (Err: string) => (swarm: Observation) => ({
+    ...swarm,
+    tasks: swarm.tasks?.map((task) => (task.Status.Err ? { ...task, Status: { ...task.Status, Err } } : task)),
+  });
+  const refused = failingWith('error from registry: unauthorized');
+
+  expect(on('29.7.2', refused)).toMatch(/^image-missing: .*docker login.*--with-registry-auth[^\n]*$/);
+  expect(on('29.7.2', failingWith('toomanyrequests: wait'))).toMatch(/^image-missing: .*limit resets/);
+  expect(on('29.6.1', refused)).toMatch(/engine-fault: .*even if the node has the image.*: web\./);
+  expect(on('29.6.1')).not.toContain('engine-fault');
 });

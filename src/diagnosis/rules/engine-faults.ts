@@ -1,4 +1,4 @@
-import type { NetworkResource, Node } from '../../api';
+import type { NetworkResource, Node, Task } from '../../api';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -6,10 +6,12 @@ import { compareNatural } from '../../formats/natural';
 import { causeOf } from '../causes';
 import type { Finding } from '../finding';
 import { hostnameOf, shortList, theSwarm } from '../finding';
+import { joinSentences } from '../fixes';
 import type { Observation } from '../observation';
-import { byID, isDown, isEncrypted, isRunning } from '../observation';
+import { byID, isDown, isEncrypted, isRunning, tasksByNode, tasksByService } from '../observation';
+import { pullErrorIn } from '../pull-errors';
 
-/** A service discovery bug in some releases of the engine. */
+/** A bug in some releases of the engine. */
 interface EngineFault {
   /** The issue in Docker's bug tracker. */
   readonly report: string;
@@ -35,7 +37,7 @@ const otherEncryption: EngineFault = {
   affects: (network, faulty, others) => isEncrypted(network) && faulty > 0 && others > 0,
   message: (networks) =>
     say('Encrypted networks carry no traffic between some of these engine versions: {0}.', networks),
-  fix: say('Run the same engine version on all nodes, preferably 29.2.1 or later.'),
+  fix: say('Run the same engine version on all nodes, preferably 29.9.0 or later.'),
 };
 
 /** These engine releases lose overlay peers after updates. Fixed by reverts in 28.3.0, and by moby/moby#50230. */
@@ -63,10 +65,35 @@ const noLocalNames: EngineFault = {
   fix: say('Upgrade these engines to 29.2.1 or later.'),
 };
 
+/** After a restart, this engine release has its iptables rules in the wrong order. Fixed by moby/moby#49538. */
+const droppedMesh: EngineFault = {
+  report: 'moby/moby#49536',
+  releases: [['28.0.0', '28.0.0']],
+  affects: ({ Ingress }, faulty) => Ingress && faulty > 0,
+  message: (networks) =>
+    say('On engine 28.0.0, the firewall can drop requests to the published ports of the network {0}.', networks),
+  fix: say('Upgrade these engines to 28.0.1 or later.'),
+};
+
+/** These engine releases reject a task if the registry refuses its pull. Fixed by moby/moby#53212. */
+const ignoredLocalImage: Omit<EngineFault, 'affects'> = {
+  report: 'moby/moby#53212',
+  releases: [['29.6.0', '29.6.99']],
+  message: (services) =>
+    say(
+      'Engine 29.6 rejects a task if the registry refuses its pull, even if the node has the image. Affected services: {0}.',
+      services,
+    ),
+  fix: say('Deploy with --with-registry-auth, or upgrade these engines to 29.7.2 or later.'),
+};
+
+/** These engine releases lose DNS records. Fixed by moby/moby#53142 and #53437 in 29.8.0, and by #53688 in 29.9.0. */
+const lostNames: Pick<EngineFault, 'releases'> = { releases: [['1.12.0', '29.8.99']] };
+
 const versionOf = (node: Node): string | undefined =>
   /^v?(\d+\.\d+\.\d+)/.exec(node.Description?.Engine?.EngineVersion ?? '')?.[1];
 
-function has(node: Node, { releases }: EngineFault): boolean {
+function has(node: Node, { releases }: Pick<EngineFault, 'releases'>): boolean {
   const version = versionOf(node) ?? '';
   return releases.some(([first, last]) => compareNatural(first, version) <= 0 && compareNatural(version, last) <= 0);
 }
@@ -75,7 +102,7 @@ function has(node: Node, { releases }: EngineFault): boolean {
 export const agreeOnEncryption = (a: Node, b: Node): boolean =>
   !versionOf(a) || !versionOf(b) || has(a, otherEncryption) === has(b, otherEncryption);
 
-const findingOf = (fault: EngineFault, networks = '') => ({
+const findingOf = (fault: Omit<EngineFault, 'affects'>, networks = '') => ({
   ...causeOf('engine-fault', fault, networks),
   cause: fault.report,
 });
@@ -86,9 +113,59 @@ const findingOf = (fault: EngineFault, networks = '') => ({
  */
 export const encryptionFault = findingOf(otherEncryption);
 
+/** Adds the engines' own bug to the fix of a finding about missing DNS records, if one of the nodes has that bug. */
+export function withLostNames(finding: Finding, nodes: readonly Node[]): Finding {
+  const faulty = nodes.filter((node) => has(node, lostNames));
+  if (faulty.length === 0) return finding;
+
+  const advice = say(
+    'If the port is open, upgrade {0} to Docker 29.9.0 or later. Earlier engines can lose names after a node has restarted or was briefly unreachable.',
+    shortList(faulty.map(hostnameOf)),
+  );
+  return { ...finding, fix: finding.fix ? joinSentences(finding.fix, advice) : advice };
+}
+
+export const engineFaults = (swarm: Observation): Finding[] => [...networkFaults(swarm), ...pullFaults(swarm)];
+
+const evidenceOf = ({ report }: Pick<EngineFault, 'report'>, nodes: readonly Node[]): Message[] => [
+  ...[...groupBy(nodes, versionOf)].map(([version = '', group]) =>
+    say('Engine {0} runs on {1}.', version, shortList(group.map(hostnameOf))),
+  ),
+  say('Known Docker bug: {0}', report),
+];
+
+/** Finds the services whose tasks engine 29.6 has rejected, unless a later task of theirs runs. */
+function pullFaults(swarm: Observation): Finding[] {
+  const { nodes = [], services } = swarm;
+  const isOvertaken = ({ ServiceID, CreatedAt }: Task) =>
+    tasksByService(swarm)
+      .get(ServiceID)
+      ?.some((other) => isRunning(other) && Date.parse(other.CreatedAt) > Date.parse(CreatedAt));
+  const refusedOn = (node: Node) =>
+    (tasksByNode(swarm).get(node.ID) ?? []).filter(
+      (task) => pullErrorIn(task.Status.Err ?? '') === 'login' && !isOvertaken(task),
+    );
+
+  const faulty = nodes.filter((node) => has(node, ignoredLocalImage) && refusedOn(node).length > 0);
+  const hit = [...new Set(faulty.flatMap(refusedOn).flatMap(({ ServiceID }) => byID(services, ServiceID) ?? []))];
+  if (hit.length === 0) return [];
+
+  return [
+    {
+      ...findingOf(ignoredLocalImage, shortList(hit.map(({ Spec }) => Spec.Name))),
+      severity: 'warning',
+      subject: theSwarm,
+      evidence: evidenceOf(ignoredLocalImage, faulty),
+      services: hit.map(({ ID }) => ID),
+    },
+  ];
+}
+
 /** Finds networks whose use is known to break on the engine versions of their nodes. */
-export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observation): Finding[] {
-  const faults = [otherEncryption, lostPeers, noLocalNames].filter((fault) => nodes.some((node) => has(node, fault)));
+function networkFaults({ nodes = [], networks = [], tasks = [] }: Observation): Finding[] {
+  const faults = [otherEncryption, lostPeers, noLocalNames, droppedMesh].filter((fault) =>
+    nodes.some((node) => has(node, fault)),
+  );
   if (faults.length === 0) return [];
   const uses = tasks.filter(isRunning).flatMap(({ NodeID, ServiceID = '', NetworksAttachments }) => {
     const node = byID(nodes, NodeID);
@@ -109,15 +186,12 @@ export function engineFaults({ nodes = [], networks = [], tasks = [] }: Observat
     });
     if (hit.length === 0) return [];
     const shown = hit.flatMap(nodesOn).filter((node) => fault === otherEncryption || has(node, fault));
-    const versions = [...groupBy(shown, versionOf)].map(([version = '', group]) =>
-      say('Engine {0} runs on {1}.', version, shortList(group.map(hostnameOf))),
-    );
     return [
       {
         ...findingOf(fault, shortList(hit.map(({ Name }) => Name))),
         severity: 'warning',
         subject: theSwarm,
-        evidence: [...versions, say('Known Docker bug: {0}', fault.report)],
+        evidence: evidenceOf(fault, shown),
         services: [...new Set(hit.flatMap(({ Id }) => usesOf.get(Id)!.map(({ service }) => service)))],
       },
     ];

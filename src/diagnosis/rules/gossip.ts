@@ -8,6 +8,7 @@ import { restartedNodes } from '../nodes';
 import type { Observation } from '../observation';
 import { addressesOf, byID, millisecondsSince, tasksByNode } from '../observation';
 import { isAnnounced, networksWithRecords, serviceRecordsOf } from '../records';
+import { withLostNames } from './engine-faults';
 
 /**
  * Finds ready nodes whose DNS records don't arrive by gossip. The peer list is unstable in that case, so the records
@@ -67,8 +68,9 @@ export function gossip(swarm: Observation): Finding[] {
       );
     }
     if (evidence.length === 0) return [];
-    const finding = gossipBlocked(node, evidence);
-    if (absent.has(node) || missing.length === expected.length) return [finding];
+    if (absent.has(node)) return [gossipBlocked(node, evidence)];
+    const finding = withLostNames(gossipBlocked(node, evidence), [self, node]);
+    if (missing.length === expected.length) return [finding];
     const message = say(
       "This manager hasn't received the DNS records of some tasks on {0}, which nodes normally share through gossip.",
       hostnameOf(node),

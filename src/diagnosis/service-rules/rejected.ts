@@ -16,6 +16,8 @@ import { hadContainer } from '../history/tasks';
 import type { Observation } from '../observation';
 import { byID, isGlobal, isRunning, millisecondsSince, nodeNameOf, takesTasks } from '../observation';
 import { buildTargets, nodePlatform } from '../platforms';
+import { pullAdvice } from '../pull-advice';
+import { pullErrorIn } from '../pull-errors';
 import type { ServiceRule, ServiceView, Symptom } from '../slots';
 import { fullNetworkOf, subnetsOf } from '../subnets';
 
@@ -47,8 +49,12 @@ export const rejected: ServiceRule = (view) => {
       reason: say("its image isn't built for {0}", nodePlatform(node)),
       fix: say("The image isn't built for {0}. Build it for {1}.", nodePlatform(node), buildTargets(last, [node])),
     };
-  if (/No such image|pull access denied|manifest (for .* not found|unknown)|failed to resolve reference/i.test(error))
-    return { ...common, ...missingImage(last, nodes, view) };
+  const pull = pullErrorIn(error);
+  if (pull === 'image') return { ...common, ...missingImage(last, nodes, view) };
+  if (pull) {
+    const [image = ''] = last.Spec.ContainerSpec?.Image?.split('@') ?? [];
+    return { ...common, ...causeOf('image-missing', image, name, nodes), ...pullAdvice(pull, nodes) };
+  }
   if (error.includes('error creating vxlan interface: file exists'))
     return {
       ...common,
@@ -88,7 +94,7 @@ const startedByImage = memoizeByObject(({ tasks = [] }: Observation) =>
 );
 
 /**
- * Explains a failed pull. The engine reports "No such image" for every pull error, so only other evidence can show that
+ * Explains a failed pull whose error doesn't tell the cause, such as "No such image". Only other evidence can show that
  * the name is right.
  */
 function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Symptom, 'severity' | 'evidence'> {

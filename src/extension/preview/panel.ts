@@ -134,6 +134,8 @@ export class PreviewPanel implements vscode.Disposable {
     if (message?.kind === 'ready') this.#map.beginAlone();
     else if (message?.kind === 'save') await savePicture(message.format, message.data);
     else if (message?.kind === 'declaration') await this.#open(this.#map.connection(message.id));
+    else if (message?.kind === 'mapAction' && message.action === 'readImages')
+      await vscode.commands.executeCommand('swarmscope.readImages', this.file);
   }
 
   async #open(connection: DeclaredConnection | undefined): Promise<void> {

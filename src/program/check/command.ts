@@ -6,7 +6,7 @@ import { distinctFindings } from '../../stack/checks/check';
 import type { FileContents } from '../../stack/checks/rules/files';
 import { isIgnoredByGit } from '../../stack/project/git-ignore';
 import type { SourceDocument } from '../../stack/yaml/source';
-import { engineOf } from '../arguments';
+import { engineOf, engineVersionOf } from '../arguments';
 import { readIgnoredCodes } from '../explain/codes';
 import { printHelp } from '../options/help';
 import { readCommandLine } from '../options/read';
@@ -23,7 +23,7 @@ export async function check(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('check', args);
   if (values.help) return printHelp('check');
 
-  const engine = engineOf(values);
+  const engine = engineOf(values) && engineVersionOf(values);
   const ignore = readIgnoredCodes(values.ignore);
 
   // An unreadable file gives the status 2, but doesn't hide the findings in the others.

@@ -56,7 +56,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   },
   'image-missing': {
     title: 'A node can’t pull an image',
-    what: 'A node rejects tasks because it can’t get their image. Docker reports "No such image" for a wrong name, for a missing login and for an unreachable registry alike.',
+    what: 'A node rejects tasks because it can’t get their image. Since Docker 29.7, the task has the registry’s own error. Earlier engines report "No such image" for a wrong name, for a missing login and for an unreachable registry alike.',
     example: causeOf('image-missing', image, service, node).message,
     fix: 'Check the name and the tag of the image. For a private image, run `docker login` and deploy with `--with-registry-auth`. Running `docker pull IMAGE` on the node shows the real error.',
   },
@@ -226,7 +226,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
     title: 'The probe’s requests to a published port fail',
     what: 'The port that `--probe-port` published doesn’t work on some nodes, although virtual IPs work there.',
     example: causeOf('mesh-failed', node).message,
-    fix: 'On the named nodes, check that the firewall still has the chain `DOCKER-INGRESS`, and that `net.ipv4.ip_forward` is on in the network namespace `ingress_sbox`. Also check that the subnet of `ingress` doesn’t overlap your LAN.',
+    fix: 'On the named nodes, check that the firewall still has Docker’s rule for the port. Before Docker 29.8, it is in the chain `DOCKER-INGRESS`; later it is among those of the containers’ ports. Check that `net.ipv4.ip_forward` is on in the network namespace `ingress_sbox`. Also check that the subnet of `ingress` doesn’t overlap your LAN.',
   },
   'probe-leftovers': {
     title: 'A probe didn’t clean up',
@@ -242,7 +242,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   },
   'engine-fault': {
     title: 'An engine has a known bug',
-    what: 'A node runs a version of Docker that has a known networking bug.',
+    what: 'A node runs a version of Docker that has a known bug, which affects this swarm.',
     fix: 'Follow the finding, which names the bug and the way to avoid it.',
   },
   'probe-failed': {
@@ -258,7 +258,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'name-missing': {
     title: 'The names of some tasks are missing',
     what: 'The manager’s node knows the names of some tasks on another node, but not of all. Its containers can’t find the missing tasks.',
-    fix: 'Check that 7946/tcp and 7946/udp are open between all nodes. If you have just opened them or restarted an engine, wait two minutes and run the diagnosis again.',
+    fix: 'Check that 7946/tcp and 7946/udp are open between all nodes. If you have just opened them or restarted an engine, wait two minutes and run the diagnosis again. Engines before 29.9.0 can also lose names while all ports are open.',
   },
   'subnet-nearly-full': {
     title: 'A network has few free addresses',

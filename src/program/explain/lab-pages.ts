@@ -117,7 +117,7 @@ export const labPages: Readonly<Record<Trouble['kind'], ShortPage>> = {
   },
   'mesh-without-ipv6': {
     title: 'The routing mesh doesn’t carry IPv6',
-    what: 'A client connects to a published port over IPv6, and its request hangs. This often happens when `localhost` resolves to `::1`.',
+    what: 'A client connects to a published port over IPv6, and its request hangs. This often happens when `localhost` resolves to `::1`. Docker 29.8 and later forward such requests, unless the userland proxy is off.',
     example: traced({ kind: 'mesh-without-ipv6', port: 80 }),
     fix: 'Connect to an IPv4 address such as `127.0.0.1`, or publish the port with `mode: host`.',
   },

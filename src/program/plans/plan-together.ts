@@ -16,7 +16,7 @@ import type { Plan, PlanOptions } from '../../trials/plan/plan';
 import { planStack, planStacks } from '../../trials/plan/plan';
 import { imagesOf, queryRegistries } from '../../trials/plan/registry';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
-import { engineOf } from '../arguments';
+import { engineVersionOf } from '../arguments';
 import type { OptionValues } from '../options/read';
 import { withSwarm } from '../real-swarm';
 import { environment, stackFiles } from '../stack-files';
@@ -106,7 +106,7 @@ async function findingsOf(stacks: readonly ReadStack[], { values, surroundings, 
   const options: CheckOptions = {
     cluster,
     contents: new Map(contents),
-    engine: engineOf(values),
+    engine: engineVersionOf(values),
     ignore: project?.ignore,
     isProject: stacks.length > 1,
   };

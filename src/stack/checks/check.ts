@@ -1,6 +1,6 @@
-import type { ProfileName } from '../../api';
 import { defaultProfile, profileFor, profiles } from '../../api';
 import { causeCodesFor } from '../../diagnosis/causes';
+import { compareNatural } from '../../formats/natural';
 import { runToCompletion } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
 import type { LoadedStack } from '../compose/load';
@@ -75,8 +75,8 @@ export interface CheckOptions {
   /** The known state of the target cluster. */
   readonly cluster?: ClusterView;
   readonly contents?: FileContents;
-  /** The target engine. Defaults to the newest engine among the cluster's nodes. */
-  readonly engine?: ProfileName;
+  /** The target engine's version, such as `29` or `29.1`. Defaults to the newest engine among the cluster's nodes. */
+  readonly engine?: string;
   readonly ignore?: readonly string[];
   /** Selects the notes to report. Leaving notes out saves time, because a finding's place needs the slow parser. */
   readonly showsNote?: (code: string) => boolean;
@@ -99,16 +99,10 @@ type Rule = (view: StackView, report: Report) => void;
 /** Runs `checkStacks` as a generator that yields after each rule, so that the editor stays responsive. */
 export function* checkStacksInSteps(
   stacks: readonly StackToCheck[],
-  {
-    cluster,
-    contents = new Map(),
-    engine = newestProfileOf(cluster),
-    ignore = [],
-    showsNote,
-    isProject,
-    gitIgnored,
-  }: CheckOptions = {},
+  { cluster, contents = new Map(), engine: chosen, ignore = [], showsNote, isProject, gitIgnored }: CheckOptions = {},
 ): Generator<void, Diagnostic[]> {
+  const release = chosen ?? newestEngineOf(cluster);
+  const engine = profileFor(release);
   const views = stacks.map(({ stack, name }) => new StackView(stack, name));
   const neighbours = new Neighbours(views, cluster);
   const named = stacks.map(({ stack, name = '' }) => ({ stack: name, loaded: stack }));
@@ -152,7 +146,7 @@ export function* checkStacksInSteps(
       () => checkRabbitHostnames(view, report, contents),
       () => checkLocalData(view, report, cluster),
       () => checkWatchers(view, report, cluster),
-      () => checkOldClients(view, report, profiles[engine]),
+      () => checkOldClients(view, report, release, chosen === undefined ? cluster : undefined),
       checkEnvironment,
       () => checkFiles(view, report, contents, gitIgnored),
       checkFileModes,
@@ -203,12 +197,11 @@ export function distinctFindings(found: readonly Diagnostic[]): Diagnostic[] {
 }
 
 /**
- * Returns the profile of the cluster's newest engine, because a task that this engine refuses would fail on its node.
+ * Returns the version of the cluster's newest engine, because a task that this engine refuses would fail on its node.
  */
-function newestProfileOf(cluster: ClusterView | undefined): ProfileName {
+function newestEngineOf(cluster: ClusterView | undefined): string {
   const versions = (cluster?.nodes ?? []).flatMap(({ Description }) => Description?.Engine?.EngineVersion || []);
-  const names = versions.map(profileFor);
-  return names.sort((a, b) => profiles[b].since - profiles[a].since)[0] ?? defaultProfile;
+  return versions.sort(compareNatural).at(-1) ?? cluster?.engine ?? defaultProfile;
 }
 
 function sorted({ loaded }: StackView, found: readonly Diagnostic[]): Diagnostic[] {

@@ -18,7 +18,7 @@ type Listed = 'engine' | 'nodes' | 'services' | 'networks' | 'secrets' | 'config
 /** Reads the swarm state that plans and checks need, without changing it. Throws an Error that explains a failure. */
 export async function readCluster(client: EngineClient): Promise<ClusterView & Required<Pick<ClusterView, Listed>>> {
   const { ServerVersion: engine, SystemTime, Swarm } = await infoOfManager(client);
-  const [nodes, services, networks, secrets, configs, tasks, volumes, manager] = await Promise.all([
+  const [nodes, services, networks, secrets, configs, tasks, volumes, manager, version] = await Promise.all([
     ask(client, 'nodes', client.nodes.list()),
     ask(client, 'services', client.services.list()),
     ask(client, 'networks', client.networks.list()),
@@ -27,10 +27,12 @@ export async function readCluster(client: EngineClient): Promise<ClusterView & R
     ask(client, 'tasks', client.tasks.list()),
     ask(client, 'volumes', ifAllowed(client.volumes.list())),
     readManager(client, Swarm.NodeID),
+    client.system.version().catch(() => undefined),
   ]);
   const { DefaultAddrPool: ranges, SubnetSize: size } = Swarm.Cluster ?? {};
   return {
     engine,
+    ...(version?.MinAPIVersion && { minApiVersion: String(version.MinAPIVersion) }),
     nodes,
     services,
     networks: [...networks, ...(await unlistedNetworks(client, services, networks))],

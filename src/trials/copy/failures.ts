@@ -6,6 +6,7 @@ import { minute } from '../../diagnosis/ends';
 import { hasFailed, historyOf } from '../../diagnosis/history';
 import type { Observation } from '../../diagnosis/observation';
 import { isJob, isRolledBack, stateSince, timeInState } from '../../diagnosis/observation';
+import { pullErrorForm } from '../../diagnosis/pull-errors';
 import { latestChange } from '../../diagnosis/read';
 import { isUnclear } from '../../diagnosis/slots';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
@@ -21,7 +22,8 @@ const exitTraits: readonly Trait[] = ['ContainerSpec', 'Limits', 'Networks', 'Lo
 
 /** Errors with a known cause, each with the only parts of a spec that can fix the error. */
 const causes: readonly (readonly [RegExp, readonly Trait[]])[] = [
-  [/No such image|pull access denied|failed to resolve reference|manifest/, ['Image']],
+  [pullErrorForm, ['Image']],
+  [/manifest/, ['Image']],
   [/invalid mount config|mount(ing| local) volume/, ['Mounts']],
   [/port is already allocated|bind.*address already in use/, ['Ports']],
   [/executable file not found/, ['Image', 'Command', 'Args']],

@@ -123,7 +123,8 @@ export function runningSpecRisks(
   swarm: Observation & Pick<ClusterView, 'volumes'>,
   stacks: readonly RunningStack[],
 ): Risk[] {
-  const cluster = { nodes: swarm.nodes, services: swarm.services, networks: swarm.networks, volumes: swarm.volumes };
+  const { nodes, services, networks, volumes, minApiVersion } = swarm;
+  const cluster = { nodes, services, networks, volumes, minApiVersion };
   const options = { cluster, ignore: ['shared-name'], showsNote: (code: string) => aboutData.has(code) };
   const risks = stacks.flatMap(({ stack, loaded, byKey }) => {
     const { text } = loaded.sources[0]!.document;

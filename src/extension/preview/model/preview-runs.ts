@@ -61,7 +61,7 @@ export class PreviewRuns {
     this.#slowTimer = undefined;
     if (typeof result !== 'string') {
       this.#last = result;
-      this.show({ ...mapOf(result), note: noteOf(result) }, result);
+      this.show({ ...mapOf(result), note: noteOf(result), actions: actionsOf(result) }, result);
     } else if (this.#last) {
       this.show({
         ...mapOf(this.#last),
@@ -85,7 +85,14 @@ export class PreviewRuns {
 
 const mapOf = ({ connections, services, own }: Preview): MapContent => ({ connections, services, openStack: own });
 
-function noteOf({ refused, failures, examples }: Preview): string {
+const needsImages = ({ connections }: Preview): boolean =>
+  connections.some(({ nextStep }) => nextStep === 'read-images');
+
+const actionsOf = (preview: Preview): MapContent['actions'] =>
+  needsImages(preview) ? [{ id: 'readImages', title: t('Read Images from Their Registries') }] : undefined;
+
+function noteOf(preview: Preview): string {
+  const { refused, failures, examples } = preview;
   const lines = [t('This preview deploys nothing.')];
 
   const [first, ...others] = refused;
@@ -96,6 +103,7 @@ function noteOf({ refused, failures, examples }: Preview): string {
   if (others.length > 0)
     lines.push(t('Docker would refuse these stacks: {0}.', shortList(refused.map(({ stack }) => stack))));
   else if (first) lines.push(t('The stack {0} can’t run: {1}', first.stack, first.error));
+  if (needsImages(preview)) lines.push(t('Some connections are open, because the ports of their images are unknown.'));
 
   return lines.join(' ');
 }

@@ -13,6 +13,8 @@ export interface ManagerView {
 export interface ClusterView {
   /** The engine version of the managers. */
   readonly engine?: string;
+  /** The oldest API version that the queried manager accepts. */
+  readonly minApiVersion?: string;
   readonly nodes?: readonly Node[];
   readonly services?: readonly Service[];
   /** Networks with the scope `local` belong to the queried manager. */

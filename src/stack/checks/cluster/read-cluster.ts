@@ -76,6 +76,7 @@ function readSections(root: ValueReader): ClusterView {
     secrets: read('secrets', readSecret),
     configs: read('configs', readSecret),
     ...(root.at('engine').isPresent ? { engine: root.at('engine').text() } : {}),
+    ...(root.at('minApiVersion').isPresent ? { minApiVersion: root.at('minApiVersion').text() } : {}),
     ...(root.at('fingerprints').isPresent ? { fingerprints: root.at('fingerprints').texts() } : {}),
     ...readSnapshotParts(root),
   };

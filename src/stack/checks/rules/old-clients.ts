@@ -1,5 +1,6 @@
-import type { Profile } from '../../../api';
+import { minApiVersionOf } from '../../../api/profile';
 import type { ComposeService } from '../../compose/types';
+import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -7,34 +8,51 @@ import { placeOfVariable } from './environment';
 
 type Version = readonly [major: number, minor: number, patch: number];
 
-/**
- * Programs that always request a fixed Engine API version. `mended` lists, for each major version, the first release
- * without that bug.
- */
+/** The API version that a program's releases before `before` always request. Without an API version, they negotiate. */
+type Era = { readonly before?: Version; readonly api?: string };
+
+/** Programs with a fixed Engine API version, each with its eras from the oldest on. Later releases are sound. */
 const clients: readonly {
   readonly image: RegExp;
-  readonly api: string;
-  readonly mended?: readonly Version[];
+  readonly eras: readonly Era[];
   /** True if the program may reach the engine through another service. */
   readonly byAgent?: true;
 }[] = [
   {
     image: /(^|\/)traefik$/,
-    api: '1.24',
-    mended: [
-      [2, 11, 31],
-      [3, 6, 1],
+    eras: [{ before: [2, 11, 31], api: '1.24' }, { before: [3, 0, 0] }, { before: [3, 6, 1], api: '1.24' }],
+  },
+  {
+    image: /(^|\/)portainer(-[ce]e)?$/,
+    eras: [
+      { before: [2, 19, 0], api: '1.37' },
+      { before: [2, 33, 5], api: '1.41' },
+      { before: [2, 34, 0] },
+      { before: [2, 36, 0], api: '1.41' },
+    ],
+    byAgent: true,
+  },
+  {
+    image: /(^|\/)caprover\/caprover$/,
+    eras: [
+      { before: [1, 8, 0], api: '1.30' },
+      { before: [1, 12, 0], api: '1.40' },
+      { before: [1, 14, 1], api: '1.43' },
     ],
   },
-  { image: /(^|\/)portainer(-[ce]e)?$/, api: '1.37', mended: [[2, 19, 0]], byAgent: true },
-  { image: /(^|\/)docker-flow-swarm-listener$/, api: '1.25' },
-  { image: /(^|\/)containrrr\/watchtower$/, api: '1.25' },
+  { image: /(^|\/)docker-flow-swarm-listener$/, eras: [{ api: '1.25' }] },
+  { image: /(^|\/)containrrr\/watchtower$/, eras: [{ api: '1.25' }] },
 ];
 
 const variables = ['DOCKER_API_VERSION', 'SWARMPIT_DOCKER_API'];
 
-/** Reports services that request an Engine API version that the target engine has dropped. */
-export function checkOldClients(view: StackView, report: Report, { name: engine, minApiVersion }: Profile): void {
+/**
+ * Reports services that request an Engine API version that the target engine has dropped. A swarm's manager says which
+ * versions it accepts, because its `daemon.json` can change them.
+ */
+export function checkOldClients(view: StackView, report: Report, release: string, cluster?: ClusterView): void {
+  const minApiVersion = cluster?.minApiVersion ?? minApiVersionOf(release);
+  const engine = (cluster?.minApiVersion && cluster.engine) || release;
   const isTooOld = (api: string) => /^v?\d+\.\d+$/.test(api) && numberOf(api) < numberOf(minApiVersion);
   for (const [name, service] of view.services) {
     const variable = variables.find((key) => service.environment?.[key]);
@@ -62,12 +80,10 @@ function fixedVersion({ image = '', volumes = [] }: ComposeService): string | un
   const client = clients.find((candidate) => candidate.image.test(repository));
   const asks = client?.byAgent || volumes.some(({ source = '' }) => source.endsWith('/docker.sock'));
   if (!client || !asks) return undefined;
-  if (!client.mended) return client.api;
-  const numbers = /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(tag)?.slice(1);
-  const major = Number(numbers?.[0]);
-  // A tag without numbers, or of a later major version, is assumed not to have the bug.
-  const mended = client.mended.find((version) => version[0] >= major);
-  return mended && isBefore(numbers!, mended) ? client.api : undefined;
+
+  // A tag without numbers is assumed to be the newest release.
+  const numbers = /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(tag)?.slice(1) ?? [];
+  return client.eras.find(({ before }) => !before || isBefore(numbers, before))?.api;
 }
 
 /** Returns true if a tag is older than a version. A part that the tag omits counts as the newest. */

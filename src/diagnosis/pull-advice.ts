@@ -1,0 +1,31 @@
+import type { Message } from '../formats/message';
+import { say } from '../formats/message';
+import type { PullError } from './pull-errors';
+
+/** Returns the short reason and the fix for a pull whose cause the registry has told. */
+export function pullAdvice(error: Exclude<PullError, 'image'>, nodes: string): { reason: Message; fix: Message } {
+  switch (error) {
+    case 'login':
+      return {
+        reason: say('the registry refuses the pull'),
+        fix: say(
+          "Run docker login, and deploy again with --with-registry-auth. If you did, check the image's name, and that the login may read it.",
+        ),
+      };
+    case 'limit':
+      return {
+        reason: say('the registry limits pulls'),
+        fix: say(
+          'Wait until the limit resets. For a higher limit, run docker login and deploy with --with-registry-auth.',
+        ),
+      };
+    case 'unreachable':
+      return {
+        reason: say("{0} can't reach the registry", nodes),
+        fix: say(
+          'Check that the registry runs, that {0} can resolve and reach it, and that its certificate is trusted there.',
+          nodes,
+        ),
+      };
+  }
+}

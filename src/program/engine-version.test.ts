@@ -1,0 +1,16 @@
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { check } from './check';
+import { folderWith, run } from './testing/run';
+
+it('--engine names the simulated version if it is another, and still judges old clients by the given one', async () => {
+  const folder = folderWith({ 'stack.yml': 'services: {ui: {image: "portainer/portainer-ce:2.33.3"}}' });
+  const on = (engine: string) => run(check, '--engine', engine, path.join(folder, 'stack.yml'));
+
+  expect(await on('v29.1')).toMatchObject({
+    err: expect.stringContaining('--engine 29.1 simulates Docker 29.7.2'),
+    out: expect.stringMatching(/Docker 29\.1 refuses .* 1\.41 .* 1\.44/),
+  });
+  for (const engine of ['29', '29.7', '20.10.24'])
+    expect(await on(engine)).toMatchObject({ err: '', out: expect.not.stringContaining('old-client') });
+});
