@@ -120,7 +120,8 @@ export class Cluster {
    */
   constructor(config: ClusterConfig, stored?: StoredCluster, { empty = false }: { readonly empty?: boolean } = {}) {
     this.config = config;
-    this.profile = (config.registry === 'offline' ? recordedProfiles : profiles)[config.profile];
+    const profile = (config.registry === 'offline' ? recordedProfiles : profiles)[config.profile];
+    this.profile = config.minApiVersion ? { ...profile, minApiVersion: config.minApiVersion } : profile;
     this.#boot = (stored?.boot ?? 0) + 1;
     const seed = stored ? hashText(`boot ${this.#boot}`, config.seed) : config.seed;
     this.sim = new Simulation({ seed, start: stored?.t ?? config.start - settlingTime });

@@ -54,6 +54,8 @@ export interface ClusterConfig {
   readonly memoryGiB?: number;
   /** Additions to the image catalogue, as YAML text. */
   readonly images?: string;
+  /** The oldest API version that the engines accept, as `min-api-version` in `daemon.json` sets it. */
+  readonly minApiVersion?: string;
   /** The kernel release that the machines report. */
   readonly kernelVersion?: string;
   /**

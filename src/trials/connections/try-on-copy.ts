@@ -5,6 +5,7 @@ import { say } from '../../formats/message';
 import { filePlacesIn, inCommand } from '../../formats/place';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
+import { loweredApiOf } from '../copy/api-limit';
 import { failedContainer, tasksInCopy } from '../copy/crashes';
 import { TrialCluster } from '../copy/trial-cluster';
 import type { Declared } from './collect';
@@ -47,7 +48,8 @@ export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnect
   );
   let tried: TriedConnection[] = [];
   if (clients.size > 0) {
-    const trial = await TrialCluster.open({ host, profile, state, nodes: machinesFor(copied) });
+    const minApiVersion = loweredApiOf(cluster);
+    const trial = await TrialCluster.open({ host, profile, minApiVersion, state, nodes: machinesFor(copied) });
     try {
       if (!state) await copyServices(trial, swarm, copied);
       tried = await tryDespiteCrashes(trial, copied, clients, signal);

@@ -5,6 +5,7 @@ import type { NodeConfig } from '../../simulation/engine/config';
 import { normalizePath } from '../../simulation/unix/files/file-system';
 import type { ClusterView } from '../../stack/checks';
 import { needsNodeID, pathOfSlot, pathOnNode } from '../fitting/path-templates';
+import { loweredApiOf } from './api-limit';
 import type { TrialCluster } from './trial-cluster';
 
 /**
@@ -12,9 +13,10 @@ import type { TrialCluster } from './trial-cluster';
  * swarm keeps the old node of a rejoined machine, so only the first node gets a duplicated name or address.
  */
 export function machinesOf(
-  { nodes = [], tasks = [], services }: ClusterView,
+  cluster: ClusterView,
   more: Pick<NodeConfig, 'folders' | 'plugins' | 'cpus' | 'memoryBytes'> = {},
-): { nodes: NodeConfig[]; managers: number } | undefined {
+): { nodes: NodeConfig[]; managers: number; minApiVersion?: string } | undefined {
+  const { nodes = [], tasks = [], services } = cluster;
   if (nodes.length === 0) return undefined;
   const rank = ({ Spec, Status }: Node) => (Spec.Role === 'manager' ? 0 : 2) + (Status?.State === 'down' ? 1 : 0);
   // A running task proves that its node has the folders that it mounts.
@@ -33,6 +35,7 @@ export function machinesOf(
     return text;
   };
   return {
+    minApiVersion: loweredApiOf(cluster),
     managers: Math.max(1, nodes.filter(({ Spec }) => Spec.Role === 'manager').length),
     nodes: [...nodes]
       .sort((a, b) => rank(a) - rank(b))

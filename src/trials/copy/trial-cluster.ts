@@ -18,6 +18,8 @@ export interface TrialOptions {
   readonly host: HostTimers;
   readonly seed?: number;
   readonly profile?: ProfileName;
+  /** The oldest API version that the engines accept, if it isn't the profile's. */
+  readonly minApiVersion?: string | undefined;
   /** The number of machines (default 3), or their configurations. Managers come first. */
   readonly nodes?: number | readonly NodeConfig[];
   readonly managers?: number;
@@ -62,8 +64,15 @@ export class TrialCluster {
   }
 
   static async open(options: TrialOptions) {
-    const { host, seed, profile = defaultProfile, nodes = 3, managers = 1, images, state } = options;
-    const config = { seed: seed ?? 1, profile, nodes, managers, ...(images === undefined ? {} : { images }) };
+    const { host, seed, profile = defaultProfile, nodes = 3, managers = 1, images, state, minApiVersion } = options;
+    const config = {
+      seed: seed ?? 1,
+      profile,
+      nodes,
+      managers,
+      ...(images === undefined ? {} : { images }),
+      ...(minApiVersion && { minApiVersion }),
+    };
     const journal = state && (seed === undefined ? state : state.map((line) => withSeed(line, seed)));
     const simulation = await openSimulation({ host, config, paused: true, ...(journal && { journal }) });
     if (simulation.damage !== undefined) throw new Error(`the state of the swarm can't be read: ${simulation.damage}`);

@@ -56,6 +56,7 @@ const cluster: Checks<ClusterConfig> = {
   cpus: (cpus) => maybe(cpus, isAboveZero),
   memoryGiB: (size) => maybe(size, isAboveZero),
   images: (text) => maybe(text, isText),
+  minApiVersion: (text) => maybe(text, isText),
   kernelVersion: (text) => maybe(text, isText),
   era: (era) => maybe(era, isEra),
   pathMtu: (bytes) => maybe(bytes, Number.isSafeInteger),
