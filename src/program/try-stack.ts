@@ -22,6 +22,7 @@ import type { trial } from './options/shared';
 import type { StackTarget } from './plans/target';
 import { fileTarget } from './plans/target';
 import { projectDisk, withProjectCluster } from './project';
+import { readClusterForTrial } from '../trials/manager/read';
 import { clusterOf } from './real-swarm';
 import { readImagesFile, stackFiles, variablesOf, withProjectVariables } from './stack-files';
 import { isUsageError, printError } from './usage';
@@ -52,7 +53,7 @@ const missingHelp = 'Give variables with --variables FILE. To go on with example
 export async function surroundingsOf(values: TrialValues, project: Project | undefined) {
   const profile = engineOf(values);
   const env = variablesOf(values);
-  const cluster = await clusterOf(withProjectCluster(values, project));
+  const cluster = await clusterOf(withProjectCluster(values, project), readClusterForTrial);
   const images = values.images ?? project?.images;
 
   return {

@@ -14,6 +14,7 @@ import { readCluster } from '../../stack/snapshot/read-swarm';
 import type { RegistryAnswers } from '../../trials/plan/registry';
 import { queryRegistries } from '../../trials/plan/registry';
 import { t } from '../../views/model/l10n';
+import { readClusterForTrial } from '../../trials/manager/read';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import { openReal } from '../cluster/real';
@@ -119,7 +120,7 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
     }
   };
   const [cluster, profile] = await withReadOnlyClient((client) =>
-    Promise.all([readCluster(client), profileOf(client)]),
+    Promise.all([readClusterForTrial(client), profileOf(client)]),
   );
   return {
     name,
@@ -133,7 +134,9 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
 async function activeCluster(app: App): Promise<PlanCluster> {
   const { client, real } = app;
   const swarm = currentSwarm(app);
-  const [cluster, profile] = [await readCluster(client), await profileOf(client)];
+  // An exact copy of a simulated swarm has the manager's files itself.
+  const cluster = await (real === undefined ? readCluster(client) : readClusterForTrial(client));
+  const profile = await profileOf(client);
   if (real === undefined) return { swarm, cluster, profile, state: await client.lab.state() };
   return { swarm, cluster, profile };
 }

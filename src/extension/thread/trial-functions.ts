@@ -5,6 +5,7 @@ import { tryUpdate } from '../../trials/copy/try-update';
 import { fullReport } from '../../trials/doctor/examine';
 import { expectedAnswers } from '../../trials/doctor/expected';
 import { probeCopy } from '../../trials/doctor/probe-copy';
+import { withTriedRepairs } from '../../trials/doctor/try-repairs';
 import { whatIf } from '../../trials/doctor/what-if';
 import { forecastRequests } from '../../trials/forecast/forecast-requests';
 import { planAndCheck } from '../../trials/prepared/plan-and-check';
@@ -31,5 +32,6 @@ export const trialFunctions = {
   tryPreview,
   tryUpdate,
   whatIf,
+  withTriedRepairs,
 };
 export type Trials = typeof trialFunctions;

@@ -127,12 +127,13 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     return outageNote(model) + brokenHover(service ? model.health.brokenConnectionsOf(service) : [], !model.simulated);
   }
 
-  #sickness(id: string): Promise<string> {
+  async #sickness(id: string): Promise<string> {
     const { model, client } = this.#app;
-    const finding = model.health.of(id);
+    const found = model.health.of(id);
+    const finding = found?.repair ? await (await import('../doctor/tried-finding')).triedFinding(this.#app, found) : found;
     const buttons = finding ? remedyButtons(this.#app, finding, model.objects.services.get(id)) : [];
     const links = buttons.map(({ label, argument }) => commandLink(label, remedyCommand, argument));
-    return sicknessText(model, client, id, links.join(' &nbsp;·&nbsp; '));
+    return sicknessText(model, client, id, links.join(' &nbsp;·&nbsp; '), finding);
   }
 
   /** Selects the row at the end of a path of IDs from the top level. Returns false if it no longer exists. */

@@ -35,7 +35,8 @@ interface Move {
   readonly volumes: readonly string[];
 }
 
-export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]): Finding[] {
+/** Moves before the time `since` are left out. */
+export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[], since = 0): Finding[] {
   return services.flatMap((service): Finding[] => {
     if (isGlobal(service) || isJob(service)) return [];
     const stored = storedDataOf(service.Spec.TaskTemplate.ContainerSpec, swarm.volumes).filter(
@@ -46,7 +47,7 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
     const volumes = (isSure ? local : stored).map(({ name }) => name);
     if (volumes.length === 0) return [];
     const view = serviceViewOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
-    const moves = view.slots.flatMap((slot) => moveOf(slot, volumes, view) ?? []);
+    const moves = view.slots.flatMap((slot) => moveOf(slot, volumes, view) ?? []).filter(({ to }) => Date.parse(to.CreatedAt) >= since);
     const [move] = moves;
     if (!move) return [];
     const nameOf = (task: Task) => nodeNameOf(swarm, task);

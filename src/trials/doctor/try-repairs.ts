@@ -16,6 +16,7 @@ import { machinesOf } from '../copy/machines';
 import { settle } from '../copy/settled';
 import { statesOf } from '../copy/sick-services';
 import { TrialCluster } from '../copy/trial-cluster';
+import { withRivals } from './repair-scope';
 
 export interface RepairOptions {
   readonly cluster: ClusterView & Partial<Pick<Observation, 'now'>>;
@@ -99,18 +100,9 @@ const containersOf = (services: readonly Service[]) =>
     [Spec, PreviousSpec].flatMap((spec) => spec?.TaskTemplate.ContainerSpec ?? []),
   );
 
-/** True if a service's tasks keep others from a node, by a reservation or a host port. */
-function takesRoom({ Spec, PreviousSpec }: Service): boolean {
-  return [Spec, PreviousSpec].some(
-    (spec) =>
-      Object.values(spec?.TaskTemplate.Resources?.Reservations ?? {}).some(Boolean) ||
-      spec?.EndpointSpec?.Ports?.some(({ PublishMode }) => PublishMode === 'host'),
-  );
-}
-
 /** Reduces a swarm to one service and those that compete with it for room. Secrets and configs need only their names. */
 function withRivalsOnly(cluster: RepairOptions['cluster'], service: Service): ClusterView {
-  const services = (cluster.services ?? []).filter((other) => other === service || takesRoom(other));
+  const services = withRivals(cluster.services ?? [], service.Spec.Name);
   const ids = new Set(services.map(({ ID }) => ID));
 
   const containers = containersOf(services);

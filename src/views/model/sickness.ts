@@ -1,5 +1,6 @@
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
+import type { Finding } from '../../diagnosis';
 import { errorLine, showsError } from '../../diagnosis/failures';
 import { logOf, withTimeout } from '../../diagnosis/requests';
 import type { Message } from '../../formats/message';
@@ -21,8 +22,8 @@ export async function sicknessText(
   client: EngineClient,
   service: string,
   buttons = '',
+  finding: Finding | undefined = model.health.of(service),
 ): Promise<string> {
-  const finding = model.health.of(service);
   if (!finding) return '';
   const words = (message: Message) => escapeMarkdown(editorText(message));
   const task = model.connection.outage ? undefined : model.objects.tasks.get(finding.task ?? '');

@@ -1,0 +1,29 @@
+import type { Finding } from '../../diagnosis';
+import { withTimeout } from '../../diagnosis/requests';
+import { withRivals } from '../../trials/doctor/repair-scope';
+import { observationOf } from '../../views/model/health';
+import type { App } from '../app';
+import { timers } from '../cluster/simulation';
+import { trials } from '../thread/trials';
+
+/** A hover waits this many milliseconds for the copy. */
+const timeout = 8_000;
+/** Passing more tasks to the other thread would stall the editor. */
+const maxTasks = 2_000;
+
+/** Returns a row's finding after a copy has tried its fix. If that isn't possible, the finding loses its command. */
+export async function triedFinding<Found extends Finding>({ model }: App, finding: Found): Promise<Finding> {
+  const { repair } = finding;
+  if (!repair) return finding;
+
+  const { nodes, networks, now, services: all = [] } = observationOf(model.objects, Date.parse(model.now()));
+  const services = withRivals(all, repair.service);
+  const tasks = services.flatMap(({ ID }) => model.objects.tasksOfService(ID));
+  const untried = { ...finding, fix: repair.advice, command: undefined };
+  if (tasks.length > maxTasks) return untried;
+
+  const cluster = { nodes, networks, now, services, tasks };
+  const run = (signal: AbortSignal) => trials.run('withTriedRepairs', { findings: [finding], cluster, host: timers, signal });
+  const [tried = untried] = await withTimeout(timeout, run).catch(() => []);
+  return tried;
+}
