@@ -6,6 +6,7 @@ export const codesOfConnections = [
   'no-way-out',
   'port-not-served',
   'loopback-only',
+  'login-refused',
   'own-localhost',
   'proxy-error',
   'missing-port-label',

@@ -14,11 +14,14 @@ import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
 import { reportData, reportMarkdown, reportText } from '../trials/doctor/formats';
+import { withGate } from '../trials/doctor/harm';
 import type { Report } from '../trials/doctor/report';
 import { reportOfSnapshot, withFailure, withoutIgnored, withProbe, withWhatIf } from '../trials/doctor/report';
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import { whatIf } from '../trials/doctor/what-if';
 import { logReader } from '../trials/logs/read';
+import type { Gate } from '../trials/plan/objections';
+import { gateOf } from '../trials/plan/objections';
 import { parseDurationOption } from './arguments';
 import { waitWithProgress } from './doctor-wait';
 import { readIgnoredCodes } from './explain/codes';
@@ -43,6 +46,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
 
   const print = printers[values.format];
   const ignored = readIgnoredCodes(values.ignore);
+  const gate = readGate(values);
   const image = values['probe-image'];
   if (positionals.length > 1) throw new UsageError('give one stack at most');
   if (!values.probe && (values.network ?? image) !== undefined)
@@ -73,14 +77,27 @@ export async function doctor(args: readonly string[]): Promise<number> {
     if (!whole) return 130;
 
     // A wait ends at its first error, so without that error nothing shows that the other services are well.
-    const report = withoutIgnored(whole, ignored, { keepsErrors: values.wait });
+    const { report, idle } = withGate(withoutIgnored(whole, ignored, { keepsErrors: values.wait }), gate, stack);
     process.stdout.write(print(report));
+    for (const text of idle) printError(`--accept ${text} matches no finding`);
+
     if (report.findings.some(({ severity }) => severity === 'error')) return 1;
+    if (gate.failOn === 'harm' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;
     return report.examined || values.wait ? 0 : 2;
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError((error as Error).message);
     return 2;
+  }
+}
+
+function readGate(values: Values): Gate {
+  if (values.accept?.length && values['fail-on'] !== 'harm') throw new UsageError('--accept needs --fail-on harm');
+
+  try {
+    return gateOf({ failOn: values['fail-on'], accept: values.accept });
+  } catch (error) {
+    throw new UsageError((error as Error).message);
   }
 }
 

@@ -109,6 +109,7 @@ export class DoctorTab implements Tab {
       const state = isSmall ? await client.lab.state() : undefined;
       const readLogs = logReader(client, signal);
       const diagnosis = await trials.run('fullReport', { swarm, state, host: timers, signal, readLogs });
+      if (!signal.aborted) this.app.connections.showLogged(diagnosis.connections?.logged ?? []);
       return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, diagnosis.findings) };
     });
     return this.#report;

@@ -23,7 +23,8 @@ export async function triedFinding<Found extends Finding>({ model }: App, findin
   if (tasks.length > maxTasks) return untried;
 
   const cluster = { nodes, networks, now, services, tasks };
-  const run = (signal: AbortSignal) => trials.run('withTriedRepairs', { findings: [finding], cluster, host: timers, signal });
+  const run = (signal: AbortSignal) =>
+    trials.run('withTriedRepairs', { findings: [finding], cluster, host: timers, signal });
   const [tried = untried] = await withTimeout(timeout, run).catch(() => []);
   return tried;
 }

@@ -86,7 +86,11 @@ export function showProgress(app: App, ids: readonly string[], title: string, op
     if (signal.aborted || ending.outcome === 'removed') return { ...ending, broken: '' };
 
     report(t('testing the connections'));
-    return { ...ending, broken: await brokenSince(app, before, ids) };
+    const broken = await brokenSince(app, before, ids);
+    if (ending.outcome !== 'ready' || app.model.clock?.present) return { ...ending, broken };
+
+    const { harmAfterChange } = await import('../doctor/after-change');
+    return { ...ending, broken: `${broken} ${await harmAfterChange(app, ids, signal)}`.trim() };
   });
   Promise.resolve(vscode.window.withProgress({ location: { viewId: 'swarmscope.services' } }, () => ended))
     .finally(() => {

@@ -7,6 +7,8 @@ import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
 import { connectionsIn, readForReport } from '../../trials/doctor/examine';
 import { assumedLines } from '../../trials/fitting/assumption';
+import type { ReadLogs } from '../../trials/logs/read';
+import { logReader } from '../../trials/logs/read';
 import type { StackConnections } from '../../trials/project/stack-connections';
 import { connectionsOfStacks } from '../../trials/project/stack-connections';
 import { engineOf } from '../arguments';
@@ -77,7 +79,14 @@ export async function connectionsOfSwarm(
     throw new Error(`the swarm has no stack ${stack}. It has ${shortList(running, 20) || 'no stacks'}`);
   }
 
-  const { tried, failure } = await connectionsIn({ cluster, stack, host: nodeTimers, profile: engineOf(values) });
+  const readLogs: ReadLogs = (requests) => withSwarm(values, (client) => logReader(client)(requests));
+  const { tried, failure } = await connectionsIn({
+    cluster,
+    stack,
+    host: nodeTimers,
+    profile: engineOf(values),
+    readLogs,
+  });
   if (failure) throw new Error(`not checked: ${english(failure)}`);
 
   return {

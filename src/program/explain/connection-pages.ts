@@ -22,6 +22,12 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     what: 'The name doesn’t belong to any service or alias. The connection is "not checked" if a standalone container or a host outside the swarm may have that name.',
     fix: 'Correct the host name, or give it to a service as a network alias.',
   },
+  'login-refused': {
+    result: 'fails',
+    title: 'The server refuses the client’s login',
+    what: 'In the last minute, a running task of the client has repeatedly logged that the server refuses its user or password.',
+    fix: 'Give the client the user and the password that the server has. A database keeps those of its first start, even if its variables change.',
+  },
   'stale-alias': {
     result: 'fails',
     title: 'A node keeps a service’s former aliases',

@@ -340,6 +340,16 @@ export const commands = {
         value: 'TIME',
         text: 'Time for which a service may crash while it waits for another (default 2m)',
       },
+      'fail-on': {
+        value: 'LEVEL',
+        choices: ['failure', 'harm'],
+        text: 'With harm, broken connections and data that stayed behind are errors',
+      },
+      accept: {
+        value: 'CODE[:SERVICE]',
+        isRepeatable: true,
+        text: 'Accept the harm with this code, for one service or for all',
+      },
       'what-if': { text: 'Power off each node in a simulated copy, and show the effects' },
       probe: { text: 'Test names, traffic and virtual IPs with a temporary service' },
       network: { value: 'NAME', text: 'Probe this overlay network instead of a temporary one' },
@@ -348,7 +358,7 @@ export const commands = {
       yes: { short: 'y', text: 'Start the probe without asking' },
     },
     notes: [
-      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update is an error, and so is a service that has not started when the timeout expires. With --wait, --ignore can't hide an error. Give a service the label swarmscope.one-shot=true to wait until it has completed, or =false to wait only until it runs.",
+      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update is an error, and so is a service that has not started when the timeout expires. With --wait, --ignore can't hide an error. When the tasks are steady, the wait examines the stack's connections, data and logs. What it finds changes the status only with --fail-on harm. Give a service the label swarmscope.one-shot=true to wait until it has completed, or =false to wait only until it runs.",
     ],
   },
 

@@ -24,6 +24,8 @@ export interface CopyTrialOptions {
   /** The swarm's nodes, services, tasks and networks. Without the configs' contents, the proxies aren't checked. */
   readonly cluster: ClusterView;
   readonly stack?: string | undefined;
+  /** Selects further services outside `stack`. */
+  readonly alsoTries?: (service: Service) => boolean;
   readonly host: HostTimers;
   readonly profile?: ProfileName | undefined;
   /** A simulated swarm's state from `client.lab.state()`, which makes the copy exact. */
@@ -37,7 +39,7 @@ export interface CopyTrialOptions {
 export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnection[]> {
   const { cluster, stack, host, profile, state, signal, maxServices = maxCopiedServices } = options;
   const swarm = new OriginalSwarm(cluster, state !== undefined);
-  const scope = inStack(stack);
+  const scope = (service: Service) => inStack(stack)(service) || options.alsoTries?.(service);
   const declared = new Map(swarm.services.filter(scope).map((own) => [own, connectionsInSpec(own, swarm.names)]));
   const { clients, copied } = swarm.select(declared, maxServices);
   const tooMany = notChecked(

@@ -1,7 +1,11 @@
 // Completes the doctor's report with a copy of the swarm, and with the recent logs of its tasks.
+import type { Service } from '../../api';
 import type { Observation } from '../../diagnosis';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
+import type { TriedConnection } from '../connections/connection';
+import { hasRouteLabels, isFileProxy, readsRouteLabels } from '../connections/roles';
+import { inStack } from '../connections/try-all';
 import type { CopyTrialOptions } from '../connections/try-on-copy';
 import { tryOnCopy } from '../connections/try-on-copy';
 import { withLogEvidence } from '../logs/evidence';
@@ -28,8 +32,10 @@ export async function connectionsIn({ readLogs, ...options }: ExamineOptions): P
   if (!nodes || !tasks || !networks) return { tried: [] };
 
   try {
-    const onCopy = await tryOnCopy({ ...options, cluster, profile: options.profile ?? leaderProfile(cluster) });
-    const tried = withTakenNames(withoutLocalConnections(onCopy, cluster), services);
+    const { alsoTries, concerns } = scopeOf(services, options.stack);
+    const profile = options.profile ?? leaderProfile(cluster);
+    const onCopy = await tryOnCopy({ ...options, cluster, profile, alsoTries });
+    const tried = withTakenNames(withoutLocalConnections(onCopy, cluster), services).filter(concerns);
     if (!readLogs || now === undefined) return { tried };
 
     return await withLogEvidence(tried, { ...cluster, now }, readLogs, isStandIn);
@@ -38,6 +44,20 @@ export async function connectionsIn({ readLogs, ...options }: ExamineOptions): P
     const why = shownText((error as Error).message);
     return { tried: [], failure: say("Connections weren't checked, because the swarm couldn't be copied: {0}", why) };
   }
+}
+
+/** A stack also answers for the ways of others to its services, and for the routes that its own proxy serves. */
+function scopeOf(services: readonly Service[], stack: string | undefined) {
+  const own = services.filter(inStack(stack));
+  const names = new Set(own.map(({ Spec }) => Spec.Name));
+  const hasProxy = stack !== undefined && own.some(readsRouteLabels);
+
+  return {
+    alsoTries: (service: Service) =>
+      isStandIn(service) || isFileProxy(service) || (hasProxy && hasRouteLabels(service)),
+    concerns: ({ service, host, proxy = service, leadsTo = [] }: TriedConnection) =>
+      [service, proxy, ...leadsTo].some((name) => names.has(name)) || host.startsWith(`${stack}_`),
+  };
 }
 
 /** Builds the doctor's report, including the connection tests. Throws if the requested stack doesn't exist. */

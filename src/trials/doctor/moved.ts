@@ -47,7 +47,9 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
     const volumes = (isSure ? local : stored).map(({ name }) => name);
     if (volumes.length === 0) return [];
     const view = serviceViewOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
-    const moves = view.slots.flatMap((slot) => moveOf(slot, volumes, view) ?? []).filter(({ to }) => Date.parse(to.CreatedAt) >= since);
+    const moves = view.slots
+      .flatMap((slot) => moveOf(slot, volumes, view) ?? [])
+      .filter(({ to }) => Date.parse(to.CreatedAt) >= since);
     const [move] = moves;
     if (!move) return [];
     const nameOf = (task: Task) => nodeNameOf(swarm, task);

@@ -66,7 +66,7 @@ export function reportsSuccess(line: string, names: readonly string[]): boolean 
 }
 
 const listening =
-  /\b(?:listening|listens|running|serving(?: HTTP)?|started(?: server)?) (?:on|at):? (?:(?:\S+ ){0,3}?port(?:\(s\))?[: ]{1,2}|(?:[\w+]+:\/\/)?(?:\[[\da-f:]*\]|[\w.*+]*|::):|(?=\d{2,5}\.?$))(\d{2,5})\b(?![.:]\d)/i;
+  /\b(?:listening|listens|running|serving(?: HTTP)?|started(?: server)?) (?:on|at):? (?:(?:\S+ ){0,3}?port(?:\(s\))?[: ]{1,2}|(?:[\w+]+:\/\/)?(?:\[[\da-f:]*\]|[\d.]{7,15}|[a-z*+][\w.-]*|::)?:|(?=\d{2,5}\.?$))(\d{2,5})\b(?![.:]\d)/i;
 /** Matches a listener beside a program's main one, or a line about another server. */
 const otherListener =
   /metric|prometheus|debug|inspect|pprof|admin|health|management|udp|\b(?:connect|upstream|database|redis|is the server)/i;

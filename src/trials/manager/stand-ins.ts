@@ -1,6 +1,7 @@
 // Describes the manager's facts in a swarm's own terms, so that every copy treats them like anything else: a running
 // plain container becomes a service with one task, and a proxy's mounted files become configs.
 import type { Config, ContainerSpec, LabFiles, Service, Task } from '../../api';
+import { stackOf } from '../../diagnosis/observation';
 import { toBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../../stack/checks';
 import type { PlainContainer, ProxyFiles } from '../../stack/checks/cluster/manager-facts';
@@ -14,10 +15,10 @@ const standInLabel = 'swarmscope.container';
 /** True for a service that stands for a plain container. It and its task have that container's ID. */
 export const isStandIn = ({ Spec }: Service): boolean => Spec.Labels?.[standInLabel] !== undefined;
 
-/** `keepsSpec` selects the services whose specs must stay as they are, because a plan compares them. */
+/** The specs of the `planned` stacks stay as they are, because a plan compares them. */
 export function withStandIns<Cluster extends ClusterView>(
   cluster: Cluster,
-  keepsSpec: (service: Service) => boolean = () => false,
+  planned: readonly { readonly stack: string }[] = [],
 ): Cluster {
   const { onManager, services = [], tasks = [], configs = [] } = cluster;
   if (!onManager || onManager.containers.length + onManager.proxyFiles.length === 0) return cluster;
@@ -29,7 +30,7 @@ export function withStandIns<Cluster extends ClusterView>(
 
   const all = [...services, ...standIns].map((service) => {
     const read = filesOf.get(service.ID);
-    if (!read || keepsSpec(service)) return service;
+    if (!read || planned.some(({ stack }) => stack === stackOf(service))) return service;
 
     const { TaskTemplate } = service.Spec;
     const ContainerSpec = withFilesAsConfigs(TaskTemplate.ContainerSpec!, read, added);

@@ -30,6 +30,7 @@ import type { Neighbour } from '../fitting/neighbours';
 import { neighbourAssumption, neighbourService } from '../fitting/neighbours';
 import { withExpandedPaths } from '../fitting/path-templates';
 import { unreadInputDoubts, withUsableDescriptions } from '../fitting/unread-inputs';
+import { boundProxyFiles, withStandIns } from '../manager/stand-ins';
 import { shownRefusal, withFileValues } from './credentials';
 import { deploy } from './deployment';
 import type { Doubt } from './doubts';
@@ -95,7 +96,7 @@ async function deployTogether(
 
   const { host, seed, profile, images, state, signal } = shared;
   const config = combinedConfig(stacks.map(withExpandedPaths));
-  const files = mountedFiles(config, shared.disk);
+  const files = new Map([...boundProxyFiles(shared.cluster), ...mountedFiles(config, shared.disk)]);
   const fitting = shared.cluster ? undefined : fittingCluster(config, files);
   const assumed = [...(fitting?.assumptions ?? []), ...neighbours.map(neighbourAssumption)];
 
@@ -106,6 +107,8 @@ async function deployTogether(
     cluster = filled;
     inputs.push({ options, hidden, contents: await knownContents(options), ...requestedChanges(cluster, options) });
   }
+
+  cluster = withStandIns(cluster, stacks);
 
   // A cluster description doesn't list its machines' folders, so assume that the mounted folders exist.
   const folders = foldersOf(config).filter((folder) => !files.has(folder));
@@ -132,7 +135,8 @@ async function deployTogether(
         make: async () => ({ ...(await deploy(trial, options, staying)), requested }),
       }),
     );
-    const results = await tryChange(trial, { ...shared, ...known, snapshot: shared.cluster }, parts);
+    const snapshot = shared.cluster && withStandIns(shared.cluster, stacks);
+    const results = await tryChange(trial, { ...shared, ...known, snapshot }, parts);
     if (!signal?.aborted)
       await shared.afterTrial?.(
         trial,

@@ -149,6 +149,15 @@ export class LiveConnections {
     });
   }
 
+  /** Shows the failures that the tasks' logs have proved, until the next trial. */
+  showLogged(failures: readonly TriedConnection[]): void {
+    if (!this.#results || failures.length === 0) return;
+
+    const byKey = new Map(failures.map((failure) => [connectionKey(failure), failure]));
+    this.#results = { ...this.#results, tried: this.#results.tried.map((one) => byKey.get(connectionKey(one)) ?? one) };
+    this.#publish();
+  }
+
   /** Follows a `/lab` write, because faults have no events. */
   labChanged(path: string): void {
     const { client, model } = this.#options;

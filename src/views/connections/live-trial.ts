@@ -35,7 +35,8 @@ export interface LiveResults extends Pick<Connections, 'failure'> {
 export type RunTrial = (trial: LiveTrial) => Promise<LiveResults>;
 
 export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Promise<LiveResults> {
-  const { state, ...cluster } = await receiveLists(trial);
+  const { state, ...lists } = await receiveLists(trial);
+  const cluster = { ...lists, onManager: trial.onManager };
   const names = new SwarmNames(cluster.services);
   const declared = cluster.services.flatMap((service) => connectionsInSpec(service, names));
   if (trial.showOutline && declared.length >= minOutlined) {

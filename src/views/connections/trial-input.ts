@@ -1,7 +1,10 @@
-// Collects the input of a trial from the model's lists. A real swarm's manager is only asked for its configs.
+// Collects the input of a trial from the model's lists. A real swarm's manager is only asked for its configs,
+// its plain containers and its proxies' files.
 import type { Config, LabFault, NetworkResource, Node, Service, Task } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { withTimeout } from '../../diagnosis/requests';
+import type { ClusterView } from '../../stack/checks';
+import type { ManagerFacts } from '../../stack/checks/cluster/manager-facts';
 import type { ClusterModel } from '../model/cluster-model';
 import type { ServiceFacts } from './swarm-facts';
 
@@ -21,6 +24,7 @@ export interface TrialInput {
   /** The names of the services that start or update. */
   readonly changing: readonly string[];
   readonly faults: readonly LabFault[];
+  readonly onManager?: ManagerFacts | undefined;
 }
 
 /** The most tasks of a simulated swarm that gets an exact copy. That copy is slower, but only it has the faults. */
@@ -28,10 +32,13 @@ const maxExactTasks = { sound: 500, withFaults: 5_000 };
 export const itemsPerPart = 50;
 /** The timeout for the list of configs, in milliseconds. Without that list, the proxies aren't checked. */
 const configsTimeout = 5_000;
+/** For so many milliseconds, trials share one reading of the manager's plain containers and proxy files. */
+const managerFactsLifetime = 20_000;
 
 export class TrialInputReader {
   /** The configs by ID. Their contents never change. */
   #configs = new Map<string, Config>();
+  #onManager: { readonly facts: ManagerFacts | undefined; readonly time: number } | undefined;
 
   constructor(
     private readonly model: ClusterModel,
@@ -60,9 +67,20 @@ export class TrialInputReader {
     const poweredOff = new Set(machines.filter(({ power }) => power === 'off').map(({ ID }) => ID));
     const tasks = facts.flatMap((own) => own.tasks).filter(({ NodeID }) => !poweredOff.has(NodeID));
 
+    const onManager = simulated ? undefined : await this.#managerFacts({ networks, services, tasks, configs });
     const parts = partsOf({ nodes, networks, services, tasks, configs, state });
     const changing = facts.filter(({ isChanging }) => isChanging).map(({ service }) => service.Spec.Name);
-    return { nextPart: async () => parts.next().value, changing, faults };
+    return { nextPart: async () => parts.next().value, changing, faults, onManager };
+  }
+
+  async #managerFacts(cluster: ClusterView): Promise<ManagerFacts | undefined> {
+    if (this.#onManager && Date.now() - this.#onManager.time < managerFactsLifetime) return this.#onManager.facts;
+
+    const info = await withTimeout(configsTimeout, () => this.client.system.info()).catch(() => undefined);
+    const { readManagerFacts } = await import('../../trials/manager/read');
+    const facts = info && (await readManagerFacts(this.client, cluster, info.Swarm.NodeID));
+    this.#onManager = { facts, time: Date.now() };
+    return facts;
   }
 
   async #configsOf(services: readonly Service[]): Promise<Config[]> {
