@@ -81,7 +81,6 @@ function findingOf(
   const isShared = connections.length > 1;
   const name = (isShared && fault?.service) || first.service;
   const service = byName.get(name);
-  const changed = byName.get(fault?.service ?? name);
 
   const cause = causeOf('broken-connection', connectionTitle(first), group.cause);
   const affects = connections.map((connection) => ({
@@ -92,7 +91,7 @@ function findingOf(
   return {
     ...cause,
     ...(isShared && { message: say('{0} connections fail. {1}', connections.length, [group.cause]) }),
-    ...editFix(group.fix ?? cause.fix, changed && stackOf(changed)),
+    ...editFix(group.fix ?? cause.fix, service && stackOf(service)),
     otherCodes: connectionCodes(first),
     severity: 'warning',
     // A plain container has no row of its own.

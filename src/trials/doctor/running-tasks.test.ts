@@ -10,14 +10,20 @@ import { nodeTimers as host } from '../../simulation/engine/listeners/host-timer
 import { fullReport, readForReport } from './examine';
 import { reportText } from './formats';
 
-const reportOn = async ({ client }: Pick<TestSwarm, 'client'>) => fullReport({ swarm: await readForReport(client), host });
+const reportOn = async ({ client }: Pick<TestSwarm, 'client'>) =>
+  fullReport({ swarm: await readForReport(client), host });
 const foundIn = async (swarm: Pick<TestSwarm, 'client'>) => troubles((await reportOn(swarm)).findings);
 
 it('reports all routes of a proxy that the engine refuses as one problem, in colour if asked', async () => {
   const swarm = await swarmWithShell();
   const site = (name: string) => ({
     image: 'nginx:1.27',
-    deploy: { labels: [`traefik.http.routers.${name}.rule=Host(\`${name}.test\`)`, `traefik.http.services.${name}.loadbalancer.server.port=80`] },
+    deploy: {
+      labels: [
+        `traefik.http.routers.${name}.rule=Host(\`${name}.test\`)`,
+        `traefik.http.services.${name}.loadbalancer.server.port=80`,
+      ],
+    },
   });
   const gate = {
     image: 'traefik:v3.6',
@@ -29,7 +35,9 @@ it('reports all routes of a proxy that the engine refuses as one problem, in col
 
   const report = await reportOn(swarm);
   expect(troubles(report.findings)).toEqual([
-    expect.stringMatching(/^warning broken-connection s_gate: 3 connections fail.*Affects: Route . → s_.; Route . → s_.; Route/),
+    expect.stringMatching(
+      /^warning broken-connection s_gate: 3 connections fail.*Affects: Route . → s_.; Route . → s_.; Route/,
+    ),
   ]);
   expect(reportText(report, colourPalette)).toContain(colourPalette.warn('warning:'));
   expect(reportText(report)).not.toContain('\x1b');
@@ -38,10 +46,15 @@ it('reports all routes of a proxy that the engine refuses as one problem, in col
 it.each([
   ['a_edge', [expect.stringContaining('leads to wiki_api of another stack instead of shop_api')]],
   ['z_edge', []],
-])("reports another stack that answers for a name on the network %s, if it comes first", async (name, expected) => {
+])('reports another stack that answers for a name on the network %s, if it comes first', async (name, expected) => {
   const swarm = await swarmWithShell();
   const networks = { edge: { external: true, name } };
-  const web = { image: 'alpine', command: 'sleep 1d', environment: { API_URL: 'http://api' }, networks: ['edge', 'default'] };
+  const web = {
+    image: 'alpine',
+    command: 'sleep 1d',
+    environment: { API_URL: 'http://api' },
+    networks: ['edge', 'default'],
+  };
   await take(swarm, [
     `docker network create -d overlay ${name}`,
     deploy('shop', { services: { web, api: { image: 'nginx' } }, networks }),
@@ -55,17 +68,21 @@ it.each([
   ['running', 600, /^warning old-task web.*\$ docker service update web$/],
   ['shutdown', 600, /^warning old-task web.*\$ docker stop \w+$/],
   ['running', 30, /^$/],
-] as const)('judges an old task that still runs, with the desired state %s after %i s', async (DesiredState, seconds, text) => {
-  const swarm = await testSwarm();
-  await swarm.create('web');
-  await swarm.pass(60);
-  await swarm.update('web', { container: { Env: ['VERSION=2'] } });
-  await swarm.pass(seconds);
+] as const)(
+  'judges an old task that still runs, with the desired state %s after %i s',
+  async (DesiredState, seconds, text) => {
+    const swarm = await testSwarm();
+    await swarm.create('web');
+    await swarm.pass(60);
+    await swarm.update('web', { container: { Env: ['VERSION=2'] } });
+    await swarm.pass(seconds);
 
-  const seen = await readObservation(swarm.client);
-  const revive = (task: Task): Task => (task.DesiredState === 'running' ? task : { ...task, DesiredState, Status: { ...task.Status, State: 'running' } });
-  expect(troubles(diagnose({ ...seen, tasks: seen.tasks?.map(revive) }).findings).join()).toMatch(text);
-});
+    const seen = await readObservation(swarm.client);
+    const revive = (task: Task): Task =>
+      task.DesiredState === 'running' ? task : { ...task, DesiredState, Status: { ...task.Status, State: 'running' } };
+    expect(troubles(diagnose({ ...seen, tasks: seen.tasks?.map(revive) }).findings).join()).toMatch(text);
+  },
+);
 
 it('names the memory limit behind a paused update', async () => {
   const swarm = await testSwarm();

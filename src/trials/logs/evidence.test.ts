@@ -22,20 +22,25 @@ const wrongPassword = 'WRONGPASS invalid username-password pair for plum-jam-77'
 async function swarmWith(services: Readonly<Record<string, ServiceOptions>>, seconds = 120) {
   const swarm = await testSwarm();
   await swarm.network('net', undefined, { Attachable: true });
-  for (const [name, options] of Object.entries(services)) await swarm.create(name, { network: 'net', Labels, ...options });
+  for (const [name, options] of Object.entries(services))
+    await swarm.create(name, { network: 'net', Labels, ...options });
   await swarm.pass(seconds);
   return swarm;
 }
 
 async function troublesOf(services: Readonly<Record<string, ServiceOptions>>, seconds?: number) {
   const { client } = await swarmWith(services, seconds);
-  return troubles((await fullReport({ swarm: await readForReport(client), host, readLogs: logReader(client) })).findings);
+  return troubles(
+    (await fullReport({ swarm: await readForReport(client), host, readLogs: logReader(client) })).findings,
+  );
 }
 
 describe("a running client's log", () => {
   it('shows a refused login, without the password', async () => {
     const found = await troublesOf({ cache, worker: worker(forever(wrongPassword)) });
-    expect(found).toEqual([expect.stringMatching(/^warning broken-connection worker: .*cache refuses its login: WRONGPASS/)]);
+    expect(found).toEqual([
+      expect.stringMatching(/^warning broken-connection worker: .*cache refuses its login: WRONGPASS/),
+    ]);
     expect(found.join()).not.toContain('plum-jam-77');
   });
 
@@ -47,7 +52,11 @@ describe("a running client's log", () => {
   it.each([
     ['a single line', `sleep 100; echo ${wrongPassword}; sleep 1d`, 120],
     ['old lines', `echo ${wrongPassword}; sleep 5; echo ${wrongPassword}; sleep 1d`, 120],
-    ['lines before a success', `sleep 90; echo ${wrongPassword}; sleep 2; echo ${wrongPassword}; echo connected to redis; sleep 1d`, 120],
+    [
+      'lines before a success',
+      `sleep 90; echo ${wrongPassword}; sleep 2; echo ${wrongPassword}; echo connected to redis; sleep 1d`,
+      120,
+    ],
     ['an undeclared host', forever('getaddrinfo ENOTFOUND stats.example.com'), 120],
     ['another kind of server', forever('password authentication failed for user shop'), 120],
     ['another error', forever('ERROR cache miss'), 120],
@@ -106,7 +115,9 @@ describe('the wait', () => {
     const { report } = await wait({ cache, worker: worker(forever(wrongPassword)) });
     const gated = (...accept: string[]) => withGate(report, { failOn: 'harm', accept }, 'shop');
 
-    expect(reportText(report)).toMatch(/^The tasks of shop are steady .* doesn't work as it should.*warning: worker.*exit status 0/s);
+    expect(reportText(report)).toMatch(
+      /^The tasks of shop are steady .* doesn't work as it should.*warning: worker.*exit status 0/s,
+    );
     expect(reportText(gated().report)).toMatch(/^error: worker/m);
     expect(reportText(gated().report)).not.toContain('exit status 0');
     expect(gated('login-refused:worker').report.findings).toMatchObject([{ severity: 'warning' }]);

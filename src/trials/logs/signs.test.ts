@@ -17,7 +17,10 @@ it.each([
   ["wget: can't connect to remote host (10.0.1.5): Connection refused", 'refused', '10.0.1.5'],
   ['connect() failed (111: Connection refused), upstream: "http://10.0.1.5:80/"', 'refused', '10.0.1.5'],
 ])('reads the complaint %s', (line, kind, host) => {
-  expect(complaintIn(line)).toMatchObject({ kind, addresses: expect.arrayContaining([expect.objectContaining({ host })]) });
+  expect(complaintIn(line)).toMatchObject({
+    kind,
+    addresses: expect.arrayContaining([expect.objectContaining({ host })]),
+  });
 });
 
 it("doesn't take a logger's name for a host, or any error for a complaint", () => {

@@ -29,7 +29,7 @@ const logins: readonly (readonly [RegExp, readonly string[]])[] = [
 const hostAndPort = /(?<![\w.-])([\w.-]+)(?:\/[\d.]+)?:(\d{2,5})\b/g;
 /** A name counts only after such a word, because `api` or `db` may also be the name of a logger. */
 const hostAfterCue =
-  /(?:ENOTFOUND|EAI_AGAIN|Exception|\b(?:lookup|host|hostname|host name|address|resolve|upstream|server at|server on|getaddrinfo for|connect(?:ing|ion)? to))(?=[:= ]{1,3}[\\"'(]{0,2}([\w.-]+)(?![\w.-]|:\d))/gi;
+  /(?:ENOTFOUND|EAI_AGAIN|Exception|\b(?:lookup|host name|hostname|host|address|resolve|upstream|server at|server on|getaddrinfo for|connect(?:ing|ion)? to))(?=[:= ]{1,3}[\\"'(]{0,2}([\w.-]+)(?![\w.-]|:\d))/gi;
 const hostBeforeCue = /(?<![\w.-])([\w.-]+) could not be resolved/g;
 const addressInBrackets = /\((\d+\.\d+\.\d+\.\d+)\)/g;
 const separatePort = /\bport[ =](\d{2,5})\b/i;

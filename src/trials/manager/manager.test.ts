@@ -49,12 +49,16 @@ describe('a Traefik in a plain container', () => {
     expect(sound.unchecked).not.toContain('front');
 
     await take(swarm, [traefikFiles(81)]);
-    const broken = [expect.stringMatching(/^warning broken-connection front: front → shop_web:81 \(\/dynamic\/shop.yml/)];
+    const broken = [
+      expect.stringMatching(/^warning broken-connection front: front → shop_web:81 \(\/dynamic\/shop.yml/),
+    ];
     expect((await reportOn(swarm.client)).found).toEqual(broken);
     expect((await reportOn(swarm.client, 'shop')).found).toEqual(broken);
 
     await take(swarm, ['docker stop front', 20]);
-    expect((await reportOn(swarm.client)).found).toEqual([expect.stringMatching(/^error proxy-stopped front.*docker start front$/)]);
+    expect((await reportOn(swarm.client)).found).toEqual([
+      expect.stringMatching(/^error proxy-stopped front.*docker start front$/),
+    ]);
 
     await take(swarm, [traefikFiles(80), traefik.replace('--name front', '--name next'), 20]);
     expect((await reportOn(swarm.client)).found).toEqual([]);
@@ -65,7 +69,9 @@ describe('a Traefik in a plain container', () => {
     const cluster = await readClusterForTrial(client);
     const connectionsOf = async (file: object) => {
       const loaded = loadStack({ files: [{ name: 'stack.yml', text: JSON.stringify(file) }], folder: '/', env: {} });
-      const [tried] = await tryStacks([{ stack: 'shop', loaded, cluster, host }]);
+      const [tried] = await tryStacks([
+        { stack: 'shop', loaded, cluster, host, read: () => Promise.reject(new Error('no files')) },
+      ]);
       return tried?.plan.connections?.map(({ service, result }) => `${service} ${result}`);
     };
 
@@ -92,12 +98,18 @@ server { listen 80; resolver 127.0.0.11; set $to http://shop_web:81; location / 
     const guarded = intercepted(client, ({ path }) => {
       if (path.includes('/archive')) throw new Error('forbidden');
     });
-    expect(await reportOn(guarded)).toEqual({ found: [], unchecked: expect.stringContaining("proxy front weren't read: forbidden") });
+    expect(await reportOn(guarded)).toEqual({
+      found: [],
+      unchecked: expect.stringContaining("proxy front weren't read: forbidden"),
+    });
   });
 
   it('is not checked on another node', async () => {
     const { client } = await swarmAfter(deploy('shop', shop()), site, nginx('swarm-2'));
-    expect(await reportOn(client)).toEqual({ found: [], unchecked: expect.stringContaining('none of its tasks runs on this manager') });
+    expect(await reportOn(client)).toEqual({
+      found: [],
+      unchecked: expect.stringContaining('none of its tasks runs on this manager'),
+    });
   });
 });
 

@@ -4,7 +4,11 @@ import { assumedText } from '../../api';
 import { hasMountedSettings, readProxyFiles } from './proxy-files';
 
 const proxy = (Image: string, targets: readonly string[], more: Partial<ContainerSpec> = {}) => ({
-  spec: { Image, Mounts: targets.map((Target) => ({ Type: 'bind' as const, Source: `/srv${Target}`, Target })), ...more },
+  spec: {
+    Image,
+    Mounts: targets.map((Target) => ({ Type: 'bind' as const, Source: `/srv${Target}`, Target })),
+    ...more,
+  },
   configs: new Map(),
 });
 
@@ -16,14 +20,19 @@ async function read(container: ReturnType<typeof proxy>, texts: Readonly<Record<
     asked.push(wanted);
     return Object.entries(texts)
       .filter(([path]) => `${path}/`.startsWith(`${wanted}/`))
-      .map(([path, text]) => (text.startsWith('->') ? { path, linksTo: text.slice(2) } : { path, read: () => (opened.push(path) ? text : '') }));
+      .map(([path, text]) =>
+        text.startsWith('->')
+          ? { path, linksTo: text.slice(2) }
+          : { path, read: () => (opened.push(path) ? text : '') },
+      );
   });
   return { asked, opened, files: Object.fromEntries(files) };
 }
 
 it("follows nginx's includes and links, and opens no key, even through a link", async () => {
   const { asked, opened, files } = await read(proxy('nginx:1.27', ['/etc/nginx', '/var/www']), {
-    '/etc/nginx/nginx.conf': 'http { include sites/*; # include old.conf;\n ssl_certificate_key /etc/nginx/tls/a.key; }',
+    '/etc/nginx/nginx.conf':
+      'http { include sites/*; # include old.conf;\n ssl_certificate_key /etc/nginx/tls/a.key; }',
     '/etc/nginx/old.conf': 'old',
     '/etc/nginx/sites/shop': '->/etc/nginx/all/shop',
     '/etc/nginx/sites/trap': '->/etc/nginx/tls/a.key',
