@@ -15,9 +15,11 @@ export const codesOfConnections = [
   'redirect-loop',
   'wrong-service',
   'proxy-health-check',
+  'other-password',
   'unknown-setting',
   'other-protocol',
   'other-port',
+  'unknown-port',
   'other-answer',
   'no-request',
   'stand-in',
@@ -25,6 +27,7 @@ export const codesOfConnections = [
   'no-proxy',
   'backup-server',
   'too-many',
+  'standby',
 ] as const;
 
 export type ConnectionCode = (typeof codesOfConnections)[number];

@@ -1,8 +1,10 @@
 // Says where a mount keeps its data. `check`, plans, forecasts and the doctor all ask here.
 import type { ContainerSpec, Mount } from '../../api';
 import type { VolumeSummary } from '../../client/engine-client';
+import { isAtOrBelow } from '../../formats/paths';
+import { imageFacts } from '../../simulation/daemon/images/facts';
 import { stackOf } from '../observation';
-import { isDatabase, isRedisCache, storesLogs } from './servers';
+import { commandLineOf, isDatabase, isRedisCache, storesLogs } from './servers';
 
 /**
  * - `node`: each node has its own data, so a task that moves leaves it behind.
@@ -17,11 +19,14 @@ export function dataPlaceOf(mount: Mount, container: ContainerSpec, volumes?: re
   const { Type = 'bind', Source = '', Target = '' } = mount;
   // A source that is named after the task or the node is meant to change when the task moves.
   if (isPerTask(mount) || Source.includes('.Node.')) return 'disposable';
-  if (mount.ReadOnly || holdsCacheOrLogs(mount, container)) return 'disposable';
+  if (mount.ReadOnly || (Type === 'volume' && isRedisCache(container, Source !== ''))) return 'disposable';
+
+  const isServerData = holdsServerData(mount, container);
+  if (!isServerData && holdsCacheOrLogs(mount, container)) return 'disposable';
 
   switch (Type) {
     case 'bind':
-      return settingsFile.test(Target) || isSystemPath(Source) ? 'disposable' : placeOfPath(Source);
+      return !isServerData && (settingsFile.test(Target) || isSystemPath(Source)) ? 'disposable' : placeOfPath(Source);
     case 'volume':
       return placeOfVolume(mount, container, volumes);
     case 'cluster':
@@ -42,18 +47,43 @@ export const isPerTask = ({ Source = '' }: Mount): boolean => taskTemplate.test(
 /** Matches settings and scripts, which programs only read, even from a writable mount. */
 const settingsFile = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/(?:Caddyfile|conf\.d\/?)$|^\/docker-entrypoint/;
 
-const cacheName = /cache(?!t)|(?:^|[_.-])te?mp(?:$|[_.-])/i;
+const folderSetting = /(?:\bPGDATA=|--(?:data[-_]?dir|dbpath|dir|storage\.tsdb\.path)[= ])(\/[^\s"']+)/;
+
+/** Matches where servers usually keep their data, if their images declare no volume for it. */
+const usualDataFolder = /data$|^\/(?:var\/(?:lib|opt)|bitnami)\/[\w-]+$/;
+
+/** Returns the data folder that a server's variable or flag chooses. */
+export const chosenDataFolder = (container: ContainerSpec): string | undefined =>
+  folderSetting.exec([...(container.Env ?? []), commandLineOf(container)].join(' '))?.[1];
+
+/** True if a mount has the folder in which the image's server keeps its data. No name makes that data disposable. */
+function holdsServerData({ Target = '' }: Mount, container: ContainerSpec): boolean {
+  const chosen = isDatabase(container) ? chosenDataFolder(container) : undefined;
+  const declared = imageFacts(container.Image).dataFolders?.value ?? [];
+  // Images also declare volumes for their caches and logs.
+  const folders = declared.filter((folder) => !cacheFolder.test(folder) && !logFolder.test(folder));
+  if (chosen) folders.push(chosen);
+
+  const target = Target.replace(/(?<=.)\/$/, '');
+  const isOtherPart = cacheFolder.test(target) || logFolder.test(target) || settingsFile.test(target);
+  if (folders.length === 0) return isDatabase(container) && usualDataFolder.test(target) && !isOtherPart;
+
+  return folders.some(
+    (folder) => (isAtOrBelow(folder, target) && target !== '/') || (isAtOrBelow(target, folder) && !isOtherPart),
+  );
+}
+
+const cacheName = /(?:^|[_.-])(?:caches?|te?mp)(?:$|[_.-])|cache$/i;
 const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\/lib\/varnish|\/node_modules\/?$/i;
 const logName = /(?:^|[_.-])logs?$/i;
 const logFolder = /\/logs?(?:\/|$)|\.log$/i;
 
-function holdsCacheOrLogs({ Type, Source = '', Target = '' }: Mount, container: ContainerSpec): boolean {
+function holdsCacheOrLogs({ Source = '', Target = '' }: Mount, container: ContainerSpec): boolean {
   // The names of the stack and of the parent folders say nothing about the contents.
   const prefix = `${stackOf({ Spec: container }) ?? ''}_`;
   const name = Source.startsWith(prefix) ? Source.slice(prefix.length) : (Source.split('/').findLast(Boolean) ?? '');
 
-  if (cacheName.test(name) || cacheFolder.test(Target)) return true;
-  if (Type === 'volume' && isRedisCache(container, Source !== '')) return true;
+  if (cacheFolder.test(Target) || cacheName.test(name)) return true;
 
   if (`${Target}/`.startsWith('/var/log/')) return true;
   if (storesLogs(container)) return false;

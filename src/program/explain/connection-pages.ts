@@ -3,7 +3,7 @@ import type { ShortPage } from './short-page';
 
 export interface ConnectionPage extends ShortPage {
   /** The result that a connection with this code usually has. */
-  readonly result: 'fails' | 'partly checked' | 'not checked';
+  readonly result: 'works' | 'fails' | 'partly checked' | 'not checked';
 }
 
 const testYourself = 'Test the connection yourself on the real swarm.';
@@ -100,6 +100,12 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     what: 'The proxy sends requests only to servers that pass its own health check. The route is "partly checked" if Swarmscope can’t tell whether the check passes.',
     fix: 'Give the proxy’s health check a path and a port on which the server responds without an error.',
   },
+  'other-password': {
+    result: 'fails',
+    title: 'A client has another password than its server',
+    what: 'The connection reaches the server, but the password in the client’s URL or in a variable such as `DB_PASSWORD` differs from the one that the server sets.',
+    fix: 'Give both services the same password. A database that already has data keeps its old password until you change it there too.',
+  },
   'unknown-setting': {
     result: 'partly checked',
     title: 'A proxy’s setting isn’t simulated',
@@ -115,8 +121,14 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
   'other-port': {
     result: 'partly checked',
     title: 'A server may listen on another port',
-    what: 'Swarmscope doesn’t know the server’s image. The server’s `PORT` variable or health check names a different port from the one that the client uses.',
+    what: 'The server’s image exposes a different port from the one that the client uses, or its `PORT` variable or health check names one. That is only a doubt, because `EXPOSE` can be outdated.',
     fix: 'Make sure that the server listens on the port that the client uses.',
+  },
+  'unknown-port': {
+    result: 'partly checked',
+    title: 'No source confirms a server’s port',
+    what: 'The request reaches the server’s container. Another tag of its image exposes a different port, and nothing is known about this tag.',
+    fix: 'Run `swarmscope images` to read the image’s ports from its registry.',
   },
   'other-answer': {
     result: 'partly checked',
@@ -153,6 +165,12 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     title: 'A proxy’s backup server may be unreachable',
     what: 'Swarmscope couldn’t confirm that the proxy reaches a backup server. The proxy uses that server only when the others fail.',
     fix: 'If the backup server should be available now, correct the cause that the message names.',
+  },
+  standby: {
+    result: 'works',
+    title: 'A route stands in for another',
+    what: 'Another route takes the same requests, and this one has a lower priority on purpose. Swarmscope tested that the proxy accepts the route and reaches its server.',
+    fix: 'Nothing needs to change. If this route should get the requests now, give it the higher priority.',
   },
   'too-many': {
     result: 'not checked',

@@ -24,6 +24,8 @@ export interface ProxyRoute {
   readonly requests: readonly RouteRequest[];
   /** The servers behind the route. There are none if the proxy answers by itself. */
   readonly servers: readonly Backend[];
+  /** Set if the settings give the route another priority than its default. */
+  readonly priority?: 'lowered' | 'raised' | undefined;
   /** Set if the proxy certainly doesn't serve the route. */
   readonly dropped?: DroppedRoute | undefined;
   /** The settings that keep the simulation from building a request, or from knowing whether the route is served. */

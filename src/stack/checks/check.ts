@@ -49,6 +49,7 @@ import { checkRabbitHostnames } from './rules/rabbit-hostname';
 import { checkReferences } from './rules/references';
 import { checkRefusals } from './rules/refusals';
 import { checkSharedUpstreams } from './rules/shared-upstream';
+import { checkStickiness } from './rules/sticky';
 import { checkStrayCharacters } from './rules/stray-characters';
 import { checkSubnets } from './rules/subnets';
 import { checkTraefikSettings } from './rules/traefik-settings';
@@ -169,6 +170,7 @@ export function* checkStacksInSteps(
       () => checkProxyNetworks(view, report, neighbours, contents),
       () => checkUpstreams(view, report, names, contents),
       () => checkSharedUpstreams(view, report, contents),
+      () => checkStickiness(view, report, names, contents),
       () => checkAllowLists(view, report, neighbours, contents),
       () => ignored.has('shared-name') || checkSharedNames(view, report, neighbours, contents),
       // The engine check runs last, because it skips mistakes that other rules reported.

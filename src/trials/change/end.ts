@@ -1,4 +1,5 @@
 // The rule for a trial's end: each service has either settled, or is stuck.
+import { isJob } from '../../diagnosis/observation';
 import type { StoredService } from '../../simulation/swarm/objects';
 import { isTaskDirty } from '../../simulation/swarm/orchestrator/dirty';
 import { isLive } from '../../simulation/swarm/orchestrator/slot';
@@ -7,6 +8,7 @@ import { mayComplete } from '../copy/failures';
 import type { RolloutRecorder } from '../copy/rollout';
 import { settle } from '../copy/settled';
 import type { TrialCluster } from '../copy/trial-cluster';
+import { isOnlyPolling } from './polling';
 
 /**
  * A slot is in a lasting crash loop if it has had more than `tasks` tasks after `after` milliseconds. Until then, its
@@ -93,6 +95,13 @@ function stuckServices(
     if (isRejected || isLasting || isHopeless()) failing.push(service.Spec.Name);
     else if (isPending && elapsed - changedAt > updateTime(service, nodes)) unplaced.push(service.Spec.Name);
   }
+
+  const { store } = trial.swarm;
+  const others = services.flatMap(({ ID, Spec }) =>
+    failing.includes(Spec.Name) ? [] : (store.get('service', ID) ?? []),
+  );
+  if (isOnlyPolling(trial, recorder, others))
+    return new Set([...failing, ...unplaced, ...others.filter(isJob).map(({ Spec }) => Spec.Name)]);
 
   // A pending task may still get the room of a job or of a stopping task. Waiting for that costs nothing, unless another
   // service keeps making tasks.

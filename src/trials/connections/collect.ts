@@ -4,6 +4,7 @@ import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { inLabel } from '../../formats/place';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
+import type { Login } from '../../stack/checks/discovery/logins';
 import type { Connection } from './connection';
 import { connectionKey } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';
@@ -18,6 +19,7 @@ export interface Declared extends Connection {
     readonly isDoubtful?: boolean;
     /** A URL's scheme, or a published port's protocol. */
     readonly protocol?: string | undefined;
+    readonly login?: Login | undefined;
     /** For an upstream: the route, and the one of its servers that is meant. */
     readonly upstream?: ListedRoute & { readonly server: Backend };
   };
@@ -27,14 +29,16 @@ export const isOwnHost = (host: string): boolean => /^(?:localhost$|127\.|0\.0\.
 
 /** Returns the connections that a service's spec shows without a copy. */
 export function connectionsInSpec(service: Service, names: SwarmNames): Declared[] {
-  const mentions = mentionsInSpec(service, (host) => names.meant(service, host).length > 0);
+  const mentions = knownMentions((isKnown) => mentionsInSpec(service, isKnown), [{ names, service }]);
   return distinct([...portsOf(service), ...routersOf(service), ...referencesOf(service, names, mentions)]);
 }
 
 /** Returns all connections of a service in a copy. */
 export function connectionsOf(copy: CopyView, service: Service): Declared[] {
-  const indexes = [copy.names, copy.earlier?.names];
-  const known = mentionsOf(copy, service, (host) => indexes.some((names) => names?.meant(service, host).length));
+  const viewpoints = [copy, copy.earlier].flatMap((view) =>
+    view ? { names: view.names, service: view.services.get(service.Spec.Name) ?? service } : [],
+  );
+  const known = knownMentions((isKnown) => mentionsOf(copy, service, isKnown), viewpoints);
 
   return distinct([
     ...portsOf(service),
@@ -43,6 +47,23 @@ export function connectionsOf(copy: CopyView, service: Service): Declared[] {
     ...upstreamsOf(copy, service),
     ...referencesOf(service, copy.names, [...known, ...editedMentions(copy, service, known)]),
   ]);
+}
+
+/** A client among the names of its swarm, before or after a change. */
+interface Viewpoint {
+  readonly names: SwarmNames;
+  readonly service: Service;
+}
+
+/** Finds a client's mentions. The name of another stack's service may be any word, so only a sure mention counts. */
+function knownMentions(find: (isKnown: (host: string) => boolean) => Mention[], viewpoints: readonly Viewpoint[]) {
+  const isMeant = (host: string) => viewpoints.some(({ names, service }) => names.meant(service, host).length > 0);
+  const isForeign = (host: string) =>
+    viewpoints.some(({ names, service }) => names.elsewhere(service, host).length > 0) && !isMeant(host);
+
+  return find((host) => isMeant(host) || isForeign(host)).filter(
+    ({ host, isDoubtful }) => !isDoubtful || !isForeign(host),
+  );
 }
 
 const distinct = (all: readonly Declared[]): Declared[] =>
@@ -159,12 +180,12 @@ function referencesOf(service: Service, names: SwarmNames, mentions: readonly Me
   return mentions
     .filter(({ host }) => !isItself(host))
     .sort((a, b) => Number(a.isDoubtful) - Number(b.isDoubtful))
-    .map(({ declaredIn, host, port, scheme, isDoubtful }) => ({
+    .map(({ declaredIn, host, port, scheme, login, isDoubtful }) => ({
       kind: 'reference',
       service: service.Spec.Name,
       declaredIn,
       host,
       port,
-      detail: { isDoubtful, protocol: scheme },
+      detail: { isDoubtful, protocol: scheme, login },
     }));
 }

@@ -54,10 +54,43 @@ const cases: Readonly<Record<string, Case>> = {
     after: { app: withFile('apii:80'), api },
     changes: ['s_app lost harm'],
   },
+  "a file that names another stack's service, whose network the client leaves": {
+    other: { api: shared(api) },
+    before: { app: shared(withFile('api:80')) },
+    after: { app: withFile('api:80') },
+    changes: ['s_app broken harm'],
+  },
+  'the labels of a route that move to the containers': {
+    before: { proxy, web: shared(routedSite('web')) },
+    after: { proxy, web: shared({ ...routedSite('web'), deploy: {}, labels: routedSite('web').deploy.labels }) },
+    changes: ['s_web lost harm'],
+  },
+  'a route that is removed': {
+    before: { proxy, web: shared(routedSite('web')) },
+    after: { proxy, web: shared({ ...routedSite('web'), deploy: {} }) },
+    changes: ['s_web vanished'],
+  },
   'a server that moves out of the swarm': {
     before: { app: calling('http://api'), api },
     after: { app: calling('https://api.example.com') },
     changes: ['s_app redirected'],
+  },
+  'a server that moves to the node, whose dotted name no service can have': {
+    before: { app: calling('http://api'), api },
+    after: { app: calling('http://host.docker.internal') },
+    changes: ['s_app unchecked doubt'],
+  },
+  'a standby that another stack puts its service in front of': {
+    other: { proxy, closed: shared(routedSite('closed', { rule: 'Host(`web.test`)', priority: 1 })) },
+    before: { api },
+    after: { api, web: shared(routedSite('web')) },
+    changes: [],
+  },
+  "a priority that outbids another stack's raised one": {
+    other: { proxy, web: shared(routedSite('web', { priority: 100 })) },
+    before: { api },
+    after: { api, blog: shared(routedSite('blog', { rule: 'Host(`web.test`)', priority: 200 })) },
+    changes: ['o_web taken failure'],
   },
   'a server that is renamed with its clients': {
     before: { app: calling('http://api'), api },

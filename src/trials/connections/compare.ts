@@ -19,6 +19,7 @@ const kinds = {
   taken: { code: 'wrong-service', level: 'failure' },
   broken: { code: 'broken-connection', level: 'harm' },
   lost: { code: 'lost-server', level: 'harm' },
+  mismatched: { code: 'other-port', level: 'harm' },
   unchecked: { code: 'unchecked-connection', level: 'doubt' },
   redirected: { code: 'redirected-connection', level: undefined },
   vanished: { code: 'vanished-connection', level: undefined },
@@ -83,7 +84,7 @@ export function compareConnections(
   }
 
   for (const earlier of gone) {
-    if (earlier.result === 'works' && isOwn(earlier)) changes.push(changeOfMissing(earlier, now.copy));
+    if (earlier.result === 'works' && isOwn(earlier)) changes.push(changeOfMissing(earlier, old.copy, now.copy));
   }
 
   return { connections, changes: distinct(changes) };
@@ -166,11 +167,16 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
 
   if (tried.result === 'fails') return changeOf('broken', tried);
 
+  if (tried.result === 'not checked' && hasMisplacedLabels(earlier, old, now)) return misplacedRoute(tried);
+
   if (hasLostServer(earlier, tried, now)) {
     return changeOf('lost', tried, say('{0} no longer reaches {1}. {2}', title, former, causeOf(tried)));
   }
 
   if (tried.result === 'not checked') return uncheckedChange(tried);
+
+  if (tried.code === 'other-port' && !earlier.hasOpenPort && earlier.leadsTo?.length)
+    return changeOf('mismatched', tried);
 
   if (serversOf(tried) !== former) {
     return changeOf('redirected', tried, say('{0} reaches {1} instead of {2}.', title, serversOf(tried), former));
@@ -222,7 +228,33 @@ function uncheckedChange(tried: TriedConnection): Change {
   return tried.code === 'no-task' ? { ...change, level: undefined } : change;
 }
 
-function changeOfMissing(earlier: TriedConnection, now: CopyView): Change {
+/** Returns true if a route's label has moved from its service to the containers, where its proxy doesn't look. */
+function hasMisplacedLabels({ kind, service, declaredIn }: TriedConnection, old: CopyView, now: CopyView): boolean {
+  const spec = now.services.get(service)?.Spec;
+  if (kind !== 'route' || declaredIn.kind !== 'label' || !spec) return false;
+
+  const { name } = declaredIn;
+  const hasLeft = old.service(service).Spec.Labels?.[name] !== undefined && spec.Labels?.[name] === undefined;
+  const onContainers = spec.TaskTemplate.ContainerSpec?.Labels ?? {};
+  // The router may have got another name on the way.
+  const isRenamed = !hasRouteLabels({ Spec: spec }) && hasRouteLabels({ Spec: { Labels: onContainers } });
+  return hasLeft && (onContainers[name] !== undefined || isRenamed);
+}
+
+function misplacedRoute(route: TriedConnection): Change {
+  const message = say(
+    '{0} is no longer served. Its labels are now on the containers, but the proxy reads those of the service.',
+    [connectionTitle(route)],
+  );
+  return {
+    ...changeOf('lost', route, message),
+    fix: say('Move the labels of {0} back to "deploy.labels".', route.service),
+  };
+}
+
+function changeOfMissing(earlier: TriedConnection, old: CopyView, now: CopyView): Change {
+  if (hasMisplacedLabels(earlier, old, now)) return misplacedRoute(earlier);
+
   const reader = earlier.proxy ?? earlier.service;
   const isOrphan = earlier.kind === 'route' && !now.services.has(reader) && now.services.has(earlier.service);
   if (isOrphan && hasRouteLabels(now.service(earlier.service))) {

@@ -46,7 +46,7 @@ export interface Fault {
    * - `settings`: the service lacks a setting, such as a provider or a published port.
    * - `definition`: something that routes refer to is missing, or is defined in several ways.
    * - `networks`: the service shares no network with the other end.
-   * - `tasks`: the service has no running task.
+   * - `tasks`: the service has no running task, or outdated ones.
    */
   readonly kind: 'old-client' | 'settings' | 'definition' | 'networks' | 'tasks';
   /** The service that has to change, if that is known. */
@@ -70,6 +70,8 @@ export interface Outcome {
   readonly nextStep?: NextStep | undefined;
   /** True if nothing failed, but a part of the way is unknown. Without a `code`, that part is the server's port. */
   readonly isPartial?: boolean | undefined;
+  /** True if no source confirms the server's port, whatever else is unknown. */
+  readonly hasOpenPort?: boolean | undefined;
   /** The services that the connection reaches, or is meant to reach. */
   readonly leadsTo?: readonly string[] | undefined;
   /** The proxy that has the route. */

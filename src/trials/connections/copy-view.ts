@@ -1,4 +1,4 @@
-import type { Service } from '../../api';
+import type { Service, ServiceSpec } from '../../api';
 import { attachmentsOf, isRunning } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import type { Container } from '../../simulation/daemon';
@@ -13,6 +13,7 @@ import type { Outcome } from './connection';
 import type { TextFile } from './files';
 import { textFilesOf } from './files';
 import { SwarmNames } from './names';
+import { isProxy } from './ports';
 
 export interface RunningTask {
   readonly service: string;
@@ -25,8 +26,6 @@ export interface ListedRoute {
   readonly proxy: RunningTask;
   readonly route: ProxyRoute;
 }
-
-const proxySite = /^(?:nginx|haproxy|caddy|traefik)/;
 
 /** An index of a copy's services, running tasks and addresses at one moment. */
 export class CopyView {
@@ -75,6 +74,13 @@ export class CopyView {
     return this.services.get(name)!;
   }
 
+  /** Returns the specs that a service is known to have had before its present one. */
+  formerSpecsOf(name: string): ServiceSpec[] {
+    const old = this.earlier?.services.get(name);
+    const specs = [this.service(name).PreviousSpec, old?.Spec, old?.PreviousSpec];
+    return specs.filter((spec) => spec !== undefined);
+  }
+
   networksOf(service: Service) {
     return attachmentsOf(service).flatMap(({ Target = '' }) => this.trial.swarm.store.get('network', Target) ?? []);
   }
@@ -85,7 +91,7 @@ export class CopyView {
     if (!task || isStockNginx(task.container)) return undefined;
 
     const { engine, container } = task;
-    const isUnopened = !container.site && proxySite.test(container.definition.behaviour.site ?? '');
+    const isUnopened = !container.site && isProxy(container);
     if (isUnopened && container.status === 'running') traceConnection(engine, container, '127.0.0.1', 0);
     return [container.site, container.server].find((server) => server?.routes);
   }

@@ -12,11 +12,25 @@ export type ExampleValues = (service: string) => readonly { readonly value: stri
 const factsOf = ({ values }: Message): string[] =>
   values.flat().flatMap((value) => (typeof value === 'object' ? factsOf(value) : String(value)));
 
+/** The values that a cause is about, and that it must not show. */
+const secretFacts = new WeakMap<Message, readonly string[]>();
+
+export function restsOnSecrets(cause: Message, values: readonly string[]): void {
+  secretFacts.set(cause, values);
+}
+
+/** Returns true if a connection's host names no service, and comes from an example value. */
+export function hasInventedHost({ kind, service, host, leadsTo }: TriedConnection, examplesOf: ExampleValues): boolean {
+  if (kind !== 'reference' || leadsTo?.length) return false;
+
+  return examplesOf(service).some(({ value }) => containsWords(value, host) || containsWords(host, value));
+}
+
 export function withoutInventedFailure(tried: TriedConnection, examplesOf: ExampleValues): TriedConnection {
   const { result, cause, service, proxy = service, leadsTo = [] } = tried;
   if (result !== 'fails' || !cause) return tried;
 
-  const facts = factsOf(cause);
+  const facts = secretFacts.get(cause) ?? factsOf(cause);
   const example = [service, proxy, ...leadsTo]
     .flatMap((name) => examplesOf(name))
     .find(({ value }) => value !== '' && facts.some((fact) => containsWords(fact, value)));

@@ -1,18 +1,25 @@
 // Finds the host names that a service mentions in its variables, its command and its mounted files.
 
-import type { Service } from '../../api';
+import type { ContainerSpec, Service } from '../../api';
 import type { Place } from '../../formats/place';
 import { inCommand, inFile, inVariable } from '../../formats/place';
+import { imageFacts } from '../../simulation/daemon/images/facts';
+import type { Login } from '../../stack/checks/discovery/logins';
+import { loginFor } from '../../stack/checks/discovery/logins';
 import type { Reference } from '../../stack/checks/discovery/references';
 import { referencesIn } from '../../stack/checks/discovery/references';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import type { TextFile } from './files';
+import type { Variables } from './given-ports';
+import { portOf } from './given-ports';
+import { varnishBackends } from './varnish';
 
 export interface Mention {
   readonly host: string;
   readonly port: number | undefined;
   readonly scheme: string | undefined;
   readonly declaredIn: Place;
+  readonly login?: Login | undefined;
   /** Identifies the name's position, and stays the same if only the name is edited. It may hold a credential. */
   readonly slot: string;
   /** True if the service may never connect to this name. */
@@ -20,28 +27,16 @@ export interface Mention {
 }
 
 type HostFilter = (host: string) => boolean;
-type Variables = ReadonlyMap<string, string | undefined>;
 
-const schemePorts = new Map([
-  ['http', 80],
-  ['https', 443],
-  ['ws', 80],
-  ['wss', 443],
-  ['amqp', 5672],
-  ['mongodb', 27_017],
-  ['mysql', 3306],
-  ['redis', 6379],
-  ['postgres', 5432],
-  ['postgresql', 5432],
-]);
-
-/** Matches variables that a frontend build embeds in web pages, or that hold a server's own address. */
-const passiveKey = /^(?:REACT_APP|VUE_APP|VITE|GATSBY)_|listen|bind/i;
-const databases = /^(?:docker\.io\/)?(?:library\/)?(?:mariadb|memcached|mongo|mysql|postgres|redis)(?:[:@]|$)/;
-const serverArgument = /^(?:-|$|postgres$|\w+d$|redis-server$)/;
+/** Matches variables that a frontend build embeds in web pages, or that hold an address for browsers or a server's own. */
+const passiveKey =
+  /^(?:REACT_APP|VUE_APP|VITE|GATSBY)_|listen|bind|public|redirect|advertis|front_?end|(?:^|_)(?:site|root)_?url/i;
+/** Matches variables that list names without connecting to them, or whose `name:number` is an image. */
+const listingKey = /no_proxy|allow|origin|cors|trusted|whitelist|virtual_?host|(?:^|_)(?:image|version|tag)s?$/i;
+/** Matches further variables whose value may be a bare host name. */
+const namingKey = /(?:host_?name|server_?name|service|domain|ur[il])$/i;
 /** Matches the start of a shell command that only prints or edits its arguments. */
 const printing = /(?:^|[;&|\n]|\s(?:do|then|else|-c)\s)\s*['"]?(?:echo|printf|sed|yq|storeconfig)\b[^;&|\n]*$|<</;
-const hostSuffix = /(?:host(?:name)?|addr(?:ess)?|server|ur[il])$/i;
 
 /** Matches pages, documents, data and source code, whose addresses may be examples, defaults or meant for others. */
 const passiveFile =
@@ -55,37 +50,62 @@ const maxLineLength = 10_000;
 const slotLength = 24;
 
 export function mentionsInSpec(service: Service, isKnown: HostFilter): Mention[] {
-  const { Image = '', Env, Command, Args } = service.Spec.TaskTemplate.ContainerSpec ?? {};
-  const variables = new Map((Env ?? []).map((pair) => pair.split(/=(.*)/s) as [string, string | undefined]));
+  const container = service.Spec.TaskTemplate.ContainerSpec ?? {};
+  const { Env, Command, Args } = container;
+  const variables: Variables = new Map((Env ?? []).map((pair) => pair.split(/=(.*)/s) as [string, string | undefined]));
+  const environment = [...variables].map(([key, text = '']) => textOf('environment', key, text));
 
-  const texts = [...variables].map(([key, text = '']) => textOf('environment', key, text));
+  const words = [...(Command ?? []), ...(Args ?? [])];
+  const inWords: Reference[] = [];
   let before = '';
-  for (const word of [...(Command ?? []), ...(Args ?? [])]) {
-    texts.push(textOf('command', '', word, before));
+  for (const word of words) {
+    inWords.push(...hostsIn(textOf('command', '', word, before), isKnown));
     before += `${word} `;
   }
 
-  // An env file is often shared by all services, but a database ignores the variables that name other servers.
-  const isDatabase = databases.test(Image) && !Command?.length && serverArgument.test(Args?.[0] ?? '');
+  return [...environment.flatMap((text) => hostsInVariable(text, isKnown)), ...inWords].map((reference) => {
+    const { key, place } = reference.in;
+    const isPassive =
+      place === 'command' ? printing.test(textBefore(reference)) : passiveKey.test(key) || runsOnlyDatabase(container);
+    return {
+      host: reference.host,
+      port: portOf(reference, variables, before),
+      scheme: reference.scheme,
+      declaredIn: key ? inVariable(key) : inCommand,
+      login: loginFor(reference, () => environment),
+      slot: key || `command ${textBefore(reference).slice(-slotLength)}`,
+      isDoubtful: isPassive || reference.certainty === 'likely',
+    };
+  });
+}
 
-  return texts
-    .flatMap((text) => hostsIn(text, isKnown))
-    .map((reference) => {
-      const { key, place } = reference.in;
-      const isPassive = place === 'command' ? printing.test(textBefore(reference)) : isDatabase || passiveKey.test(key);
-      return {
-        host: reference.host,
-        port: portOf(reference, variables),
-        scheme: reference.scheme,
-        declaredIn: key ? inVariable(key) : inCommand,
-        slot: key || `command ${textBefore(reference).slice(-slotLength)}`,
-        isDoubtful: isPassive || reference.certainty === 'likely',
-      };
-    });
+/** An env file is often shared by all services, but a database ignores the variables that name other servers. */
+function runsOnlyDatabase({ Image, Command, Args }: ContainerSpec): boolean {
+  const { role, traits, servers = [] } = imageFacts(Image).software;
+  const [first = '-'] = Args ?? [];
+  // Other publishers' images may read the address of a primary server from a variable.
+  const isOfficial = !Image?.replace(officialPrefix, '').includes('/');
+  const isStandalone = (role === 'database' || role === 'cache') && !traits?.includes('clustered');
+  return isOfficial && isStandalone && !Command?.length && (first.startsWith('-') || servers.includes(first));
+}
+
+const officialPrefix = /^(?:docker\.io\/)?(?:library\/)?/;
+
+/** Finds the hosts in a variable. A service's address counts whatever the variable is called. */
+function hostsInVariable(text: ServiceText, isKnown: HostFilter): Reference[] {
+  const found = hostsIn(text, isKnown);
+  if (found.length > 0 || listingKey.test(text.key)) return found;
+
+  return hostsIn({ ...text, key: '' }, isKnown)
+    .filter(({ host, certainty }) => isKnown(host) && (certainty === 'sure' || namingKey.test(text.key)))
+    .map((reference) => ({ ...reference, in: text }));
 }
 
 /** Finds URLs and `name:port` in a file. Only known names count, because a file's format is unknown. */
 export function mentionsInFile({ path, text }: TextFile, isKnown: HostFilter): Mention[] {
+  const backends = varnishBackends({ path, text });
+  if (backends.length > 0) return backends;
+
   return text.split(/\r?\n/).flatMap((line, index) => {
     if (!line.includes(':') || line.length > maxLineLength) return [];
 
@@ -94,7 +114,7 @@ export function mentionsInFile({ path, text }: TextFile, isKnown: HostFilter): M
       .filter((reference) => !beforeOtherPair.test(textBefore(reference)))
       .map((reference) => ({
         host: reference.host,
-        port: portOf(reference, new Map()),
+        port: portOf(reference),
         scheme: reference.scheme,
         declaredIn: inFile(path, index + 1),
         slot: `${path} ${textBefore(reference).slice(-slotLength)}`,
@@ -112,21 +132,3 @@ const textBefore = ({ in: { before, text }, start }: Reference): string => befor
 function hostsIn(text: ServiceText, isKnown: HostFilter): Reference[] {
   return referencesIn(text, { isKnown, suggestName: () => undefined });
 }
-
-/** Returns the port of a name. A whole URL keeps its own, and a bare name takes that of `DB_PORT` for `DB_HOST`. */
-function portOf({ in: { key, text }, host, port, scheme }: Reference, variables: Variables): number | undefined {
-  if (scheme === 'udp') return undefined;
-  if (port !== undefined) return validPort(port);
-
-  const sibling = key.replace(hostSuffix, (word) => (word === word.toLowerCase() ? 'port' : 'PORT'));
-  // Ignore a variable named just PORT, which holds the service's own port.
-  const hasSibling = sibling !== key && sibling.length > 'port'.length;
-  const given = hasSibling ? validPort(Number(variables.get(sibling))) : undefined;
-  if (scheme === undefined) return given;
-
-  // `ES_HOST=http://es` isn't a whole URL: its program appends `ES_PORT`.
-  const isHostOnly = /host(?:name)?$/i.test(key) && text.endsWith(host);
-  return (isHostOnly && given) || schemePorts.get(scheme);
-}
-
-const validPort = (port: number) => (Number.isInteger(port) && port > 0 && port < 65_536 ? port : undefined);

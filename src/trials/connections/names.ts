@@ -7,7 +7,8 @@ import { shortName } from '../../stack/convert/namespace';
 export class SwarmNames {
   /** Services by `SCOPE NAME`. The scope is a network's ID, a stack's name after a slash, or empty for a full name. */
   readonly #owners = new Map<string, Service[]>();
-  readonly #all = new Set<string>();
+  /** Services by name, in any scope. */
+  readonly #all = new Map<string, Set<Service>>();
   #routed: ReadonlySet<string> | undefined;
 
   constructor(readonly services: readonly Service[]) {
@@ -27,7 +28,7 @@ export class SwarmNames {
   }
 
   #add(scope: string, name: string, service: Service): void {
-    this.#all.add(name.toLowerCase());
+    this.#all.set(name.toLowerCase(), (this.#all.get(name.toLowerCase()) ?? new Set()).add(service));
     const key = `${scope} ${name.toLowerCase()}`;
     const owners = this.#owners.get(key);
     if (!owners) this.#owners.set(key, [service]);
@@ -64,5 +65,11 @@ export class SwarmNames {
     // Public DNS names have no underscore, so the last part of `db.shop_back` must be a network's name.
     const short = /^(.+)\.[^.]*_[^.]*$/.exec(name)?.[1];
     return far ?? (short ? this.meant(client, short) : []);
+  }
+
+  /** Returns the service of another stack that has a name, if no other service in the swarm has that name. */
+  elsewhere(client: Service, host: string): Service[] {
+    const owners = this.#all.get(bareName(host));
+    return owners?.size === 1 ? [...owners].filter((owner) => stackOf(owner) !== stackOf(client)) : [];
   }
 }

@@ -1,12 +1,14 @@
 // Chooses the services of a running swarm that a small copy needs, and verifies the copy's results against that swarm.
-import type { Service, ServiceSpec, Task } from '../../api';
-import { attachmentsOf, isRunning } from '../../diagnosis/observation';
-import { replicasOf } from '../../diagnosis/slots';
+import type { Service, ServiceSpec, Task, TaskSpec } from '../../api';
+import type { Observation } from '../../diagnosis/observation';
+import { attachmentsOf, isRunning, isUpdating } from '../../diagnosis/observation';
+import { hasSpec, replicasOf } from '../../diagnosis/slots';
+import { stateOf } from '../../diagnosis/state';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
 import type { Declared } from './collect';
-import type { TriedConnection } from './connection';
+import type { Outcome, TriedConnection } from './connection';
 import { SwarmNames } from './names';
 import { noTaskOutcome, notChecked } from './outcomes';
 import { Relations } from './relations';
@@ -20,19 +22,22 @@ export class OriginalSwarm {
   readonly services: readonly Service[];
   readonly names: SwarmNames;
   readonly #running: ReadonlyMap<string | undefined, readonly Task[]>;
+  readonly #tasks: ReadonlyMap<string | undefined, readonly Task[]>;
+  readonly #crashing = new Map<string, boolean>();
   readonly #byName: ReadonlyMap<string, Service>;
   readonly relations: Relations;
   #renamed: SwarmNames | undefined;
 
   /** The copy of a simulated swarm has its secrets and the files of its nodes too. */
   constructor(
-    readonly cluster: ClusterView,
+    readonly cluster: ClusterView & Partial<Pick<Observation, 'now'>>,
     private readonly isSimulated: boolean,
   ) {
     this.services = (cluster.services ?? []).filter(({ Spec }) => Spec.TaskTemplate.ContainerSpec);
     this.relations = new Relations(this.services, cluster.configs);
     this.names = this.relations.names;
     this.#running = groupBy((cluster.tasks ?? []).filter(isRunning), ({ ServiceID }) => ServiceID);
+    this.#tasks = groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
     this.#byName = new Map(this.services.map((service) => [service.Spec.Name, service]));
   }
 
@@ -100,6 +105,41 @@ export class OriginalSwarm {
     );
   }
 
+  /** Says why a service answers no requests. A task of a crash loop runs for a moment, and doesn't count. */
+  #outageOf(name: string): Outcome | undefined {
+    const service = this.#byName.get(name);
+    const running = this.tasksOf(service);
+    if (!service || running.length === 0) return noTaskOutcome(name);
+
+    const tasks = this.#tasks.get(service.ID) ?? [];
+    if (tasks.length === running.length) return undefined;
+
+    if (!this.#crashing.has(name)) {
+      const { kind, looping } = stateOf(service, tasks, { ...this.cluster, now: this.#now(tasks) });
+      this.#crashing.set(name, kind === 'sick' && looping >= running.length);
+    }
+    return this.#crashing.get(name) ? { ...noTaskOutcome(name), cause: say('{0} keeps crashing.', name) } : undefined;
+  }
+
+  /** Returns the time at which the swarm was read, or else that of the last change of these tasks. */
+  #now(tasks: readonly Task[]): number {
+    const { now, time = '' } = this.cluster;
+    return now ?? (Date.parse(time) || tasks.reduce((last, { UpdatedAt }) => Math.max(last, Date.parse(UpdatedAt)), 0));
+  }
+
+  /** Returns the running tasks that have an earlier spec, because their service's update has paused or is stuck. */
+  outdatedTasksOf(service: Service): Task[] {
+    const isStuck = ({ Status }: Task) => Status.State === 'pending' && Status.Err;
+    const hasStalled =
+      service.UpdateStatus?.State.endsWith('paused') ||
+      (isUpdating(service) && this.#tasks.get(service.ID)?.some(isStuck));
+    if (!hasStalled) return [];
+
+    const { TaskTemplate } = service.Spec;
+    const isCurrent = (task: Task) => hasSpec(task, TaskTemplate) && targetsOf(task.Spec) === targetsOf(TaskTemplate);
+    return this.tasksOf(service).filter((task) => !isCurrent(task));
+  }
+
   /**
    * Withdraws a result from the copy that the real swarm doesn't support: the server or the proxy runs only in the copy,
    * or an old alias may be gone.
@@ -107,28 +147,30 @@ export class OriginalSwarm {
   confirm(connection: TriedConnection): TriedConnection {
     const { service, result, code, proxy, leadsTo = [] } = connection;
     const servers = leadsTo.map((name) => this.#byName.get(name));
-    if (result === 'works' && servers.length > 0 && servers.every((server) => this.tasksOf(server).length === 0))
-      return { ...connection, ...noTaskOutcome(leadsTo[0]!), isPartial: undefined };
-    if (result === 'works' && proxy && this.tasksOf(this.#byName.get(proxy)).length === 0)
-      return { ...connection, ...noTaskOutcome(proxy), isPartial: undefined };
+
+    if (result === 'works') {
+      const ofServers = leadsTo.map((name) => this.#outageOf(name));
+      const outage = (ofServers.every(Boolean) && ofServers[0]) || (proxy && this.#outageOf(proxy));
+      if (outage) return { ...connection, ...outage };
+    }
+
     if (code === 'stale-alias' && !servers.some((server) => this.#keepsAliases(this.#byName.get(service), server)))
       return {
         ...connection,
         ...notChecked(say('A node may still resolve the old aliases of {0}.', leadsTo.join(', '))),
-        fix: undefined,
       };
     return connection;
   }
 }
 
+const targetsOf = ({ Networks }: TaskSpec): string => String(Networks?.map(({ Target }) => Target).sort());
+
 export function hasOtherAliases({ Spec, PreviousSpec }: Service): boolean {
   const aliasesOf = ({ TaskTemplate }: ServiceSpec) =>
     (TaskTemplate.Networks ?? []).map(({ Target, Aliases }) => `${Target} ${Aliases?.toSorted()}`).sort();
-  const targetsOf = ({ TaskTemplate }: ServiceSpec) =>
-    String(TaskTemplate.Networks?.map(({ Target }) => Target).sort());
   return (
     PreviousSpec !== undefined &&
-    targetsOf(Spec) === targetsOf(PreviousSpec) &&
+    targetsOf(Spec.TaskTemplate) === targetsOf(PreviousSpec.TaskTemplate) &&
     String(aliasesOf(Spec)) !== String(aliasesOf(PreviousSpec))
   );
 }

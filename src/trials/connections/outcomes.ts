@@ -7,7 +7,14 @@ import type { Outcome, OutcomeCode } from './connection';
 
 export const works: Outcome = { result: 'works' };
 export const worksInPart: Outcome = { result: 'works', isPartial: true };
-export const partly = (code: OutcomeCode, cause: Message): Outcome => ({ ...worksInPart, code, cause });
+export const partly = (code: OutcomeCode, cause: Message): Outcome => ({
+  ...worksInPart,
+  code,
+  cause,
+  nextStep: undefined,
+});
+/** The request reaches the server's container, and no source confirms the port. */
+export const openPort: Outcome = { ...worksInPart, hasOpenPort: true };
 
 /** Returns a success that is partial if a proxy has settings on the way that aren't simulated. */
 export function unknownSettings(proxy: string, settings: readonly string[] = []): Outcome {
@@ -60,9 +67,23 @@ export function rankOf({ result, isPartial }: Outcome): number {
 export const bestOf = (outcomes: readonly Outcome[]): Outcome | undefined =>
   outcomes.toSorted((a, b) => rankOf(a) - rankOf(b))[0];
 
-/** Returns the first of the worst outcomes, with the unknown settings of all. One that has a cause is preferred. */
+/** Ranks outcomes of one result by how much they tell. A port that seems wrong matters more than any other doubt. */
+function weightOf({ code, cause, nextStep }: Outcome): number {
+  if (code === 'other-port') return 4;
+  if (cause) return code === 'unknown-port' ? 2 : 3;
+
+  return nextStep ? 1 : 0;
+}
+
+/** Returns the first of the worst outcomes that tell most, with the unknown settings and ports of all. */
 export function worstOf(outcomes: readonly Outcome[]): Outcome {
-  const [worst = works] = outcomes.toSorted((a, b) => rankOf(b) - rankOf(a) || Number(!a.cause) - Number(!b.cause));
+  const [worst = works] = outcomes.toSorted((a, b) => rankOf(b) - rankOf(a) || weightOf(b) - weightOf(a));
   const settings = new Set(outcomes.flatMap((outcome) => outcome.unknownSettings ?? []));
-  return settings.size > 0 ? { ...worst, unknownSettings: [...settings] } : worst;
+  const hasOpenPort = outcomes.some((outcome) => outcome.hasOpenPort);
+
+  return {
+    ...worst,
+    ...(settings.size > 0 && { unknownSettings: [...settings] }),
+    ...(hasOpenPort && { hasOpenPort }),
+  };
 }

@@ -1,10 +1,13 @@
 // Decides whether the simulation reliably knows if a container listens on a port, or only assumes it.
 import { assumedText } from '../../api';
 import { hiddenValue } from '../../formats/credentials';
+import { isAtOrBelow, pathsOverlap } from '../../formats/paths';
 import { standIn } from '../../simulation/daemon/agent/stand-in';
 import type { Container } from '../../simulation/daemon/containers/container';
 import { configuredPorts } from '../../simulation/daemon/containers/network/answered-ports';
 import { runsUnknownProgram } from '../../simulation/daemon/containers/processes/main-process';
+import { hasTrait, imageFacts } from '../../simulation/daemon/images/facts';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import { httpRequest } from '../../simulation/unix';
 import { textFilesOf } from './files';
 
@@ -15,7 +18,18 @@ const settingsPlace =
 const inertPlace =
   /(?:cert|ssl|tls|acme|letsencrypt|passwd|localtime|timezone)[^.]*$|(?:\.pem|\.crt|\.key|\.sock|acme\.json)$/;
 /** Traefik reads its ports and providers from one file. Its other files hold only routes. */
-const traefikPlace = /^\/etc\/traefik$|traefik\.(?:toml|ya?ml)$/;
+const traefikFile = /traefik\.(?:toml|ya?ml)$/;
+const traefikFolder = '/etc/traefik';
+const traefikFileFlag = /^--configfile/i;
+const traefikProvider = /^(?:--providers\.|TRAEFIK_PROVIDERS_)/i;
+
+/** Matches the settings files that a command or a variable names. */
+const namedFile = /\/[\w./-]+\.(?:conf|cnf|ini|ya?ml|toml|properties|json|cfg|hcl|xml|sh)\b/g;
+/** Matches a line of a settings file that may choose a port or an address, or that reads further files. */
+const addressLine =
+  /^[^#;\n]{0,200}?(?<![a-z])(?:port|listen(?:ers?)?|bind(?:ip)?|addr(?:ess)?|include(?:dir)?)(?![a-z]).*/gim;
+const portNumber = /(?<![\d.])\d{2,5}(?![\d.])/g;
+const unreadValue = /\$|\{\{|include|port\W+0\b/i;
 
 const loopbackSetting = /(?:bind|listen|\s-[bhlps]\s)[^\n;#]{0,40}?(?:127\.\d|localhost|::1)/i;
 /** Matches the commands of servers whose imitations don't read the address to listen on, and captures that address. */
@@ -27,7 +41,11 @@ const loopbackAddress = /^(?:127\.[\d.]+|localhost)(?::\d+)?$/;
 const ownAddress =
   /(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])[: ](\d{2,5})\b|http:\/\/(?:localhost|127\.0\.0\.1)(?![:\w.])/g;
 
-const isImitatedExactly = ({ definition }: Container): boolean => /^(?:nginx|traefik)$/.test(definition.name);
+export const isTraefik = ({ definition }: Container): boolean => imageFacts(definition).family?.value === 'traefik';
+export const isProxy = ({ definition }: Container): boolean => imageFacts(definition).role?.value === 'proxy';
+
+const isImitatedExactly = (container: Container): boolean =>
+  isTraefik(container) || container.definition.name === 'nginx';
 
 /** Returns the texts of a container's configs, secrets and mounted files. */
 function givenTexts(container: Container): string[] {
@@ -57,16 +75,73 @@ export function hasUnknownSetup(container: Container): boolean {
   if (definition.unknown || argv.includes(standIn)) return true;
   // A program that isn't simulated counts as unknown if the container has no files or mounts.
   if (runsUnknownProgram(container) && !container.task?.files && container.mounts.length === 0) return true;
+
   const paths = unknownPaths(container);
-  const isTraefik = definition.behaviour.site === 'traefik';
-  const line = argv
-    .filter((word) => !isTraefik || !/^--(?:providers|certificates|log|accesslog)/i.test(word))
-    .join(' ');
-  if (!isTraefik && /(?:port|listen|bind|addr)\S*[ =]\(/i.test(line) && line.includes(hiddenValue)) return true;
+  if (isTraefik(container)) return paths.some((path) => hidesTraefikSettings(container, path));
+  if (hasHiddenPort(argv)) return true;
   if (paths.length === 0) return false;
+  if (!isProxy(container)) return paths.some((path) => maySetPort(container, path));
+
   const included = givenTexts(container).flatMap((text) => text.match(/\b(?:include|import)\b.*/gi) ?? []);
-  const named = [line, ...included].join('\n');
-  return paths.some((path) => (isTraefik ? traefikPlace : settingsPlace).test(path) || named.includes(path));
+  const named = [...argv, ...included].join('\n');
+  return paths.some((path) => settingsPlace.test(path) || named.includes(path));
+}
+
+/** Returns true if a container's server is known, and a file may choose its port. */
+export function hasUnreadSettings(container: Container): boolean {
+  const { family, ports } = imageFacts(container.definition);
+  if (!family && ports?.source.kind !== 'catalogue') return false;
+
+  return unknownPaths(container).some((path) => maySetPort(container, path)) || mayMovePort(container);
+}
+
+const hiddenPort = /(?:port|listen|bind|addr)\S*[ =]\(/i;
+
+/** Returns true if a snapshot hides the value of a flag or variable that may set a port. */
+export function hasHiddenPort(settings: readonly string[]): boolean {
+  const line = settings.join(' ');
+  return hiddenPort.test(line) && line.includes(hiddenValue);
+}
+
+/** Returns true if an unread path may replace Traefik's flags. A Traefik whose flags name a provider is taken to use them. */
+function hidesTraefikSettings({ argv, given }: Container, path: string): boolean {
+  const files = argv.filter((word, index) => traefikFileFlag.test(word) || traefikFileFlag.test(argv[index - 1] ?? ''));
+  if (traefikFile.test(path) || files.some((word) => word.includes(path))) return true;
+
+  return path === traefikFolder && ![...argv, ...(given.Env ?? [])].some((setting) => traefikProvider.test(setting));
+}
+
+const namedFilesOf = ({ argv, given }: Container): string[] =>
+  [...argv, ...(given.Env ?? [])].join(' ').match(namedFile) ?? [];
+
+/** Returns true if a file or folder may decide where a server that is no proxy listens. */
+function maySetPort(container: Container, path: string): boolean {
+  const facts = imageFacts(container.definition);
+  if (runsUnknownProgram(container)) return isSetting(path) || container.argv.some((word) => word.includes(path));
+  if (hasTrait(facts, 'port-by-flag')) return false;
+  if (namedFilesOf(container).some((file) => isAtOrBelow(file, path))) return true;
+
+  return facts.settingsFiles?.value.some((file) => pathsOverlap(file, path)) ?? isSetting(path);
+}
+
+const portSettingsOf = memoizeByObject((container: Container) =>
+  textFilesOf(container)
+    .filter(({ path }) => maySetPort(container, path))
+    .map(({ path, text }) => ({ path, lines: text.match(addressLine) ?? [] })),
+);
+
+/** Returns true if a readable file may take a known server off one of its image's ports. */
+function mayMovePort(container: Container, port?: number): boolean {
+  if (isProxy(container)) return container.mounts.some(({ target }) => isSetting(target)) || hasSettingsFile(container);
+
+  return portSettingsOf(container).some(({ path, lines }) => {
+    // A file that replaces the image's own also drops the image's address, and many servers then listen on loopback.
+    if (lines.length === 0) return namedFilesOf(container).includes(path);
+    if (lines.some((line) => loopbackSetting.test(line) || unreadValue.test(line))) return true;
+
+    const ports = lines.flatMap((line) => line.match(portNumber) ?? []);
+    return ports.length > 0 && !ports.includes(String(port));
+  });
 }
 
 /** Returns true if a container certainly listens on a port. Call it only if `hasUnknownSetup` is false. */
@@ -78,12 +153,13 @@ export function surelyListens(container: Container, port: number): boolean {
   // them.
   const configured = configuredPorts(container, true);
   if (runsUnknownProgram(container) || (configured.length > 0 && !configured.includes(port))) return false;
-  return !container.mounts.some(({ target }) => isSetting(target)) && !hasSettingsFile(container);
+  return !mayMovePort(container, port);
 }
 
 /** Returns true if a known server's command lets it listen only on its loopback address. */
 export function hasLoopbackFlag({ argv, definition, shellServers = [] }: Container): boolean {
-  const flags = [...argv.join(' ').matchAll(definition.name === 'memcached' ? memcachedFlag : addressFlag)];
+  const isMemcached = imageFacts(definition).family?.value === 'memcached';
+  const flags = [...argv.join(' ').matchAll(isMemcached ? memcachedFlag : addressFlag)];
   return (
     shellServers.length < 2 && flags.length > 0 && flags.every(([, address = '']) => loopbackAddress.test(address))
   );
@@ -124,7 +200,7 @@ const sitesOf = ({ site, shellServers = [] }: Container) =>
  */
 export function portsInsteadOf(container: Container, port: number): number[] {
   const { argv, definition, given, listeners, mounts } = container;
-  const texts = givenTexts(container);
+  const texts = hasTrait(imageFacts(definition), 'port-by-flag') ? [] : givenTexts(container);
   const settings = [...argv, ...(given.Env ?? [])].join(' ');
   const number = `(?<!\\d)${port}(?!\\d)`;
   if (new RegExp(number).test(settings)) return [];
@@ -136,16 +212,15 @@ export function portsInsteadOf(container: Container, port: number): number[] {
       'im',
     );
     const fs = container.serverProcess()?.fs;
-    const hasFolder = mounts.some(({ target }) => isSetting(target) && fs?.isFolder(target));
-    const isProxy = container.site?.routes !== undefined;
-    if (texts.some((text) => setting.test(text)) || (hasFolder && !isProxy)) return [];
+    const hasFolder = mounts.some(({ target }) => maySetPort(container, target) && fs?.isFolder(target));
+    const listsRoutes = container.site?.routes !== undefined;
+    if (texts.some((text) => setting.test(text)) || (hasFolder && !listsRoutes)) return [];
   }
   const sites = sitesOf(container);
   const isDescribedFully =
     definition.otherPorts?.includes(port) === false &&
     !runsUnknownProgram(container) &&
-    !hasSettingsFile(container) &&
-    !mounts.some(({ target }) => isSetting(target));
+    !mayMovePort(container, definition.behaviour.listens?.[0]);
   const isRefused = sites.length > 0 && sites.every((site) => site.listens?.(port, someClient) === false);
   const isOnlyListener = Boolean(listeners?.size) && !container.shellServers?.length && !definition.behaviour.listens;
   if (!isRefused && !isDescribedFully && !isOnlyListener) return [];

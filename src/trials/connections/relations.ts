@@ -8,6 +8,8 @@ import { hasRouteLabels, isFileProxy, isTunnel, readsRouteLabels } from './roles
 
 const word = /[\w.-]+/g;
 const urlHost = /(?<=:\/\/)[\w.-]+/g;
+/** Matches the host in a URL, or before a port. */
+const addressHost = /(?<=:\/\/|@)[\w.-]+|(?<![\w.-])[\w.-]+(?=:\d)/g;
 const definingLabel = /^traefik\.\w+\.(?:routers|services|middlewares)\.([^.]+)/i;
 const usingLabel = /^traefik\..*(?:service|middlewares|\.name)$/i;
 const ruleLabel = /^traefik\..*\.rule$/i;
@@ -72,10 +74,13 @@ export class Relations {
     const known = this.#servers.get(service);
     if (known) return known;
 
-    const words = [...new Set(this.#textOf(service).match(word))];
+    const text = this.#textOf(service);
+    const words = [...new Set(text.match(word))];
+    const distant = [...new Set(text.match(addressHost))].flatMap((host) => this.names.elsewhere(service, host));
     const inLabels = Object.values(service.Spec.Labels ?? {}).flatMap((value) => value.match(urlHost) ?? []);
     const servers = [
       ...words.flatMap((host) => this.names.meant(service, host)),
+      ...distant,
       ...this.#proxies.flatMap((proxy) => inLabels.flatMap((host) => this.names.meant(proxy, host))),
     ];
     this.#servers.set(service, servers);

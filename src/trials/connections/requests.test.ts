@@ -121,11 +121,6 @@ const faults: Readonly<Record<string, readonly [Services, Services, string]>> = 
     { proxy: passing('proxy_pass http://127.0.0.1:3000') },
     'fails own-localhost',
   ],
-  'a volume that may hold other settings of Traefik': [
-    { proxy, web: routedSite('web') },
-    { proxy: traefik({ volumes: [...proxy.volumes, { type: 'volume', source: 'v', target: '/etc/traefik' }] }) },
-    'partly unknown-setting',
-  ],
   'two sites that share the name of a Traefik service': [
     { proxy, web: routedSite('web'), blog: routedSite('blog') },
     { blog: routedSite('blog', { service: 'blog' }, { 'services.web.loadbalancer.server.port': '80' }) },

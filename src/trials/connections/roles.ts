@@ -1,30 +1,26 @@
 // Recognizes proxies and tunnels by their specs, where no copy can be asked yet.
-import type { Service } from '../../api';
+import type { Service, ServiceSpec } from '../../api';
+import { imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
 
-const traefikImage = /traefik[^/]*$/;
-const otherLabelReader = /(?:caddy-docker-proxy|docker-flow-(?:proxy|swarm-listener))[^/]*$/;
-const fileProxyImage = /(?:^|\/)(?:nginx|openresty|haproxy|caddy)[^/]*$/;
-/** Matches the images that are named after Traefik, and only work beside it. */
-const companionImage = /traefik[^/:]*(?:auth|cert|bouncer|companion|log|error)/;
-const tunnelImage = /cloudflared|tailscale|ngrok|wireguard|netbird|zerotier|inlets|rathole|tunnel|\b(?:frpc|newt)\b/;
 const routeLabel = /^(?:traefik\.|caddy(?:_\d+)?(?:\.|$)|com\.df\.)/i;
 
-const imageOf = ({ Spec }: Service): string => Spec.TaskTemplate.ContainerSpec?.Image ?? '';
+const softwareOf = ({ Spec }: Pick<Service, 'Spec'>) =>
+  likelySoftware(imageFacts(Spec.TaskTemplate.ContainerSpec?.Image));
 
-export const mayBeTraefik = (service: Service): boolean =>
-  traefikImage.test(imageOf(service)) && !companionImage.test(imageOf(service));
+export const mayBeTraefik = (service: Pick<Service, 'Spec'>): boolean => softwareOf(service).family === 'traefik';
 
 /** Returns true for a proxy that takes routes from the labels of other services. */
 export const readsRouteLabels = (service: Service): boolean =>
-  mayBeTraefik(service) || otherLabelReader.test(imageOf(service));
+  softwareOf(service).traits?.includes('reads-labels') ?? false;
 
-export const hasRouteLabels = ({ Spec }: Service): boolean =>
+export const hasRouteLabels = ({ Spec }: { readonly Spec: Pick<ServiceSpec, 'Labels'> }): boolean =>
   Object.keys(Spec.Labels ?? {}).some((label) => routeLabel.test(label));
 
-export const isTunnel = (service: Service): boolean => tunnelImage.test(imageOf(service));
+export const isTunnel = (service: Service): boolean => softwareOf(service).role === 'tunnel';
 
-/** Returns true for an nginx, HAProxy or Caddy with files of its own. */
+/** Returns true for a proxy other than Traefik that has files of its own. */
 export function isFileProxy(service: Service): boolean {
   const { Configs, Secrets, Mounts } = service.Spec.TaskTemplate.ContainerSpec ?? {};
-  return fileProxyImage.test(imageOf(service)) && [Configs, Secrets, Mounts].some((files) => files?.length);
+  const hasFiles = [Configs, Secrets, Mounts].some((files) => files?.length);
+  return hasFiles && softwareOf(service).role === 'proxy' && !mayBeTraefik(service);
 }

@@ -66,6 +66,13 @@ function reduced(
   };
 }
 
+/** Returns a reduced spec with the variables from before the last update, whose password a database may still have. */
+function earlierSettings(spec: ServiceSpec, { PreviousSpec }: Service): ServiceSpec | undefined {
+  const { ContainerSpec } = spec.TaskTemplate;
+  const Env = PreviousSpec?.TaskTemplate.ContainerSpec?.Env;
+  return Env && { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { ...ContainerSpec, Env } } };
+}
+
 /** The number of copied services that surely fit into a subnet of the default size. */
 const servicesPerSubnet = 50;
 
@@ -101,7 +108,15 @@ export async function copyServices(
         index,
         renamed.has(service) ? PreviousSpec!.TaskTemplate.Networks : undefined,
       );
-      return { ID, Version, CreatedAt, UpdatedAt, Spec, Endpoint: { Spec: {} } };
+      return {
+        ID,
+        Version,
+        CreatedAt,
+        UpdatedAt,
+        Spec,
+        PreviousSpec: earlierSettings(Spec, service),
+        Endpoint: { Spec: {} },
+      };
     }),
   });
   await trial.pass(startTime);

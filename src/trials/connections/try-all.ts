@@ -13,7 +13,7 @@ import type { Connection, Outcome, TriedConnection } from './connection';
 import { connectionKey } from './connection';
 import { CopyView } from './copy-view';
 import type { ExampleValues } from './invented';
-import { withoutInventedFailure } from './invented';
+import { hasInventedHost, withoutInventedFailure } from './invented';
 import { notChecked, unknownSetup } from './outcomes';
 import { tryConnection } from './try';
 
@@ -117,7 +117,9 @@ export async function compareAroundChange(
   return async () => {
     const now = await whenListening(trial, old);
     const tried = await tryEach(now, ordered(now), untouchedOutcomes(old, before, now));
-    const after = tried.map((connection) => withoutInventedFailure(connection, examplesOf));
+    const after = tried
+      .filter((connection) => !hasInventedHost(connection, examplesOf))
+      .map((connection) => withoutInventedFailure(connection, examplesOf));
     const isOwn = (connection: Connection) => touches(now, scope, connection);
     return compareConnections({ copy: old, tried: before }, { copy: now, tried: after }, isOwn, isAssumed);
   };

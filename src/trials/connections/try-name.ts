@@ -6,14 +6,17 @@ import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { Container } from '../../simulation/daemon';
 import { isAddress } from '../../simulation/daemon';
 import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';
+import { imageFacts } from '../../simulation/daemon/images/facts';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import { hostAddresses } from '../../simulation/unix';
 import { bareName } from '../../stack/checks/discovery/names';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
+import { judgePortByImage } from './image-ports';
 import {
   fails,
   failsBy,
@@ -21,20 +24,15 @@ import {
   noKnownCause,
   noTaskOutcome,
   notChecked,
+  openPort,
   partly,
+  rankOf,
   unknownSetup,
   works,
   worksInPart,
   worstOf,
 } from './outcomes';
-import {
-  hasLoopbackFlag,
-  hasUnknownSetup,
-  hintedPorts,
-  listensOnlyOnLoopback,
-  portsInsteadOf,
-  surelyListens,
-} from './ports';
+import { hasLoopbackFlag, hasUnknownSetup, listensOnlyOnLoopback, portsInsteadOf, surelyListens } from './ports';
 import { fitsProtocol } from './protocols';
 
 /** An address from a range for documentation. In the simulation it stands for a host outside the swarm. */
@@ -73,17 +71,35 @@ function followName(copy: CopyView, task: RunningTask, { host, port = 0, protoco
     const [target] = copy.tasksOf(service);
     if (!target) return stopped(copy.service(service));
 
-    const asked = hasUnknownSetup(target.container) ? 0 : port;
-    const trace = traceConnection(task.engine, task.container, reached.get(service)![0]!, asked);
-    const outcome = outcomeOfTrace(copy, trace, target, port);
-    if (outcome.result !== 'works' || asked === 0 || fitsProtocol(target.container, port, protocol)) return outcome;
+    const address = reached.get(service)![0]!;
+    const tryPort = (asked: number) => tryAddress(copy, task, target, { host: address, port: asked, protocol });
+    if (port !== 0) return tryPort(port);
 
-    return partly(
-      'other-protocol',
-      say('The server {0} might not use the protocol {1} on port {2}.', service, protocol, port),
-    );
+    // A client that names no port uses the server's usual one, or has another in its code.
+    const usual = usualPortOf(target.container, protocol);
+    const outcome = usual ? tryPort(usual) : undefined;
+    return outcome && (rankOf(outcome) === 0 || outcome.code === 'loopback-only') ? outcome : tryPort(0);
   });
   return { ...shared, ...worstOf(outcomes), leadsTo };
+}
+
+/** Returns the main port of a known server. */
+function usualPortOf({ definition }: Container, scheme: string): number | undefined {
+  const { family, ports } = imageFacts(definition);
+  const isKnown = family !== undefined || ports?.source.kind === 'catalogue';
+  return isKnown && scheme !== 'udp' ? ports?.value[0] : undefined;
+}
+
+function tryAddress(copy: CopyView, client: RunningTask, target: RunningTask, destination: Destination): Outcome {
+  const { host, port = 0, protocol = 'tcp' } = destination;
+  const asked = hasUnknownSetup(target.container) ? 0 : port;
+  const outcome = outcomeOfTrace(copy, traceConnection(client.engine, client.container, host, asked), target, port);
+  if (outcome.result !== 'works' || asked === 0 || fitsProtocol(target.container, port, protocol)) return outcome;
+
+  return partly(
+    'other-protocol',
+    say('The server {0} might not use the protocol {1} on port {2}.', target.service, protocol, port),
+  );
 }
 
 /** Converts the trace of a connection to a task's port into an outcome. Port 0 tests only the network path. */
@@ -96,8 +112,8 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
     return trouble ? failsBy(trouble) : noKnownCause;
   }
 
-  if (port === 0) return worksInPart;
-  if (hasUnknownSetup(container)) return judgeUnknownServer(target, port);
+  if (port === 0) return openPort;
+  if (hasUnknownSetup(container)) return judgePortByImage(target, port);
 
   if (outcome === 'answer' ? hasLoopbackFlag(container) : listensOnlyOnLoopback(container, port)) {
     const cause = say(
@@ -109,7 +125,7 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
     return { ...fails('loopback-only', cause, fix), fault: { kind: 'settings', service } };
   }
 
-  if (outcome === 'answer') return surelyListens(container, port) ? works : worksInPart;
+  if (outcome === 'answer') return surelyListens(container, port) ? works : judgePortByImage(target, port);
 
   const others = isStarting(container, copy.trial.clock * 1_000) ? [] : portsInsteadOf(container, port);
   if (others.length === 0)
@@ -118,22 +134,6 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
     'port-not-served',
     say('{0} refuses connections on port {1}. It listens on {2}.', service, port, shortList(others.map(String))),
     say('Use port {0}, or let {1} listen on {2}.', others[0]!, service, port),
-  );
-}
-
-/** Names the port that an unknown server's own settings suggest, if its client uses another. It may have both. */
-function judgeUnknownServer({ service, container }: RunningTask, port: number): Outcome {
-  const { variable, checked } = hintedPorts(container);
-  if (variable === port) return worksInPart;
-
-  if (variable !== undefined) {
-    return partly('other-port', say('The connection uses port {0}, but {1} has PORT={2}.', port, service, variable));
-  }
-  if (checked.length === 0 || checked.includes(port)) return worksInPart;
-
-  return partly(
-    'other-port',
-    say('The connection uses port {0}, but the health check of {1} uses {2}.', port, service, checked.join(', ')),
   );
 }
 
@@ -210,9 +210,12 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
   if (DNSConfig?.Search?.length || DNSConfig?.Nameservers?.length) return unknown;
   const stack = stackOf(client);
   const mayBeContainer = networks.some(({ Spec }) => Spec.Attachable) && former.length === 0;
-  const owner = copy.names
-    .meant(client, host)
-    .find((other) => other !== client && (stackOf(other) === stack || !mayBeContainer));
+  // Another stack, which may not have been copied, can be on any network that isn't the client's stack's own.
+  const isAlone = stack !== undefined && networks.every(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
+  const foreign = isAlone || former.length > 0 ? copy.names.elsewhere(client, host) : [];
+  const owner = [...copy.names.meant(client, host), ...foreign].find(
+    (other) => other !== client && (stackOf(other) === stack || !mayBeContainer),
+  );
   if (owner) {
     const { Name } = owner.Spec;
     const shared = copy.networksOf(owner).find((network) => networks.includes(network))?.Spec.Name;
@@ -230,9 +233,7 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
     const fault = { kind: 'networks', service: hasLeftNetwork(copy, client) ? task.service : Name } as const;
     return { ...fails('no-shared-network', cause, fix), fault, leadsTo: [Name] };
   }
-  // A name such as `tasks.db` or `shop_db` exists only inside a swarm. Report it as missing only if no other stack,
-  // which may not have been copied, can be on these networks.
-  const isAlone = stack !== undefined && networks.every(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
+  // A name such as `tasks.db` or `shop_db` exists only inside a swarm.
   if (former.length === 0 && !(isAlone && (/^tasks\./i.test(host) || name.startsWith(`${stack}_`)))) return unknown;
   const cause = say('No service on the networks of {0} has the name {1}.', task.service, host);
   const fix = say('Correct the host name, or add it to a service as a network alias.');

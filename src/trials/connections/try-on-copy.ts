@@ -15,9 +15,11 @@ import { connectionKey } from './connection';
 import { CopyView } from './copy-view';
 import { maxCopiedServices, OriginalSwarm } from './original';
 import { notChecked } from './outcomes';
+import { withOutdatedTasks } from './outdated-tasks';
 import { isFileProxy } from './roles';
 import { copyServices, machinesFor, startTime } from './small-copy';
 import { tryConnection } from './try';
+import type { ServiceScope } from './try-all';
 import { inStack, tryAll, whenListening, withOutcome } from './try-all';
 
 export interface CopyTrialOptions {
@@ -37,9 +39,18 @@ export interface CopyTrialOptions {
 
 /** Returns the results of a swarm's or a stack's connections. It makes no copy if there is nothing to try. */
 export async function tryOnCopy(options: CopyTrialOptions): Promise<TriedConnection[]> {
-  const { cluster, stack, host, profile, state, signal, maxServices = maxCopiedServices } = options;
-  const swarm = new OriginalSwarm(cluster, state !== undefined);
-  const scope = (service: Service) => inStack(stack)(service) || options.alsoTries?.(service);
+  const swarm = new OriginalSwarm(options.cluster, options.state !== undefined);
+  const scope = (service: Service) => inStack(options.stack)(service) || Boolean(options.alsoTries?.(service));
+
+  return withOutdatedTasks(swarm, await tryServices(swarm, scope, options), (cluster, names) => {
+    const earlier = new OriginalSwarm(cluster, false);
+    const near = earlier.relations.withDependents(earlier.services.filter(({ Spec }) => names.has(Spec.Name)));
+    return tryServices(earlier, (service) => scope(service) && near.has(service), { ...options, state: undefined });
+  });
+}
+
+async function tryServices(swarm: OriginalSwarm, scope: ServiceScope, options: CopyTrialOptions) {
+  const { host, profile, state, signal, maxServices = maxCopiedServices } = options;
   const declared = new Map(swarm.services.filter(scope).map((own) => [own, connectionsInSpec(own, swarm.names)]));
   const { clients, copied } = swarm.select(declared, maxServices);
   const tooMany = notChecked(

@@ -5,7 +5,7 @@ import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Backend, ProxyVisit, RouteRequest } from '../../simulation/daemon/proxy-routes';
+import type { Backend, ProxyRoute, ProxyVisit, RouteRequest } from '../../simulation/daemon/proxy-routes';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Outcome } from './connection';
@@ -13,7 +13,7 @@ import type { CopyView, ListedRoute } from './copy-view';
 import type { Exchange } from './entrance';
 import { judgeUnpublished, mayHaveFront, redirectedRequest, sendRequest, urlOf } from './entrance';
 import { bestOf, fails, noKnownCause, notChecked, partly, rankOf, unknownSettings, works, worstOf } from './outcomes';
-import { mayBeTraefik } from './roles';
+import { isTraefik } from './ports';
 import { outcomeOfTrace } from './try-name';
 import { errorAnswer, judgeCalls, tryServer } from './try-server';
 
@@ -172,6 +172,12 @@ function judgeVisit(
     return onlyRedirects ? partly('no-route', cause) : ifUnderstood(trial, visit, fails('no-route', cause, fix));
   }
 
+  const main = routeInFront(copy, trial, visit, request);
+  if (main) {
+    const cause = say('This route is a standby. It gets requests only while the route {0} is away.', main.name);
+    return { ...works, code: 'standby', cause, hops: [{ service: intended[0] }] };
+  }
+
   const isOwn = visit.route?.id === route.id;
   const calls = judgeCalls(copy, proxy, visit, isOwn ? isMeant : undefined);
   // The proxy's own pages, such as a dashboard, may take the requests of another service.
@@ -193,6 +199,34 @@ function judgeVisit(
   return worstOf([errorAnswer(proxy.service, request.path, answer.kind === 'answer' ? answer.status : 0), calls]);
 }
 
+/** Returns the route that takes a request, if the tried route has a lower priority on purpose to stand in for it. */
+function routeInFront(
+  copy: CopyView,
+  { proxy, route }: RouteTrial,
+  { route: taker, tied = [] }: ProxyVisit,
+  { host, path }: RouteRequest,
+): ProxyRoute | undefined {
+  if (!route.priority || !taker || [taker, ...tied].some(({ id }) => id === route.id)) return undefined;
+
+  // A route for a part of another route's requests is meant to win, whatever its priority says.
+  const rivalIn = (view: CopyView) =>
+    view
+      .routesOf(proxy.service)
+      .find(
+        ({ route: other }) =>
+          other.id === taker.id && other.requests.some((own) => own.host === host && own.path === path),
+      );
+  const main = rivalIn(copy)?.route;
+  if (!main || route.priority === 'lowered') return main;
+
+  // Two raised priorities are an order that someone chose, unless another stack has just outbid the route.
+  const stackOfRoute = ({ owner = proxy.service }: ProxyRoute) => stackOf(copy.service(owner));
+  const { earlier } = copy;
+  const wasFirst = earlier?.routesOf(proxy.service).some((old) => old.route.id === route.id) && !rivalIn(earlier);
+  const isOutbid = wasFirst && stackOfRoute(main) !== stackOfRoute(route);
+  return main.priority && !isOutbid ? main : undefined;
+}
+
 /** Returns a failure if another route takes the request to another service, or has an equal right to it. */
 function judgeRivals(
   copy: CopyView,
@@ -202,7 +236,7 @@ function judgeRivals(
   reached: string | undefined,
 ): Outcome | undefined {
   const failure = (rival: string, service: string, cause: Message): Outcome => {
-    const fix = mayBeTraefik(copy.service(proxy.service))
+    const fix = isTraefik(proxy.container)
       ? say('Give the route {0} a higher priority than {1}, or make their rules differ.', route.name, rival)
       : say('Give the routes {0} and {1} host names or paths that don’t overlap.', route.name, rival);
     return { ...fails('wrong-service', cause, fix), leadsTo: [service] };

@@ -6,6 +6,7 @@ import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { maybeUnused, noTaskOutcome, notChecked, unknownSetup } from './outcomes';
 import { confirmReplicaPaths } from './replica-paths';
+import { refusedLogin } from './try-login';
 import { outcomeOfTrace, tryName } from './try-name';
 import { tryRoute, tryUpstream } from './try-route';
 
@@ -21,7 +22,7 @@ export function tryConnection(copy: CopyView, connection: Declared): Outcome {
 }
 
 function tryFrom(copy: CopyView, task: RunningTask, connection: Declared): Outcome {
-  const { kind, service, host, port, detail: { upstream, protocol } = {} } = connection;
+  const { kind, service, host, port, detail: { upstream, protocol, login } = {} } = connection;
   if (kind === 'port') return tryPort(copy, task, connection);
   if (kind === 'route') return tryRoute(copy, connection);
 
@@ -29,7 +30,13 @@ function tryFrom(copy: CopyView, task: RunningTask, connection: Declared): Outco
   if (upstream) return { question, ...tryUpstream(copy, upstream), proxy: service };
 
   const outcome = tryName(copy, task, { host, port, protocol });
-  return { ...outcome, question, hops: [{ host, port, service: outcome.leadsTo?.[0] }] };
+  const { leadsTo } = outcome;
+  const [server] = leadsTo ?? [];
+  const hops = [{ host, port, service: server }];
+
+  // The DNS panel can't show a refused login, so that outcome has no question.
+  const refusal = outcome.result === 'works' && login && server && refusedLogin(copy, service, server, login);
+  return refusal ? { ...refusal, leadsTo, hops } : { ...outcome, question, hops };
 }
 
 function tryPort(copy: CopyView, task: RunningTask, { service, port, targetPort, detail }: Declared): Outcome {

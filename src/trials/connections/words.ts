@@ -80,7 +80,7 @@ export function openReason({ kind, code, cause, isPartial, leadsTo }: TriedConne
 }
 
 /** The codes of partial results whose causes name a setting, a port or a route, and so differ in kind. */
-const namingCodes = new Set(['unknown-setting', 'other-port', 'other-protocol', 'wrong-service']);
+const namingCodes = new Set(['unknown-setting', 'other-port', 'unknown-port', 'other-protocol', 'wrong-service']);
 
 /** Returns one line for each kind of reason why these connections aren't fully checked. `single` words a lone one. */
 export function reasonLines(connections: readonly TriedConnection[], single = (line: Message) => line): Message[] {

@@ -15,6 +15,7 @@ const marks: Readonly<Record<ConnectionChange['kind'], ArrowChange | undefined>>
   lost: 'lost',
   vanished: 'lost',
   redirected: 'new',
+  mismatched: undefined,
   unchecked: undefined,
 };
 

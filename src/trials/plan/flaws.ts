@@ -20,8 +20,8 @@ const pageOf = (code: string) => (pages as Readonly<Record<string, Page | undefi
 const placeOf = ({ file, range, code }: Diagnostic) => `${file} ${range.start} ${code}`;
 
 /**
- * Returns the errors of `check` that a deployment introduces: the running stack has fewer errors with the same code and
- * subject.
+ * Returns the errors and harmful warnings of `check` that a deployment introduces: the running stack has fewer with the
+ * same code and subject.
  */
 export function newErrors(
   found: readonly Diagnostic[],
@@ -30,7 +30,7 @@ export function newErrors(
 ): Set<Diagnostic> {
   const errors = (all: readonly Diagnostic[]) =>
     groupBy(
-      all.filter(({ severity }) => severity === 'error'),
+      all.filter(({ severity, code }) => severity === 'error' || pageOf(code)?.isHarmful),
       // Treat `ignored-name` as `unknown-name`, which is what the running stack gets, because its specs have no
       // `container_name`.
       ({ code, subject }) => `${code === 'ignored-name' ? 'unknown-name' : code} ${subject}`,
@@ -90,9 +90,10 @@ export function withFlaws(
   const brokenConnections = tried.brokenConnections?.map((broken) => {
     // A finding about the server explains the connection only if its code is `shared-name`.
     const ofServers = (broken.leadsTo ?? []).flatMap(about).filter(({ code }) => code === 'shared-name');
+    const ofCulprit = about(broken.fault?.service ?? broken.service).filter(({ code }) => code === broken.fault?.kind);
     return withPlace(
       broken,
-      [...about(broken.service), ...ofServers].filter((flaw) => reportsConnection(flaw, broken)),
+      [...ofCulprit, ...about(broken.service), ...ofServers].filter((flaw) => reportsConnection(flaw, broken)),
     );
   });
   const connectionChanges = tried.connectionChanges?.map((change) => {

@@ -42,8 +42,14 @@ export const objectionPages = {
   'lost-server': {
     level: 'harm',
     title: 'A connection loses its server',
-    what: 'A connection worked before the change and is still declared. Afterwards no service has its host name, or its proxy is gone.',
-    fix: 'Correct the host name, or keep the service that the connection needs.',
+    what: 'A connection worked before the change and is still declared. Afterwards no service has its host name, its proxy is gone, or its labels are on the containers, where the proxy doesn’t look.',
+    fix: 'Correct the host name, or keep the service that the connection needs. Keep a route’s labels in `deploy.labels`.',
+  },
+  'other-port': {
+    level: 'harm',
+    title: 'A port no longer matches its server',
+    what: 'A connection used a port on which its server listens. After the change, the server’s image or its `PORT` variable names another port.',
+    fix: 'Use the port that the message names. If the image’s `EXPOSE` is outdated, correct it, or add `--accept other-port:SERVICE`.',
   },
   'emptied-value': {
     level: 'harm',

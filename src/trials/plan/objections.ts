@@ -2,6 +2,7 @@
 
 import { causeCodesFor } from '../../diagnosis/causes';
 import { scopedName } from '../../stack/convert/namespace';
+import type { ConnectionChange } from '../connections/compare';
 import type { PlanCode } from './codes';
 import { objectionPageOf } from './codes';
 import type { Plan } from './plan';
@@ -136,6 +137,11 @@ function raise(entry: Entry, level: Level, code: PlanCode, summary: string, plac
   return { objection, entry, summary };
 }
 
+const changeSummaries: Partial<Record<ConnectionChange['kind'], string>> = {
+  lost: 'a connection loses its server',
+  mismatched: 'a port no longer matches its server',
+};
+
 function* raisedBy(plan: Plan): Generator<RaisedObjection> {
   const { refusal, failures = [], warnings = [], leftData = [], flaws = [], notChecked = [] } = plan;
 
@@ -154,7 +160,7 @@ function* raisedBy(plan: Plan): Generator<RaisedObjection> {
     yield { ...raise(broken, level, code, 'a connection would fail'), otherCodes: codes };
   }
   for (const change of otherConnectionChanges(plan)) {
-    const summary = change.kind === 'lost' ? 'a connection loses its server' : 'a connection is no longer checked';
+    const summary = changeSummaries[change.kind] ?? 'a connection is no longer checked';
     if (change.level) yield raise(change, change.level, change.code, summary);
   }
 

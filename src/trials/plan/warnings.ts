@@ -5,14 +5,14 @@ import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { routeLabel } from '../../stack/checks/rules/proxies';
 import { withWantedValues } from '../../stack/compare/hidden-values';
 import { scopedName, stackLabel } from '../../stack/convert/namespace';
 import { convertNetwork, joinedNetworks } from '../../stack/convert/objects';
 import { taggedImage } from '../../stack/deploy/image';
 import type { PlanCode } from './codes';
-import { imageOf, portHolder } from './deployment';
+import { portHolder } from './deployment';
 import type { ChangeContext, TrialService } from './evidence';
+import { staleProxies } from './warnings-of-proxies';
 
 export interface Warning {
   readonly code: PlanCode;
@@ -146,41 +146,5 @@ function* heldPorts({ cluster }: ChangeContext, services: readonly TrialService[
         ),
       };
     }
-  }
-}
-
-/** Warns that Traefik may send requests to stopped tasks, because it routes directly to tasks and polls their list. */
-function* staleProxies(
-  services: readonly TrialService[],
-  all: ReadonlyMap<string, Pick<Service, 'Spec'>>,
-): Generator<Warning> {
-  if (!services.some(({ stopped, isReplaced }) => isReplaced || stopped.length > 0)) return;
-  const proxies = [...all.values()]
-    .map(({ Spec }) => Spec)
-    .filter(({ TaskTemplate }) => /(^|\/)traefik([:@]|$)/.test(imageOf(TaskTemplate)));
-  for (const { name, after, rollout } of services) {
-    if (!rollout?.tasks.some(({ states, stopAt }) => states[0]!.state === 'running' && stopAt !== undefined)) continue;
-    const labels = Object.entries(after.Spec.Labels ?? {});
-    const says = (text: RegExp) => labels.some((pair) => text.test(pair.join('=')));
-    const isRouted = says(/^traefik\.enable=true/i) || labels.some(([key]) => routeLabel.test(key));
-    if (!isRouted || says(/^traefik\.(enable=false|.*(lbswarm|loadbalancer\.swarm)=true)/i)) continue;
-    const networks = new Set(after.Spec.TaskTemplate.Networks?.map(({ Target }) => Target));
-    const proxy = proxies.find(({ TaskTemplate }) => TaskTemplate.Networks?.some(({ Target }) => networks.has(Target)));
-    if (!proxy || proxy.Name === name) continue;
-    const { Image = '', Args = [], Env = [] } = proxy.TaskTemplate.ContainerSpec!;
-    const period = /refreshseconds[= ](\w+)/i.exec([...Args, ...Env].join(' '))?.[1] ?? '15';
-    const label = /:v?1\./.test(Image)
-      ? 'backend.loadbalancer.swarm'
-      : /:v?(2\b|3\.[01]\b)/.test(Image)
-        ? 'docker.lbswarm'
-        : 'swarm.lbswarm';
-    const message = say(
-      'Requests to {0} can fail during the update: Traefik ({1}) refreshes its task list every {2}, and sends requests to stopped tasks until then. To avoid that, add the label traefik.{3}=true, which makes Traefik use the virtual IP.',
-      name,
-      proxy.Name,
-      period.replace(/\d$/, '$&s'),
-      label,
-    );
-    yield { code: 'stale-proxy', message };
   }
 }

@@ -22,6 +22,8 @@ export const traits = [
   'silent-when-idle',
   /** It listens on IPv6 too, unless its settings name an address. */
   'ipv6',
+  /** Only a flag or a variable can change its port, and no file. */
+  'port-by-flag',
   /** It takes routes from the labels of other services. */
   'reads-labels',
   /** It always lists the swarm's services, which only a manager's engine does. */

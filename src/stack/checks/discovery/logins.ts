@@ -1,7 +1,9 @@
+// Compares the password that a client has for a server with the one that the server sets.
+import { hiddenValue } from '../../../formats/credentials';
 import { percentDecoded } from '../../../formats/percent';
-import { parseReference } from '../../../formats/reference';
+import type { ImageFacts } from '../../../simulation/daemon/images/facts';
+import { imageFacts } from '../../../simulation/daemon/images/facts';
 import { unsetText } from '../../compose/interpolate';
-import type { ComposeService } from '../../compose/types';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
@@ -10,74 +12,124 @@ import type { Reference } from './references';
 import type { ServiceText } from './texts';
 import { serviceTexts } from './texts';
 
-/** The variables that create an account in each server image, and the default user name. */
-const accounts: readonly (readonly [image: RegExp, user: string, password: string, usual: string])[] = [
-  [/postgres|postgis|pgvector|timescale/, 'POSTGRES_USER', 'POSTGRES_PASSWORD', 'postgres'],
-  [/postgres/, 'POSTGRESQL_USERNAME', 'POSTGRESQL_PASSWORD', 'postgres'],
-  [/mysql|mariadb|percona/, '', 'MYSQL_ROOT_PASSWORD', 'root'],
-  [/mysql|mariadb|percona/, 'MYSQL_USER', 'MYSQL_PASSWORD', ''],
-  [/mariadb/, '', 'MARIADB_ROOT_PASSWORD', 'root'],
-  [/mariadb/, 'MARIADB_USER', 'MARIADB_PASSWORD', ''],
-  [/^mongo/, 'MONGO_INITDB_ROOT_USERNAME', 'MONGO_INITDB_ROOT_PASSWORD', ''],
-  [/rabbitmq/, 'RABBITMQ_DEFAULT_USER', 'RABBITMQ_DEFAULT_PASS', ''],
-  [/^server$/, '', 'MSSQL_SA_PASSWORD', 'sa'],
-  [/^server$/, '', 'SA_PASSWORD', 'sa'],
-];
-
-/** Returns the passwords by user name that a server's environment variables set up. */
-function accountsOf({ image = '', environment = {} }: ComposeService): ReadonlyMap<string, string> {
-  const found = new Map<string, string>();
-  let name: string;
-  try {
-    name = parseReference(image).repository.split('/').at(-1)!;
-  } catch {
-    return found;
-  }
-  for (const [images, userKey, passwordKey, usual] of accounts) {
-    const password = environment[passwordKey];
-    const user = environment[userKey] || usual;
-    if (images.test(name) && password && user) found.set(user, password);
-  }
-  return found;
-}
-
-interface Login {
-  readonly user: string;
+export interface Login {
+  readonly user: string | undefined;
   readonly password: string;
   readonly path: Path;
 }
 
+const userInUrl = /:\/\/([^:@/\s]*):([^@/\s]+)@$/;
+const userField = /\b(?:user(?: ?name| ?id)?|uid)=([^;&\s]+)/i;
+/** A password ends at the separator of its text: a semicolon, an ampersand in a URL, or a comma or space otherwise. */
+const passwordFields = {
+  semicolons: /\b(?:password|pwd)=([^;]+)/i,
+  url: /\bpassword=([^&]+)/i,
+  other: /\bpassword=([^,\s]+)/i,
+};
+const hostEnding = /(?:host(?:_?name)?|server|addr(?:ess)?|ur[il])$/i;
+const userEnding = /^(?:user(?:_?name)?|login)$/i;
+const passwordEnding = /^(?:password|passwd|pass|pwd)$/i;
+const passwordFileEnding = /^pass(?:word)?_+file$/i;
+
+function passwordFieldIn(text: string): string | undefined {
+  if (text.includes(';')) return passwordFields.semicolons.exec(text)?.[1]?.trim();
+  if (!text.includes('://')) return passwordFields.other.exec(text)?.[1];
+
+  const [, encoded] = passwordFields.url.exec(text) ?? [];
+  return encoded && percentDecoded(encoded);
+}
+
 /** Finds the user and password for an address, in the same text or in variables with the same prefix. */
-function loginFor({ in: text, start }: Reference, beside: () => readonly ServiceText[]): Login | undefined {
-  const [, user, password] = /:\/\/([^:@/\s]+):([^@/\s]+)@$/.exec(text.text.slice(0, start)) ?? [];
-  if (user !== undefined) return { user: percentDecoded(user), password: percentDecoded(password!), path: text.path };
-  const inText = (name: RegExp) => name.exec(text.text)?.[1]?.trim();
-  const [named, secret] = [inText(/(?:user(?: ?name| ?id)?|uid)=([^;]+)/i), inText(/(?:password|pwd)=([^;]+)/i)];
-  if (named && secret) return { user: named, password: secret, path: text.path };
-  const stem = text.key.replace(/(?:host(?:name)?|server|addr(?:ess)?|ur[il])$/i, '').toLowerCase();
-  if (text.place !== 'environment' || stem === text.key.toLowerCase()) return undefined;
-  const find = (ends: RegExp) =>
-    beside().find(({ key }) => key.toLowerCase().startsWith(stem) && ends.test(key.slice(stem.length)));
-  const other = find(/^(?:user|username|login)$/i);
-  const its = find(/^(?:password|passwd|pass|pwd)$/i);
-  return other && its ? { user: other.text, password: its.text, path: its.path } : undefined;
+export function loginFor({ in: text, start }: Reference, beside: () => readonly ServiceText[]): Login | undefined {
+  const [, user, password] = userInUrl.exec(text.text.slice(0, start)) ?? [];
+  if (password)
+    return { user: percentDecoded(user ?? '') || undefined, password: percentDecoded(password), path: text.path };
+  if (text.place !== 'environment') return undefined;
+
+  const stem = text.key.replace(hostEnding, '').toLowerCase();
+  const siblings =
+    stem === text.key.toLowerCase() ? [] : beside().filter(({ key }) => key.toLowerCase().startsWith(stem));
+  const find = (ending: RegExp) => siblings.find(({ key }) => ending.test(key.slice(stem.length)));
+  const named = userField.exec(text.text)?.[1] || find(userEnding)?.text || undefined;
+
+  const inText = passwordFieldIn(text.text);
+  if (inText) return { user: named, password: inText, path: text.path };
+
+  // A bare PASSWORD may be the client's own, and a user in the URL has a login of its own.
+  const sibling = find(passwordEnding);
+  const isUnrelated = (stem === '' && !named) || text.text.includes('@') || find(passwordFileEnding);
+  return sibling?.text && !isUnrelated ? { user: named, password: sibling.text, path: sibling.path } : undefined;
+}
+
+/** The settings with which a server starts. */
+export interface ServerSettings {
+  readonly facts: ImageFacts;
+  readonly variables: Readonly<Record<string, string | null | undefined>>;
+  readonly command: readonly string[];
+  /** True if something other than these settings may create accounts, such as a mounted script. */
+  readonly mayHaveMoreAccounts: boolean;
+}
+
+const passwordFlag = /(?:^|\s)--requirepass[ =]["']?([^\s"']+)/;
+const acceptsAnyPassword = /_AUTH_METHOD=trust\b|--skip-grant-tables/;
+/** Matches a value that a shell, a template or the program itself still replaces or reads. */
+const placeholder = /^\/run\/secrets\/|\$[({A-Za-z_]|\{\{|^["']|["']$/;
+
+const isLiteral = (password: string): boolean =>
+  !placeholder.test(password) && !password.includes(unsetText) && !password.includes(hiddenValue);
+
+/** Returns the passwords by user name. A password that comes from a file is undefined. */
+function accountsOf({ facts, variables, command }: ServerSettings): Map<string, string | undefined> {
+  const accounts = new Map<string, string | undefined>();
+
+  for (const { user = '', password, defaultUser } of facts.software.logins ?? []) {
+    const name = variables[user] || defaultUser;
+    if (name && (variables[password] || variables[`${password}_FILE`]))
+      accounts.set(name, variables[password] || undefined);
+  }
+
+  // The flag's value must be a whole word, or a password with a space would be cut.
+  const [, flagged] = passwordFlag.exec(command.join(' ')) ?? [];
+  const isCut = flagged && command.some((word) => word.startsWith(`${flagged} `));
+  if (flagged && !isCut) accounts.set('default', flagged);
+
+  return accounts;
+}
+
+/** Returns the passwords that a server accepts for a login. The list is empty if they aren't known. */
+export function acceptedPasswords(server: ServerSettings, { user, password }: Login): string[] {
+  const settings = [...Object.entries(server.variables).map((pair) => pair.join('=')), ...server.command];
+  if (!isLiteral(password) || settings.some((setting) => acceptsAnyPassword.test(setting))) return [];
+
+  const accounts = accountsOf(server);
+  // A client that names no user has one in its code, unless the server has only the default user.
+  if (user === undefined && server.mayHaveMoreAccounts && !accounts.has('default')) return [];
+
+  const passwords = user === undefined ? [...accounts.values()] : [accounts.get(user)];
+  const known = passwords.flatMap((accepted) => (accepted !== undefined && isLiteral(accepted) ? accepted : []));
+  return known.length === passwords.length ? known : [];
 }
 
 /** Warns if a service logs in to a server of its stack with a password other than the one that the server sets. */
 export function checkLogin(view: StackView, report: Report, name: string, reference: Reference, target: string): void {
-  const server = view.config.services[target];
-  const known = server && target !== name ? accountsOf(server) : undefined;
-  if (!known || known.size === 0) return;
+  const { image, environment = {}, command = [], configs = [], volumes = [] } = view.config.services[target] ?? {};
+  const facts = imageFacts(image);
+  if (target === name || !facts.family) return;
+
   const login = loginFor(reference, () => serviceTexts(view, name, 'environment'));
-  const expected = login && known.get(login.user);
-  if (expected === undefined || expected === login!.password) return;
-  // A password with an unset variable may still match at deployment.
-  if (`${expected}${login!.password}`.includes(unsetText)) return;
-  const message = say(
-    '"{0}" logs in to "{1}" as "{2}", but "{1}" has a different password for that user.',
-    name,
-    target,
-    login!.user,
-  );
-  report.add(view, login!.path, 'warning', 'other-password', message);
+  const mayHaveMoreAccounts = configs.length > 0 || volumes.some(({ type }) => type === 'bind');
+  const accepted = login
+    ? acceptedPasswords({ facts, variables: environment, command, mayHaveMoreAccounts }, login)
+    : [];
+  if (!login || accepted.length === 0 || accepted.includes(login.password)) return;
+
+  const message = login.user
+    ? say(
+        '"{0}" logs in to "{1}" as "{2}", but "{1}" has a different password for that user.',
+        name,
+        target,
+        login.user,
+      )
+    : say('"{0}" logs in to "{1}", but "{1}" has a different password.', name, target);
+  report.add(view, login.path, 'warning', 'other-password', message, { host: reference.host });
 }

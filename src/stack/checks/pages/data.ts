@@ -87,6 +87,7 @@ export const dataPages = {
     example: 'environment:\n  - "GREETING=hello there"',
   },
   'missing-secret': {
+    isHarmful: true,
     title: 'The service doesn’t have this secret',
     what: 'The process doesn’t find the secret’s file and exits with an error, or it starts without a password.',
     rule: 'A secret is a file in `/run/secrets` of a container, but only if the service lists the secret under its own `secrets` key. The top-level `secrets` section only declares the secret.',

@@ -10,6 +10,8 @@ export interface Page {
    * Then `keys` lists the service's keys whose change brings it in.
    */
   readonly stopsTasks?: { readonly keys?: readonly string[] };
+  /** True for a warning that is sure enough to count as harm in the deployment that brings it in. */
+  readonly isHarmful?: true;
   /** A stack file excerpt that shows the corrected form. */
   readonly example?: string;
   /** A shell script that works around the problem, with its explanation. */

@@ -1,3 +1,4 @@
+import { isAtOrBelow } from '../../../formats/paths';
 import { goText } from '../../yaml/scalars';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
@@ -49,9 +50,13 @@ function checkSecretFiles(view: StackView, report: Report, name: string): void {
   const files = new Set(
     (service.secrets ?? []).map(({ source = '', target = source }) => target.replace(/^\/run\/secrets\//, '')),
   );
+  const mounted = [...(service.configs ?? []), ...(service.volumes ?? [])].flatMap(({ target }) => target ?? []);
+
   for (const [key, value] of Object.entries(service.environment ?? {})) {
     const secret = /^\/run\/secrets\/([\w.-]+)$/.exec(value ?? '')?.[1];
-    if (secret === undefined || !key.endsWith('_FILE') || files.has(secret)) continue;
+    if (secret === undefined || !key.toUpperCase().endsWith('_FILE') || files.has(secret)) continue;
+    if (mounted.some((target) => isAtOrBelow(`/run/secrets/${secret}`, target))) continue;
+
     const place: Path = ['services', name, 'environment'];
     const path = placeOfVariable(view, name, key);
     const message = say(

@@ -50,6 +50,16 @@ export function checkIgnored(view: StackView, report: Report): void {
     for (const key of keys) {
       if (!own.has(key)) continue;
       const path = ['services', name, key];
+      const loss = key === 'network_mode' && networkModeLoss(name, view.at(path));
+      if (loss) {
+        // No fix removes the key, because that would only hide the loss.
+        report.add(view, path, 'warning', 'ignored-key', loss, {
+          key: true,
+          group: { key: `${key} ${view.at(path)}` },
+        });
+        continue;
+      }
+
       const message =
         key === 'restart'
           ? restartMessage(service)
@@ -66,6 +76,33 @@ export function checkIgnored(view: StackView, report: Report): void {
     }
     checkAddresses(view, report, name);
   }
+}
+
+const borrowedNetwork = /^(?:service|container):(.+)/;
+
+/** Says what a service loses because a swarm ignores its `network_mode`, if it loses something. */
+function networkModeLoss(name: string, mode: unknown): Message | undefined {
+  const [, other] = borrowedNetwork.exec(String(mode)) ?? [];
+  if (other) {
+    return say(
+      'A swarm ignores "network_mode", so the traffic of "{0}" doesn’t go through "{1}" or its VPN, and they share no localhost. Run both programs in one container, use "{1}" as a proxy, or run both outside the swarm.',
+      name,
+      other,
+    );
+  }
+
+  if (mode === 'host') {
+    return say(
+      'A swarm ignores "network_mode", so "{0}" has neither the ports nor the interfaces of its node. Attach it to the external network "host" instead.',
+      name,
+    );
+  }
+
+  if (mode !== 'none') return undefined;
+  return say(
+    'A swarm ignores "network_mode", so "{0}" isn’t cut off from other services or the internet. Give it an internal network of its own instead.',
+    name,
+  );
 }
 
 /** Returns a quick fix that turns `tmpfs` entries into volumes of the type tmpfs, which a swarm supports. */

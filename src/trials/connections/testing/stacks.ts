@@ -37,8 +37,8 @@ export function stackOf(services: Services) {
 }
 
 /** Opens a swarm of three nodes for one test. */
-export async function openSwarm(profile: ProfileName = '28') {
-  const trial = await TrialCluster.open({ host: nodeTimers, profile });
+export async function openSwarm(profile: ProfileName = '28', images?: string) {
+  const trial = await TrialCluster.open({ host: nodeTimers, profile, images });
   onTestFinished(() => trial.close());
   return {
     trial,

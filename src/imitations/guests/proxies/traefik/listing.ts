@@ -190,8 +190,16 @@ export class Listing {
   }
 
   #route(protocol: Protocol, id: string, declaredIn: Place, owner?: string): ProxyRoute {
-    const details = this.#detailsOf(this[protocol], id, owner);
+    const details = { ...this.#detailsOf(this[protocol], id, owner), priority: this.#priorityOf(protocol, id) };
     return { id: protocol === 'tcp' ? `tcp ${id}` : id, name: withoutProvider(id), declaredIn, owner, ...details };
+  }
+
+  /** Compares a router's own priority with its default, which is the length of its rule. */
+  #priorityOf(protocol: Protocol, id: string): ProxyRoute['priority'] {
+    const [router] = this.#copies[protocol].get(id) ?? [];
+    if (!router || !Number(router.options.get('priority'))) return undefined;
+
+    return router.priority < router.rule.length ? 'lowered' : 'raised';
   }
 
   #detailsOf(routes: Routes, id: string, owner: string | undefined): Details {

@@ -115,9 +115,11 @@ export function hostsInSwarm(process: Process, store: Store, name: string, disco
       service.ID,
       virtual.map(({ NetworkID, Addr }) => [NetworkID, Addr]),
     );
+  const needsVirtualIP = service.Spec.EndpointSpec?.Mode === 'dnsrr';
+  const remedy = `${prefix}.lbswarm=true${needsVirtualIP ? ', endpoint_mode: vip' : ''}`;
   const outdated = ({ address }: Host): Host => ({
     address,
-    trouble: { kind: 'outdated-task-list', proxy: 'Traefik', address, seconds, setting: `${prefix}.lbswarm=true` },
+    trouble: { kind: 'outdated-task-list', proxy: 'Traefik', address, seconds, setting: remedy },
   });
   const tasks = isAhead
     ? [...store.tasksOfService(service.ID).values()].filter(serves)

@@ -1,0 +1,58 @@
+import { describe, expect, it } from 'vitest';
+import { loadStack } from '../../compose/load';
+import { checkStacks } from '../check';
+import { english } from '../diagnostic';
+
+function findings(code: string, services: object, settings = '') {
+  const text = JSON.stringify({ services, configs: { site: { file: 'site' } } });
+  const stack = loadStack({ files: [{ name: 's.yml', text }], folder: '/s', env: {} });
+  return checkStacks([{ stack }], { contents: new Map([['/s/site', btoa(settings)]]) }).filter(
+    (finding) => finding.code === code,
+  );
+}
+
+describe.each([
+  ['nginx', 'upstream app { PIN server HOST:80; }', 'ip_hash;'],
+  ['haproxy', 'backend other\n  cookie a\nbackend app\n  PIN\n  server one HOST:80\n', 'cookie SERVER insert'],
+  ['caddy', ':80 {\n  reverse_proxy /chat/* http://HOST:80 {\n    PIN\n  }\n}', 'lb_policy cookie'],
+  ['traefik', 'app:\n  loadBalancer:\n    PIN\n    servers: [{url: "http://HOST"}]', 'sticky: {cookie: {}}'],
+])('%s', (image, settings, pinning) => {
+  const count = (host: string, pin: string, deploy: object) =>
+    findings(
+      'needs-all-tasks',
+      { front: { image, configs: ['site'] }, chat: { image: 'acme/chat', deploy } },
+      settings.replace('HOST', host).replace('PIN', pin),
+    ).length;
+
+  it('is warned only if it pins clients to a virtual IP with several tasks', () => {
+    expect(count('chat', pinning, { replicas: 2 })).toBe(1);
+
+    expect(count('chat', '', { replicas: 2 })).toBe(0);
+    expect(count('tasks.chat', pinning, { replicas: 2 })).toBe(0);
+    expect(count('chat', pinning, { replicas: 1 })).toBe(0);
+    expect(count('chat', pinning, { replicas: 2, endpoint_mode: 'dnsrr' })).toBe(0);
+  });
+});
+
+it.each([
+  ['true', 'sticky.cookie=true', 1],
+  ['true', 'sticky.cookie.name=server', 1],
+  ['true', 'sticky.cookie=false', 0],
+  ['false', 'sticky.cookie=true', 0],
+])('lbswarm=%s with %s gives %d warnings', (isVirtual, sticky, count) => {
+  const labels = [`traefik.swarm.lbswarm=${isVirtual}`, `traefik.http.services.chat.loadbalancer.${sticky}`];
+  expect(findings('needs-all-tasks', { chat: { image: 'x', deploy: { replicas: 2, labels } } })).toHaveLength(count);
+});
+
+it.each([
+  ['service:vpn', /doesn’t go through "vpn"/, 0],
+  ['container:vpn', /doesn’t go through "vpn"/, 0],
+  ['host', /network "host"/, 0],
+  ['none', /isn’t cut off/, 0],
+  ['bridge', /ignores "network_mode"/, 1],
+])('network_mode %s says what the service loses', (network_mode, loss, fixes) => {
+  const [finding] = findings('ignored-key', { app: { image: 'x', network_mode } });
+
+  expect(english(finding!.message)).toMatch(loss);
+  expect(finding!.fixes).toHaveLength(fixes);
+});

@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
+import { checkStacks, english } from '../../stack/checks';
+import { stackOptions, swarmAfter } from '../change/testing/swarm';
+import { newErrors, withFlaws } from './flaws';
+import { objectionsTo } from './objections';
+import { planStack } from './plan';
+
+useShellLibrary();
+
+async function planAfter(before: object, after: object) {
+  const cluster = await swarmAfter(before);
+  const options = { ...stackOptions(after), cluster };
+  const found = checkStacks([{ stack: options.loaded, name: 'shop' }], { cluster });
+  return withFlaws(await planStack(options), options.loaded, found, english, newErrors(found, options, cluster));
+}
+
+it('a variable that names a missing secret is harm only in the deployment that adds it', async () => {
+  const app = (environment: object, more = {}) => ({ app: { image: 'acme/app:1', environment, ...more } });
+  const key = { KEY_FILE: '/run/secrets/key' };
+  const harmOf = async (before: object, after: object) =>
+    objectionsTo(await planAfter(before, after)).flatMap(({ level, code }) => (level === 'harm' ? code : []));
+
+  expect(await harmOf(app({}), app(key))).toEqual(['missing-secret']);
+  expect(await harmOf(app(key), app({ ...key, MODE: 'fast' }))).toEqual([]);
+  expect(await harmOf(app({}), app(key, { volumes: ['data:/run/secrets:ro'] }))).toEqual([]);
+});
+
+it.each([
+  ['a virtual IP', {}, {}, 'traefik.swarm.lbswarm'],
+  ['labels for Docker', {}, { 'traefik.docker.network': 'shop_default' }, 'traefik.docker.lbswarm'],
+  ['dnsrr', { endpoint_mode: 'dnsrr' }, {}, undefined],
+  ['a sticky cookie', {}, { 'traefik.http.services.web.loadbalancer.sticky.cookie': 'true' }, undefined],
+])('the advice against stopped tasks fits a service with %s', async (_, deploy, labels, advised) => {
+  const stack = (image: string) => ({
+    proxy: { image: 'traefik:v3.3' },
+    web: { image, deploy: { ...deploy, labels: { 'traefik.enable': 'true', ...labels } } },
+  });
+  const { warnings = [] } = await planAfter(stack('acme/web:1'), stack('acme/web:2'));
+
+  const advice = warnings
+    .filter(({ code }) => code === 'stale-proxy')
+    .map(({ message }) => /\S+lbswarm/.exec(message)?.[0]);
+  expect(advice).toEqual([advised]);
+});
+
+it.each([
+  ['polls for ever', 'until wget -q http://db; do sleep 1; done', true],
+  ['pauses once for a long time', 'sleep 400; true', false],
+  ['polls for a minute', 'for i in $$(seq 60); do sleep 1; done', false],
+])('a trial with a job that %s ends within ten minutes', async (_, script, isOpen) => {
+  let elapsed = 0;
+  const job = { image: 'alpine', command: ['sh', '-c', script], deploy: { mode: 'replicated-job' } };
+  const plan = await planStack({
+    ...stackOptions({ job }),
+    afterTrial: async (trial) => {
+      elapsed = trial.now;
+    },
+  });
+
+  expect(objectionsTo(plan).map(({ code }) => code)).toEqual(isOpen ? ['job'] : []);
+  expect(elapsed).toBeGreaterThan(60_000);
+  expect(elapsed).toBeLessThan(10 * 60_000);
+});
