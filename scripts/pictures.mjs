@@ -125,7 +125,7 @@ async function repository(workbench, step) {
   await step('the map after that change', async () => {
     await openAlone(workbench, 'shop/stack.yml');
     await workbench.runCommand('Swarmscope: Deploy Stack');
-    await workbench.notification('Broken connections');
+    await workbench.notification('After this change');
     await workbench.runCommand('View: Close All Editors');
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
     await workbench.runCommand('Swarmscope: Show Topology');

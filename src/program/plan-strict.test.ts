@@ -59,12 +59,12 @@ describe('connection checks in swarmscope plan', () => {
     const { status, out, err } = await planned(shop(apart));
     expect([status, err]).toEqual([1, 'swarmscope: --strict: a connection would fail\n']);
     expect(out).toMatch(
-      /^.*the tasks would start, .*but a connection would fail\n.*\n\nConnections that would fail:\n.*shop\.yml:1 {2}shop_api → db:6379 \(DB_URL\).*share no network.*\n {4}fix: /,
+      /^.*the tasks would start, .*but a connection would fail\n.*\n.*\n\n✗ .*shop\.yml:1 {2}shop_api → db:6379 \(DB_URL\).*share no network.*\n {4}fix: /,
     );
     expect(out).not.toMatch(/Errors in the stack files|^ {2}db {2}from shop_api/m);
     const markdown = await planned(shop(apart), ['--format', 'markdown']);
     expect(markdown.status).toBe(0);
-    expect(markdown.out).toMatch(/^.*\n\n\*\*Connections that would fail\*\*\n\n- `.*` shop_api → db:6379/);
+    expect(markdown.out).toMatch(/^### `shop`: .*\n\nOn a copy.*\n\nFiles.*\n\n- ✗ `.*` shop_api → db:6379/);
     expect(JSON.parse((await planned(shop(apart), ['--format', 'json'])).out).connections).toMatchObject([
       { service: 'shop_api', host: 'db', port: 6379, result: 'fails', before: 'works' },
     ]);
@@ -74,10 +74,10 @@ describe('connection checks in swarmscope plan', () => {
     const planned = await running(shop(apart));
     const same = await planned(shop({ ...apart, image: 'acme/api:2' }));
     expect(same.status).toBe(0);
-    expect(same.out).toMatch(/but a connection fails already\n.*Connections that fail already:\n[^\n]*shop_api → db/s);
+    expect(same.out).toMatch(/but a connection fails already\n.*Already failing: shop_api → db/s);
     const repaired = await planned(shop());
     expect(repaired.status).toBe(0);
-    expect(repaired.out).toMatch(/would work[^\n]*checked\n.*\n\n1 connection works\.\n/);
+    expect(repaired.out).toMatch(/would work[^\n]*checked\n.*\. 1 connection works\.\n/s);
   });
 
   it('plan --strict fails for a new broken connection, even if the snapshot hides the old value', async () => {
@@ -126,7 +126,7 @@ describe('plan --strict', () => {
     const planned = await running(stack('Zq7-real'));
     // biome-ignore lint/suspicious/noTemplateCurlyInString: this is a variable of the file
     const { status, out } = await planned(stack('${SHOP_PASSWORD:-Zq7-default}'));
-    expect([status, out.split('\n')[1]]).toEqual([1, expect.stringMatching(/SHOP_PASSWORD .*default overwrites/)]);
+    expect([status, out.split('\n')[4]]).toEqual([1, expect.stringMatching(/SHOP_PASSWORD .*default overwrites/)]);
     expect(out).not.toContain('Zq7');
   });
 
@@ -168,5 +168,5 @@ it('plan names the GPU, the platform or the certificate file that a failing task
   const file = write('site.conf', 'server { listen 443 ssl; ssl_certificate /run/secrets/cert; }');
   const configs = [{ source: 'site', target: '/etc/nginx/conf.d/default.conf' }];
   const nginx = await planned({ ...shop({ image: 'nginx:1.27', configs }), configs: { site: { file } } });
-  expect(nginx.out).toMatch(/would fail\n.*\n.*cannot load certificate "\/run\/secrets\/cert"/);
+  expect(nginx.out).toMatch(/^✗ .*\n.*cannot load certificate "\/run\/secrets\/cert"/m);
 });

@@ -47,12 +47,12 @@ it('plan lists all missing variables, and reports the outcome with example value
   const text = 'services: {web: {image: "nginx:${TAG:?}", configs: [a]}}\nconfigs: {a: {file: "./${NAME:?}.conf"}}\n';
   expect(await plan([stack(text)])).toBe(1);
   expect(out).toMatch(
-    /need a value:\n {4}TAG\n {4}NAME\n[\s\S]*With examples in their place, all services would be ready after/,
+    /need a value:\n {6}TAG\n {6}NAME\n[\s\S]*With examples in place of the missing inputs:\n {2}All services would be ready after/,
   );
   out = '';
   expect(await plan([stack(text.replace('configs: [a]', 'command: ngnix'))])).toBe(1);
   expect(out).toMatch(
-    /With examples in their place, these tasks would not run:\n {2}shop_web\.1 .*exec: ngnix: not found/,
+    /With examples in place.*\n {2}These tasks would not run:\n {4}shop_web\.1 .*exec: ngnix: not found/,
   );
 });
 
@@ -70,7 +70,7 @@ it('plan shows the line of an error in the file, and of a connection that would 
   const text = 'services:\n  web: {image: nginx, networks: [frnt]}\nnetworks: {front: {}}\n';
   expect(await plan([stack(text)])).toBe(1);
   expect(out).toMatch(
-    /undefined network "frnt"[\s\S]*shop-stack\.yml:2 {2}This .*"frnt"\.\n {4}fix: Change to "front"/,
+    /undefined network "frnt"[\s\S]*shop-stack\.yml:2 {2}This .*"frnt"\. {2}\[undeclared\]\n +fix: Change to "front"/,
   );
   out = '';
   const apart =

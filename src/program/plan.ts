@@ -1,26 +1,28 @@
 import { english } from '../formats/message';
-import { escapeEachLine, oneLineIn } from '../formats/one-line';
 import { stackLabel } from '../stack/convert/namespace';
 import type { Project } from '../stack/project/types';
 import { touchedMap } from '../trials/map/plan-map';
-import { planMarkdown } from '../trials/plan/markdown';
 import type { Gate } from '../trials/plan/objections';
 import { blockingObjections, gateMessages, gateOf } from '../trials/plan/objections';
 import type { Plan } from '../trials/plan/plan';
 import { jsonVerdict, planReport } from '../trials/plan/report';
-import { planText } from '../trials/plan/text';
 import { hasChanges } from '../trials/plan/verdict';
 import type { UnreadStack } from '../trials/project/complete-stacks';
-import { summaryMarkdown, summaryText } from '../trials/project/formats';
-import { assumptionsOf, summaryOf } from '../trials/project/summary';
+import { reportMarkdown } from '../trials/report/markdown';
+import { assumedIn, reportOfFolder } from '../trials/report/of-folder';
+import { reportOfPlan } from '../trials/report/of-plan';
+import type { Report } from '../trials/report/report';
+import { reportText } from '../trials/report/text';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
+import { paletteOf } from './palette';
+import { skippedFiles, swarmSentences } from './plans/basis';
 import type { PlanRequest } from './plans/plan-together';
 import { planTogether } from './plans/plan-together';
 import { selectStacks } from './plans/select-stacks';
 import { targetOf } from './plans/target';
-import { leftOutText, shownPath } from './project';
+import { shownPath, withProjectCluster } from './project';
 import type { Outcome } from './try-stack';
 import { printTrial } from './try-stack';
 import { printError, UsageError } from './usage';
@@ -57,34 +59,47 @@ function readGate({ 'fail-on': failOn, strict, accept }: Values): Gate {
 }
 
 async function planOne(call: Call): Promise<Outcome> {
-  const { values, gate } = call;
-  const { plans } = await planTogether(call);
+  const { gate, wanted } = call;
+  const { plans, nodeCount } = await planTogether(call);
 
   const found = plans[0]!;
-  const shown = { ...oneLineIn(found), refusal: found.refusal && escapeEachLine(found.refusal) };
+  const basis = { swarm: await swarmOf(call, nodeCount), stacks: wanted.map(({ stack, files }) => ({ stack, files })) };
   return {
     report: planReport(found, gate),
-    text: planText(shown, gate),
-    markdown: values.format === 'markdown' ? planMarkdown(shown, gate) : undefined,
+    ...drawn((isVerbose) => reportOfPlan(found, { gate, basis, isVerbose }), plans, call),
     status: passGate(plans, call),
   };
 }
 
+const swarmOf = ({ values, project, surroundings }: Call, nodeCount: number | undefined) =>
+  swarmSentences(withProjectCluster(values, project), { ...surroundings, nodeCount });
+
+/** A comment has the unfolded report in its details, since its reader can't add --verbose. */
+function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly Plan[], { values }: Call) {
+  const report = reportWith(values.verbose === true);
+  if (values.format !== 'markdown') return { text: reportText(report, paletteOf()) };
+
+  return { text: reportMarkdown(report, reportText(reportWith(true)), touchedMap(plans)) };
+}
+
 async function planFolder(project: Project, call: Call): Promise<Outcome> {
   const { values, gate, neighbours, surroundings } = call;
-  const { plans, unread } = await planTogether(call);
+  const { plans, unread, nodeCount } = await planTogether(call);
 
   const files = new Map([...project.stacks, ...neighbours].map((stack) => [stack.name, targetOf(stack).files]));
   const stacks = [...plans, ...unread.map(refusedPlan)].map((plan) => ({ plan, files: files.get(plan.stack) ?? [] }));
   const running = new Set(surroundings.cluster?.services?.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []));
   const runningWithoutFile = [...running].filter((name) => !files.has(name)).sort();
-  const folder = { stacks, leftOut: leftOutText(project), runningWithoutFile };
 
-  const summary = summaryOf(folder, gate);
+  const all = stacks.map(({ plan }) => plan);
+  const rows = stacks.map(({ plan, files }) => ({ stack: plan.stack, files }));
+  const basis = { swarm: await swarmOf(call, nodeCount), stacks: rows };
+  const options = { gate, basis, skipped: skippedFiles(project), runningWithoutFile };
+
   const status = passGate(plans, call);
   return {
     report: {
-      verdict: jsonVerdict(stacks.map(({ plan }) => plan)),
+      verdict: jsonVerdict(all),
       stacks: stacks.map(({ plan, files }) => ({ ...planReport({ ...plan, assumed: undefined }, gate), files })),
       leftOut: project.leftOut.map(({ path, kind, reason }) => ({
         path: shownPath(path),
@@ -92,10 +107,9 @@ async function planFolder(project: Project, call: Call): Promise<Outcome> {
         reason: english(reason),
       })),
       runningWithoutFile,
-      assumed: assumptionsOf(folder),
+      assumed: assumedIn(all),
     },
-    text: summaryText(summary),
-    markdown: values.format === 'markdown' ? summaryMarkdown(summary, touchedMap(plans)) : undefined,
+    ...drawn((isVerbose) => reportOfFolder(all, { ...options, isVerbose }), plans, call),
     status: unread.length > 0 ? unreadableStatus(values) : status,
   };
 }

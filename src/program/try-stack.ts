@@ -39,8 +39,6 @@ export interface TrialStack extends CompleteStack {
 export interface Outcome {
   readonly report: unknown;
   readonly text: string;
-  /** Set only if the user asked for that format. */
-  readonly markdown?: string;
   readonly status: number;
 }
 
@@ -125,12 +123,10 @@ export async function printTrial(
   useShellLibrary();
   let isIncomplete = false;
   try {
-    const { report, text, markdown, status } = await attempt(({ missing }) => {
+    const { report, text, status } = await attempt(({ missing }) => {
       isIncomplete ||= hasMissingInputs(missing);
     });
-    process.stdout.write(
-      format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : escapeCiCommands(markdown ?? text),
-    );
+    process.stdout.write(format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : escapeCiCommands(text));
     return status;
   } catch (error) {
     if (isUsageError(error)) throw error;

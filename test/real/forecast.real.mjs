@@ -49,7 +49,7 @@ export default async function test(swarm, step, workbench) {
     await workbench.shot('rollback');
     assert.match(
       text,
-      /No service goes down.*the number of running tasks changes from 1 to 2.*acme\/web:3 → acme\/web:1/s,
+      /acme\/web:3 → acme\/web:1.*No service goes down.*the number of running tasks changes from 1 to 2/s,
     );
     await workbench.dialog('Roll back the service shop_web?', 'Continue');
     await until(async () => (await updateState()) === 'rollback_completed', 'the rollback');
@@ -61,7 +61,7 @@ export default async function test(swarm, step, workbench) {
   await step('rolling back a completed update stops all tasks at once, as the dialog forecasts', async () => {
     await swarm.docker('service', 'update', '--quiet', '--update-delay', '0s', '--image', 'acme/web:2', 'shop_web');
     const text = await forecast('Roll Back Service', 'shop_web', 'Roll back the service shop_web?');
-    assert.match(text, /shop_web is down until a new task runs/);
+    assert.match(text, /shop_web is down for about/);
     await workbench.dialog('Roll back the service shop_web?', 'Continue');
     await until(async () => (await updateState()) === 'rollback_completed', 'the rollback');
     const ids = (await swarm.docker('service', 'ps', '--quiet', 'shop_web')).split('\n');
@@ -82,7 +82,7 @@ export default async function test(swarm, step, workbench) {
     const question = `Promote the node ${home} to a manager?`;
     const text = await forecast('Promote Node to Manager', home, question);
     await workbench.shot('promote');
-    assert.match(text, new RegExp(`volume shop_data on ${home}.*shop_db is down until.*managers: 1 → 2`, 's'));
+    assert.match(text, new RegExp(`volume shop_data on ${home}.*shop_db is down for.*managers: 1 → 2`, 's'));
     assert.doesNotMatch(text, /shop_web/);
     assert.equal(await swarm.docker('node', 'inspect', '--format', '{{.Spec.Role}}', home), 'worker');
     const web = await running('shop_web');

@@ -54,7 +54,7 @@ export default async function test(swarm, step) {
       const changes = { mounts: '["/etc/hosts:/etc/node:ro"]', networks: '[front]' };
       const { status, out } = await plan(changes);
       assert.equal(status, 1, out);
-      assert.match(out, /Connections that would fail:\n.*shop_api → db:5432/);
+      assert.match(out, /✗ .*shop_api → db:5432/);
       assert.equal(await resolvesAfter(changes), false);
       assert.match((await plan(changes)).out, /change nothing.*fails already/);
     },

@@ -31,11 +31,11 @@ export default async function walk(workbench, step) {
     await workbench.lens(/^Deploy/);
     await workbench.answer('Name of the stack', 'shop');
 
-    const text = await (await workbench.notification('Broken connections')).innerText();
+    const text = await (await workbench.notification('After this change')).innerText();
     assert.deepEqual(text.match(/\w+ → \w+:\d+/g).sort(), ['shop_api → cache:6380', 'shop_web → db:5432']);
     await workbench.shot('notification');
 
-    await workbench.notificationButton('Broken connections', 'Show Connections');
+    await workbench.notificationButton('After this change', 'Show Connections');
     const map = await workbench.webview('#counts');
     await workbench.until(async () => (await map.locator('.arrow[data-status="fails"]').count()) === 2, 'red arrows');
   });
@@ -68,7 +68,7 @@ export default async function walk(workbench, step) {
   await step('the notification after a removal names the connection that lost its server', async () => {
     await workbench.runCommand('Swarmscope: Remove Service…', 'shop_api');
     await workbench.dialog('shop_api', 'Remove');
-    await workbench.notification('Broken connections: shop_web → api:80.');
+    await workbench.notification('After this change, 1 connection fails: shop_web → api:80.');
     await workbench.shot('removed');
     fs.rmSync(file);
   });

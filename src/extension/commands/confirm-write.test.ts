@@ -303,7 +303,7 @@ it.each(Object.entries(uses))(
   '%s and its Undo write only after the user accepts the forecast, and never after a conflicting change',
   async (id, use) => {
     expect(await eventsOf(() => use(id))).toEqual(declined);
-    expect(editor.detail).toMatch(/goes down|is down until/);
+    expect(editor.detail).toMatch(/goes down|is down for/);
 
     const [rival, words] = rivals[id]!;
     let clear: Awaited<ReturnType<Rival>>;
@@ -373,7 +373,7 @@ const pair = (tag: string) => `a: {image: "nginx:${tag}"}, b: {image: "nginx:${t
 
 it('a deployment checks all its services before the first write, and names what it sent if it stops later', async () => {
   await eventsOf(deployFile('two', pair('1.27')), accept);
-  expect(editor.detail).toContain('prod is a real swarm.\nFiles: shop.yml');
+  expect(editor.detail).toContain('On the real swarm prod: ');
   const rival = labels('services', 'two_b');
   expect(await eventsOf(deployFile('two', pair('1.28')), acceptAfter(rival))).toEqual(stopped);
 
@@ -439,7 +439,7 @@ it('a registry without an answer costs one line of the forecast, and the service
   const before = await specOf('two_a');
   onRequest = ({ path }) => path.startsWith('/distribution') && Promise.reject(new Error('i/o timeout'));
   expect(await eventsOf(deployFile('two', pair('1.25')), accept)).toEqual(written);
-  expect(editor.detail).toMatch(/^No service goes down.*Not checked:.*i\/o timeout/s);
+  expect(editor.detail).toMatch(/No service goes down.*Not checked:.*i\/o timeout/s);
   expect(await specOf('two_a')).toEqual(before);
 });
 
@@ -460,7 +460,7 @@ const createNetwork = (shown = app) =>
 it('if the forecast fails, the dialog lists the change and says "Not checked" with the error', async () => {
   runs.mockRejectedValue(new Error('out of memory'));
   await createNetwork();
-  expect(editor.detail).toBe('Not checked: out of memory\n\nprod is a real swarm.\n\nlate is created');
+  expect(editor.detail).toBe('On the real swarm prod: late is created\n\n⚠ Not checked: out of memory');
   expect(editor.buttons[0]).toBe('Show Details');
 });
 
@@ -481,5 +481,5 @@ it('the user can go on without a forecast that takes long', async () => {
   editor.progress.abort();
   expect((await created)?.Id).toBe((await engine.networks.inspect('late')).Id);
   expect((await signal).aborted).toBe(true);
-  expect(editor.detail).toMatch(/^Not checked: you cancelled the test of this change\..*late is created$/s);
+  expect(editor.detail).toMatch(/late is created\n\n⚠ Not checked: you cancelled the test of this change\.$/);
 });

@@ -17,7 +17,7 @@ import { showChangePage } from './change-page';
 import { conflictLines, knownObjects, throwUnlessComplete } from './change-texts';
 import type { Forecasted, Prepare, Proposal } from './forecast-change';
 import { forecastChange, requestsProposal } from './forecast-change';
-import { forecastText, isDangerous, truncate } from './forecast-text';
+import { forecastText, isDangerous } from './forecast-text';
 
 export interface Confirmation {
   readonly question: string;
@@ -139,7 +139,8 @@ const maxConflictLines = 10;
 
 /** Says what has changed since a change was prepared, and asks whether to prepare it again. */
 export function wantsNewForecast({ real }: App, changed: readonly string[]): Promise<boolean> {
-  const list = truncate(changed, maxConflictLines).join('\n');
+  const rest = changed.length - maxConflictLines;
+  const list = (rest > 1 ? [...changed.slice(0, maxConflictLines), t('… and {0} more', rest)] : changed).join('\n');
   if (real === undefined)
     return confirm(t('Nothing was sent, because the swarm has changed in the meantime:'), t('Try Again'), list);
 

@@ -82,9 +82,9 @@ it('the forecast warns that promoting the node of a database limited to workers 
   expect(other).toMatch(/No service goes down\..*No data stays behind/s);
   const text = await dialog(node(home, { Role: 'manager' }));
   expect(text).toContain(`${home} role: worker → manager`);
-  expect(text).toContain('db is down until a new task runs');
-  expect(text).toContain(`Data that stays behind:\nvolume pgdata on ${home}\n`);
-  expect(text).toContain('managers: 1 → 2\nThe swarm loses its quorum if one manager fails.');
+  expect(text).toContain('db is down for about');
+  expect(text).toContain(`✗ Data stays behind: volume pgdata on ${home}\n`);
+  expect(text).toContain('managers: 1 → 2. The swarm loses its quorum if one manager fails.');
   expect(await nodeOf('db')).toBe(home);
   expect(await make([node(home, { Role: 'manager' })])).toEqual({ db: 0 });
   expect(await nodeOf('db')).not.toBe(home);
@@ -98,25 +98,25 @@ it('the forecast shows an outage for rolling back a completed update, but not a 
   await make([update('web', contain({ Image: 'acme/broken' }))]);
   expect((await swarm.client.services.inspect('web')).UpdateStatus?.State).toBe('paused');
   expect(await dialog(rollback)).toMatch(
-    /^No service goes down\.\nweb: the number of running tasks changes from 1 to 2\..*web image: acme\/broken:latest → nginx:latest/s,
+    /^On the real swarm prod: web image: acme\/broken:latest → nginx:latest\n\n✓ No service goes down.*from 1 to 2\./s,
   );
   expect(await make([rollback])).toEqual({ web: 1 });
   await make([update('web', contain({ Env: ['MODE=fast'] }))]);
-  expect(await dialog(rollback)).toContain('web is down until a new task runs');
+  expect(await dialog(rollback)).toContain('web is down for about');
   expect(await make([rollback])).toEqual({ web: 0 });
 });
 
 it('the forecast describes scaling to 0, scaling down and a new password, and hides the password', async () => {
   await open([service('web', 3, { ...volume, Env: ['DB_PASSWORD=hunter22'] })]);
   expect(await dialog(update('web', (spec) => withReplicaCount(spec, 0)))).toMatch(
-    /^web goes down: its 3 tasks stop\..*volume pgdata on swarm-1, swarm-2, swarm-3.*web replicas: 3 → 0/s,
+    /web replicas: 3 → 0\n\n✗ web goes down: its 3 tasks stop\..*volume pgdata on swarm-1, swarm-2, swarm-3/s,
   );
   expect(await dialog(update('web', (spec) => withReplicaCount(spec, 2)))).toMatch(
-    /No service goes down\.\nweb: the number of running tasks changes from 3 to 2\..*volume pgdata on swarm-\d\n/s,
+    /volume pgdata on swarm-\d\n\n✓ No service goes down\.\n\n• web: the number of running tasks changes from 3 to 2/,
   );
   const text = await dialog(update('web', contain({ Env: ['DB_PASSWORD=hunter33'] })));
   expect(text).toMatch(
-    /at least 2 of 3 running.*No data stays.*DB_PASSWORD: \(hidden\) → \(hidden\).*whether the applications in web work/s,
+    /DB_PASSWORD: changed \(hidden\).*No data stays.*at least 2 of 3 running/s,
   );
   expect(text).not.toContain('hunter');
 });
@@ -125,7 +125,7 @@ it("a restart's forecast warns of lost data for an unpinned volume, and of downt
   const first = { ...service('first', 1), UpdateConfig: { Parallelism: 1, Order: 'start-first' } } as const;
   await open([service('free', 1, volume), service('pinned', 1, volume, 'node.hostname == swarm-2'), first]);
   expect(await dialog(update('free', withForceUpdate))).toMatch(
-    /^Data that stays behind:\nvolume pgdata on swarm-\d, if free starts on another.*free is down/s,
+    /Data stays behind: volume pgdata on swarm-\d, if free starts on another.*free is down/s,
   );
   expect(await dialog(update('pinned', withForceUpdate))).toMatch(/pinned is down.*No data stays behind/s);
   expect(await dialog(update('first', withForceUpdate))).toContain('No service goes down.');
@@ -133,7 +133,7 @@ it("a restart's forecast warns of lost data for an unpinned volume, and of downt
 
 it('the forecast runs an update with long delays to its end, and reports an update that no node can run', async () => {
   await open([{ ...service('web', 2), UpdateConfig: { Parallelism: 1, Delay: 90e9, Monitor: 300e9 } }]);
-  expect(await dialog(update('web', withForceUpdate))).toContain('No service goes down.\nweb gets new tasks');
+  expect(await dialog(update('web', withForceUpdate))).toMatch(/No service goes down.*web gets new tasks/s);
   const nowhere = update('web', (spec) => ({
     ...spec,
     TaskTemplate: service('web', 2, {}, 'node.labels.a == b').TaskTemplate,
@@ -165,13 +165,13 @@ it('the forecast warns that a stopped service leaves its data behind only if it 
   await make([node('swarm-2', { Labels: { disk: 'ssd' } })]);
   await make([node('swarm-2', { Availability: 'drain' })]);
   expect(await dialog(node('swarm-3', { Labels: { disk: 'ssd' } }))).toMatch(/volume pgdata on swarm-2.*from 0 to 1/s);
-  expect(await dialog(node('swarm-2', { Availability: 'active' }))).toMatch(/from 0 to 1.*No data stays behind/s);
+  expect(await dialog(node('swarm-2', { Availability: 'active' }))).toMatch(/No data stays behind.*from 0 to 1/s);
 });
 
 it('the forecast for demoting a manager counts the remaining ones, and shows a refusal for the last one', async () => {
   await open([service('web', 1)], { nodes: 4, managers: 4 });
   expect(await dialog(node('swarm-2', { Role: 'worker' }))).toMatch(
-    /managers: 4 → 3\nThe swarm keeps its quorum[^\n]*\nNo service/,
+    /managers: 4 → 3\. The swarm keeps its quorum.*\n\n✓ No service/,
   );
   expect(await dialog(node('swarm-1', { Role: 'worker' }))).toContain('The editor is connected through this node');
   await swarm.client.lab.power('swarm-4', 'off');
@@ -180,7 +180,7 @@ it('the forecast for demoting a manager counts the remaining ones, and shows a r
   await swarm.close();
   await open([]);
   expect(await dialog(node('swarm-1', { Role: 'worker' }))).toMatch(
-    /refused the change:\nattempting to demote the last manager/,
+    /refuse the change: attempting to demote the last manager/,
   );
 });
 
@@ -195,16 +195,16 @@ it("a forecast's requests can use objects that earlier ones create, and can remo
     await services.create({ ...spec, Labels, TaskTemplate: { ...TaskTemplate, Networks: [{ Target: Id }] } });
   };
   expect(await dialog(create)).toMatch(
-    /shop_web: the number of running tasks changes from 0 to 2\..*shop_back is created/s,
+    /shop_back is created.*shop_web: the number of running tasks changes from 0 to 2\./s,
   );
   expect(await swarm.client.services.list()).toEqual([]);
   await make([create]);
   expect(await dialog(async ({ networks }) => networks.remove((await networks.inspect('shop_back')).Id))).toMatch(
-    /refused the change:\n.*network shop_back is in use by service shop_web/,
+    /refuse the change: .*network shop_back is in use by service shop_web/,
   );
   const text = await dialog((client) => removeStack(client, 'shop', { out() {}, err() {} }));
-  expect(text).toMatch(/shop_web goes down: its 2 tasks stop\..*shop_key is removed/s);
-  expect(text).not.toContain('refused');
+  expect(text).toMatch(/shop_key is removed.*shop_web goes down: its 2 tasks stop\./s);
+  expect(text).not.toContain('refuse');
 });
 
 it('the forecast reports a broken connection for a removed or detached server, but not for a restarted one', async () => {
@@ -218,10 +218,10 @@ it('the forecast reports a broken connection for a removed or detached server, b
     });
   const specs = [service('api', 1), service('web', 1, { Env: ['API_URL=http://api:80'] })];
   await make(specs.map((spec) => (client) => client.services.create(on(Id)(spec))));
-  const broken = /Connections that break:\nweb → api:80 \(API_URL\)/;
+  const broken = /✗ web → api:80 \(API_URL\)/;
   expect(await dialog(update('api', on()))).toMatch(broken);
   expect(await dialog(async (client) => client.services.remove(await idOf(client, 'api')))).toMatch(broken);
-  expect(await dialog(update('api', withForceUpdate))).not.toContain('Connections');
+  expect(await dialog(update('api', withForceUpdate))).not.toContain('api:80');
 });
 
 it("a deployment's forecast shows the outage, lost data and broken connection of a pruned service", async () => {
@@ -250,15 +250,15 @@ it("a deployment's forecast shows the outage, lost data and broken connection of
       forecast: await planAndCheck({ ...files, cluster, loaded, host: nodeTimers }),
     });
   };
-  expect(await text(true)).toMatch(/shop_api goes down.*shop_web → api:80.*volume shop_data on.*shop_api is removed/s);
-  expect(await text(false)).toMatch(/No service goes down\.\nNo data stays behind.*No setting changes/s);
+  expect(await text(true)).toMatch(/shop_api is removed.*shop_api goes down.*shop_web → api:80.*volume shop_data on/s);
+  expect(await text(false)).toMatch(/no setting changes.*No service goes down\. No data stays behind/s);
 });
 
 it('the forecast says "Not checked" if a program fails only in the simulated copy, but reports real failures', async () => {
   await open([service('web', 1), service('bad', 1, { Image: 'acme/broken' })]);
   const Healthcheck = { Test: ['CMD-SHELL', 'grep -q :0050 /proc/net/tcp'] };
   const text = await dialog(update('web', contain({ Healthcheck })));
-  expect(text).toMatch(/Not checked:\n.*health check/);
+  expect(text).toMatch(/Not checked: .*health check/);
   expect(text).not.toContain('doesn’t come back');
   expect(await dialog(update('bad', (spec) => withReplicaCount(spec, 2)))).toMatch(/bad .*exit/);
   expect(await dialog(async (client) => client.services.remove(await idOf(client, 'web')))).toContain('its task stops');
@@ -270,7 +270,7 @@ it("the forecast says that it can't check a bind-mounted folder on the task's ne
   await swarm.client.lab.addNode({});
   await make([]);
   expect(await dialog(node('swarm-1', { Availability: 'drain' }))).toMatch(
-    /folder \/srv\/site on swarm-1.*web is down until.*Swarmscope doesn’t know whether web can start on swarm-2 with the path \/srv\/site/s,
+    /folder \/srv\/site on swarm-1.*web is down for.*Swarmscope doesn’t know whether web can start on swarm-2 with the path \/srv\/site/s,
   );
 });
 
@@ -280,7 +280,7 @@ it("a large swarm's forecast includes the affected services, and shortens long l
   );
   await open(many);
   expect(await dialog(node('swarm-2', { Availability: 'drain' }))).toContain(
-    'doesn’t come back.\n… and 7 more for these services: s3, s4, s5, s6, s7, s8, s9',
+    'doesn’t come back. … and 9 more for these services: s1, s2, s3, s4, s5, s6, s7, s8, s9',
   );
 });
 

@@ -2,9 +2,9 @@ import * as vscode from 'vscode';
 import { beforeDeploy, stackLabel } from '../../stack';
 import type { Plan } from '../../trials/plan/plan';
 import { imagesOf, resolveImages } from '../../trials/plan/registry';
-import { withoutPageData } from '../../trials/plan/report';
+import { planData } from '../../trials/plan/report';
 import { defaultedValues } from '../../trials/plan/unset-variables';
-import { warningTexts } from '../../trials/plan/verdict';
+import { defaultedCode } from '../../trials/plan/verdict';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
@@ -50,7 +50,7 @@ export class StackPlans implements vscode.Disposable {
     private readonly documents: StackDocuments,
   ) {}
 
-  async run(call: StackCall): Promise<Plan | undefined> {
+  async run(call: StackCall): Promise<ReturnType<typeof planData> | undefined> {
     const chosen = await chooseStack(this.documents, call);
     if (!chosen) return undefined;
     const { file, stack } = chosen;
@@ -74,19 +74,19 @@ export class StackPlans implements vscode.Disposable {
 
       return call.isProgram ? found : { ...found, map: await mapOfPlan(this.app, found.plan) };
     });
-    if (!planned || call.isProgram) return planned && withoutPageData(planned.plan);
+    if (!planned || call.isProgram) return planned && planData(planned.plan);
 
     const { plan } = planned;
-    if (warningTexts(plan).defaulted.length > 0) {
+    if (plan.warnings?.some(({ code }) => code === defaultedCode)) {
       const defaulted = defaultedValues(target.cluster, loaded, stack, variables.env).map(({ variable }) => variable);
       this.#last.set(keyOf(chosen), { swarm: target.swarm, defaulted });
     }
     this.#show(file, planned, inputs, usesVariables(loaded) ? variables.title : undefined);
-    return plan;
+    return planData(plan);
   }
 
   /** Prompts for the variables of a file's last plan, and plans again. */
-  async chooseVariables(call: StackCall): Promise<Plan | undefined> {
+  async chooseVariables(call: StackCall): Promise<ReturnType<typeof planData> | undefined> {
     const chosen = call.file && (await chooseStack(this.documents, call, { asksName: false }));
     const last = chosen && this.#last.get(keyOf(chosen));
     if (!last) return undefined;
@@ -182,6 +182,7 @@ export class StackPlans implements vscode.Disposable {
       'choosePlanVariables',
       'openStackFile',
       'askDns',
+      'readImages',
     ]);
     this.#panels.set(key, panel);
     panel.onDidDispose(() => {

@@ -40,7 +40,7 @@ export function takeConnectionsBefore(app: App): ConnectionsState {
   return before;
 }
 
-/** Waits for a trial, and returns the sentences about a change's broken connections, or '' if it has none. */
+/** Waits for a trial, and returns the sentence about a change's broken connections, or '' if it has none. */
 export async function brokenSince(app: App, before: ConnectionsState, ids: readonly string[]): Promise<string> {
   const after = await settledConnections(app);
   if (app.model.clock?.present || after.status === 'unknown') return '';

@@ -83,7 +83,8 @@ export function showProgress(app: App, ids: readonly string[], title: string, op
       // Most failures of a connection count only once its services have settled.
       ending = await follow(false);
     }
-    if (signal.aborted || ending.outcome === 'removed') return { ...ending, broken: '' };
+    // The connections of a service that doesn't run are no news.
+    if (signal.aborted || !isComplete(ending, options.isRollback)) return { ...ending, broken: '' };
 
     report(t('testing the connections'));
     const broken = await brokenSince(app, before, ids);
@@ -108,13 +109,16 @@ export function showProgress(app: App, ids: readonly string[], title: string, op
     .catch((error: unknown) => showError(app.log, error));
 }
 
+const isComplete = ({ outcome }: Pick<FollowResult, 'outcome'>, isRollback = false): boolean =>
+  outcome === 'ready' || (outcome === 'rolled back' && isRollback);
+
 async function reportOutcome(
   app: App,
   { outcome, text = '', service, broken }: FollowResult & { readonly broken: string },
   { undo, isRollback, ready }: ProgressOptions,
 ): Promise<void> {
-  if (outcome === 'ready' || (outcome === 'rolled back' && isRollback)) {
-    if (broken) await warnOfConnections(`${undo?.text ?? ''} ${broken}`.trim(), undo?.run);
+  if (isComplete({ outcome }, isRollback)) {
+    if (broken) await warnOfConnections(broken, undo?.run);
     else if (undo && !ready) notifyWithUndo(app.log, undo.text, undo.run);
     return;
   }
@@ -128,5 +132,5 @@ async function reportOutcome(
   actions.set(t('Update Settings…'), command('updateService'));
   if (undo) actions.set(t('Undo'), undo.run);
   else if (service.PreviousSpec && outcome === 'failed') actions.set(t('Roll Back'), command('rollbackService'));
-  await actions.get((await notify('warning', `${text} ${broken}`.trim(), ...actions.keys())) ?? '')?.();
+  await actions.get((await notify('warning', text, ...actions.keys())) ?? '')?.();
 }

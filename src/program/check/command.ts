@@ -10,6 +10,7 @@ import { engineOf, engineVersionOf } from '../arguments';
 import { readIgnoredCodes } from '../explain/codes';
 import { printHelp } from '../options/help';
 import { readCommandLine } from '../options/read';
+import { paletteOf } from '../palette';
 import { projectDisk, shownPath } from '../project';
 import { clusterOf } from '../real-swarm';
 import { readClusterFile, stackFiles, variablesOf } from '../stack-files';
@@ -60,7 +61,9 @@ export async function check(args: readonly string[]): Promise<number> {
   const found = distinctFindings(results.flat());
   const summaries = escapeCiCommands(selections.map(({ summary = '' }) => summary).join(''));
   (values.format === 'text' ? process.stdout : process.stderr).write(summaries);
-  process.stdout.write(checkFormats[values.format](found, documents, process.stdout.isTTY && !values.notes));
+  const { isTTY } = process.stdout;
+  const style = { hidesNotes: isTTY && !values.notes, showsLines: isTTY, palette: paletteOf() };
+  process.stdout.write(checkFormats[values.format](found, documents, style));
 
   if (errors.size > 0) return 2;
   return found.some(({ severity }) => severity === 'error' || severity === values['fail-on']) ? 1 : 0;

@@ -1,11 +1,22 @@
 import { escapeCiCommands, oneLine } from '../../formats/one-line';
+import type { Palette } from '../../formats/palette';
+import { plainPalette } from '../../formats/palette';
 import type { Diagnostic, Fix } from '../../stack/checks';
 import { english, groupDiagnostics, pages, pageText } from '../../stack/checks';
 import { redactedFix } from '../../stack/checks/redacted-fix';
 import type { SourceDocument } from '../../stack/yaml/source';
+import { excerptLines } from './excerpt';
 
 type Documents = ReadonlyMap<string, SourceDocument>;
-type Format = (found: readonly Diagnostic[], files: Documents, hidesNotes?: boolean) => string;
+type Format = (found: readonly Diagnostic[], files: Documents, style?: TextStyle) => string;
+
+export interface TextStyle {
+  /** If true, notes are only listed by code in a closing line. */
+  readonly hidesNotes?: boolean;
+  /** If true, each error shows its line of the file. */
+  readonly showsLines?: boolean;
+  readonly palette?: Palette;
+}
 
 export const checkFormats: Readonly<Record<'text' | 'json' | 'sarif', Format>> = { text, json, sarif };
 
@@ -17,30 +28,44 @@ function region(files: Documents, file: string, range: { readonly start: number;
   return { line: start.line, column: start.column, endLine: end.line, endColumn: end.column };
 }
 
-/**
- * Formats each diagnostic on one line, as compilers do, followed by its first fix. With `hidesNotes`, notes are only
- * listed by code in a closing line.
- */
-function text(all: readonly Diagnostic[], files: Documents, hidesNotes = false): string {
+const severityStyles = { error: 'bad', warning: 'warn', information: 'quiet' } as const;
+
+/** Formats each diagnostic on one line, as compilers do, followed by its first fix. */
+function text(all: readonly Diagnostic[], files: Documents, style: TextStyle = {}): string {
+  const { hidesNotes = false, palette = plainPalette } = style;
   const found = groupDiagnostics(all);
   const isHidden = ({ severity }: Diagnostic) => hidesNotes && severity === 'information';
-  const lines = found
-    .filter((diagnostic) => !isHidden(diagnostic))
-    .map((diagnostic) => {
-      const { line, column } = region(files, diagnostic.file, diagnostic.range);
-      const first = diagnostic.fixes[0] && redactedFix(files.get(diagnostic.file)!, diagnostic.fixes[0]);
-      const fix = first ? `\n    ${first.isSecondChoice ? 'or' : 'fix'}: ${oneLine(english(first.title))}` : '';
-      const message = oneLine(english(diagnostic.message));
-      return `${oneLine(diagnostic.file)}:${line}:${column}: ${diagnostic.severity}: ${message} [${diagnostic.code}]${fix}\n`;
-    });
+  const lines = found.filter((one) => !isHidden(one)).flatMap((one) => diagnosticLines(one, files, style));
+
   const count = (severity: Diagnostic['severity'], word: string) => {
     const number = found.filter((diagnostic) => diagnostic.severity === severity).length;
-    return `${number} ${word}${number === 1 ? '' : 's'}`;
+    const counted = `${number} ${word}${number === 1 ? '' : 's'}`;
+    return number > 0 ? palette[severityStyles[severity]](counted) : counted;
   };
   const where = `${files.size} file${files.size === 1 ? '' : 's'}`;
+  lines.push(`${count('error', 'error')}, ${count('warning', 'warning')}, ${count('information', 'note')} in ${where}`);
+
   const codes = [...new Set(found.filter(isHidden).map(({ code }) => code))];
-  const notes = codes.length > 0 ? `Notes: ${codes.join(', ')}. Add --notes to see them.\n` : '';
-  return `${escapeCiCommands(lines.join(''))}${count('error', 'error')}, ${count('warning', 'warning')}, ${count('information', 'note')} in ${where}\n${notes}`;
+  if (codes.length > 0) lines.push(`Notes: ${codes.join(', ')}. Add --notes to see them.`);
+  return escapeCiCommands(`${lines.join('\n')}\n`);
+}
+
+function diagnosticLines(diagnostic: Diagnostic, files: Documents, style: TextStyle): string[] {
+  const { file, range, severity, code, message, fixes } = diagnostic;
+  const { showsLines = false, palette = plainPalette } = style;
+  const document = files.get(file)!;
+  const { line, column } = document.position(range.start);
+
+  const place = palette.place(`${oneLine(file)}:${line}:${column}`);
+  const level = palette.strong(palette[severityStyles[severity]](severity));
+  const lines = [`${place}: ${level}: ${oneLine(english(message))} ${palette.quiet(`[${code}]`)}`];
+
+  const excerpt = showsLines && severity === 'error' ? excerptLines(document, range, palette) : [];
+  lines.push(...excerpt);
+
+  const fix = fixes[0] && redactedFix(document, fixes[0]);
+  if (fix) lines.push(`    ${palette.strong(fix.isSecondChoice ? 'or:' : 'fix:')} ${oneLine(english(fix.title))}`);
+  return excerpt.length > 0 ? [...lines, ''] : lines;
 }
 
 function json(found: readonly Diagnostic[], files: Documents): string {

@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { mermaidChart } from '../../trials/map/mermaid';
+import { refusalText } from '../../trials/report/of-connections';
 import { stackName } from '../arguments';
 import { printHelp } from '../options/help';
 import { readCommandLine } from '../options/read';
 import { isFolder } from '../project';
 import { printTrial } from '../try-stack';
 import { printError } from '../usage';
-import { connectionsData, connectionsText, mapOf, refusalLine } from './formats';
+import { connectionsData, connectionsText, mapOf } from './formats';
 import type { FoundConnections, Values } from './sources';
 import { connectionsOfFiles, connectionsOfSwarm, namesSwarm, readSwarm, stacksOf } from './sources';
 
@@ -19,11 +20,11 @@ export async function connections(args: readonly string[]): Promise<number> {
       (await ofRunningServices(values, positionals)) ?? (await connectionsOfFiles(values, positionals, noteStack));
 
     const isPicture = values.format === 'mermaid';
-    if (isPicture) for (const stack of found.refused) printError(refusalLine(stack));
+    if (isPicture) for (const stack of found.refused) printError(`${refusalText(stack)}: ${stack.error}`);
 
     return {
       report: connectionsData(found),
-      text: isPicture ? mermaidChart(mapOf(found)) : connectionsText(found),
+      text: isPicture ? mermaidChart(mapOf(found)) : connectionsText(found, values.verbose === true),
       status: exitStatus(found),
     };
   });

@@ -19,7 +19,7 @@ const shopFile = (text: string) => path.join(folderWith({ 'shop.yml': text }), '
 it('a broken connection has its line, cause and fix, and gives the status 1', async () => {
   const broken = await run(connections, shopFile(shop('front')));
   expect(broken.status).toBe(1);
-  expect(broken.out).toMatch(/fails {2}shop_web → cache:6379 .*shop\.yml:4\n.*\[no-shared-network\]\n +fix: /);
+  expect(broken.out).toMatch(/\[no-shared-network\]\n +fails {2}shop_web → cache:6379 .*shop\.yml:4\n +fix: /);
 
   const sound = await run(connections, shopFile(shop('back')));
   expect(sound).toMatchObject({ status: 0, out: expect.stringContaining('\n1 connection works.\n') });
@@ -66,17 +66,18 @@ it('a swarm and its snapshot show the running services, and files show their dep
   await client.lab.step({ milliseconds: 60_000 });
 
   const running = await outputOf(connections, 'shop');
-  expect(running).toMatch(/running stack shop.*\n1 connection fails/);
-  expect(await outputOf(connections)).toMatch(/running services.*\n1 connection fails/);
+  expect(running).toMatch(/running stack shop.*\n1 connection fails/s);
+  expect(await outputOf(connections)).toMatch(/running services.*\n1 connection fails/s);
   expect(await outputOf(connections, 'blog')).toContain('no stack blog. It has shop');
-  expect(await outputOf(connections, write('shop.yml', shop('back')))).toMatch(/files.*\n1 connection works/);
+  expect(await outputOf(connections, write('shop.yml', shop('back')))).toMatch(/files.*\n1 connection works/s);
 
   const saved = write('prod.json', '');
   await outputOf(snapshot, '-o', saved);
-  expect(await run(connections, '--cluster', saved, 'shop')).toMatchObject({ status: 1, out: running });
+  const { status, out } = await run(connections, '--cluster', saved, 'shop');
+  expect([status, out.replace(`the swarm in ${saved}`, '')]).toEqual([1, running.replace(/the swarm at \S+(?=:)/, '')]);
 
   const unchanged = await outputOf(plan, '--format', 'markdown', write('shop.yml', shop('front')));
-  expect(unchanged).toContain('Connections that fail already');
+  expect(unchanged).toContain('Already failing: ');
   expect(unchanged).not.toContain('mermaid');
 });
 

@@ -1,5 +1,6 @@
 // Gets the connections of stack files as `plan` does, and those of a running swarm as `doctor` does.
 
+import { defaultProfile } from '../../api';
 import { shortList } from '../../diagnosis/finding';
 import { stackOf } from '../../diagnosis/observation';
 import { english } from '../../formats/message';
@@ -11,10 +12,14 @@ import type { ReadLogs } from '../../trials/logs/read';
 import { logReader } from '../../trials/logs/read';
 import type { StackConnections } from '../../trials/project/stack-connections';
 import { connectionsOfStacks } from '../../trials/project/stack-connections';
+import type { SkippedFiles } from '../../trials/report/of-folder';
+import type { Basis } from '../../trials/report/report';
 import { engineOf } from '../arguments';
 import type { OptionValues } from '../options/read';
+import { skippedFiles, swarmSentences } from '../plans/basis';
+import { Progress } from '../plans/progress';
 import { readStacks, selectStacks } from '../plans/select-stacks';
-import { leftOutText } from '../project';
+import { leftOutText, withProjectCluster } from '../project';
 import { clusterOf, withSwarm } from '../real-swarm';
 import type { TrialStack } from '../try-stack';
 
@@ -26,6 +31,8 @@ export interface FoundConnections extends StackConnections {
   readonly stacks: readonly string[] | undefined;
   /** A sentence for each kind of file that the search of a folder left out. */
   readonly leftOut: readonly string[];
+  readonly skipped: SkippedFiles;
+  readonly basis: Basis;
 }
 
 export const namesSwarm = ({ cluster, context, host }: Values): boolean => (cluster ?? context ?? host) !== undefined;
@@ -44,15 +51,26 @@ export async function connectionsOfFiles(
   const { stacks, unread, ofNeighbours } = await readStacks(selection, values);
   for (const stack of stacks) noteStack(stack);
 
-  const found = await connectionsOfStacks(stacks.map((stack) => ({ ...selection.surroundings, ...stack })));
+  const { surroundings, wanted, project, folder } = selection;
+  const progress = new Progress(wanted.length);
+  const found = await progress.during(() =>
+    connectionsOfStacks(progress.following(stacks).map((stack) => ({ ...surroundings, ...stack }))),
+  );
+
+  const swarm = await swarmSentences(withProjectCluster(values, project), {
+    ...surroundings,
+    nodeCount: found.nodeCount,
+  });
   return {
     ...found,
     source: 'files',
-    stacks: selection.wanted.map(({ stack }) => stack),
+    stacks: wanted.map(({ stack }) => stack),
     refused: [...found.refused, ...unread],
     assumed: [...found.assumed, ...assumedLines(ofNeighbours)],
     assumptions: [...(found.assumptions ?? []), ...ofNeighbours],
-    leftOut: selection.folder ? leftOutText(selection.folder) : [],
+    leftOut: folder ? leftOutText(folder) : [],
+    skipped: skippedFiles(folder),
+    basis: { swarm, stacks: wanted.map(({ stack, files }) => ({ stack, files })) },
   };
 }
 
@@ -98,5 +116,10 @@ export async function connectionsOfSwarm(
     failures: [],
     assumed: [],
     leftOut: [],
+    skipped: skippedFiles(undefined),
+    basis: {
+      swarm: await swarmSentences(values, { cluster, profile: engineOf(values) ?? defaultProfile }),
+      stacks: [],
+    },
   };
 }

@@ -278,6 +278,7 @@ export const commands = {
       'with-registry-auth': { text: 'Plan a deployment that sends your registry login to the nodes' },
       'show-values': shared.showValues,
       format: shared.format('json', 'markdown'),
+      verbose: { text: 'Also show the steps of each rollout, and all that the plan of a folder only counts' },
       'fail-on': {
         value: 'LEVEL',
         choices: ['failure', 'harm', 'doubt'],
@@ -315,6 +316,7 @@ export const commands = {
         text: 'Use example values for missing required variables and files. Without a swarm, this is the default',
       },
       format: shared.format('json', 'mermaid'),
+      verbose: { text: 'Also show the steps of each request, the assumptions and the skipped files' },
     },
     notes: [
       'With a folder or stack files, the command deploys them to a simulated swarm as plan does, and tries each published port, each route and each host name that the services mention. Without an argument, it takes the current folder.',

@@ -65,8 +65,8 @@ it('starts with a line for each stack, and has details only for those in trouble
   const { status, out } = await run(plan, at());
 
   expect(status).toBe(1);
-  expect(out).toMatch(/^Plan for 4 stacks: 1 would fail, and 1 more needs attention\n( {2}\w+ .*\n){4}\n/);
-  expect(out.match(/^Stack \w+/gm)).toEqual(['Stack wiki', 'Stack blog']);
+  expect(out).toMatch(/^Plan for 4 stacks: 1 would fail, and 1 more needs attention\n {2}On an invented.*\n( {2}\w+ .*\n){4}\n/);
+  expect(out.match(/(?<=^✗ \S*)\w+.stack\.yml:\d+/gm)?.map(path.dirname)).toEqual(['wiki', 'blog']);
   expect(out).toMatch(/blog_site.*\n +fix: .*edge/);
 });
 
@@ -190,7 +190,7 @@ it("keeps the user's text literal in Markdown", async () => {
   const { out } = await run(plan, '--format', 'markdown', at('blog'));
 
   expect(out).toContain('img src=x');
-  expect(out).not.toContain('<img');
+  expect(out.replace(/```.*```|`[^`]*`/gs, '')).not.toContain('<img');
 });
 
 it('fails for a folder without stacks, also with a loop of links', async () => {

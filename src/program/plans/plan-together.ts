@@ -10,17 +10,21 @@ import type { CheckOptions, StackToCheck } from '../../stack/checks/check';
 import { readDotEnv } from '../../stack/compose/dotenv';
 import { lookupIn } from '../../stack/compose/template';
 import { combinedConfig } from '../../stack/project/together';
+import type { TrialCluster } from '../../trials/copy/trial-cluster';
 import { assumedLines } from '../../trials/fitting/assumption';
 import { assumedHosts, newErrors, withFlaws } from '../../trials/plan/flaws';
 import type { Plan, PlanOptions } from '../../trials/plan/plan';
 import { planStack, planStacks } from '../../trials/plan/plan';
 import { imagesOf, queryRegistries } from '../../trials/plan/registry';
+import { PlaceFinder } from '../../trials/prepared/places';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
 import { engineVersionOf } from '../arguments';
 import type { OptionValues } from '../options/read';
+import { shownPath } from '../project';
 import { withSwarm } from '../real-swarm';
 import { environment, stackFiles } from '../stack-files';
 import type { TrialStack } from '../try-stack';
+import { Progress } from './progress';
 import type { ReadStack, StackSelection } from './select-stacks';
 import { readStacks } from './select-stacks';
 
@@ -29,18 +33,36 @@ export interface PlanRequest extends StackSelection {
   readonly noteStack: (stack: TrialStack) => void;
 }
 
-/** Returns the plans in the order of deployment, and the stacks whose files can't be read. */
-export async function planTogether(
-  request: PlanRequest,
-): Promise<{ readonly plans: Plan[]; readonly unread: UnreadStack[] }> {
+export interface PlannedStacks {
+  /** In the order of deployment. */
+  readonly plans: Plan[];
+  /** The stacks whose files can't be read. */
+  readonly unread: UnreadStack[];
+  /** The nodes of the simulated swarm. */
+  readonly nodeCount: number | undefined;
+}
+
+export function planTogether(request: PlanRequest): Promise<PlannedStacks> {
+  const progress = new Progress(request.wanted.length);
+  return progress.during(() => planWithProgress(request, progress));
+}
+
+async function planWithProgress(request: PlanRequest, progress: Progress): Promise<PlannedStacks> {
   const { cluster } = request.surroundings;
   const { stacks, unread, ofNeighbours } = await readStacks(request, request.values);
   const judged = stacks.filter(({ isNeighbour }) => !isNeighbour);
   for (const stack of judged) request.noteStack(stack);
 
   const shared = await sharedOptions(stacks, request);
-  const tried = await planStacks(stacks.map((stack) => ({ ...shared, ...stack })));
+  let nodeCount: number | undefined;
+  const afterTrial = async (trial: TrialCluster) => {
+    nodeCount = trial.all('node').length;
+  };
+  const tried = await planStacks(progress.following(stacks).map((stack) => ({ ...shared, ...stack, afterTrial })));
+
+  progress.show('Checking the files…');
   const findings = await findingsOf(stacks, request);
+  const finder = new PlaceFinder(stacks, shownPath);
 
   const plans: Plan[] = [];
   for (const [index, { stack, written, flaws }] of findings.entries()) {
@@ -49,13 +71,13 @@ export async function planTogether(
     const hosts = isAlone && !cluster ? assumedHosts(written, first) : [];
     const examples = isAlone && first.missing && { ...shared, ...stack, ...(await stack.withExamples()) };
     plans.push({
-      ...withFlaws(first, written, flaws, english, newErrors(flaws, stack, cluster)),
+      ...(await finder.withPlaces(withFlaws(first, written, flaws, english, newErrors(flaws, stack, cluster)))),
       ...(examples && { withExamples: await planStack(examples) }),
       assumed: [...(first.assumed ?? []), ...hosts, ...assumedLines(ofNeighbours)],
       assumptions: [...(first.assumptions ?? []), ...ofNeighbours],
     });
   }
-  return { plans, unread };
+  return { plans, unread, nodeCount };
 }
 
 async function sharedOptions(

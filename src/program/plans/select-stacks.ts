@@ -77,9 +77,6 @@ export async function readStacks(
   { wanted, surroundings, project, neighbours, isSearched }: StackSelection,
   { assume }: TrialValues,
 ) {
-  if (process.stderr.isTTY && wanted.length > 1)
-    process.stderr.write(`Deploying ${wanted.length} stacks to a simulated swarm…\n`);
-
   // If the swarm says which services run, those are the neighbours.
   const others = (surroundings.cluster?.services ? [] : neighbours)
     .filter(({ name }) => !wanted.some(({ stack }) => stack === name))

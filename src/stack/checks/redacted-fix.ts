@@ -23,6 +23,16 @@ function partsOf(value: unknown, key = ''): unknown {
 
 const knownByFile = new WeakMap<SourceDocument, CredentialContext>();
 
+function credentialsOf(document: SourceDocument): CredentialContext {
+  const known = knownByFile.get(document) ?? credentialContextOf(partsOf(document.value));
+  knownByFile.set(document, known);
+  return known;
+}
+
+/** Returns a line of a stack file with its credentials hidden. */
+export const redactedLine = (document: SourceDocument, line: string): string =>
+  shownText(line, undefined, credentialsOf(document));
+
 /** Strips quotes, escapes, dollar signs and spaces, so that different spellings of a value compare equal. */
 const lettersOf = (text: string): string => text.replace(/["'\\$\s]/g, '');
 
@@ -41,8 +51,7 @@ function narrowed(file: string, { start, end, text }: TextEdit, kept: readonly s
 /** Returns the fix without credentials. The edits are narrowed to avoid them, or dropped if that is impossible. */
 export function redactedFix(document: SourceDocument, fix: Fix): Fix {
   const { title, edits } = fix;
-  const known = knownByFile.get(document) ?? credentialContextOf(partsOf(document.value));
-  knownByFile.set(document, known);
+  const known = credentialsOf(document);
   const secrets = [...known.values].filter((value) => !known.names.has(value)).map(lettersOf);
   const leaks = ({ text }: TextEdit): boolean => {
     const letters = lettersOf(text);

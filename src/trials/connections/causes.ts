@@ -10,7 +10,7 @@ import { openReason } from './words';
 export interface CauseGroup<Tried extends TriedConnection = TriedConnection> {
   readonly cause: Message;
   readonly fix: Message | undefined;
-  readonly code: string | undefined;
+  readonly code: TriedConnection['code'];
   readonly fault: Fault | undefined;
   readonly connections: readonly Tried[];
 }

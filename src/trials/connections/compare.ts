@@ -2,6 +2,7 @@
 
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
+import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeName } from '../../formats/place';
@@ -32,8 +33,8 @@ export interface ConnectionChange<Text = Message> {
   /** The service that declares the connection. */
   readonly service: string;
   readonly host: string;
-  /** The position of the matching finding of `check`, as `file:line`. A plan adds it. */
-  readonly place?: string;
+  /** The position of the matching finding of `check`, or else of the declaration. A plan adds it. */
+  readonly place?: FileLine | undefined;
   readonly message: Text;
   readonly fix?: Text | undefined;
   readonly question?: ConnectionQuestion | undefined;

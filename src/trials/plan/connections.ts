@@ -1,7 +1,9 @@
 // Tries a stack's connections before and after its deployment, and formats the results for the plan.
+
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
+import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
 import { causeKey } from '../connections/causes';
@@ -35,8 +37,8 @@ export interface BrokenConnection
   readonly fix: string;
   /** The codes that `check` uses for the same problem. */
   readonly codes: readonly string[];
-  /** The position of the matching finding of `check`, as `file:line`. */
-  readonly place?: string;
+  /** The position of the matching finding of `check`, or else of the declaration. */
+  readonly place?: FileLine | undefined;
 }
 
 export interface PlannedConnections {

@@ -7,13 +7,13 @@ import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
+import { headlineOf, planMarkdown } from '../report/testing/drawn';
 import { withFlaws } from './flaws';
-import { planMarkdown } from './markdown';
 import { objectionsTo } from './objections';
 import type { Plan, PlanOptions } from './plan';
 import { planStack } from './plan';
 import { queryRegistries } from './registry';
-import { planText, verdictText } from './text';
+import { planText } from './text';
 import { hasChanges, planSucceeds } from './verdict';
 
 const isCertain = (plan: Plan) => objectionsTo(plan).length === 0;
@@ -163,9 +163,9 @@ describe("plan's verdict agrees with its details", () => {
       networks: { b: {} },
     };
     const unlinked = await plan(apart, cluster);
-    expect(verdictText(unlinked)).toMatch(/^the tasks would start, .*but a connection would fail$/);
+    expect(headlineOf(unlinked)).toMatch(/^the tasks would start, .*but a connection would fail$/);
     const flaws = unlinked.flaws!.map((flaw) => ({ ...flaw, isRepeated: false }));
-    expect(verdictText({ ...unlinked, brokenConnections: [], flaws })).toMatch(/but the files have an error$/);
+    expect(headlineOf({ ...unlinked, brokenConnections: [], flaws })).toMatch(/but the files have an error$/);
     const guess = await plan(web({ environment: { DB_URL: 'postgres://legacy:5432/x' } }), cluster);
     expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This finding may be wrong/s);
     const deploy = { mode: 'global', update_config: { order: 'start-first' } };
@@ -244,8 +244,8 @@ describe('deployments that plan expects the engine to refuse', () => {
   it('plan warns that moving a port to another service may be refused, and that swapping ports always is', async () => {
     const cluster = await swarmWith(ports(['80:80'], ['81:80']));
     const moved = await plan(ports([], ['80:80']), cluster);
-    expect(planText(moved)).toMatch(/by chance\n.*port '80' is already in use.*\n.*first remove the port from shop_a/);
-    expect(verdictText(await plan(ports(['81:80'], ['80:80']), cluster))).toBe('the deployment would be refused');
+    expect(planText(moved)).toMatch(/by chance\n\n.*\n.*port '80' is already in use.*\n.*first remove the port from shop_a/);
+    expect(headlineOf(await plan(ports(['81:80'], ['80:80']), cluster))).toBe('the deployment would be refused');
     expect(planSucceeds(await plan(ports(['82:80'], ['81:80']), cluster))).toBe(true);
   });
 });

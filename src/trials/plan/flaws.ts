@@ -1,4 +1,5 @@
 import { groupBy } from '../../formats/collections';
+import { fileLineText } from '../../formats/file-line';
 import { commentLine } from '../../formats/words';
 import type { ClusterView, Diagnostic } from '../../stack/checks';
 import { checkStacks, english, groupDiagnostics } from '../../stack/checks';
@@ -61,7 +62,7 @@ export function withFlaws(
 ): Plan {
   const documents = new Map(stack.sources.map((source) => [source.name, source.document]));
   const lineOf = ({ file, range }: Diagnostic) => documents.get(file)!.position(range.start).line;
-  const positionOf = (flaw: Diagnostic) => `${flaw.file}:${lineOf(flaw)}`;
+  const positionOf = (flaw: Diagnostic) => ({ file: flaw.file, line: lineOf(flaw) });
   const serviceOf = ({ subject = '' }: Diagnostic) => scopedName(tried.stack, subject);
   const byService = groupBy(found, serviceOf);
 
@@ -75,7 +76,7 @@ export function withFlaws(
 
     const message = words(say('The new tasks of {0} wouldn’t run.', service));
     const failure = failures.get(service) ?? { service, code: flaw.code, message, evidence: [], fix: '' };
-    const evidence = [...failure.evidence, `${positionOf(flaw)}  ${words(flaw.message)}`];
+    const evidence = [...failure.evidence, `${fileLineText(positionOf(flaw))}  ${words(flaw.message)}`];
     const fix = failure.fix || (flaw.fixes[0] ? words(flaw.fixes[0].title) : '');
     failures.set(service, { ...failure, evidence, fix, place: failure.place ?? positionOf(flaw) });
     repeated.add(flaw);

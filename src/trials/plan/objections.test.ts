@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { checkStacks, english } from '../../stack/checks';
 import { stackOptions, swarmAfter } from '../change/testing/swarm';
+import { headlineOf, planMarkdown } from '../report/testing/drawn';
 import { newErrors, withFlaws } from './flaws';
-import { planMarkdown } from './markdown';
 import type { Level } from './objections';
 import { blockingObjections, gateMessages, gateOf, levels, objectionsTo } from './objections';
 import type { Plan } from './plan';
 import { planStack } from './plan';
 import { planReport } from './report';
-import { planText, verdictText } from './text';
+import { planText } from './text';
 
 const sound: Plan = {
   stack: 'shop',
@@ -52,7 +52,7 @@ describe.each<[Level, string, Partial<Plan>]>([
 
     expect(planText(plan, gate).includes(`The trouble.  ${mark}`)).toBe(isBlocking);
     expect(planMarkdown(plan, gate).includes(`The trouble. **\`${mark}\`**`)).toBe(isBlocking);
-    expect(verdictText(plan, gate).includes('would work') && isBlocking).toBe(false);
+    expect(headlineOf(plan, gate).includes('would work') && isBlocking).toBe(false);
     expect(planReport(plan, gate)).toMatchObject({
       verdict: level === 'failure' ? 'fails' : 'works',
       objections: [{ code, level, service: 'shop_db', isBlocking }],
@@ -63,7 +63,7 @@ describe.each<[Level, string, Partial<Plan>]>([
     for (const text of [code, `${code}:db`, `${code}:shop_db`]) {
       const gate = gateOf({ strict: true, accept: [text] });
       expect([blockingObjections(plan, gate), gateMessages([plan], gate)]).toEqual([[], []]);
-      expect(planText(plan, gate)).toContain(`Accepted:\n  ${code}:shop_db\n`);
+      expect(planText(plan, gate)).toContain(`The trouble.  [accepted: ${code}:shop_db]`);
     }
 
     for (const text of [`${code}:api`, 'host-port:db']) {
@@ -113,6 +113,6 @@ it("each broken connection is one objection, and takes only its own host's findi
 
   const plan = withFlaws(await planStack(options), options.loaded, found, english, newErrors(found, options, cluster));
 
-  expect(objectionsTo(plan)).toMatchObject([{ level: 'harm', service: 'shop_api', place: 'shop.yml:1' }]);
+  expect(objectionsTo(plan)).toMatchObject([{ level: 'harm', service: 'shop_api', place: { file: 'shop.yml', line: 1 } }]);
   expect(planText(plan)).toContain('stores2');
 });

@@ -1,10 +1,12 @@
 // Lists what speaks against a change, and decides which of these objections stop it.
 
 import { causeCodesFor } from '../../diagnosis/causes';
+import type { FileLine } from '../../formats/file-line';
 import { scopedName } from '../../stack/convert/namespace';
 import type { ConnectionChange } from '../connections/compare';
 import type { PlanCode } from './codes';
 import { objectionPageOf } from './codes';
+import { lineOfService } from './places';
 import type { Plan } from './plan';
 import { brokenConnectionsOf, otherConnectionChanges } from './verdict';
 
@@ -18,8 +20,7 @@ export interface Objection {
   /** The first of `services`. */
   readonly service?: string | undefined;
   readonly services: readonly string[];
-  /** The position in the stack files, as `file:line`. */
-  readonly place?: string | undefined;
+  readonly place?: FileLine | undefined;
   readonly message: string;
   readonly fix?: string | undefined;
 }
@@ -91,7 +92,9 @@ export function rulingsOn(plan: Plan, { failOn, accept }: Gate = defaultGate): R
       const isAccepted = subjectsOf(raised).every((service) =>
         accept.some((text) => accepts(text, raised, service, plan)),
       );
-      return { ...raised, isAccepted, isBlocking: !isAccepted && rank(raised) <= levels.indexOf(failOn) };
+      const { place = lineOfService(plan, raised.objection.service) } = raised.objection;
+      const objection = { ...raised.objection, place };
+      return { ...raised, objection, isAccepted, isBlocking: !isAccepted && rank(raised) <= levels.indexOf(failOn) };
     });
 }
 
@@ -170,7 +173,10 @@ function* raisedBy(plan: Plan): Generator<RaisedObjection> {
   }
 
   for (const flaw of flaws.filter(({ isNew, isRepeated }) => isNew && !isRepeated))
-    yield raise(flaw, 'harm', flaw.code, 'the change brings in an error of check', `${flaw.file}:${flaw.line}`);
+    yield raise(flaw, 'harm', flaw.code, 'the change brings in an error of check', {
+      file: flaw.file,
+      line: flaw.line,
+    });
 
   for (const doubt of notChecked.filter(({ kind }) => kind === 'specific'))
     yield raise(doubt, 'doubt', doubt.code, 'the plan has a specific doubt');

@@ -1,5 +1,6 @@
 import type { ProfileName } from '../../api';
 import type { Quorum } from '../../diagnosis/quorum';
+import type { FileLine } from '../../formats/file-line';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Files } from '../../simulation/unix/files';
 import type { ClusterView } from '../../stack/checks';
@@ -18,15 +19,17 @@ import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours } from '../fitting/neighbours';
 import { withExampleDoubts } from '../inventions/examples';
 import type { PlannedLookup } from '../prepared/lookups';
-import type { MountedLine } from '../prepared/places';
 import { tryWithProxy } from '../project/assumed-proxy';
 import type { ObjectChange } from './changes';
 import type { PlanCode } from './codes';
 import type { PlannedConnections } from './connections';
+import { withFileValues } from './credentials';
 import type { Doubt } from './doubts';
 import type { Guess } from './guesses';
 import type { LostName } from './names';
+import type { PlanPlaces } from './places';
 import type { RegistryAnswers } from './registry';
+import { revertedChanges } from './reverted';
 import type { ServicePlan } from './services';
 import type { TriedStack } from './try-stacks';
 import { refusalAlone, tryStacks } from './try-stacks';
@@ -90,7 +93,7 @@ export interface Plan extends PlannedConnections {
   readonly notChecked?: readonly Doubt<string>[];
   /** The answers of *Ask DNS* and the targets of links, for the editor's page. */
   readonly lookups?: readonly PlannedLookup[];
-  readonly mountedLines?: readonly MountedLine[];
+  readonly places?: PlanPlaces;
 }
 
 export interface PlanWarning {
@@ -108,8 +111,8 @@ export interface PlanFailure {
   readonly evidence: readonly string[];
   /** The suggested fix; empty if the evidence is enough. */
   readonly fix: string;
-  /** The position of an error of `check` that explains the failure, as `file:line`. */
-  readonly place?: string;
+  /** The position of an error of `check` that explains the failure. */
+  readonly place?: FileLine;
 }
 
 /** A problem in a stack file that a trial doesn't reveal, with its location. */
@@ -173,6 +176,8 @@ export interface PlanOptions {
   readonly missing?: MissingInputs;
   /** The values and files that were invented while reading the files. */
   readonly examples?: Examples;
+  /** Called before the stack is deployed to the copy, in each trial. */
+  readonly onDeploy?: () => void;
   /** Examines the copy of the swarm in its planned state. If the trial is repeated, the last call counts. */
   readonly afterTrial?: ((trial: TrialCluster, plans: readonly Plan[]) => Promise<void>) | undefined;
 }
@@ -193,8 +198,12 @@ export async function planStacks(stacks: readonly PlanOptions[]): Promise<Plan[]
   const results = await tryWithProxy(stacks, async (all) => (await tryWithAssumptions(all)).results);
 
   const plans: Plan[] = [];
-  for (const { options, plan } of results)
-    if (!options.isNeighbour) plans.push(await withUnsetVariables(await withExampleDoubts(plan, options), options));
+  for (const { options, plan } of results) {
+    if (options.isNeighbour) continue;
+
+    const judged = await withExampleDoubts(plan, options);
+    plans.push(await withUnsetVariables(withRevertedChanges(judged, options), options));
+  }
   return plans;
 }
 
@@ -233,6 +242,16 @@ function unknownNeighbours({ options, plan }: TriedStack, stacks: readonly PlanO
   return missedNeighbours(plan.pending, options.loaded.config, options.stack).filter(
     ({ host }) => !stacks.some((other) => other !== options && hasService(other, host)),
   );
+}
+
+function withRevertedChanges(plan: Plan, options: PlanOptions): Plan {
+  if (!options.cluster) return plan;
+
+  const words = wordsFor(options);
+  const reverted = revertedChanges(plan, withFileValues(options.cluster, options).cluster, options).map(
+    ({ message, fix, ...warning }) => ({ ...warning, message: words(message), fix: fix && words(fix) }),
+  );
+  return reverted.length > 0 ? { ...plan, warnings: [...reverted, ...(plan.warnings ?? [])] } : plan;
 }
 
 /** Adds the running values that unset variables would change, and names the variables that cause a refusal. */

@@ -14,6 +14,11 @@ export const remarkPages = {
     what: 'The change removes a working route, a published port, or a host name in a service’s settings.',
     fix: 'Make sure that no client still needs the connection.',
   },
+  'reverted-change': {
+    title: 'The deployment reverts a change to a running service',
+    what: 'A service has a setting that its stack file lacks, such as the image of a hotfix, and the deployment replaces it. Docker doesn’t record who changed a service. So the plan reports an image that no deployment has set, and the settings that the service’s latest update changed.',
+    fix: 'To keep that change, write it into the stack file. `swarmscope diff` shows all differences.',
+  },
   guess: {
     title: 'The plan continues with an assumption',
     what: 'A task failed on the copy of the swarm for a reason that may not apply to your real swarm. The plan assumes that the task starts.',

@@ -1,11 +1,29 @@
+import type { FileLine } from '../../formats/file-line';
+import { fileLineText } from '../../formats/file-line';
 import type { Gate } from './objections';
 import { defaultGate, rulingsOn } from './objections';
 import type { Plan } from './plan';
 import { outagesOf, planFails, planSucceeds } from './verdict';
 
-/** Removes the fields that only maps and pages need. */
-export function withoutPageData({ compared: _, lookups: __, mountedLines: ___, ...plan }: Plan): Plan {
-  return plan.withExamples ? { ...plan, withExamples: withoutPageData(plan.withExamples) } : plan;
+/** Formats an entry's place as `file:line`. */
+const withPlaceText = <Entry extends object>(entry: Entry & { readonly place?: FileLine | undefined }) => ({
+  ...entry,
+  place: entry.place && fileLineText(entry.place),
+});
+
+/** Returns a plan as programs get it: with places as text, and without the fields that only reports and maps need. */
+export function planData(plan: Plan) {
+  const { compared: _, lookups: __, places: ___, assumptions: ____, withExamples, ...rest } = plan;
+  const examples: { withExamples?: object } = withExamples ? { withExamples: planData(withExamples) } : {};
+
+  return {
+    ...rest,
+    ...examples,
+    failures: plan.failures?.map(withPlaceText),
+    leftData: plan.leftData?.map(withPlaceText),
+    brokenConnections: plan.brokenConnections?.map(withPlaceText),
+    connectionChanges: plan.connectionChanges?.map(withPlaceText),
+  };
 }
 
 /** Returns the `verdict` of one plan's JSON, or of a folder's. */
@@ -27,12 +45,12 @@ export function planReport(plan: Plan, gate: Gate = defaultGate): object {
     assumed,
     assumedImages,
     ...rest
-  } = withoutPageData(plan);
+  } = planData(plan);
   const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
   const verdict = jsonVerdict([plan]);
   const outages = outagesOf(plan);
   const objections = rulingsOn(plan, gate).map(({ objection, isAccepted, isBlocking }) => ({
-    ...objection,
+    ...withPlaceText(objection),
     isAccepted,
     isBlocking,
   }));

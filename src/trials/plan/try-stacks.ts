@@ -132,7 +132,10 @@ async function deployTogether(
         services: new Set(requested.keys()),
         context: { ...options, ...known },
         isBackground: options.isNeighbour,
-        make: async () => ({ ...(await deploy(trial, options, staying)), requested }),
+        async make() {
+          options.onDeploy?.();
+          return { ...(await deploy(trial, options, staying)), requested };
+        },
       }),
     );
     const snapshot = shared.cluster && withStandIns(shared.cluster, stacks);

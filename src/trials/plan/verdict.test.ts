@@ -7,7 +7,7 @@ import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
-import { planMarkdown } from './markdown';
+import { planMarkdown } from '../report/testing/drawn';
 import type { PlanOptions } from './plan';
 import { planStack } from './plan';
 import { queryRegistries } from './registry';
@@ -90,7 +90,7 @@ describe('the verdict of a plan', () => {
     const slow = { image: 'alpine', command: ['sleep', '9d'], stop_grace_period: '30s' };
     const textOf = async (before: object) =>
       planText(await plan(web({ ...before, environment: { A: '1' } }), await swarmAfter(web(before))));
-    expect(await textOf(slow)).toMatch(/is down for about 3\d.*; open connections last until the old task ends/);
+    expect(await textOf(slow)).toMatch(/is down for about 3\d.*Connections that are already open keep working/);
     expect(await textOf({ image: 'nginx' })).toMatch(/is down for about [\d.]+s\n/);
   });
 
@@ -100,7 +100,7 @@ describe('the verdict of a plan', () => {
     const found = await plan(stack, await swarmAfter(web()));
     for (const text of [planText(found), planMarkdown(found).split('<details>')[0]!]) {
       expect(text).toMatch(/^[^\n]*would work.*is down for about [2-9].*Not checked.*acme\/web:1.*tasks are replaced/s);
-      for (const value of [/memory: added 512M/, /period: added 1m\b/, /networks.back: added(?! )/])
+      for (const value of [/memory: added 512M/, /period: added 1m\b/, /joins back/])
         expect(text).toMatch(value);
     }
     const services = Array.from({ length: 3_000 }, () => found.services![0]!);

@@ -39,10 +39,6 @@ export const brokenConnectionsOf = ({ brokenConnections = [] }: Plan, areNew: bo
 export const otherConnectionChanges = ({ connectionChanges = [] }: Plan) =>
   connectionChanges.filter(({ kind }) => kind !== 'broken' && kind !== 'taken');
 
-/** Returns a plan's doubts as entries, also if it has only their texts. */
-export const doubtEntries = ({ notChecked, doubts }: Plan): readonly { readonly message: string }[] =>
-  notChecked ?? doubts.map((message) => ({ message }));
-
 /** Returns the lost names that no broken connection reports. */
 export function unexplainedNames({ lostNames, brokenConnections = [] }: Plan): Plan['lostNames'] {
   const reported = new Set(brokenConnections.map(({ service, host }) => `${service} ${host}`));
@@ -57,16 +53,7 @@ export const defaultedCode = 'defaulted-value';
 
 export const isLostValue = ({ code }: PlanWarning): boolean => code === emptiedCode || code === defaultedCode;
 
-/** Returns a plan's warning texts. Those about unset variables are separate, to be shown right below the verdict. */
-export function warningTexts({ warnings = [] }: Plan): Record<'emptied' | 'defaulted' | 'others', string[]> {
-  const texts = (fits: (code: string) => boolean) =>
-    warnings.flatMap(({ code, message }) => (fits(code) ? message : []));
-  return {
-    emptied: texts((code) => code === emptiedCode),
-    defaulted: texts((code) => code === defaultedCode),
-    others: texts((code) => code !== emptiedCode && code !== defaultedCode),
-  };
-}
+export const losesQuorum = ({ quorum }: Plan): boolean => quorum !== undefined && quorum.after.spare < 0;
 
 /** A period in which a currently running service has no running task. */
 export interface Outage {

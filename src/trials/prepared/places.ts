@@ -1,52 +1,111 @@
-// Finds the lines of the user's files to which a plan's page can link.
+// Finds the lines of the user's files that a plan's problems point to.
+import type { FileLine } from '../../formats/file-line';
 import { filePlacesIn, placeText } from '../../formats/place';
+import { StackView } from '../../stack/checks/stack-view';
+import { scopedName } from '../../stack/convert/namespace';
+import { causeKey } from '../connections/causes';
 import type { Connection } from '../connections/connection';
-import type { BrokenConnection } from '../plan/connections';
+import { connectionKey } from '../connections/connection';
+import { objectionsTo } from '../plan/objections';
+import type { MountedLine } from '../plan/places';
 import type { Plan, PlanOptions } from '../plan/plan';
+import { outagesOf } from '../plan/verdict';
 import { declarationOf } from '../project/declaration';
 
-/** A line of a service's mounted file. `mention` is its path in the container, and `place` its source, as `file:line`. */
-export interface MountedLine {
-  readonly service: string;
-  readonly mention: string;
-  readonly place: string;
-}
+type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
 
-/** Gives each broken connection a place, and finds the mounted lines that connections and failures mention. */
-export async function withPlaces(plan: Plan, files: PlanOptions): Promise<Plan> {
-  const { connections = [], failures = [] } = plan;
-  const placeOf = async (connection: Connection | undefined) => {
-    const found = connection && (await declarationOf(connection, files));
-    return found && `${found.file}:${found.line}`;
-  };
+/** Finds lines in the files of several stacks, since a change to one stack can break the connections of another. */
+export class PlaceFinder {
+  readonly #owners = new Map<string, { readonly files: StackFiles; readonly key: string }>();
 
-  const failing = connections.filter(({ result }) => result === 'fails');
-  const brokenConnections: BrokenConnection[] = [];
-  for (const broken of plan.brokenConnections ?? []) {
-    const place =
-      broken.place ??
-      (await placeOf(
-        failing.find(({ service, title }) => service === broken.service && broken.message.startsWith(title)),
-      ));
-    brokenConnections.push({ ...broken, place });
+  /** `shownPath` gets the absolute path of a mounted file. */
+  constructor(
+    private readonly stacks: readonly StackFiles[],
+    private readonly shownPath = (path: string) => path,
+  ) {
+    for (const files of stacks)
+      for (const key of Object.keys(files.loaded.config.services))
+        this.#owners.set(scopedName(files.stack, key), { files, key });
   }
 
-  const mentioned = [
-    ...connections.map(({ service, declaredIn }) => ({ service, declaredIn })),
-    ...failures.flatMap(({ service, message, evidence }) =>
-      filePlacesIn([message, ...evidence].join('\n')).map(({ place }) => ({ service, declaredIn: place })),
-    ),
-  ];
-  const mountedLines: MountedLine[] = [];
-  for (const { service, declaredIn } of mentioned) {
-    const mention = placeText(declaredIn);
-    const isListed = mountedLines.some((other) => other.service === service && other.mention === mention);
-    if (declaredIn.kind !== 'file' || declaredIn.line === undefined || isListed) continue;
+  /** Returns the first line of each of these services that the files have. */
+  serviceLines(names: Iterable<string | undefined>): Map<string, FileLine> {
+    const lines = new Map<string, FileLine>();
+    for (const name of new Set(names)) {
+      const owner = this.#owners.get(name ?? '');
+      if (!name || !owner) continue;
 
-    const place = await placeOf({ kind: 'upstream', service, declaredIn, host: '' });
-    const isMounted = !files.loaded.sources.some(({ name }) => place?.startsWith(`${name}:`));
-    if (place && isMounted) mountedLines.push({ service, mention, place });
+      const path = ['services', owner.key];
+      const view = new StackView(owner.files.loaded, owner.files.stack);
+      const { name: file, document } = view.sourceOf(path);
+      lines.set(name, { file, line: document.position(view.keyRange(path).start).line });
+    }
+    return lines;
   }
 
-  return { ...plan, brokenConnections, mountedLines };
+  /** Gives each problem of a plan its line, unless a finding of `check` has done so. */
+  async withPlaces(plan: Plan): Promise<Plan> {
+    const { connections = [], changes = [] } = plan.compared ?? {};
+    const failing = connections.filter(({ result }) => result === 'fails');
+
+    const declared = new Map<string, FileLine>();
+    for (const connection of [...failing, ...changes.map((change) => change.connection)]) {
+      const line = await this.#declaration(connection);
+      if (line) declared.set(connectionKey(connection), line);
+    }
+    const lineOf = (connection: Connection | undefined) => connection && declared.get(connectionKey(connection));
+
+    const brokenConnections = plan.brokenConnections?.map((broken) => {
+      const same = failing.find((one) => one.service === broken.service && causeKey(one) === broken.causeKey);
+      return { ...broken, place: broken.place ?? lineOf(same) };
+    });
+    const connectionChanges = plan.connectionChanges?.map((change) => {
+      const same = changes.find(
+        ({ kind, service, host }) => kind === change.kind && service === change.service && host === change.host,
+      );
+      return { ...change, place: change.place ?? (change.kind === 'vanished' ? undefined : lineOf(same?.connection)) };
+    });
+
+    const services = this.serviceLines([
+      ...objectionsTo(plan).map(({ service }) => service),
+      ...outagesOf(plan).map(({ service }) => service),
+      ...(plan.warnings ?? []).map((warning) => warning.services?.[0]),
+      ...failing.map(({ fault }) => fault?.service),
+    ]);
+    const [first] = this.stacks.find(({ stack }) => stack === plan.stack)?.loaded.sources ?? [];
+    const places = { stack: first && { file: first.name, line: 1 }, services, connections: declared };
+
+    return { ...plan, brokenConnections, connectionChanges, places };
+  }
+
+  /** Finds the mounted lines that connections and failures mention. */
+  async mountedLines({ connections = [], failures = [] }: Plan): Promise<MountedLine[]> {
+    const mentioned = [
+      ...connections.map(({ service, declaredIn }) => ({ service, declaredIn })),
+      ...failures.flatMap(({ service, message, evidence }) =>
+        filePlacesIn([message, ...evidence].join('\n')).map(({ place }) => ({ service, declaredIn: place })),
+      ),
+    ];
+    const stackFiles = new Set(this.stacks.flatMap(({ loaded }) => loaded.sources).map(({ name }) => name));
+
+    const lines = new Map<string, MountedLine>();
+    for (const { service, declaredIn } of mentioned) {
+      const mention = placeText(declaredIn);
+      const key = `${service} ${mention}`;
+      if (declaredIn.kind !== 'file' || declaredIn.line === undefined || lines.has(key)) continue;
+
+      const place = await this.#declaration({ kind: 'upstream', service, declaredIn, host: '' });
+      if (place && !stackFiles.has(place.file)) lines.set(key, { service, mention, place });
+    }
+    return [...lines.values()];
+  }
+
+  async #declaration(connection: Connection): Promise<FileLine | undefined> {
+    const files = this.#owners.get(connection.service)?.files;
+    const found = files && (await declarationOf(connection, files));
+    if (!found) return undefined;
+
+    const isStackFile = files.loaded.sources.some(({ name }) => name === found.file);
+    return { file: isStackFile ? found.file : this.shownPath(found.file), line: found.line };
+  }
 }

@@ -6,7 +6,7 @@ import type { Plan, PlanOptions } from '../plan/plan';
 import { planStack } from '../plan/plan';
 import type { PlannedLookup } from './lookups';
 import { plannedLookups } from './lookups';
-import { withPlaces } from './places';
+import { PlaceFinder } from './places';
 
 /** Plans a deployment, and adds the findings of `check`, except those with the codes in `ignore`. */
 export async function planAndCheck(given: PlanOptions, ignore: readonly string[] = []): Promise<Plan> {
@@ -30,5 +30,8 @@ export async function planAndCheck(given: PlanOptions, ignore: readonly string[]
   const contents = await readContents(loaded, read);
   const found = checkStacks([{ stack: loaded, name: stack }], { cluster, contents, ignore });
   const checked = withFlaws(plan, loaded, found, wordsFor(options), newErrors(found, options, cluster));
-  return withPlaces({ ...checked, lookups }, options);
+
+  const finder = new PlaceFinder([options]);
+  const { places, ...placed } = await finder.withPlaces(checked);
+  return { ...placed, lookups, places: places && { ...places, mounted: await finder.mountedLines(checked) } };
 }

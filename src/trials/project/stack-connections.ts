@@ -1,5 +1,6 @@
 // The connections of stack files, for `swarmscope connections` and the editor's preview.
 
+import type { FileLine } from '../../formats/file-line';
 import { scopedName } from '../../stack/convert/namespace';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
@@ -9,6 +10,7 @@ import { distinctAssumptions } from '../fitting/assumption';
 import type { MapService } from '../map/connection-map';
 import type { Plan, PlanFailure, PlanOptions } from '../plan/plan';
 import { planStacks } from '../plan/plan';
+import { PlaceFinder } from '../prepared/places';
 import type { UnreadStack } from './complete-stacks';
 import { connectionsOfCrashed } from './crashed-clients';
 import type { Declaration } from './declaration';
@@ -25,6 +27,10 @@ export interface StackConnections {
   readonly refused: readonly UnreadStack[];
   /** The services that wouldn't run. */
   readonly failures: readonly PlanFailure[];
+  /** The first lines of the services that wouldn't run, or that make connections fail. */
+  readonly serviceLines?: ReadonlyMap<string, FileLine>;
+  /** The nodes of the simulated swarm. */
+  readonly nodeCount?: number | undefined;
   readonly assumed: readonly string[];
   /** The same assumptions as data. */
   readonly assumptions?: readonly Assumption[];
@@ -39,7 +45,9 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
   );
 
   let ofCrashed: TriedConnection[] = [];
+  let nodeCount: number | undefined;
   const afterTrial = async (trial: TrialCluster) => {
+    nodeCount = trial.all('node').length;
     ofCrashed = await connectionsOfCrashed(trial, owners);
   };
   const plans = await planStacks(stacks.map((stack) => ({ ...stack, afterTrial })));
@@ -57,11 +65,16 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
     connections.push({ ...connection, declaration: owner && (await declarationOf(connection, owner)) });
   }
 
+  const failures = plans.flatMap((plan) => plan.failures ?? []);
+  const culprits = [...failures.map(({ service }) => service), ...tried.map(({ fault }) => fault?.service)];
+
   return {
     connections,
+    nodeCount,
+    serviceLines: new PlaceFinder(stacks).serviceLines(culprits),
     services: [...services.values()],
     refused: plans.flatMap(refusalOf),
-    failures: plans.flatMap(({ failures = [] }) => failures),
+    failures,
     assumed: [...new Set(plans.flatMap(({ assumed = [] }) => assumed))],
     assumptions: distinctAssumptions(plans.flatMap(({ assumptions = [] }) => assumptions)),
   };

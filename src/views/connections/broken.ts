@@ -1,9 +1,11 @@
 // Words broken connections for a service's row, its hover, and the notification after a change.
+
 import type { Message } from '../../formats/message';
 import { formatMessage } from '../../formats/message';
+import { groupByCause } from '../../trials/connections/causes';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';
-import { connectionTitle, distinctBrokenConnections } from '../../trials/connections/words';
+import { connectionTitle } from '../../trials/connections/words';
 import { t } from '../model/l10n';
 import { escapeMarkdown } from '../model/markdown';
 
@@ -26,37 +28,41 @@ function namedList(texts: readonly string[]): string {
   return distinct.length > maxNamed ? t('{0} and {1} more', named, distinct.length - maxNamed) : named;
 }
 
-/** Summarizes a service's broken connections for its row: "can't reach db". */
+/** Summarizes a service's broken connections for its row: "can't reach db". A shared cause is named once. */
 export function brokenRowText(broken: readonly TriedConnection[]): string | undefined {
+  const blamed = new Set<TriedConnection>();
+  const causes = groupByCause(broken).flatMap(({ fault, connections }) => {
+    if (connections.length === 1 || fault?.service === undefined || fault.kind === 'networks') return [];
+
+    for (const connection of connections) blamed.add(connection);
+    return t('{0} connections fail because of {1}', connections.length, fault.service);
+  });
+
   const hosts: string[] = [];
   const entrances: string[] = [];
-  for (const { kind, host, port, targetPort, router = '' } of broken) {
+  for (const { kind, host, port, targetPort, router = '' } of broken.filter((one) => !blamed.has(one))) {
     if (kind === 'route') entrances.push(t('route {0} fails', router));
     else if (kind === 'port') entrances.push(t('port {0} fails', port ?? targetPort ?? ''));
     else hosts.push(host);
   }
 
   const unreached = hosts.length > 0 ? [t("can't reach {0}", namedList(hosts))] : [];
-  return namedList([...unreached, ...entrances]) || undefined;
+  return namedList([...causes, ...unreached, ...entrances]) || undefined;
 }
 
-/** Renders the start of a service's hover as Markdown: each broken connection with its cause and fix. */
+/** Renders the start of a service's hover as Markdown: each cause with its connections and its fix. */
 export function brokenHover(broken: readonly TriedConnection[], isReal: boolean): string {
   if (broken.length === 0) return '';
 
   const words = (message: Message) => escapeMarkdown(formatMessage(message, t));
-  const distinct = distinctBrokenConnections(broken);
-  const blocks = distinct.slice(0, maxNamed).map((connection) => {
-    const { cause, fix } = connection;
-    const lines = [
-      `**${words(connectionTitle(connection))}**`,
-      cause && words(cause),
-      fix && t('Fix: {0}', words(fix)),
-    ];
+  const groups = groupByCause(broken);
+  const blocks = groups.slice(0, maxNamed).map(({ cause, fix, connections }) => {
+    const titles = connections.map((connection) => words(connectionTitle(connection)));
+    const lines = [`**${namedList(titles)}**`, words(cause), fix && t('Fix: {0}', words(fix))];
     return lines.filter(Boolean).join('  \n');
   });
 
-  if (distinct.length > maxNamed) blocks.push(t('The topology shows all broken connections.'));
+  if (groups.length > maxNamed) blocks.push(t('The topology shows all broken connections.'));
   if (isReal) blocks.push(t('These results come from a copy of the swarm.'));
   return [...blocks, '---\n\n'].join('\n\n');
 }
@@ -69,23 +75,25 @@ export interface ChangedConnections {
   readonly changed: ReadonlySet<string>;
 }
 
-/** Names the connections that a change broke, and those of its services that stay broken. */
+/**
+ * Counts in one sentence the connections that a change broke, and those of its services that still fail. The earlier
+ * results may be from the middle of the change, so the sentence claims nothing about them.
+ */
 export function brokenByChangeText({ before, after, changed }: ChangedConnections): string {
-  const failing = after.filter(isBroken);
-  const own = failing.filter((connection) => servicesOn(connection).some((name) => changed.has(name)));
-  const named = (connections: readonly TriedConnection[]) => namedList(connections.map(shortTitle));
-  if (!before) return own.length > 0 ? t('Broken connections: {0}.', named(own)) : '';
+  const known = before && new Set(before.filter(isBroken).map(connectionKey));
+  const isNew = (connection: TriedConnection) => known !== undefined && !known.has(connectionKey(connection));
+  const isOwn = (connection: TriedConnection) => servicesOn(connection).some((name) => changed.has(name));
+  const failing = after.filter((connection) => isBroken(connection) && (isNew(connection) || isOwn(connection)));
 
-  const known = new Set(before.filter(isBroken).map(connectionKey));
-  const isKnown = (connection: TriedConnection) => known.has(connectionKey(connection));
-  const broken = failing.filter((connection) => !isKnown(connection));
-  const still = own.filter(isKnown);
+  const [first] = failing;
+  if (!first) return '';
+  if (failing.length === 1) return t('After this change, 1 connection fails: {0}.', shortTitle(first));
 
-  const sentences = [
-    broken.length > 0 && t('Broken connections: {0}.', named(broken)),
-    still.length > 0 && t('Already broken before this change: {0}.', named(still)),
-  ];
-  return sentences.filter(Boolean).join(' ');
+  const [group, ...otherGroups] = groupByCause(failing);
+  const culprit = otherGroups.length === 0 ? group?.fault?.service : undefined;
+  return culprit === undefined
+    ? t('After this change, {0} connections fail.', failing.length)
+    : t('After this change, {0} connections fail because of {1}.', failing.length, culprit);
 }
 
 function shortTitle(connection: TriedConnection): string {

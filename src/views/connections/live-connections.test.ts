@@ -238,10 +238,10 @@ it('the text after a change names the connections that it broke, also by removin
   };
 
   expect(await textAfter(sound, 's_web')).toBe('');
-  expect(await textAfter(parted, 's_web')).toBe('Broken connections: s_web → db:5432.');
-  expect(await textAfter(parted, 's_web')).toBe('Already broken before this change: s_web → db:5432.');
+  expect(await textAfter(parted, 's_web')).toBe('After this change, 1 connection fails: s_web → db:5432.');
+  expect(await textAfter(parted, 's_web')).toBe('After this change, 1 connection fails: s_web → db:5432.');
   expect(await textAfter(parted, 's_api')).toBe('');
-  expect(await textAfter({ web: parted.web, db: parted.db })).toBe('Broken connections: s_web → api:80.');
+  expect(await textAfter({ web: parted.web, db: parted.db })).toBe('After this change, 1 connection fails: s_web → api:80.');
   expect(await textAfter({ db: parted.db })).toBe('');
 });
 

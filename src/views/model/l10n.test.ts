@@ -16,7 +16,9 @@ function messages(): Set<string> {
     ...literals('src/site', 't'),
     ...literals('src/extension', 't'),
     ...['checks', 'language'].flatMap((folder) => literals(`src/stack/${folder}`, 'say')),
-    ...['plan', 'doctor', 'connections', 'forecast'].flatMap((folder) => literals(`src/trials/${folder}`, 'say')),
+    ...['plan', 'doctor', 'connections', 'forecast', 'report'].flatMap((folder) =>
+      literals(`src/trials/${folder}`, 'say'),
+    ),
     ...literals('src/diagnosis', 'say'),
     ...pageTexts,
   ]);

@@ -16,7 +16,7 @@ describe("the deployment plan's page", () => {
     const pending = [
       { service: 'shop_web', slot: 1, state: 'pending', message: 'no suitable node', remedies: ['label it'] },
     ];
-    expect(verdict({ settledAt: undefined, pending })).toBe('1 task would not run.');
+    expect(verdict({ settledAt: undefined, pending })).toBe('The deployment would fail.');
   });
 
   it('the plan page lists broken connections below the verdict, with DNS links only if available', () => {
@@ -37,11 +37,10 @@ describe("the deployment plan's page", () => {
       brokenConnections: [broken(true), broken(false)],
       connections: [working],
       lookups: [{ ...question, services: [], trace: [] }],
-      connectionNotes: ['1 connection works.'],
     };
     const page = planPage(plan, { ...options, ask: ({ name }) => `ask:${name}` });
     expect(page).toMatch(
-      /verdict bad">The tasks would start, but a connection would fail.*&#60;true.*fail already.*&#60;false.*1 connection works.*to db/s,
+      /verdict bad">The tasks would start, but a connection would fail.*&#60;true.*Already failing: &#60;false.*1 connection works.*to db/s,
     );
     expect(page.match(/href="ask:db"/g)).toHaveLength(3);
     expect(planPage(plan, options)).not.toContain('Compare with the running swarm');
@@ -74,7 +73,7 @@ describe("the deployment plan's page", () => {
     } as const;
     const objects = [{ kind: 'service', name: 'shop_web', change: 'update', fields: ['TaskTemplate'] }] as const;
     const page = planPage({ ...empty, objects, services: [service] }, options);
-    expect(page).toContain('environment.MODE: &#60;b&#62; → x<br>environment.MODE</td>');
+    expect(page).toContain('environment.MODE: &#60;b&#62; → x<br>environment.MODE (another order');
   });
 
   it("the plan page draws each task's running and stopping periods as bars on a time scale", () => {

@@ -1,17 +1,14 @@
+import { formatMessage } from '../../../formats/message';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
-import type { BrokenConnection } from '../../../trials/plan/connections';
+import { connectionCounts } from '../../../trials/connections/words';
 import type { Plan } from '../../../trials/plan/plan';
-import { brokenConnectionsOf, otherConnectionChanges } from '../../../trials/plan/verdict';
 import type { PlannedLookup } from '../../../trials/prepared/lookups';
 import { traceText } from '../../../views/dns/model/trace-text';
 import { t } from '../../../views/model/l10n';
 import { staticMapSvg } from '../../../views/topology/map/static-map';
-import { htmlList, htmlText, section } from './html';
+import { htmlList, htmlText } from './html';
 import type { PlanLayout } from './plan-layout';
 import type { PlaceLinks } from './plan-links';
-import type { MarkOf } from './plan-marks';
-
-type Entry = Pick<BrokenConnection, 'service' | 'message' | 'place' | 'question'> & { readonly fix?: string };
 
 export function mapPart(laidOut: PlanLayout): string {
   if (!laidOut) return '';
@@ -26,53 +23,31 @@ export function mapPart(laidOut: PlanLayout): string {
   return `<figure tabindex="0">${staticMapSvg(map, layout)}</figure>${caption}`;
 }
 
-/**
- * Renders a plan's connections between services: those that would break or change, those that are already broken, and
- * the rest in a collapsed section.
- * `ask` returns a link to the DNS panel, and is set only if that panel shows the plan's swarm.
- */
-export function connectionParts(
-  plan: Plan,
-  mark: MarkOf,
-  links: PlaceLinks,
-  ask?: (question: ConnectionQuestion) => string,
-): string[] {
-  const { connections = [], connectionNotes = [], lookups = [] } = plan;
+/** Returns *Ask DNS* for a connection, or '' if the plan has no answer. */
+export type AskDns = (question: ConnectionQuestion | undefined, fails?: boolean) => string;
+
+/** `ask` returns a link to the DNS panel, and is set only if that panel shows the plan's swarm. */
+export function dnsAnswers({ lookups = [] }: Plan, ask?: (question: ConnectionQuestion) => string): AskDns {
   const answers = new Map(lookups.map((lookup) => [`${lookup.from} ${lookup.name}`, lookup]));
-  const askDns = (question: ConnectionQuestion | undefined, fails = false) => {
+  return (question, fails = false) => {
     const lookup = question && answers.get(`${question.from} ${question.name}`);
     return lookup ? lookupPart(lookup, fails, ask?.(question)) : '';
   };
+}
 
-  const list = (title: string, entries: readonly Entry[], mood = '') => {
-    const items = entries.map((entry) => {
-      const { service, message, place, fix, question } = entry;
-      return [
-        place && `${links.place(place)} `,
-        `<span class="${mood}">${links.text(message, service)}</span>${mark(entry)}`,
-        fix && `<br>${htmlText(fix)}`,
-        askDns(question, mood !== ''),
-      ].join('');
-    });
-    return section(title, items.length, htmlList(items));
-  };
+/** Renders the connections that don't fail, in a collapsed section. */
+export function otherConnectionsPart({ connections = [] }: Plan, links: PlaceLinks, askDns: AskDns): string {
+  const others = connections.filter(({ result }) => result !== 'fails');
+  const counts = connectionCounts(others.map(({ cause: _, fix: __, ...connection }) => connection));
+  if (!counts) return '';
 
-  const others = connections
-    .filter(({ result }) => result !== 'fails')
-    .map(({ service, title, result, isPartial, cause, question }) => {
-      const success = isPartial ? t('partly checked') : t('works');
-      const state = [result === 'works' ? success : t('not checked'), ...(cause ? [cause] : [])].join(': ');
-      return `${links.text(title, service)} <span class="quiet">${htmlText(state)}</span>${askDns(question)}`;
-    });
-
-  return [
-    list(t('Connections that would fail'), brokenConnectionsOf(plan, true), 'bad'),
-    list(t('Connections that would change'), otherConnectionChanges(plan)),
-    list(t('Connections that fail already'), brokenConnectionsOf(plan, false), 'warn'),
-    others.length === 0
-      ? ''
-      : `<details class="connections"><summary>${connectionNotes.map(htmlText).join('<br>')}</summary>${htmlList(others)}</details>`,
-  ];
+  const items = others.map(({ service, title, result, isPartial, cause, question }) => {
+    const success = isPartial ? t('partly checked') : t('works');
+    const state = [result === 'works' ? success : t('not checked'), ...(cause ? [cause] : [])].join(': ');
+    return `${links.text(title, service)} <span class="quiet">${htmlText(state)}</span>${askDns(question)}`;
+  });
+  const summary = `<summary>${htmlText(formatMessage(counts, t))}</summary>`;
+  return `<details class="connections">${summary}${htmlList(items)}</details>`;
 }
 
 /** Renders *Ask DNS*, which unfolds the answer that the client would get after the deployment. */

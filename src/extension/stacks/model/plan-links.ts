@@ -1,4 +1,6 @@
 // Turns the `file:line` of a plan into links.
+import type { FileLine } from '../../../formats/file-line';
+import { fileLineText } from '../../../formats/file-line';
 import { baseName } from '../../../stack/project/disk';
 import type { Plan } from '../../../trials/plan/plan';
 import { htmlText } from './html';
@@ -7,16 +9,14 @@ import { htmlText } from './html';
 export type LineUrl = (path: string, line: number) => string;
 
 export interface PlaceLinks {
-  /** Renders a `file:line`. */
-  place(place: string): string;
+  place(place: FileLine): string;
   /** Renders a text about a service, with a link for each known `file:line` in it. */
   text(text: string, service: string): string;
 }
 
-export function placeLinks({ flaws = [], mountedLines = [] }: Plan, urlOf: LineUrl | undefined): PlaceLinks {
-  const link = (place: string, label = baseName(place)) => {
-    const colon = place.lastIndexOf(':');
-    const url = urlOf?.(place.slice(0, colon), Number(place.slice(colon + 1)));
+export function placeLinks({ flaws = [], places }: Plan, urlOf: LineUrl | undefined): PlaceLinks {
+  const link = (place: FileLine, label = baseName(fileLineText(place))) => {
+    const url = urlOf?.(place.file, place.line);
     const code = `<code>${htmlText(label)}</code>`;
     return url === undefined ? code : `<a href="${htmlText(url)}">${code}</a>`;
   };
@@ -24,12 +24,12 @@ export function placeLinks({ flaws = [], mountedLines = [] }: Plan, urlOf: LineU
   const stackFiles = [...new Set(flaws.map(({ file }) => file))];
   /** Renders a piece of text that ends with a colon and a number. */
   const linkEnd = (piece: string, service: string) => {
-    const mounted = mountedLines.find((line) => line.service === service && piece.endsWith(line.mention));
+    const mounted = places?.mounted?.find((line) => line.service === service && piece.endsWith(line.mention));
     if (mounted) return htmlText(piece.slice(0, -mounted.mention.length)) + link(mounted.place, mounted.mention);
 
-    const number = lineNumber.exec(piece)?.[0];
-    const place = number && stackFiles.map((file) => file + number).find((known) => piece.endsWith(known));
-    return place ? htmlText(piece.slice(0, -place.length)) + link(place) : htmlText(piece);
+    const line = Number(lineNumber.exec(piece)?.[1]);
+    const place = stackFiles.map((file) => ({ file, line })).find((known) => piece.endsWith(fileLineText(known)));
+    return place ? htmlText(piece.slice(0, -fileLineText(place).length)) + link(place) : htmlText(piece);
   };
 
   return {
@@ -42,5 +42,5 @@ export function placeLinks({ flaws = [], mountedLines = [] }: Plan, urlOf: LineU
   };
 }
 
-const lineNumber = /:\d+$/;
+const lineNumber = /:(\d+)$/;
 const afterLineNumber = /(?<=:\d{1,9})(?!\d)/;

@@ -1,0 +1,66 @@
+// Says which swarm a report is about, and which files the search has skipped.
+import type { ProfileName } from '../../api';
+import { listDockerContexts } from '../../client/node/docker-contexts';
+import { redactedHost } from '../../client/node/endpoint';
+import { quoteIfNeeded } from '../../formats/words';
+import type { ClusterView } from '../../stack/checks';
+import type { Project } from '../../stack/project/types';
+import { counted } from '../../trials/report/counts';
+import type { SkippedFiles } from '../../trials/report/of-folder';
+import { leftOutText } from '../project';
+
+interface SwarmOptions extends Partial<Record<'cluster' | 'context' | 'host' | 'engine' | 'profile', string>> {
+  readonly format: string;
+}
+
+export interface TriedSwarm {
+  readonly cluster: ClusterView | undefined;
+  readonly profile: ProfileName;
+  /** The nodes of the simulated swarm. Undefined if no stack got as far as a trial. */
+  readonly nodeCount?: number | undefined;
+}
+
+/** `options` includes the cluster of the project file. */
+export async function swarmSentences(options: SwarmOptions, swarm: TriedSwarm): Promise<string[]> {
+  const { cluster, profile, nodeCount = cluster?.nodes?.length } = swarm;
+  const isChosen = (options.engine ?? options.profile) !== undefined;
+  const docker = `Docker ${isChosen ? profile : (cluster?.engine ?? profile)}`;
+
+  if (cluster) {
+    const nodes = counted(cluster.nodes?.length ?? nodeCount ?? 0, 'node');
+    return [`On a copy of ${swarmName(options)}: ${nodes} with ${docker}.`];
+  }
+
+  const size = nodeCount === undefined ? '' : ` of ${counted(nodeCount, 'node')}`;
+  return [`On an invented swarm${size} with ${docker}. ${await ownSwarmAdvice()}`];
+}
+
+function swarmName({ cluster, context, host, format }: SwarmOptions): string {
+  if (cluster !== undefined) return `the swarm in ${cluster}`;
+  if (context !== undefined) return `the swarm of the context ${context}`;
+
+  // A comment may be public, and the address is often a secret of the CI.
+  return host && format !== 'markdown' ? `the swarm at ${redactedHost(host)}` : 'the swarm that --host names';
+}
+
+/** The docker command would use the engine that the environment selects, so users expect that of a plan too. */
+async function ownSwarmAdvice(): Promise<string> {
+  if (process.env.DOCKER_HOST) return 'To use the swarm that DOCKER_HOST names, add --host "$DOCKER_HOST".';
+
+  const contexts = await listDockerContexts().catch(() => []);
+  const chosen = contexts.find(({ name, current }) => current && name !== 'default');
+  if (!chosen) return 'To use yours, add --context NAME.';
+
+  return `To use the swarm of your current context, add --context ${quoteIfNeeded(chosen.name)}.`;
+}
+
+const workflowPath = /[\\/]\.(?:github|gitea|forgejo)[\\/]/;
+
+/** Nobody takes a workflow for a stack, so it isn't worth a mention. */
+export function skippedFiles(project: Project | undefined): SkippedFiles {
+  if (!project) return { lines: [], stacks: 0 };
+
+  const leftOut = project.leftOut.filter(({ kind, path }) => kind !== 'other' || !workflowPath.test(path));
+  const stacks = leftOut.filter(({ kind }) => kind !== 'other' && kind !== 'ignored' && kind !== 'excluded');
+  return { lines: leftOutText({ ...project, leftOut }), stacks: stacks.length };
+}

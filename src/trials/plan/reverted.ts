@@ -1,0 +1,86 @@
+// Finds the changes to running services that a deployment would undo, such as a hotfix that the files lack.
+import type { Service } from '../../api';
+import { shortList } from '../../diagnosis/finding';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { ClusterView } from '../../stack/checks';
+import type { FieldChange } from '../../stack/compare/compare-stack';
+import { compareStack } from '../../stack/compare/compare-stack';
+import { imageLabel, scopedName } from '../../stack/convert/namespace';
+import { taggedImage } from '../../stack/deploy/image';
+import { fieldText } from '../report/changes';
+import type { Plan, PlanOptions } from './plan';
+import type { Warning } from './warnings';
+
+const digest = /@.*/;
+const withoutDigest = (image = ''): string => taggedImage(image.replace(digest, ''));
+const deployedImageOf = (spec: Service['Spec'] | undefined) => spec?.Labels?.[imageLabel];
+
+/** Only `docker stack deploy` writes the label, so an image that differs from it was set in another way. */
+function hasImageByHand({ Spec }: Service): boolean {
+  const deployed = deployedImageOf(Spec);
+  return deployed !== undefined && withoutDigest(deployed) !== withoutDigest(Spec.TaskTemplate.ContainerSpec?.Image);
+}
+
+/** False if a service's latest update is known to be a deployment, or the rollback of one. */
+const mayBeByHand = ({ Spec, PreviousSpec }: Service): boolean =>
+  PreviousSpec !== undefined && deployedImageOf(Spec) === deployedImageOf(PreviousSpec);
+
+/**
+ * Docker doesn't record who changed a service. Apart from the image, a change counts if the latest update made it, and
+ * the files still have the value from before.
+ */
+export function revertedChanges({ services = [] }: Plan, cluster: ClusterView, files: PlanOptions): Warning[] {
+  const running = new Map(cluster.services?.map((service) => [service.Spec.Name, service]));
+  const changed = services.filter(({ service, fields }) => fields.length > 0 && running.has(service));
+  const earlier = changed.length > 0 ? differencesBeforeLatestUpdate(cluster, files) : undefined;
+
+  return changed.flatMap(({ service: name, fields }): Warning[] => {
+    const service = running.get(name);
+    if (!service || !earlier) return [];
+
+    const differedBefore = (field: FieldChange) => earlier.get(name)?.some((other) => isSameEdit(field, other));
+    const image = fields.filter(({ path }) => path[0] === 'image' && hasImageByHand(service));
+    const latest = fields.filter(
+      (field) => field.path[0] !== 'image' && mayBeByHand(service) && !differedBefore(field),
+    );
+    if (image.length + latest.length === 0) return [];
+
+    const message = revertMessage(name, [...image, ...latest], image.length > 0);
+    const fix = say('To keep that change, write it into the stack file.');
+    return [{ code: 'reverted-change', services: [name], message, fix }];
+  });
+}
+
+/** A list has one change for each item, and they share a path. */
+function isSameEdit(field: FieldChange, other: FieldChange): boolean {
+  if (field.path.join('.') !== other.path.join('.')) return false;
+
+  const [listed, otherListed] = [field, other].map((edit) => JSON.stringify(edit.new ?? edit.old));
+  return listed === otherListed || (field.new === undefined && other.new === undefined && isKeyed(field));
+}
+
+const isKeyed = ({ path }: FieldChange): boolean => path.length > 1 && path.at(-1) !== 'constraints';
+
+/** Compares the files with the services' previous specs. Returns undefined if Docker would refuse the files. */
+function differencesBeforeLatestUpdate(cluster: ClusterView, { stack, loaded, showValues }: PlanOptions) {
+  const services = cluster.services?.map((service) => ({ ...service, Spec: service.PreviousSpec ?? service.Spec }));
+  try {
+    const compared = compareStack({ ...cluster, services }, loaded.config, stack, showValues);
+    return new Map(compared.map(({ service, fields }) => [scopedName(stack, service), fields]));
+  } catch {
+    return undefined;
+  }
+}
+
+const maxFields = 3;
+
+function revertMessage(service: string, fields: readonly FieldChange[], isSure: boolean): Message {
+  const edits = fields.slice(0, maxFields).map((field) => fieldText(field));
+  const rest = fields.slice(maxFields).map(({ path }) => path.join('.'));
+  if (rest.length > 0) edits.push(say('{0}', shortList(rest)));
+
+  return isSure
+    ? say('The deployment reverts a change that someone made to {0} by hand: {1}', service, edits)
+    : say('The deployment reverts the latest change to {0}, which someone may have made by hand: {1}', service, edits);
+}

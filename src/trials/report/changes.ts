@@ -1,0 +1,130 @@
+// Words the changed settings of a plan, and the course of its tasks.
+import { shortList } from '../../diagnosis/finding';
+import { groupBy } from '../../formats/collections';
+import { formatDuration } from '../../formats/duration';
+import type { Message } from '../../formats/message';
+import { english, say } from '../../formats/message';
+import type { FieldChange } from '../../stack/compare/compare-stack';
+import { formatValue } from '../../stack/compare/format-value';
+import type { RolloutTask } from '../copy/rollout';
+import type { ObjectChange } from '../plan/changes';
+import type { Plan, PlannedRollout } from '../plan/plan';
+import type { ServicePlan } from '../plan/services';
+import type { ChangeRow, Entry, Report, Words } from './report';
+
+const maxSlots = 20;
+/** A slot that ran more tasks than this is summarized instead of listed. */
+const maxTasksPerSlot = 3;
+
+const specPrefix = /^TaskTemplate\.(ContainerSpec\.)?/;
+
+/** Formats milliseconds as a Go duration, rounded to a tenth of a second. */
+export const seconds = (milliseconds: number): string => formatDuration(Math.round(milliseconds / 100) * 100e6);
+
+/** Words a changed field, such as `deploy.replicas: 2 → 3` or "joins back". `shorten` gets each value. */
+export function fieldText(
+  { path, old, new: now }: FieldChange,
+  shorten = (value: string) => value,
+  name = path.join('.'),
+): Message {
+  const [before, after] = [old, now].map((value) => (value === undefined ? value : shorten(formatValue(path, value))));
+
+  const [key, network] = path;
+  if (key === 'networks' && network !== undefined && path.length === 2) {
+    if (before === undefined && after === '') return say('joins {0}', network);
+    if (after === undefined && before === '') return say('leaves {0}', network);
+  }
+
+  if (before === undefined && after === undefined)
+    return say('{0} (another order, or a value that no stack file can set)', name);
+  if (before === undefined) return say('{0}: added {1}', name, after || '(empty)');
+  if (after === undefined) return say('{0}: removed {1}', name, before || '(empty)');
+  if (before === after) return say('{0}: changed {1}', name, after || '(empty)');
+  return say('{0}: {1} → {2}', name, before || '(empty)', after || '(empty)');
+}
+
+const serviceChanges = {
+  none: ['none', say('unchanged')],
+  update: ['update', say('updated in place, its tasks stay')],
+  replace: ['update', say('its tasks are replaced')],
+  create: ['create', say('created')],
+  remove: ['remove', say('removed')],
+  leave: ['none', say('not in the files any more; --prune removes it')],
+} as const;
+
+export function changesOf({ objects, services = [], isUntried }: Plan, words: Words): Report['changes'] {
+  if (isUntried) return { rows: [], note: 'The changes are unknown.' };
+
+  const known = new Set(services.map(({ service }) => service));
+  const others = objects.filter(({ kind, name }) => kind !== 'service' || !known.has(name));
+  const changed = services.filter(({ change }) => change !== 'none');
+  const rows = [...others.map(objectRow), ...changed.map((service) => serviceRow(service, words))];
+
+  const same = services.filter(({ change }) => change === 'none').map(({ service }) => service);
+  const notes = rows.length === 0 ? ['Nothing changes.'] : [];
+  if (same.length > 0) notes.push(`Unchanged: ${shortList(same, maxSlots)}`);
+  return { rows, note: notes.join(' ') || undefined };
+}
+
+function objectRow({ kind, name, change, fields = [] }: ObjectChange): ChangeRow {
+  return { kind, name, change, fields: fields.map((field) => field.replace(specPrefix, '')) };
+}
+
+function serviceRow({ service, change, reason, fields }: ServicePlan, words: Words): ChangeRow {
+  const [kindOfChange, effect] = serviceChanges[change];
+  return {
+    kind: 'service',
+    name: service,
+    change: kindOfChange,
+    effect: reason ? `${words(effect)}: ${reason}` : words(effect),
+    fields: fields.map((field) => words(fieldText(field))),
+  };
+}
+
+/** Returns one entry for the waiting tasks of each service and reason. */
+export function waitingEntries(pending: Plan['pending'], words: Words = english): Entry[] {
+  const groups = groupBy(pending, ({ service, state, message }) => JSON.stringify([service, state, message]));
+
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (!first) return [];
+
+    const { service, slot, state, message, remedies } = first;
+    const task = `${service}.${slot}`;
+    const tasks = others.length > 0 ? words(say('{0} and {1} more', task, others.length)) : task;
+    return { message: `${tasks}  ${state}: ${message}`, evidence: remedies, service };
+  });
+}
+
+/** Formats a rollout with one line per slot, listing the slot's tasks in order. */
+export function rolloutLines({ service, tasks, before, lowest, updates }: PlannedRollout, { pending }: Plan): string[] {
+  const slots = [...groupBy(tasks, ({ slot }) => slot)];
+  const lines = slots.slice(0, maxSlots).map(([slot, own]) => {
+    const isWaiting = pending.some((task) => task.service === service && task.slot === slot);
+    return `${String(slot).padEnd(4)} ${slotText(own, isWaiting)}`;
+  });
+
+  const last = updates.at(-1);
+  if (slots.length > maxSlots) lines.push(`and ${slots.length - maxSlots} more`);
+  if (last && last.state !== 'completed') lines.push(`update: ${last.state}`);
+
+  const counts = before > 0 ? `  (${before} running before, minimum ${lowest})` : '';
+  return [service + counts, ...lines.map((line) => `  ${line}`)];
+}
+
+function slotText(tasks: readonly RolloutTask[], isWaiting: boolean): string {
+  const runs = tasks.flatMap((task) => taskRunText(task) ?? []);
+  if (runs.length === 0) return 'never runs';
+  if (runs.length <= maxTasksPerSlot) return runs.join(', then ');
+
+  return isWaiting ? 'keeps restarting' : `${runs.at(-1)}, after ${runs.length - 1} tasks that ended`;
+}
+
+/** Returns text such as `nginx:1.28 on swarm-2 from 3.1s`, or undefined for a task that never ran. */
+function taskRunText({ states, image, node, stopAt }: RolloutTask): string | undefined {
+  const ran = states.find(({ state }) => state === 'running');
+  if (!ran) return undefined;
+
+  const from = ran.at === 0 ? '' : ` from ${seconds(ran.at)}`;
+  const until = stopAt === undefined ? '' : ` until ${seconds(stopAt)}`;
+  return `${image} on ${node}${from}${until}`;
+}

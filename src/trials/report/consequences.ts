@@ -1,0 +1,97 @@
+// Ranks what a change does, for a dialog that has room for only a few lines.
+import { isOldFault } from './report';
+import { shownText } from '../../formats/credentials';
+import { shortList } from '../../diagnosis/finding';
+import { groupBy } from '../../formats/collections';
+import { say } from '../../formats/message';
+import { defaultGate } from '../plan/objections';
+import type { Plan } from '../plan/plan';
+import { losesQuorum, otherConnectionChanges, outagesOf } from '../plan/verdict';
+import { briefOutages, quorumTexts, taskCountText } from './effects';
+import type { PlanReport } from './of-plan';
+import { specificDoubts, standingDoubts } from './open-questions';
+import type { Mood, Problem, Words } from './report';
+
+/** One kind of effect: its first case, and a note that counts the others. */
+export interface Consequence {
+  readonly mood: Mood | 'neutral';
+  readonly text: string;
+  readonly others: string | undefined;
+}
+
+const maxNames = 10;
+
+interface Fact {
+  readonly text: string;
+  readonly service?: string | undefined;
+}
+
+/** Returns one consequence for each kind of effect, the worst first. Many cases of one kind never hide another kind. */
+export function consequencesOf(plan: Plan, { problems, verdict }: PlanReport, words: Words): Consequence[] {
+  const consequence = (mood: Consequence['mood'], [first, ...rest]: readonly Fact[]): Consequence[] =>
+    first ? [{ mood, text: first.text, others: othersText(first, rest, words) }] : [];
+  const problemsWith = (isOld: boolean) => {
+    const chosen = problems.filter(({ kind }) => isOldFault(kind) === isOld);
+    const kinds = groupBy(chosen, ({ kind, code }) => (kind === 'harm' ? code : kind));
+    return [...kinds.values()].flatMap((same) => consequence(same[0]?.mood ?? 'bad', same.flatMap(factsOf)));
+  };
+
+  const { services = [], rollouts, unusedData = [] } = plan;
+  const down = new Set(outagesOf(plan).map(({ service }) => service));
+  const outages = briefOutages(plan).map(({ service, text }) => ({ service, text: words(text) }));
+  const reasons = services.flatMap(({ service, reason }) => (reason ? { service, text: `${service}: ${reason}` } : []));
+  const managers = losesQuorum(plan) ? [] : quorumTexts(plan).map(words);
+  const unused = unusedData.map(({ service, summary }) => ({
+    service,
+    text: words(say('Data that is no longer used: {0}', summary)),
+  }));
+  const changed = otherConnectionChanges(plan).filter(({ level }) => level === undefined);
+  // No forecast runs the real applications, so that is no news.
+  const limits = standingDoubts(plan).filter(({ code }) => code !== 'programs');
+  const doubts = [...specificDoubts(plan, defaultGate), ...limits].map(({ message }) => ({
+    text: words(say('Not checked: {0}', shownText(message))),
+  }));
+  const counts = rollouts.flatMap((rollout) => {
+    const text = !rollout.isJob && !down.has(rollout.service) && taskCountText(rollout);
+    return text ? { service: rollout.service, text: words(text) } : [];
+  });
+
+  return [
+    ...problemsWith(false),
+    ...consequence('warn', outages),
+    ...consequence('warn', reasons),
+    ...consequence('warn', managers.length > 0 ? [{ text: `${managers[0]}. ${managers.slice(1).join(' ')}` }] : []),
+    ...consequence('warn', unused),
+    ...consequence(
+      'warn',
+      changed.map(({ service, message }) => ({ service, text: message })),
+    ),
+    ...consequence('good', reassurance(plan, verdict.isSafe, words)),
+    ...consequence('neutral', counts),
+    ...consequence('neutral', doubts),
+    ...problemsWith(true),
+  ];
+}
+
+/** The message of a failure names only the first of its services. */
+function factsOf({ kind, code, message, summary = message, services }: Problem): Fact[] {
+  const isShared = kind === 'failure' && code !== 'wrong-service' && services.length > 1;
+  return (isShared ? services : [services[0]]).map((service) => ({ text: summary, service }));
+}
+
+function othersText(first: Fact, rest: readonly Fact[], words: Words): string | undefined {
+  if (rest.length === 0) return undefined;
+
+  const services = rest.flatMap(({ service }) => (service && service !== first.service ? service : []));
+  if (services.length === 0) return words(say('… and {0} more', rest.length));
+  return words(say('… and {0} more for these services: {1}', rest.length, shortList(services, maxNames)));
+}
+
+/** Gives a good answer only if the change does no harm, and the copy has shown all of it. */
+function reassurance(plan: Plan, isSafe: boolean, words: Words): Fact[] {
+  const sentences = [];
+  if (isSafe && outagesOf(plan).length === 0) sentences.push(say('No service goes down.'));
+  if (isSafe && !plan.unusedData?.length) sentences.push(say('No data stays behind on a node.'));
+
+  return sentences.length > 0 ? [{ text: sentences.map(words).join(' ') }] : [];
+}

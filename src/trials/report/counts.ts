@@ -1,0 +1,78 @@
+// The sentences that count what a report doesn't list.
+import { groupBy } from '../../formats/collections';
+import type { Outcome } from '../connections/connection';
+import type { Assumption, AssumptionKind } from '../fitting/assumption';
+import type { ArrowStatus } from '../map/connection-map';
+import type { Basis } from './report';
+
+export const counted = (count: number, one: string, several = `${one}s`): string =>
+  `${count} ${count === 1 ? one : several}`;
+
+const listFormat = new Intl.ListFormat('en-GB');
+export const listed = (items: readonly string[]): string => listFormat.format(items);
+
+const resultWords: readonly (readonly [ArrowStatus, one: string, several: string])[] = [
+  ['fails', 'fails', 'fail'],
+  ['works', 'works', 'work'],
+  ['partly checked', 'is partly checked', 'are partly checked'],
+  ['not checked', 'is not checked', 'are not checked'],
+];
+
+/** Returns "1 connection works.", or "Of 35 connections, 2 fail and 33 work." */
+export function connectionCount(connections: readonly Pick<Outcome, 'result' | 'isPartial'>[]): string | undefined {
+  const byStatus = groupBy(connections, ({ result, isPartial }) =>
+    result === 'works' && isPartial ? 'partly checked' : result,
+  );
+  const counts = resultWords.flatMap(([status, one, several]) => {
+    const count = byStatus.get(status)?.length;
+    return count ? { count, verb: count === 1 ? one : several } : [];
+  });
+
+  const [first] = counts;
+  const total = counted(connections.length, 'connection');
+  if (counts.length < 2) return first && `${total} ${first.verb}.`;
+  return `Of ${total}, ${listed(counts.map(({ count, verb }) => `${count} ${verb}`))}.`;
+}
+
+/** The kinds that are counted by name. A lone one of those in `named` is called by its name. */
+const assumptionNouns: Readonly<Partial<Record<AssumptionKind, readonly [one: string, several?: string]>>> = {
+  variable: ['variable'],
+  file: ['file'],
+  copy: ['file from the repository', 'files from the repository'],
+  secret: ['secret'],
+  config: ['config'],
+  volume: ['volume'],
+  folder: ['path on the nodes', 'paths on the nodes'],
+  plugin: ['plugin'],
+  network: ['network'],
+};
+const named: readonly AssumptionKind[] = ['network', 'plugin'];
+
+/** Counts assumptions by kind. A stand-in for the proxy decides the routes' results, so it gets its own sentence. */
+export function assumptionSentences(assumptions: readonly Assumption[]): string[] {
+  const proxies = assumptions.filter(({ kind }) => kind === 'proxy').flatMap(({ text }) => text ?? []);
+  const byKind = groupBy(assumptions, ({ kind }): string => kind);
+
+  const counts = Object.entries(assumptionNouns).flatMap(([kind, nouns]) => {
+    const names = [...new Set(byKind.get(kind)?.map(({ name }) => name))];
+    if (names.length === 0) return [];
+
+    const isNamed = names.length === 1 && named.some((other) => other === kind);
+    return isNamed ? `the ${nouns[0]} ${names[0]}` : counted(names.length, ...nouns);
+  });
+  const others = assumptions.filter(({ kind }) => kind !== 'proxy' && !assumptionNouns[kind]).length;
+  if (others > 0) counts.push(counted(others, counts.length > 0 ? 'other prerequisite' : 'prerequisite'));
+
+  const summary = `Assumed: ${listed(counts)}. --verbose shows the commands that create them.`;
+  return [...new Set(proxies), ...(counts.length > 0 ? [summary] : [])];
+}
+
+const maxStacks = 6;
+
+/** Shortens a long list of stacks. */
+export function withFirstStacks(basis: Basis): Basis {
+  const rest = basis.stacks.length - maxStacks;
+  if (rest <= 1) return basis;
+
+  return { ...basis, stacks: basis.stacks.slice(0, maxStacks), moreStacks: `and ${rest} more, which --verbose lists` };
+}

@@ -1,0 +1,75 @@
+// Words what a change does to tasks and managers.
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Plan, PlannedRollout } from '../plan/plan';
+import { outagesOf } from '../plan/verdict';
+import { seconds } from './changes';
+
+const startsTasks = ({ tasks }: PlannedRollout): boolean =>
+  tasks.some(({ states }) => states.length > 1 && states[0]?.state !== 'running');
+
+/** Words the outages that don't end, by service. */
+export function lastingOutages(plan: Plan): Map<string, Message> {
+  const lasting = outagesOf(plan).filter(({ milliseconds }) => milliseconds === undefined);
+  return new Map(lasting.map(({ service }) => [service, lastingOutageText(service, plan)]));
+}
+
+function lastingOutageText(service: string, { rollouts }: Plan): Message {
+  const rollout = rollouts.find((found) => found.service === service);
+  if (!rollout || startsTasks(rollout)) return say('{0} goes down, and doesn’t come back.', service);
+
+  return rollout.before === 1
+    ? say('{0} goes down: its task stops.', service)
+    : say('{0} goes down: its {1} tasks stop.', service, rollout.before);
+}
+
+/** Returns the outages that end by themselves, the longest first. */
+export function briefOutages(plan: Plan): { readonly service: string; readonly text: Message }[] {
+  const outages = outagesOf(plan).flatMap(({ milliseconds, ...outage }) =>
+    milliseconds === undefined ? [] : { ...outage, milliseconds },
+  );
+
+  return outages
+    .sort((a, b) => b.milliseconds - a.milliseconds)
+    .map(({ service, milliseconds, keepsConnections }) => {
+      const time = seconds(Math.max(100, milliseconds));
+      const text = keepsConnections
+        ? say(
+            '{0} is down for about {1}. Connections that are already open keep working until the old task exits.',
+            service,
+            time,
+          )
+        : say('{0} is down for about {1}.', service, time);
+      return { service, text };
+    });
+}
+
+/** Says how many tasks a service keeps, unless nothing happens to them. */
+export function taskCountText(rollout: PlannedRollout): Message | undefined {
+  const { service, before, lowest, capacity } = rollout;
+  const after = capacity.at(-1)?.running ?? before;
+  if (before !== after) return say('{0}: the number of running tasks changes from {1} to {2}.', service, before, after);
+  if (!startsTasks(rollout) || before === 0) return undefined;
+
+  return say('{0} gets new tasks, and keeps at least {1} of {2} running during the update.', service, lowest, before);
+}
+
+/** Returns the numbers of managers, what they mean for the quorum, and whether the editor loses its manager. */
+export function quorumTexts({ quorum, losesManager }: Plan): Message[] {
+  if (!quorum) return [];
+
+  const texts = [
+    say('managers: {0} → {1}', quorum.before.managers, quorum.after.managers),
+    spareText(quorum.after.spare),
+  ];
+  if (losesManager)
+    texts.push(say('The editor is connected through this node, and loses access to the swarm after this change.'));
+  return texts;
+}
+
+function spareText(spare: number): Message {
+  if (spare < 0) return say('The swarm loses its quorum.');
+  if (spare === 0) return say('The swarm loses its quorum if one manager fails.');
+  if (spare === 1) return say('The swarm keeps its quorum if one manager fails.');
+  return say('The swarm keeps its quorum if {0} managers fail.', spare);
+}

@@ -1,0 +1,99 @@
+// Builds the report of `swarmscope connections`: one line for each connection, and each reason once.
+import type { FileLine } from '../../formats/file-line';
+import { english } from '../../formats/message';
+import type { CauseGroup } from '../connections/causes';
+import { groupByCause, nextStepText } from '../connections/causes';
+import { connectionTitle } from '../connections/words';
+import { addressText, statusOf } from '../map/connection-map';
+import type { UnreadStack } from '../project/complete-stacks';
+import type { DeclaredConnection, StackConnections } from '../project/stack-connections';
+import { assumptionSentences, connectionCount, withFirstStacks } from './counts';
+import type { SkippedFiles } from './of-folder';
+import { foldedSentence, skippedSection } from './of-folder';
+import { assumedSection } from './of-plan';
+import type { Basis, Entry, Problem, Report } from './report';
+import { withEntries } from './report';
+
+export interface ConnectionsReportOptions {
+  readonly title: string;
+  readonly basis: Basis;
+  readonly skipped: SkippedFiles;
+  readonly isVerbose: boolean;
+  /** Returns a path as the user would type it. */
+  readonly shownPath: (file: string) => string;
+}
+
+export const refusalText = ({ stack }: UnreadStack): string =>
+  `The stack ${stack} can't be deployed, so its connections aren't checked`;
+
+export function reportOfConnections(found: StackConnections, options: ConnectionsReportOptions): Report {
+  const { title, basis, skipped, isVerbose, shownPath } = options;
+  const { refused, failures, serviceLines } = found;
+  const connections = found.connections.toSorted((a, b) => a.service.localeCompare(b.service, 'en'));
+
+  const placesOf = (place: FileLine | undefined) => (place ? [{ file: shownPath(place.file), line: place.line }] : []);
+  const lineOf = (connection: DeclaredConnection): Entry => ({
+    status: statusOf(connection),
+    message: english(connectionTitle(connection)),
+    places: placesOf(connection.declaration),
+    evidence: isVerbose ? stepLines(connection) : [],
+  });
+  const causeEntry = ({ cause, fix, code, fault, connections }: CauseGroup<DeclaredConnection>): Entry => ({
+    message: english(cause),
+    fix: fix && english(fix),
+    code,
+    places: connections.length === 1 && fault?.kind === 'networks' ? [] : placesOf(serviceLines?.get(fault?.service ?? '')),
+    affects: connections.map(lineOf),
+  });
+  const having = (status: Entry['status']) => connections.filter((connection) => statusOf(connection) === status);
+
+  const problems = [
+    ...refused.map((stack) =>
+      asProblem('refusal', { message: `${refusalText(stack)}:`, evidence: stack.error.split('\n') }),
+    ),
+    ...failures.map(({ service, code, message, evidence, fix }) =>
+      asProblem('failure', { code, message, evidence, fix, places: placesOf(serviceLines?.get(service)) }),
+    ),
+    ...groupByCause(having('fails')).map((group) => asProblem('connection', causeEntry(group))),
+  ];
+
+  const remarked = having('works').filter(({ cause }) => cause);
+  const working = having('works').filter(({ cause }) => !cause);
+  const sections = [
+    { title: 'Not checked', entries: groupByCause(having('not checked')).map(causeEntry) },
+    { title: 'Partly checked', entries: groupByCause(having('partly checked')).map(causeEntry) },
+    { title: 'Working', entries: [...working.map(lineOf), ...groupByCause(remarked).map(causeEntry)] },
+    ...(isVerbose ? [assumedSection(found.assumed), skippedSection(skipped)] : []),
+  ];
+
+  const steps = new Set(connections.flatMap(({ nextStep }) => (nextStep ? english(nextStepText(nextStep)) : [])));
+  const folded = [...assumptionSentences(found.assumptions ?? []), ...foldedSentence(0, skipped)];
+  return {
+    title,
+    basis: isVerbose ? basis : withFirstStacks(basis),
+    problems,
+    counts: countsOf(found),
+    sections: withEntries(sections),
+    advice: [...steps, ...(isVerbose ? [] : folded)],
+  };
+}
+
+const asProblem = (kind: Problem['kind'], entry: Entry): Problem => ({ ...entry, kind, mood: 'bad', services: [] });
+
+function countsOf({ connections, refused }: StackConnections): string[] {
+  const count = connectionCount(connections);
+  if (count) return [count];
+
+  return refused.length > 0 ? [] : ['No service publishes a port, has a route, or names another service.'];
+}
+
+/** Returns the way of a request that passes a proxy. The title already shows the way of a direct one. */
+function stepLines({ proxy, hops = [] }: DeclaredConnection): string[] {
+  if (hops.length < (proxy === undefined ? 2 : 1)) return [];
+
+  const steps = hops.map(({ host, port, service }) => {
+    const address = addressText(host ?? service, port);
+    return host && service && host !== service ? `${address} (${service})` : address;
+  });
+  return [`steps: ${steps.join(' → ')}`];
+}

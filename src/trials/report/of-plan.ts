@@ -1,0 +1,138 @@
+// Builds the report of one stack's plan, or of a forecast.
+import { shortList } from '../../diagnosis/finding';
+import { groupBy } from '../../formats/collections';
+import { english, say } from '../../formats/message';
+import { connectionLine, sharedNameConnections } from '../connections/words';
+import { objectionPageOf } from '../plan/codes';
+import type { Gate } from '../plan/objections';
+import { defaultGate, rulingsOn } from '../plan/objections';
+import type { Plan } from '../plan/plan';
+import {
+  flawsOf,
+  losesQuorum,
+  otherConnectionChanges,
+  planSucceeds,
+  unexplainedNames,
+  unexplainedTasks,
+} from '../plan/verdict';
+import { changesOf, rolloutLines, seconds, waitingEntries } from './changes';
+import { connectionCount } from './counts';
+import { briefOutages, quorumTexts } from './effects';
+import { openQuestions } from './open-questions';
+import { flawEntry, problemsOf, worstFirst } from './problems';
+import type { Basis, Entry, Problem, Report, Section, Words } from './report';
+import { entriesOf, noBasis, withEntries } from './report';
+import type { PlanVerdict } from './verdict';
+import { verdictOf } from './verdict';
+
+export interface ReportOptions {
+  readonly gate?: Gate;
+  readonly basis?: Basis;
+  readonly words?: Words;
+  /** If true, nothing is folded. */
+  readonly isVerbose?: boolean | undefined;
+}
+
+export interface PlanReportOptions extends ReportOptions {
+  /** A warning that the change deletes content, which a copy of the swarm can't show. */
+  readonly deletion?: string | undefined;
+}
+
+export interface PlanReport extends Report {
+  readonly verdict: PlanVerdict;
+}
+
+const maxNames = 20;
+
+export const maxAffectedFor = (isVerbose = false): number => (isVerbose ? Infinity : 5);
+
+export function reportOfPlan(plan: Plan, options: PlanReportOptions = {}): PlanReport {
+  const { gate = defaultGate, basis = noBasis, words = english, isVerbose, deletion } = options;
+  const found = problemsOf([plan], { gate, words, maxAffected: maxAffectedFor(isVerbose) });
+  const problems = worstFirst(deletion ? [...found, deletionProblem(deletion)] : found);
+
+  const isReady = planSucceeds(plan) && plan.rollouts.length > 0;
+  const counts = [
+    isReady && `All services would be ready after ${seconds(plan.settledAt ?? 0)}.`,
+    connectionCount(plan.connections ?? []),
+  ];
+
+  const sections = [
+    ...effectSections([plan], words),
+    { title: words(say('Not checked')), entries: openQuestions([plan], gate, words) },
+    assumedSection(plan.assumed ?? []),
+    { title: words(say('Warnings')), entries: warningEntries(plan, words) },
+    { title: words(say('Tasks that would not run')), entries: waitingEntries(unexplainedTasks(plan), words) },
+  ];
+  if (plan.withExamples) sections.push(exampleSection(plan.withExamples));
+
+  return {
+    title: `Plan for stack ${plan.stack}`,
+    stack: plan.stack,
+    verdict: verdictOf(plan, problems, gate),
+    basis,
+    problems,
+    counts: [counts.filter(Boolean).join(' ')].filter(Boolean),
+    sections: withEntries(sections),
+    changes: plan.withExamples ? undefined : changesOf(plan, words),
+    steps: isVerbose ? plan.rollouts.flatMap((rollout) => rolloutLines(rollout, plan)) : [],
+    advice: acceptAdvice(problems),
+  };
+}
+
+const deletionProblem = (message: string): Problem => ({ kind: 'deletion', mood: 'bad', services: [], message });
+
+/** Returns the effects that are no problems, but that the user may not expect. */
+export function effectSections(plans: readonly Plan[], words: Words): Section[] {
+  const outages = plans.flatMap(briefOutages).map(({ text }) => words(text));
+  const managers = plans.filter((plan) => !losesQuorum(plan)).flatMap(quorumTexts);
+  const changed = plans.flatMap(otherConnectionChanges).filter(({ level }) => level === undefined);
+  const unused = plans.flatMap(({ unusedData = [] }) => unusedData);
+
+  return [
+    { title: words(say('Goes down')), entries: entriesOf(outages) },
+    { title: words(say('Managers')), entries: entriesOf(managers.map(words)) },
+    { title: words(say('Connections that would change')), entries: changed },
+    { title: words(say('Data that is no longer used')), entries: unused },
+  ];
+}
+
+export const assumedSection = (lines: readonly string[]): Section => ({
+  title: 'Assumed to be set up by these commands',
+  entries: lines.map((message) => ({ message, isCommand: true })),
+});
+
+/** Returns the warnings that are no problems. */
+export function warningEntries(plan: Plan, words: Words): Entry[] {
+  const objected = new Set(rulingsOn(plan).map(({ entry }) => entry));
+  const remarks = (plan.warnings ?? []).filter(({ code }) => !objectionPageOf(code) && code !== 'reverted-change');
+  const flaws = flawsOf(plan, 'warning').filter((flaw) => !objected.has(flaw));
+  const texts = [
+    ...sharedNameConnections(plan.compared?.connections ?? []).map(connectionLine),
+    ...[...groupBy(unexplainedNames(plan), ({ from }) => from)].map(([from, lost]) =>
+ say('{0} can no longer resolve these names: {1}.', from, shortList(lost.map(({ name }) => name), maxNames))),
+  ];
+
+  return [...remarks, ...flaws.map(flawEntry), ...entriesOf(texts.map(words))];
+}
+
+/** Describes the deployment's outcome with examples in place of the missing inputs. */
+function exampleSection({ refusal, pending, settledAt, isUntried }: Plan): Section {
+  const section = (entries: readonly Entry[]) => ({ title: 'With examples in place of the missing inputs', entries });
+
+  if (isUntried) return section([{ message: 'Docker refuses the examples.' }]);
+  if (refusal !== undefined)
+    return section([{ message: 'Docker would still refuse the stack.', evidence: refusal.trimEnd().split('\n') }]);
+  if (settledAt !== undefined)
+    return section([{ message: `All services would be ready after ${seconds(settledAt)}.` }]);
+
+  return section([{ message: 'These tasks would not run:', affects: waitingEntries(pending) }]);
+}
+
+/** Says how to accept a problem, unless the deployment fails anyway. */
+export function acceptAdvice(problems: readonly Problem[]): string[] {
+  const [worst] = problems.filter(({ kind, gate }) => kind === 'refusal' || (gate && !gate.isAccepted));
+  if (!worst?.gate || worst.level === 'failure') return [];
+
+  return [`To accept a problem that stops the deployment, pass its code, as in --accept ${worst.gate.acceptance}`];
+}

@@ -1,0 +1,124 @@
+// What people read about a trial. A report decides the order and what is folded, and a presenter only draws it.
+import type { FileLine } from '../../formats/file-line';
+import type { Message } from '../../formats/message';
+import type { ConnectionQuestion, OutcomeCode } from '../connections/connection';
+import type { ArrowStatus } from '../map/connection-map';
+import type { PlanCode } from '../plan/codes';
+import type { Level } from '../plan/objections';
+
+export type Mood = 'good' | 'warn' | 'bad';
+
+/** Puts a message into the reader's language. */
+export type Words = (message: Message) => string;
+
+/** One fact. Its texts contain the user's words unescaped. */
+export interface Entry {
+  readonly message: string;
+  /** The line to look at comes first. */
+  readonly places?: readonly FileLine[];
+  readonly evidence?: readonly string[] | undefined;
+  /** The connections, services or lines that share this entry's cause. */
+  readonly affects?: readonly Entry[];
+  readonly fix?: string | undefined;
+  readonly code?: PlanCode | OutcomeCode | undefined;
+  /** The result, if the entry is a connection in a list of results. */
+  readonly status?: ArrowStatus;
+  readonly isCommand?: boolean;
+  /** The service in whose containers the paths in the texts are. */
+  readonly service?: string | undefined;
+  readonly question?: ConnectionQuestion | undefined;
+}
+
+/** The kinds of problem, the worst first. `harm` and `doubt` take every objection that has no kind of its own. */
+export const problemKinds = [
+  'refusal',
+  'quorum',
+  'failure',
+  'deletion',
+  'data',
+  'outage',
+  'value',
+  'connection',
+  'harm',
+  'revert',
+  'doubt',
+  'error',
+  'old-connection',
+] as const;
+export type ProblemKind = (typeof problemKinds)[number];
+
+/** True for the problems that the swarm has without the change too. */
+export const isOldFault = (kind: ProblemKind): boolean => kind === 'error' || kind === 'old-connection';
+
+/** One cause, with one fix. */
+export interface Problem extends Entry {
+  readonly kind: ProblemKind;
+  readonly mood: Mood;
+  readonly services: readonly string[];
+  /** A shorter form of the message, for a dialog. */
+  readonly summary?: string;
+  /** The level, if the problem is an objection. */
+  readonly level?: Level;
+  /** Set if the gate stops the deployment for this problem, or accepts it. `acceptance` is the value for `--accept`. */
+  readonly gate?: { readonly isAccepted: boolean; readonly acceptance: string } | undefined;
+}
+
+export interface Verdict {
+  readonly mood: Mood;
+  /** The end of the report's first line. Scripts read it, so it is always English. */
+  readonly headline: string;
+}
+
+/** What a trial rests on. */
+export interface Basis {
+  /** Sentences about the swarm and its version of Docker. */
+  readonly swarm: readonly string[];
+  readonly stacks: readonly { readonly stack: string; readonly files: readonly string[]; readonly note?: string }[];
+  /** A line that counts the stacks that aren't listed. */
+  readonly moreStacks?: string | undefined;
+}
+
+export interface Section {
+  readonly title: string;
+  readonly entries: readonly Entry[];
+}
+
+export interface ChangeRow {
+  readonly change: 'create' | 'update' | 'remove' | 'none';
+  /** The kind of object, such as `service`. */
+  readonly kind: string;
+  readonly name: string;
+  readonly effect?: string;
+  readonly fields: readonly string[];
+}
+
+export interface Report {
+  /** The start of the first line, such as "Plan for 3 stacks". */
+  readonly title: string;
+  /** The stack's name, if the report is the plan of one stack. */
+  readonly stack?: string | undefined;
+  readonly verdict?: Verdict;
+  readonly basis: Basis;
+  /** The worst comes first. */
+  readonly problems: readonly Problem[];
+  /** Sentences that count what needs no attention. */
+  readonly counts: readonly string[];
+  readonly sections: readonly Section[];
+  readonly changes?: { readonly rows: readonly ChangeRow[]; readonly note: string | undefined } | undefined;
+  /** The lines that show each task of a rollout. */
+  readonly steps?: readonly string[];
+  /** Closing sentences: the assumptions, and the options that show more or accept a problem. */
+  readonly advice: readonly string[];
+}
+
+export const noBasis: Basis = { swarm: [], stacks: [] };
+
+export const withEntries = (sections: readonly Section[]): Section[] =>
+  sections.filter(({ entries }) => entries.length > 0);
+
+export const entriesOf = (messages: readonly string[]): Entry[] => messages.map((message) => ({ message }));
+
+/** Returns an entry's code as a report prints it in brackets, with the gate's decision if there is one. */
+export function markOf({ code, level, gate }: Entry & Partial<Problem>): string | undefined {
+  return gate ? `${gate.isAccepted ? 'accepted' : level}: ${gate.acceptance}` : code;
+}

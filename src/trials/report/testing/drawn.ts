@@ -1,0 +1,10 @@
+import type { Gate } from '../../plan/objections';
+import type { Plan } from '../../plan/plan';
+import { planText } from '../../plan/text';
+import { reportMarkdown } from '../markdown';
+import { reportOfPlan } from '../of-plan';
+
+export const planMarkdown = (plan: Plan, gate?: Gate): string =>
+  reportMarkdown(reportOfPlan(plan, { gate }), planText(plan, gate));
+
+export const headlineOf = (plan: Plan, gate?: Gate): string => reportOfPlan(plan, { gate }).verdict.headline;

@@ -1,0 +1,125 @@
+// The one answer to "would it work?", for the first line, the page and the dialog.
+import { isOldFault } from './report';
+import { shortList } from '../../diagnosis/finding';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Gate } from '../plan/objections';
+import { rulingsOn } from '../plan/objections';
+import type { Plan } from '../plan/plan';
+import { brokenConnectionsOf, flawsOf, hasChanges, isPartial, isRefusedByChance, planFails } from '../plan/verdict';
+import { seconds } from './changes';
+import type { Mood, Problem, Verdict } from './report';
+
+export interface PlanVerdict extends Verdict {
+  /** The worst that happens, as a sentence for the editor. */
+  readonly sentence: Message;
+  /** True if the change does no harm, and the copy has shown all of it. Enter may then send it. */
+  readonly isSafe: boolean;
+}
+
+/** `problems` are the plan's own, the worst first. The headline says "would work" only if nothing harms. */
+export function verdictOf(plan: Plan, problems: readonly Problem[], gate: Gate): PlanVerdict {
+  const unsafe = (mood: Mood, headline: string, sentence: Message) => ({ mood, headline, sentence, isSafe: false });
+
+  if (plan.isUntried) {
+    const sentence = say(
+      'The deployment is not checked: a value is missing, and Docker refuses the example value that Swarmscope used in its place.',
+    );
+    return unsafe('warn', 'the deployment isn’t checked, because Docker refuses an example value', sentence);
+  }
+
+  if (isRefusedByChance(plan)) {
+    const sentence = say(
+      'The engine may refuse the deployment, depending on the order in which Docker updates the services.',
+    );
+    return unsafe('bad', 'the deployment would be refused or not, by chance', sentence);
+  }
+
+  if (plan.refusal !== undefined) {
+    const sentence = plan.stack
+      ? say('The engine would refuse the deployment.')
+      : say('The engine would refuse the change.');
+    return unsafe('bad', 'the deployment would be refused', sentence);
+  }
+
+  const [worst] = problems;
+  if (planFails(plan) && worst?.kind !== 'quorum') {
+    const sentence = plan.stack ? say('The deployment would fail.') : say('The change would fail.');
+    return unsafe('bad', 'the deployment would fail', sentence);
+  }
+
+  const headline = successHeadline(plan, gate);
+  const isSafe = !isPartial(plan) && problems.every(({ kind }) => isOldFault(kind));
+  if (worst) return { mood: worst.mood, headline, sentence: problemSentence(worst, problems, plan), isSafe };
+  if (!isSafe)
+    return unsafe('warn', headline, say('The simulated copy of the swarm can’t show all effects of this change.'));
+
+  return { mood: 'good', headline, sentence: successSentence(plan), isSafe };
+}
+
+function successHeadline(plan: Plan, gate: Gate): string {
+  const drawbacks = drawbacksOf(plan, gate);
+  const works = drawbacks.length > 0 ? 'the tasks would start' : 'the deployment would work';
+  const hasOpenConnection = plan.connections?.some(({ result, isPartial }) => result === 'not checked' || isPartial);
+
+  const clauses = [hasChanges(plan) ? works : 'the deployment would change nothing'];
+  if (plan.doubts.length > 0 || plan.assumed?.length || hasOpenConnection) clauses.push('as far as it was checked');
+  if (drawbacks.length > 0) clauses.push(`but ${drawbacks.join(' and ')}`);
+  return clauses.join(', ');
+}
+
+function drawbacksOf(plan: Plan, gate: Gate): string[] {
+  const counted: readonly (readonly [entries: readonly object[], one: string, several: string])[] = [
+    [brokenConnectionsOf(plan, true), 'a connection would fail', '# connections would fail'],
+    [brokenConnectionsOf(plan, false), 'a connection fails already', '# connections fail already'],
+    [flawsOf(plan, 'error'), 'the files have an error', 'the files have # errors'],
+  ];
+  const drawbacks = counted
+    .filter(([entries]) => entries.length > 0)
+    .map(([{ length }, one, several]) => (length === 1 ? one : several.replace('#', String(length))));
+
+  // An error of check that the plan shows as a warning is a drawback only if it stops the deployment.
+  const named = new Set(counted.flatMap(([entries]) => entries));
+  const warnings = new Set<object>(flawsOf(plan, 'warning'));
+  for (const { entry, objection, summary, isBlocking } of rulingsOn(plan, gate)) {
+    const isHarm = objection.level === 'harm' && !warnings.has(entry);
+    if ((isBlocking || isHarm) && !named.has(entry)) drawbacks.push(summary);
+  }
+  return [...new Set(drawbacks)];
+}
+
+function problemSentence(worst: Problem, problems: readonly Problem[], plan: Plan): Message {
+  switch (worst.kind) {
+    case 'data':
+      return plan.leftData?.some(({ isCertain }) => isCertain)
+        ? say('The tasks would start, but their existing data stays behind in the old storage.')
+        : say('The tasks would start, but their existing data may stay behind in the old storage.');
+    case 'outage': {
+      const down = problems.filter(({ kind }) => kind === 'outage').flatMap(({ services }) => services);
+      return say('{0} would stay down.', shortList(down));
+    }
+    case 'value':
+      return worst.code === 'emptied-value'
+        ? say('Unset variables would replace values of the running services with empty strings.')
+        : say('Some variables aren’t set, so their defaults would overwrite values that the running services use now.');
+    case 'connection': {
+      const { length } = brokenConnectionsOf(plan, true);
+      return length === 1
+        ? say('The tasks would start, but a connection would fail.')
+        : say('The tasks would start, but {0} connections would fail.', length);
+    }
+    case 'error':
+      return say('The tasks would run, but the files have errors.');
+    case 'old-connection':
+      return say('The tasks would run, but not all connections work.');
+    default:
+      return say('{0}', worst.message);
+  }
+}
+
+function successSentence(plan: Plan): Message {
+  if (plan.stack && !hasChanges(plan)) return say('Nothing would change.');
+  if (plan.rollouts.length === 0) return say('No task would be replaced.');
+
+  return say('All services would be ready after {0}.', seconds(plan.settledAt ?? 0));
+}
