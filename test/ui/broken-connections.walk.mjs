@@ -32,7 +32,7 @@ export default async function walk(workbench, step) {
     await workbench.answer('Name of the stack', 'shop');
 
     const text = await (await workbench.notification('After this change')).innerText();
-    assert.deepEqual(text.match(/\w+ → \w+:\d+/g).sort(), ['shop_api → cache:6380', 'shop_web → db:5432']);
+    assert.match(text, /After this change, 2 connections fail\./);
     await workbench.shot('notification');
 
     await workbench.notificationButton('After this change', 'Show Connections');

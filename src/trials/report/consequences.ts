@@ -6,7 +6,7 @@ import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { defaultGate } from '../plan/objections';
 import type { Plan } from '../plan/plan';
-import { losesQuorum, otherConnectionChanges, outagesOf } from '../plan/verdict';
+import { isPartial, losesQuorum, otherConnectionChanges, outagesOf } from '../plan/verdict';
 import { briefOutages, quorumTexts, taskCountText } from './effects';
 import type { PlanReport } from './of-plan';
 import { specificDoubts, standingDoubts } from './open-questions';
@@ -66,7 +66,7 @@ export function consequencesOf(plan: Plan, { problems, verdict }: PlanReport, wo
       'warn',
       changed.map(({ service, message }) => ({ service, text: message })),
     ),
-    ...consequence('good', reassurance(plan, verdict.isSafe, words)),
+    ...consequence('good', reassurance(plan, { problems, verdict }, words)),
     ...consequence('neutral', counts),
     ...consequence('neutral', doubts),
     ...problemsWith(true),
@@ -88,9 +88,12 @@ function othersText(first: Fact, rest: readonly Fact[], words: Words): string | 
 }
 
 /** Gives a good answer only if the change does no harm, and the copy has shown all of it. */
-function reassurance(plan: Plan, isSafe: boolean, words: Words): Fact[] {
+function reassurance(plan: Plan, { problems, verdict }: Pick<PlanReport, 'problems' | 'verdict'>, words: Words): Fact[] {
+  const { isSafe } = verdict;
+  const onlyDeletes = problems.length === 1 && problems[0]?.kind === 'deletion' && !isPartial(plan);
+
   const sentences = [];
-  if (isSafe && outagesOf(plan).length === 0) sentences.push(say('No service goes down.'));
+  if ((isSafe || onlyDeletes) && outagesOf(plan).length === 0) sentences.push(say('No service goes down.'));
   if (isSafe && !plan.unusedData?.length) sentences.push(say('No data stays behind on a node.'));
 
   return sentences.length > 0 ? [{ text: sentences.map(words).join(' ') }] : [];
