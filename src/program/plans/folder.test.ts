@@ -65,7 +65,9 @@ it('starts with a line for each stack, and has details only for those in trouble
   const { status, out } = await run(plan, at());
 
   expect(status).toBe(1);
-  expect(out).toMatch(/^Plan for 4 stacks: 1 would fail, and 1 more needs attention\n {2}On an invented.*\n( {2}\w+ .*\n){4}\n/);
+  expect(out).toMatch(
+    /^Plan for 4 stacks: 1 would fail, and 1 more needs attention\n {2}On an invented.*\n( {2}\w+ .*\n){4}\n/,
+  );
   expect(out.match(/(?<=^✗ \S*)\w+.stack\.yml:\d+/gm)?.map(path.dirname)).toEqual(['wiki', 'blog']);
   expect(out).toMatch(/blog_site.*\n +fix: .*edge/);
 });

@@ -244,7 +244,9 @@ describe('deployments that plan expects the engine to refuse', () => {
   it('plan warns that moving a port to another service may be refused, and that swapping ports always is', async () => {
     const cluster = await swarmWith(ports(['80:80'], ['81:80']));
     const moved = await plan(ports([], ['80:80']), cluster);
-    expect(planText(moved)).toMatch(/by chance\n\n.*\n.*port '80' is already in use.*\n.*first remove the port from shop_a/);
+    expect(planText(moved)).toMatch(
+      /by chance\n\n.*\n.*port '80' is already in use.*\n.*first remove the port from shop_a/,
+    );
     expect(headlineOf(await plan(ports(['81:80'], ['80:80']), cluster))).toBe('the deployment would be refused');
     expect(planSucceeds(await plan(ports(['82:80'], ['81:80']), cluster))).toBe(true);
   });

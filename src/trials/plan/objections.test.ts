@@ -113,6 +113,8 @@ it("each broken connection is one objection, and takes only its own host's findi
 
   const plan = withFlaws(await planStack(options), options.loaded, found, english, newErrors(found, options, cluster));
 
-  expect(objectionsTo(plan)).toMatchObject([{ level: 'harm', service: 'shop_api', place: { file: 'shop.yml', line: 1 } }]);
+  expect(objectionsTo(plan)).toMatchObject([
+    { level: 'harm', service: 'shop_api', place: { file: 'shop.yml', line: 1 } },
+  ]);
   expect(planText(plan)).toContain('stores2');
 });

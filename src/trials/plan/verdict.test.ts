@@ -100,8 +100,7 @@ describe('the verdict of a plan', () => {
     const found = await plan(stack, await swarmAfter(web()));
     for (const text of [planText(found), planMarkdown(found).split('<details>')[0]!]) {
       expect(text).toMatch(/^[^\n]*would work.*is down for about [2-9].*Not checked.*acme\/web:1.*tasks are replaced/s);
-      for (const value of [/memory: added 512M/, /period: added 1m\b/, /joins back/])
-        expect(text).toMatch(value);
+      for (const value of [/memory: added 512M/, /period: added 1m\b/, /joins back/]) expect(text).toMatch(value);
     }
     const services = Array.from({ length: 3_000 }, () => found.services![0]!);
     const long = planMarkdown({ ...found, services });

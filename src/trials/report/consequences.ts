@@ -1,8 +1,8 @@
 // Ranks what a change does, for a dialog that has room for only a few lines.
-import { isOldFault } from './report';
-import { shownText } from '../../formats/credentials';
+
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
+import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { defaultGate } from '../plan/objections';
 import type { Plan } from '../plan/plan';
@@ -11,6 +11,7 @@ import { briefOutages, quorumTexts, taskCountText } from './effects';
 import type { PlanReport } from './of-plan';
 import { specificDoubts, standingDoubts } from './open-questions';
 import type { Mood, Problem, Words } from './report';
+import { isOldFault } from './report';
 
 /** One kind of effect: its first case, and a note that counts the others. */
 export interface Consequence {
@@ -88,7 +89,11 @@ function othersText(first: Fact, rest: readonly Fact[], words: Words): string | 
 }
 
 /** Gives a good answer only if the change does no harm, and the copy has shown all of it. */
-function reassurance(plan: Plan, { problems, verdict }: Pick<PlanReport, 'problems' | 'verdict'>, words: Words): Fact[] {
+function reassurance(
+  plan: Plan,
+  { problems, verdict }: Pick<PlanReport, 'problems' | 'verdict'>,
+  words: Words,
+): Fact[] {
   const { isSafe } = verdict;
   const onlyDeletes = problems.length === 1 && problems[0]?.kind === 'deletion' && !isPartial(plan);
 

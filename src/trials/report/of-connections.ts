@@ -42,7 +42,8 @@ export function reportOfConnections(found: StackConnections, options: Connection
     message: english(cause),
     fix: fix && english(fix),
     code,
-    places: connections.length === 1 && fault?.kind === 'networks' ? [] : placesOf(serviceLines?.get(fault?.service ?? '')),
+    places:
+      connections.length === 1 && fault?.kind === 'networks' ? [] : placesOf(serviceLines?.get(fault?.service ?? '')),
     affects: connections.map(lineOf),
   });
   const having = (status: Entry['status']) => connections.filter((connection) => statusOf(connection) === status);

@@ -110,7 +110,15 @@ export function warningEntries(plan: Plan, words: Words): Entry[] {
   const texts = [
     ...sharedNameConnections(plan.compared?.connections ?? []).map(connectionLine),
     ...[...groupBy(unexplainedNames(plan), ({ from }) => from)].map(([from, lost]) =>
- say('{0} can no longer resolve these names: {1}.', from, shortList(lost.map(({ name }) => name), maxNames))),
+      say(
+        '{0} can no longer resolve these names: {1}.',
+        from,
+        shortList(
+          lost.map(({ name }) => name),
+          maxNames,
+        ),
+      ),
+    ),
   ];
 
   return [...remarks, ...flaws.map(flawEntry), ...entriesOf(texts.map(words))];

@@ -1,5 +1,5 @@
 // The one answer to "would it work?", for the first line, the page and the dialog.
-import { isOldFault } from './report';
+
 import { shortList } from '../../diagnosis/finding';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -9,6 +9,7 @@ import type { Plan } from '../plan/plan';
 import { brokenConnectionsOf, flawsOf, hasChanges, isPartial, isRefusedByChance, planFails } from '../plan/verdict';
 import { seconds } from './changes';
 import type { Mood, Problem, Verdict } from './report';
+import { isOldFault } from './report';
 
 export interface PlanVerdict extends Verdict {
   /** The worst that happens, as a sentence for the editor. */

@@ -241,7 +241,9 @@ it('the text after a change names the connections that it broke, also by removin
   expect(await textAfter(parted, 's_web')).toBe('After this change, 1 connection fails: s_web → db:5432.');
   expect(await textAfter(parted, 's_web')).toBe('After this change, 1 connection fails: s_web → db:5432.');
   expect(await textAfter(parted, 's_api')).toBe('');
-  expect(await textAfter({ web: parted.web, db: parted.db })).toBe('After this change, 1 connection fails: s_web → api:80.');
+  expect(await textAfter({ web: parted.web, db: parted.db })).toBe(
+    'After this change, 1 connection fails: s_web → api:80.',
+  );
   expect(await textAfter({ db: parted.db })).toBe('');
 });
 
