@@ -1,4 +1,5 @@
 // Lists the data that a task writes, including the data for which only its image declares a volume.
+
 import type { ContainerSpec, Mount } from '../../api';
 import type { VolumeSummary } from '../../client/engine-client';
 import type { DataPlace } from '../../diagnosis/data/mounts';
@@ -10,7 +11,7 @@ import {
   runsStandaloneDatabase,
 } from '../../diagnosis/data/servers';
 import { isAtOrBelow } from '../../formats/paths';
-import { describedImage } from '../checks/discovery/served-ports';
+import { imageFacts } from '../../simulation/daemon/images/facts';
 
 export interface StoredData {
   /** A mount without a source is an anonymous volume, which no other task ever gets. */
@@ -51,15 +52,15 @@ const folderSetting = /(?:\bPGDATA=|--(?:datadir|dbpath|dir)[= ])(\/[^\s"']+)/;
 export function unmountedDataFolder(container: ContainerSpec): string | undefined {
   if (!runsDatabaseServer(container)) return undefined;
 
-  const image = describedImage({ image: container.Image });
-  const declared = image?.volumes?.find((Target) => mayHoldDatabase({ Target }));
+  const { dataFolders, definition } = imageFacts(container.Image);
+  const declared = dataFolders?.value.find((Target) => mayHoldDatabase({ Target }));
   const chosen = folderSetting.exec([...(container.Env ?? []), commandLineOf(container)].join(' '))?.[1];
   // All kinds of Redis use /data, also those that the catalogue lacks.
   const folder = chosen ?? declared ?? (isAppendOnlyRedis(container) ? '/data' : undefined);
   if (folder === undefined) return undefined;
 
   // An image's own volume covers that part of a mount further up. The catalogue is sure of it for official images.
-  const ownVolume = !image?.name.includes('/') && declared && isAtOrBelow(folder, declared) ? declared : undefined;
+  const ownVolume = !definition?.name.includes('/') && declared && isAtOrBelow(folder, declared) ? declared : undefined;
   const isHeld = container.Mounts?.some((mount) => {
     const target = mount.Target?.replace(/\/$/, '') ?? '';
     if (ownVolume?.startsWith(`${target}/`)) return false;

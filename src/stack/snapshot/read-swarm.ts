@@ -5,6 +5,7 @@ import { withoutCredentials } from '../../formats/credentials';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../checks';
 import type { ManagerView } from '../checks/cluster/cluster-view';
+import { readManagerImages } from '../images/manager-images';
 import { fingerprint } from './fingerprint';
 
 /** A snapshot of a swarm, with everything needed to copy it. */
@@ -42,6 +43,7 @@ export async function readCluster(client: EngineClient): Promise<ClusterView & R
     time: String(SystemTime),
     volumes: volumes ?? [],
     manager,
+    images: await readManagerImages(client, services),
     ...(ranges?.length && size ? { addressPool: { ranges, size } } : {}),
   };
 }

@@ -1,10 +1,8 @@
-import { parseReference } from '../../formats/reference';
+import { isImageReference } from '../../formats/reference';
 import { closestSpelling } from '../../formats/spelling';
 import { describedNames } from '../../simulation/daemon/images/catalogue';
-import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
 import type { ImageDefinition } from '../../simulation/daemon/images/definition';
-import type { Manifest } from '../../simulation/daemon/images/registry';
-import { Registry } from '../../simulation/daemon/images/registry';
+import { imageFacts, isMissingImage } from '../../simulation/daemon/images/facts';
 import type { ComposeConfig } from '../../stack/compose/types';
 
 /**
@@ -12,40 +10,21 @@ import type { ComposeConfig } from '../../stack/compose/types';
  * expects.
  */
 export const assumedImages = (config: ComposeConfig, images?: string): string[] =>
-  imagesWith((manifest) => manifest?.definition.unknown ?? false, config, images);
+  undescribedNames(config).filter((name) => imageDefinitionOf(name, images)?.unknown);
 
 export const missingImages = (config: ComposeConfig, images?: string): string[] =>
-  imagesWith((manifest) => manifest === undefined, config, images);
+  undescribedNames(config).filter((name) => isMissingImage(name, images));
 
-function imagesWith(
-  fits: (manifest: Manifest | undefined) => boolean,
-  { services }: ComposeConfig,
-  images?: string,
-): string[] {
-  const registry = new Registry(images === undefined ? {} : { images: parseCatalogue(images) });
+function undescribedNames({ services }: ComposeConfig): string[] {
   const names = Object.values(services).flatMap(({ image, extras }) =>
     image && !extras?.['x-swarmscope'] ? [image] : [],
   );
-  return [...new Set(names)].filter((name) => {
-    try {
-      return fits(registry.known(parseReference(name)));
-    } catch {
-      return false;
-    }
-  });
+  return [...new Set(names)];
 }
 
-/** Returns the description of an image. `images` has extra entries for the catalogue, as YAML. */
-export function imageDefinitionOf(image: string, images?: string): ImageDefinition | undefined {
-  const registry = new Registry(images === undefined ? {} : { images: parseCatalogue(images) });
-  const [withoutDigest = ''] = image.split('@');
-  try {
-    return registry.known(parseReference(withoutDigest))?.definition;
-  } catch {
-    // Ignore the error here: the deployment reports the invalid image name.
-    return undefined;
-  }
-}
+/** Returns an image as the simulation runs it, or undefined if the deployment refuses its name. */
+export const imageDefinitionOf = (image: string, images?: string): ImageDefinition | undefined =>
+  isImageReference(image) && !isMissingImage(image, images) ? imageFacts(image, images).definition : undefined;
 
 /** Suggests popular images for likely typos: `ngnix` -> `nginx`. */
 export function suggestImages(names: readonly string[]): Readonly<Record<string, string>> {

@@ -68,9 +68,12 @@ export const distinctSpecs = (tasks: readonly Task[]): TaskSpec[] => [
 ];
 
 /** Returns the risky changes of a service, without those that one of its running tasks has already survived. */
-export function openRisks({ before, running, wanted }: Omit<ChangedService, 'name' | 'image'>): RiskyChange[] {
+export function openRisks(
+  { before, running, wanted }: Omit<ChangedService, 'name' | 'image'>,
+  images?: string,
+): RiskyChange[] {
   const specs = running.length > 0 ? distinctSpecs(running) : before ? [before.Spec.TaskTemplate] : [];
-  const [first = [], ...others] = specs.map((spec) => riskyChangesBetween(spec, wanted.TaskTemplate));
+  const [first = [], ...others] = specs.map((spec) => riskyChangesBetween(spec, wanted.TaskTemplate, images));
   return first.filter((risk) => others.every((risks) => risks.some((other) => sameSpec(other, risk))));
 }
 

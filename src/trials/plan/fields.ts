@@ -1,6 +1,8 @@
 // Classifies each field of a service spec by whether a plan can predict its effect. A field without an entry is a
 // compile error.
+
 import type { ContainerSpec, Limit, ResourceRequirements, ServiceSpec, TaskSpec } from '../../api';
+import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
 import { formatFileSize } from '../../stack/compare/format-value';
 import type { Change, RiskyChange } from './risky-changes';
@@ -33,7 +35,7 @@ interface Part {
 
 interface Risk<T> {
   /** Lists the ways in which a change can break a program that relies on the old value. */
-  readonly changes: Change<T>;
+  readonly changes: (...compared: [...Parameters<Change<T>>, images?: string]) => RiskyChange[];
 }
 
 interface Dependency<T> extends Partial<Risk<T>> {
@@ -82,16 +84,18 @@ const sorted = (options: object | undefined) => Object.entries(options ?? {}).so
 export const universalPath =
   /^\/(|dev(\/(null|zero|u?random|shm))?|proc(\/(cpuinfo|meminfo|stat))?|sys(\/fs\/cgroup)?|tmp|usr|etc(\/(localtime|hostname|hosts|passwd|group|resolv\.conf|os-release|machine-id|ssl\/certs))?|var(\/(log|tmp|lib\/docker(\/(containers|volumes))?))?|(var\/)?run(\/docker\.sock)?)\/?$/;
 
-/** Matches databases that can refuse the files of another major version, and captures the image and that version. */
-const versionedDatabase =
-  /(?:^|\/)(postgres(?:ql)?|postgis|mysql|mongo(?:db)?|elasticsearch|opensearch|rabbitmq):(\d+)/;
+/** Returns the format of a database's files, such as `postgres 16`. */
+function dataFormatOf(image: string, images: string | undefined): string | undefined {
+  const { family, dataVersion } = imageFacts(image, images);
+  return family && dataVersion && `${family.value} ${dataVersion.value}`;
+}
 
 const containerFields: Table<ContainerSpec> = {
   // Only a database's new major version is listed as a risk. Most deployments change the image, so one general caveat
   // covers the rest.
   Image: {
-    changes(old, now = '', { Mounts = [] }) {
-      const [was, is] = [old, now].map((image) => versionedDatabase.exec(image)?.slice(1).join(' '));
+    changes(old, now = '', { Mounts = [] }, _before, images) {
+      const [was, is] = [old, now].map((image) => dataFormatOf(image, images));
       const hasData = Mounts.some(({ Type, Source, ReadOnly }) => Type !== 'tmpfs' && Source && !ReadOnly);
       return was && is && was !== is && hasData ? [{ with: `the data of ${was}` }] : [];
     },
@@ -244,11 +248,14 @@ export function isRaised({ limit: old, text }: Setting, now: Setting): boolean {
 export function riskyChangesBetween(
   { ContainerSpec: old = {} }: TaskSpec,
   { ContainerSpec: now = {} }: TaskSpec,
+  images?: string,
 ): RiskyChange[] {
   return (Object.keys(containerFields) as (keyof ContainerSpec)[]).flatMap((field) => {
     const entry = containerFields[field] as string | Partial<Risk<unknown>>;
     // If `DNSConfig` or `Healthcheck` is absent, the task uses defaults, and a new value replaces those defaults.
     const value = old[field] ?? (field === 'DNSConfig' || field === 'Healthcheck' ? {} : undefined);
-    return (typeof entry !== 'string' && value && entry.changes?.(value, now[field] ?? undefined, now, old)) || [];
+    return (
+      (typeof entry !== 'string' && value && entry.changes?.(value, now[field] ?? undefined, now, old, images)) || []
+    );
   });
 }

@@ -1,8 +1,9 @@
 // Finds trial failures that rest only on the simulation's guesses, so that the plan can retry without them.
+
 import type { ContainerSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
 import { shortName } from '../../stack/convert/namespace';
 import { imageDefinitionOf } from '../fitting/assumed-images';
@@ -69,10 +70,12 @@ function guessForInvention(
   }
 
   // The user's own description of an image is no invention of ours.
+  const { programs } = imageFacts(image, context.images);
   const isDescribed =
     context.loaded?.config.services[shortName(context.stack ?? '', name)]?.extras?.['x-swarmscope'] !== undefined ||
-    !sameSpec(task.image?.tools, imageDefinitionOf(image)?.tools);
-  const program = unlistedProgram(task, inventions, isDescribed);
+    programs?.source.kind === 'description';
+  const isListedTag = isDescribed || programs?.value.isComplete !== false;
+  const program = unlistedProgram(task, inventions, isDescribed) ?? (isListedTag ? undefined : lackedProgram(end));
   if (!program) return undefined;
 
   const doubt = say(
@@ -82,6 +85,14 @@ function guessForInvention(
     image,
   );
   return { service: name, kind, doubt: specificDoubt('missing-program', name, doubt) };
+}
+
+/** Captures the program that a shell or the engine didn't find. A whole command line in quotes is no program. */
+const notFound = /(?:exec: "([^\s"]+)": executable file not found|([^\s:"]+): (?:command )?not found$)/;
+
+function lackedProgram({ output }: End): string | undefined {
+  const [, executed, called] = notFound.exec(output) ?? [];
+  return executed ?? called;
 }
 
 /** Handles a failure that rests on a gap of the simulation, or on the world outside the swarm. */

@@ -43,7 +43,7 @@ export interface ImageFacts {
   readonly version?: Fact<string>;
   /** The major version of a server that can refuse the files of another one. */
   readonly dataVersion?: Fact<string>;
-  /** The TCP ports. The list is never empty. */
+  /** The TCP ports, the main one first. The list is never empty. */
   readonly ports?: Fact<readonly number[]>;
   readonly dataFolders?: Fact<readonly string[]>;
   /** The files and folders from which the server reads its settings. */
@@ -114,6 +114,13 @@ function firstFact<T>(witnesses: readonly Witness[], instruction: string, read: 
 function tcpPortsOf({ exposedPorts = [] }: Witness['says']): number[] | undefined {
   const ports = tcpPortsIn(exposedPorts);
   return ports.length > 0 ? ports : undefined;
+}
+
+/** An image's configuration has its ports in no order, so the catalogue's main port moves to the front. */
+function portsOf(witnesses: readonly Witness[], { behaviour }: ImageDefinition): Fact<number[]> | undefined {
+  const fact = firstFact(witnesses, 'EXPOSE', tcpPortsOf);
+  const main = behaviour.listens?.[0];
+  return fact && { ...fact, value: fact.value.toSorted((a, b) => Number(b === main) - Number(a === main)) };
 }
 
 function healthCheckOf(witnesses: readonly Witness[]): Fact<HealthConfig> | undefined {
@@ -188,7 +195,7 @@ function readFacts(definition: ImageDefinition, tag: string): ImageFacts {
 
   return {
     ...(software && familyFacts(software, witnesses)),
-    ports: firstFact(witnesses, 'EXPOSE', tcpPortsOf),
+    ports: portsOf(witnesses, definition),
     dataFolders: firstFact(witnesses, 'VOLUME', ({ volumes }) => volumes),
     user: firstFact(witnesses, 'USER', ({ user }, { isWhole }) => user ?? (isWhole ? 'root' : undefined)),
     healthCheck: healthCheckOf(witnesses),

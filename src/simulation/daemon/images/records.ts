@@ -21,7 +21,6 @@ export interface DockerfileFacts {
 }
 
 export interface ImageRecord {
-  /** The image's name. Without a tag, it stands for every tag. */
   readonly name: string;
   readonly source: 'manager' | 'registry' | 'dockerfile';
   readonly digest?: string;
@@ -72,8 +71,9 @@ function isAbout(record: ImageRecord, { tag, digest }: Reference): boolean {
   const ownDigest = record.digest ?? own.digest;
   if (digest !== undefined && ownDigest !== undefined) return digest === ownDigest;
 
-  const isForEveryTag = record.source === 'dockerfile' && record.name === own.repository;
-  return isForEveryTag || (tag !== undefined && tag === own.tag);
+  // A manager's image without a digest was built there, so it isn't the one that a registry's digest names.
+  if (digest !== undefined && record.source === 'manager') return false;
+  return tag !== undefined && tag === own.tag;
 }
 
 /** Returns what the records of an image's repository say about that image, the strongest first. */

@@ -1,6 +1,7 @@
 import type { Config, NetworkResource, Node, Secret, Service, Task } from '../../../api';
 import type { VolumeSummary } from '../../../client/engine-client';
 import type { ManagerFacts } from './manager-facts';
+import type { ImageRecord } from '../../../simulation/daemon/images/records';
 
 /** Data that the API shows only for the queried manager, and not for other nodes. */
 export interface ManagerView {
@@ -31,6 +32,8 @@ export interface ClusterView {
   readonly manager?: ManagerView;
   /** Only a trial reads these facts. */
   readonly onManager?: ManagerFacts | undefined;
+  /** The configurations of the queried manager's images. */
+  readonly images?: readonly ImageRecord[] | undefined;
   /** The address ranges from which new overlay networks get their subnets, and the size of each subnet. */
   readonly addressPool?: { readonly ranges: readonly string[]; readonly size: number };
   /** Fingerprints of the configs' contents by config name, for snapshots that omit the contents. */

@@ -4,6 +4,7 @@ import { allArchitectures, architectureOf, kernelName } from '../../../api';
 import { parseApiJson } from '../../../api/exact-integers';
 import { parseStackPorts } from '../../../formats/ports';
 import { parseCpus, parseSize } from '../../../formats/size';
+import { readImageRecord } from '../../../simulation/daemon/images/records';
 import { Unreadable, ValueReader } from '../../yaml/reader';
 import { SourceDocument } from '../../yaml/source';
 import type { YamlValue } from '../../yaml/values';
@@ -90,12 +91,14 @@ function readSnapshotParts(root: ValueReader): ClusterView {
     port: entry.at('port').whole(1, 65_535),
     protocol: entry.at('protocol').text(),
   });
+  const image = (entry: ValueReader) => readImageRecord(entry.value) ?? entry.fail('must be the facts of an image');
   const range = (entry: ValueReader) =>
     isValidCIDR(entry.text()) ? entry.text() : entry.fail('must be a range such as 10.0.0.0/8');
   return {
     tasks: itemsOf(tasks).map((task) => (task.at('Spec').isMap ? fromApi('tasks', task) : task.fail('must be a task'))),
     ...(time.isPresent ? { time: time.text() } : { lacksHistory: true }),
     volumes: itemsOf(root.at('volumes')).map((volume) => fromApi('volumes', volume)),
+    ...(root.at('images').isPresent && { images: itemsOf(root.at('images')).map(image) }),
     ...(manager.isPresent && {
       manager: {
         nodeID: manager.at('nodeID').text(),

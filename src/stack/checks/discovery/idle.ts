@@ -1,16 +1,10 @@
+import { hasTrait, imageFacts } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { NetworkName } from './names';
 import type { Reference } from './references';
-
-/**
- * Matches database images whose idle connections carry no traffic for hours. Redis and MongoDB send keep-alives within
- * minutes.
- */
-const silentImages =
-  /(?:^|\/)(?:postgres(?:ql)?|postgis|timescaledb|pgvector|mysql(?:-server)?|mariadb|percona)(?:[:@]|$)/;
 
 const keepsAlive = ({ sysctls, command, environment }: ComposeService): boolean =>
   /keepalive/i.test(JSON.stringify([sysctls, command, environment]));
@@ -25,7 +19,8 @@ export function checkIdle(
 ): void {
   const { services } = view.config;
   const server = services[target.service]!;
-  if (!silentImages.test(server.image ?? '') || name === target.service || reference.in.place === 'healthcheck') return;
+  const isSilent = hasTrait(imageFacts(server.image), 'silent-when-idle');
+  if (!isSilent || name === target.service || reference.in.place === 'healthcheck') return;
   const isDirect =
     /^tasks\./i.test(reference.host) ||
     target.kind === 'hostname' ||

@@ -1,3 +1,5 @@
+import { imageFacts } from '../../../simulation/daemon/images/facts';
+import type { Software } from '../../../simulation/daemon/images/software';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
@@ -6,17 +8,16 @@ import type { StackView } from '../stack-view';
 import type { Reference } from './references';
 import { usualPorts } from './served-ports';
 
-/** Pairs of patterns for each kind of server: its variable names and its images. */
-const serverKinds: readonly (readonly [RegExp, RegExp])[] = [
-  [/redis/i, /(^|\/)(redis|valkey)(:|$)/],
-  [/postgres|(^|_)pg/i, /(^|\/)(postgres|postgresql|postgis)(:|$)/],
-  [/mysql|mariadb/i, /(^|\/)(mysql|mariadb|percona)(:|$)/],
-  [/mongo/i, /(^|\/)(mongo|mongodb)(:|$)/],
-  [/rabbit|amqp/i, /(^|\/)rabbitmq(:|$)/],
-  [/elastic/i, /(^|\/)(elasticsearch|opensearch)(:|$)/],
-  [/memcache/i, /(^|\/)memcached(:|$)/],
-  [/(^|_)(db|database)(_|$)/i, /(^|\/)(postgres|postgresql|postgis|mysql|mariadb|percona|mongo)(:|$)/],
-];
+const anyDatabaseVariable = /(^|_)(db|database)(_|$)/i;
+
+/** Returns true if a variable's name, such as `PGHOST` or `DB_HOST`, stands for a kind of server. */
+function namesServer(variable: string, { role, variableWords = [] }: Software): boolean {
+  if (role === 'database' && anyDatabaseVariable.test(variable)) return true;
+
+  // A short word must start a part of the name, or `pg` would match `JPG_HOST`.
+  const name = `_${variable.toLowerCase()}`;
+  return variableWords.some((word) => name.includes(word.length < 4 ? `_${word}` : word));
+}
 
 /**
  * Warns if `localhost` clearly means another service: the stack's only server of the kind that the port or variable
@@ -33,10 +34,9 @@ export function checkOwnHost(
   const service = view.config.services[name]!;
   if (text.place !== 'environment' && text.place !== 'command') return;
   const isMeant = (other: ComposeService) => {
-    const ofKind = serverKinds.filter(([, image]) => image.test(other.image ?? ''));
-    return port === undefined
-      ? ofKind.some(([key]) => key.test(text.key))
-      : ofKind.length > 0 && usualPorts(other)?.includes(port);
+    const { software } = imageFacts(other.image);
+    if (!software.variableWords) return false;
+    return port === undefined ? namesServer(text.key, software) : usualPorts(other)?.includes(port);
   };
   const meant = view.services.filter(([key, other]) => key !== name && isMeant(other));
   const [target] = meant;

@@ -1,19 +1,7 @@
 import { parseStackPorts } from '../../../formats/ports';
-import { parseReference } from '../../../formats/reference';
-import { Catalogue } from '../../../simulation/daemon/images/catalogue';
 import type { ImageDefinition } from '../../../simulation/daemon/images/definition';
+import { imageFacts } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
-
-const catalogue = new Catalogue();
-const images = new Map<string, ImageDefinition | undefined>();
-
-/** Caches image lookups, because several rules look up each service and the catalogue rebuilds its result each time. */
-function findImage(repository: string, tag?: string): ImageDefinition | undefined {
-  const key = `${repository}:${tag}`;
-  if (images.size > 500) images.clear();
-  if (!images.has(key)) images.set(key, catalogue.find(repository, tag));
-  return images.get(key);
-}
 
 /** The answer to whether a service listens on a port, judging by its stack file. */
 export type Served =
@@ -46,13 +34,10 @@ export function usualPorts(service: ComposeService): readonly number[] | undefin
   return otherPorts && !hasOwnPorts(service) ? [...(behaviour?.listens ?? []), ...otherPorts] : undefined;
 }
 
-export function describedImage({ image = '' }: ComposeService): ImageDefinition | undefined {
-  try {
-    const { repository, tag } = parseReference(image);
-    return findImage(repository, tag);
-  } catch {
-    return undefined;
-  }
+/** Returns a service's image, unless it is only assumed. */
+export function describedImage({ image }: ComposeService): ImageDefinition | undefined {
+  const { definition } = imageFacts(image);
+  return definition?.unknown || definition?.anyTool ? undefined : definition;
 }
 
 /** Matches configuration files, but not data, certificates or scripts, which don't set ports. */

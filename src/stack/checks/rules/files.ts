@@ -1,5 +1,6 @@
 import { parseEnvFile } from '../../../formats/env-file';
 import { decodeUtf8File } from '../../../formats/text';
+import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
 import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
 import type { LoadedStack } from '../../compose/load';
 import { toAbsolutePath } from '../../compose/paths';
@@ -48,7 +49,8 @@ export function mountedSettings(service: ComposeService): string[] {
         return `${file}/`.startsWith(`${folder}/`) ? source + file.slice(folder.length) : [];
       }),
     );
-  if (!/nginx|openresty|haproxy|caddy|httpd/.test(image)) return [];
+  const { role } = likelySoftware(imageFacts(image));
+  if (role !== 'proxy' && role !== 'web-server') return [];
   return binds.flatMap(({ source = '' }) => (/\.(?:conf|cfg)$|Caddyfile$/.test(source) ? source : []));
 }
 

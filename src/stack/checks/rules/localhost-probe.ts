@@ -1,6 +1,6 @@
 import type { Profile } from '../../../api';
 import { wgetOfLocalhost } from '../../../diagnosis/localhost';
-import { parseReference } from '../../../formats/reference';
+import { hasTrait, imageFacts } from '../../../simulation/daemon/images/facts';
 import { isOlderVersion } from '../../../simulation/daemon/images/releases';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
@@ -13,9 +13,6 @@ import type { FileContents } from './files';
 import { settingFiles } from './proxy-paths';
 import { commandAndEnvText } from './watchers';
 
-/** Servers that listen on IPv6 too, unless their settings name an address. */
-const dualStack =
-  /(?:^|\/)(?:adminer|caddy|grafana|httpd|influxdb|nats|nginx|nginx-unprivileged|registry|traefik)(?:[:@]|$)/;
 /**
  * Matches a server setting or a health check that implies IPv4 only. Caddy's admin port 2019 is open on 127.0.0.1 only.
  */
@@ -58,7 +55,8 @@ const isAlpine = (service: ComposeService): boolean =>
 
 /** Returns true if the image's server listens on IPv6. The nginx image enables IPv6 only for its default site. */
 function hasIPv6({ image = '', configs = [], volumes = [] }: ComposeService): boolean {
-  return dualStack.test(image) && ![...configs, ...volumes].some(({ target }) => target?.startsWith('/etc/nginx'));
+  const isDualStack = hasTrait(imageFacts(image), 'ipv6');
+  return isDualStack && ![...configs, ...volumes].some(({ target }) => target?.startsWith('/etc/nginx'));
 }
 
 /**
@@ -68,6 +66,7 @@ function hasIPv6({ image = '', configs = [], volumes = [] }: ComposeService): bo
 function isStock(service: ComposeService): boolean {
   const { image = '', entrypoint, command: [program = 'nginx'] = [], user, read_only } = service;
   if (!describedImage(service) || entrypoint) return false;
-  if (!image.includes('nginx')) return true;
-  return program === 'nginx' && !user && !read_only && !isOlderVersion(parseReference(image).tag ?? '', '1.18');
+  const { family, version } = imageFacts(image);
+  if (family?.value !== 'nginx') return true;
+  return program === 'nginx' && !user && !read_only && !isOlderVersion(version?.value ?? '', '1.18');
 }

@@ -1,4 +1,5 @@
 import { decodeUtf8File } from '../../../formats/text';
+import { hasTrait, imageFacts } from '../../../simulation/daemon/images/facts';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import { unsetText } from '../../compose/interpolate';
 import { toAbsolutePath } from '../../compose/paths';
@@ -12,14 +13,12 @@ import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { commandAndEnvText } from './watchers';
 
-/** Matches RabbitMQ images except Bitnami's, whose node name is always `rabbit@localhost`. */
-const rabbit = /(?<!bitnami\w*)(?:^|\/)rabbitmq(?:[:@]|$)/;
-
 /** Reports RabbitMQ without a fixed hostname: it names its data folder after the host, which differs for each task. */
 export function checkRabbitHostnames(view: StackView, report: Report, contents: FileContents): void {
   for (const [name, service] of view.services) {
     const { image = '', hostname, volumes = [] } = service;
-    if (!rabbit.test(image) || (hostname && !/\.Task\.(?:ID|Name)\b/.test(hostname))) continue;
+    if (!hasTrait(imageFacts(image), 'named-after-host') || (hostname && !/\.Task\.(?:ID|Name)\b/.test(hostname)))
+      continue;
     const keepsData = volumes.some(
       ({ source, target = '' }) => source && /^\/var\/lib\/rabbitmq(?:\/mnesia)?\/?$/.test(target),
     );

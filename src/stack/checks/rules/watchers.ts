@@ -1,3 +1,4 @@
+import { hasTrait, imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
 import type { SourceDocument } from '../../yaml/source';
 import type { Path } from '../../yaml/values';
@@ -8,10 +9,6 @@ import { entryBefore, itemBefore, replacementEdits } from '../edits';
 import type { Report } from '../report';
 import { fix } from '../report';
 import type { StackView } from '../stack-view';
-
-/** Matches programs that list the swarm's services, which a worker's engine refuses to do. */
-const watchers =
-  /(^|\/)(docker-flow-swarm-listener|swarm-cronjob|shepherd|swarmpit|visualizer|caddy-docker-proxy|swarm-launcher)$/;
 
 const socket = '/var/run/docker.sock';
 /** Matches settings that point a program at a remote engine. */
@@ -47,12 +44,12 @@ export function checkWatchers(view: StackView, report: Report, cluster: ClusterV
 }
 
 const watchesSwarm = (service: ComposeService): boolean =>
-  watchers.test((service.image ?? '').replace(/(:[^/]*)?(@.*)?$/, '')) || followsSwarm(service);
+  hasTrait(imageFacts(service.image), 'lists-services') || followsSwarm(service);
 
 /** Returns true for a Traefik that takes its routes from the labels of swarm services. */
 export function followsSwarm(service: Settings & Pick<ComposeService, 'image'>): boolean {
   return (
-    /traefik/.test(service.image ?? '') &&
+    likelySoftware(imageFacts(service.image)).family === 'traefik' &&
     /(?:-|traefik_)providers[._]swarm(?![a-z]|=false)|providers[._]docker[._]swarmmode(?!=false)|docker\.swarmmode(?!=false)/i.test(
       commandAndEnvText(service),
     )
