@@ -1,7 +1,7 @@
 // Reads what the images on a swarm's manager say about themselves.
 import type { ImageSummary, Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { withTimeout } from '../../diagnosis/requests';
+import { forEachConcurrently, withTimeout } from '../../diagnosis/requests';
 import { withoutCredentials } from '../../formats/credentials';
 import { familiarName, isImageReference, parseReference } from '../../formats/reference';
 import {
@@ -12,7 +12,7 @@ import {
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 
 /** A build server has thousands of images. `milliseconds` is for all requests together. */
-export const managerImageLimits = { images: 200, milliseconds: 5_000, concurrency: 8 };
+export const managerImageLimits = { images: 200, milliseconds: 5_000 };
 
 interface ManagerImage {
   readonly id: string;
@@ -84,14 +84,9 @@ export async function readManagerImages(
       .sort((a, b) => a.rank - b.rank)
       .slice(0, managerImageLimits.images);
 
-    const waiting = wanted.values();
-    const work = async () => {
-      for (const image of waiting) {
-        if (stop.aborted) return;
-        configs.set(image, (await images.inspect(image.id).catch(() => undefined))?.Config);
-      }
-    };
-    await Promise.all(Array.from({ length: managerImageLimits.concurrency }, work));
+    await forEachConcurrently(wanted, async (image) => {
+      if (!stop.aborted) configs.set(image, (await images.inspect(image.id).catch(() => undefined))?.Config);
+    });
   }
 
   await withTimeout(managerImageLimits.milliseconds, readAll, signal).catch(() => signal?.throwIfAborted());

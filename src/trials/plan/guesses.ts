@@ -43,7 +43,30 @@ export function guessFor(
   evidence: Evidence,
 ): Guess | undefined {
   if (end.isProven) return undefined;
-  return guessForGap(service, end, context, evidence) ?? guessForInvention(service, end, context);
+  return (
+    guessForGap(service, end, context, evidence) ??
+    guessForInvention(service, end, context) ??
+    guessForDockerfile(service, end, context)
+  );
+}
+
+/** Handles a failure that may rest on a file which only the real build of a Dockerfile makes. */
+function guessForDockerfile({ name, image }: FailedService, end: End, { images }: ChangeContext): Guess | undefined {
+  const isUnhealthy = end.reason === 'unhealthy';
+  const { definition } = imageFacts(image, images);
+  const isOfFile = isUnhealthy ? !/connection refused/i.test(end.output) : missingFileIn(end.output) !== undefined;
+  if (!definition?.parent || definition.unknown || !isOfFile || end.reason === 'engine-error') return undefined;
+
+  const doubt = say(
+    'Swarmscope doesn’t know whether {0} works. It fails in the simulation, which reads the Dockerfile of {1} and doesn’t run its steps.',
+    name,
+    image,
+  );
+  return {
+    service: name,
+    kind: isUnhealthy ? 'healthy' : 'runs',
+    doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', name, doubt),
+  };
 }
 
 /** Handles a failure that rests on a stand-in file, an example value, an assumed folder or our list of programs. */

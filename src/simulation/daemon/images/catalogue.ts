@@ -1,9 +1,10 @@
+import { imageOfDockerfile } from './dockerfile-image';
 import type { Reference } from '../../../formats/reference';
 import { parseReference } from '../../../formats/reference';
 import { withGuest } from '../installed-guests';
 import { assumedImage, defaultImage, namesDebian, ubuntuIn } from './assumed-image';
 import demos from './catalogue/demos.json';
-import { catalogueEntries } from './catalogue/entries';
+import { catalogueEntries, plainName } from './catalogue/entries';
 import { adaptedToTag, listsToolsOf, resolveTag, tagHasWord, withBuildTools, withRuntime } from './catalogue/tags';
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
@@ -17,9 +18,6 @@ import { extendedSoftware, listedSoftware } from './software';
 import { releaseFiles } from './system-files';
 
 const read = new Map<string, Description>();
-
-/** LinuxServer's images are the same on several registries, so the host is stripped. */
-const plainName = (name: string): string => name.replace(/^(?:lscr|ghcr)\.io\/(?=linuxserver\/)/, '');
 
 function builtIn(name: string): Description | undefined {
   const entry = catalogueEntries.get(plainName(name));
@@ -71,6 +69,9 @@ function withVersion(image: ImageDefinition, tag: string): ImageDefinition {
   };
   return { ...image, ...(env && { env }), ...(image.outputs && { outputs: allSaid(image.outputs) }), behaviour };
 }
+
+/** A tag that doesn't show its server's version must not make the server refuse any data. */
+const withoutDataVersion = ({ env = [] }: ImageDefinition) => env.filter((pair) => !pair.startsWith('PG_MAJOR='));
 
 const variantsOf = ({ variants }: Description, tag: string): readonly Description[] =>
   Object.entries(variants).flatMap(([word, variant]) =>
@@ -152,7 +153,7 @@ const maxUsualImages = 500;
 export class Catalogue {
   readonly #added = new Map<string, Description | ImageDefinition>();
   /** The entries being resolved. An entry that is `like` itself starts from the built-in one. */
-  readonly #resolving = new Set<Description | ImageDefinition>();
+  readonly #resolving = new Set<Description | ImageDefinition | ImageRecord>();
   /** The records by repository. */
   readonly #records = new Map<string, ImageRecord[]>();
 
@@ -185,11 +186,11 @@ export class Catalogue {
   /** Returns the described image of a name, or undefined if it is unknown. */
   find(repository: string, tag = 'latest'): ImageDefinition | undefined {
     const added = this.#added.get(`${repository}:${tag}`) ?? this.#added.get(repository);
-    if (!added || this.#resolving.has(added)) return this.#builtIn(repository, tag);
+    if (!added || this.#resolving.has(added)) return this.#undescribed(repository, tag);
     if (!('fields' in added)) return added;
     this.#resolving.add(added);
     try {
-      return { ...this.describe(added, repository, tag, this.#builtIn(repository, tag)), described: added.fields };
+      return { ...this.describe(added, repository, tag, this.#undescribed(repository, tag)), described: added.fields };
     } finally {
       this.#resolving.delete(added);
     }
@@ -239,6 +240,21 @@ export class Catalogue {
     };
   }
 
+  /** Returns the image that a Dockerfile builds under a name, or else the built-in one. */
+  #undescribed(repository: string, tag: string): ImageDefinition | undefined {
+    const record = this.#records.get(repository)?.find(({ name, dockerfile }) => dockerfile && parseReference(name).tag === tag);
+    if (!record?.dockerfile || this.#resolving.has(record)) return this.#builtIn(repository, tag);
+
+    this.#resolving.add(record);
+    try {
+      const base = record.dockerfile.base === undefined ? undefined : parseReference(record.dockerfile.base);
+      const parent = base && this.get(base.repository, base.tag);
+      return imageOfDockerfile(repository, record.config, record.dockerfile, parent);
+    } finally {
+      this.#resolving.delete(record);
+    }
+  }
+
   #builtIn(repository: string, tag: string): ImageDefinition | undefined {
     // An added entry may replace the parent of a built-in image.
     const cache = this.#added.size === 0 ? usualImages : undefined;
@@ -270,10 +286,12 @@ export class Catalogue {
         ? described
         : withRuntime(withVersion(described, tag), described, tag);
     const release = releaseFiles(image, tag);
+    const software = image.software && listedSoftware(description.name, given);
     const whole: ImageDefinition = {
       ...image,
       ...(release && { files: { ...release, ...image.files } }),
-      ...(image.software && { software: listedSoftware(description.name, given) }),
+      ...(software && { software }),
+      ...(description.like && software?.version === undefined && { env: withoutDataVersion(image) }),
       hasOtherTools: !listsToolsOf(image, tag),
     };
     const own = withOwnSettings(whole, tag, extended);

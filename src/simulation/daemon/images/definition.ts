@@ -192,6 +192,8 @@ export interface ImageDefinition {
   readonly described?: Partial<ImageDefinition>;
   /** What the manager, a registry and a Dockerfile say about the image, the strongest first. */
   readonly records?: readonly MatchedRecord[];
+  /** For an image that is read from its Dockerfile, the image in its FROM, if that is known. */
+  readonly parent?: ImageDefinition;
   readonly required?: readonly Requirement[];
   /** The variables with passwords that the image reads only while it creates its data. `NAME_FILE` counts too. */
   readonly firstStartPasswords?: readonly string[];

@@ -88,15 +88,16 @@ function ownSourceOf({ steps, records = [] }: ImageDefinition): FactSource {
 }
 
 function witnessesOf(definition: ImageDefinition): Witness[] {
-  const { described = {}, records = [], behaviour, unknown } = definition;
+  const { described = {}, records = [], behaviour, unknown, parent } = definition;
   // A catalogue entry may know better where its server listens than its EXPOSE does.
   const listens = unknown || definition.steps ? undefined : behaviour.listens?.map(String);
   const own = { ...definition, ...(listens && { exposedPorts: listens }) };
+  const known = parent ?? (unknown ? undefined : own);
 
   return [
     { says: described, sourceOf: () => ({ kind: 'description' }) },
     ...records.filter(({ isHint }) => !isHint).map(witnessOfRecord),
-    ...(unknown ? [] : [{ says: own, sourceOf: () => ownSourceOf(definition) }]),
+    ...(known ? [{ says: known, sourceOf: () => ownSourceOf(definition) }] : []),
     ...records.filter(({ isHint }) => isHint).map(witnessOfRecord),
   ];
 }
@@ -149,7 +150,7 @@ function softwareOf(
   const listed = listedSoftware(name, tag);
   if (listed) return { value: listed, source: { kind: 'catalogue' } };
 
-  // A catalogue entry without `software` is none of the known servers, even if it starts one of their programs.
+  // The catalogue says which of its own images are servers, so only other images are judged by their commands.
   const named = softwareByName(name, tag);
   const started = records.length > 0 || definition.steps ? firstFact(witnesses, 'CMD', startedSoftware) : undefined;
   if (started && started.value.family !== named?.family) return started;
@@ -181,9 +182,20 @@ function familyFacts(known: Fact<Software>, witnesses: readonly Witness[]): Part
   };
 }
 
+/** Returns the programs of an image's base, and those that its Dockerfile may add. */
+function builtProgramsOf(definition: ImageDefinition): Fact<Programs> | undefined {
+  const { parent, records = [] } = definition;
+  const dockerfile = records.find((record) => record.dockerfile && !record.isHint)?.dockerfile;
+  const inherited = parent && programsOf(parent)?.value;
+  if (!dockerfile || !inherited || dockerfile.alsoAdds === 'anything') return undefined;
+
+  const names = new Set([...inherited.names, ...dockerfile.added]);
+  return { value: { names, isComplete: inherited.isComplete && !dockerfile.alsoAdds }, source: ownSourceOf(definition) };
+}
+
 function programsOf(definition: ImageDefinition): Fact<Programs> | undefined {
   const { described, anyTool, hasOtherTools } = definition;
-  if (anyTool) return undefined;
+  if (anyTool) return builtProgramsOf(definition);
 
   const source: FactSource = described?.tools ? { kind: 'description' } : ownSourceOf(definition);
   return { value: { names: imageContents(definition).tools, isComplete: !hasOtherTools }, source };

@@ -68,7 +68,7 @@ export function asBase(image: ImageDefinition, name = ''): ImageDefinition {
     renews: ______,
     ...inherited
   } = image;
-  const { described: _described, records: _records, ...rest } = inherited;
+  const { described: _described, records: _records, parent: _parent, ...rest } = inherited;
   const runsCommand = entrypoint.length === 0 || image.entrypointRunsArguments;
   // Don't record a program that exits at once as a server: it is a shell or interpreter, which exits only when it has
   // no terminal and nothing to run.

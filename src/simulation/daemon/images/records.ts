@@ -1,4 +1,5 @@
 // What an image says about itself: its configuration, from an engine, a registry or its Dockerfile.
+import { isAtOrBelow } from '../../../formats/paths';
 import { isRecord } from '../../../formats/collections';
 import type { Reference } from '../../../formats/reference';
 import { isImageReference, parseReference } from '../../../formats/reference';
@@ -12,12 +13,19 @@ export interface DockerfileFacts {
   readonly lines: Readonly<Record<string, number>>;
   /** The image on which the last stage is based. It is absent if it rests on a variable without a value. */
   readonly base?: string;
-  /** The copied settings by their paths in the image. A file that couldn't be read has the text `assumedText`. */
+  /**
+   * The copied files by their paths in the image, if the base is a known server. Only settings have their text. A
+   * certificate or key is `assumedText`, and any other file is empty.
+   */
   readonly files: Readonly<Record<string, string>>;
+  /** The base's paths that a step removes. A path that ends in `*` stands for all that start so. */
+  readonly removed: readonly string[];
+  /** True if a step writes the server's settings in a way that can't be read without running it. */
+  readonly hasUnreadSettings: boolean;
   /** The words of the steps that may have added a program of that name. */
   readonly added: readonly string[];
-  /** True if a step may have added programs that it doesn't name. */
-  readonly addsUnnamed: boolean;
+  /** `packages` bring programs with other names than their own, and a script or an archive may bring `anything`. */
+  readonly alsoAdds?: 'packages' | 'anything' | undefined;
 }
 
 export interface ImageRecord {
@@ -36,7 +44,8 @@ export interface MatchedRecord extends ImageRecord {
 
 const sources = ['manager', 'registry', 'dockerfile'] as const;
 
-function readDockerfileFacts({ path, lines, base, files, added, addsUnnamed }: Record<string, unknown>) {
+function readDockerfileFacts(stored: Readonly<Record<string, unknown>>) {
+  const { path, lines, base, files, removed, hasUnreadSettings, added, alsoAdds } = stored;
   const entriesOf = (value: unknown, type: string) =>
     Object.entries(isRecord(value) ? value : {}).filter(([, item]) => typeof item === type);
 
@@ -46,7 +55,9 @@ function readDockerfileFacts({ path, lines, base, files, added, addsUnnamed }: R
     ...(typeof base === 'string' && isImageReference(base) && { base }),
     files: Object.fromEntries(entriesOf(files, 'string')),
     added: stringsInArray(added),
-    addsUnnamed: addsUnnamed === true,
+    removed: stringsInArray(removed),
+    hasUnreadSettings: hasUnreadSettings === true,
+    alsoAdds: alsoAdds === 'packages' || alsoAdds === 'anything' ? alsoAdds : undefined,
   } as DockerfileFacts;
 }
 
@@ -65,6 +76,10 @@ export function readImageRecord(value: unknown): ImageRecord | undefined {
     ...(isRecord(dockerfile) && { dockerfile: readDockerfileFacts(dockerfile) }),
   };
 }
+
+/** True if a removed path of `DockerfileFacts` covers a file. */
+export const isRemovedBy = (removed: string, file: string): boolean =>
+  removed.endsWith('*') ? file.startsWith(removed.slice(0, -1)) : isAtOrBelow(file, removed);
 
 function isAbout(record: ImageRecord, { tag, digest }: Reference): boolean {
   const own = parseReference(record.name);

@@ -1,5 +1,5 @@
 // What the catalogue knows about the software in an image, under whatever name that image is published.
-import { catalogueEntries } from './catalogue/entries';
+import { catalogueEntries, plainName } from './catalogue/entries';
 import { resolveTag } from './catalogue/tags';
 import { versionIn } from './releases';
 
@@ -86,9 +86,9 @@ function softwareAtTag(entry: Entry | undefined, tag: string): Software | undefi
   return { ...software, version: hasVersion ? versionIn(resolved) : undefined };
 }
 
-/** Returns the software of a catalogue entry. Bitnami has moved its versioned images to `bitnamilegacy`. */
+/** Returns the software of a catalogue entry. */
 export const listedSoftware = (repository: string, tag: string): Software | undefined =>
-  softwareAtTag(entries.get(repository.replace(/^bitnamilegacy\//, 'bitnami/')), tag);
+  softwareAtTag(entries.get(plainName(repository)), tag);
 
 let withSoftware: readonly Entry[] | undefined;
 

@@ -1,3 +1,4 @@
+import { hasTrait, imageFacts } from '../../../../simulation/daemon/images/facts';
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import { serverLog, writeServerLog } from '../../../../simulation/daemon/containers/logs/server-log';
 import { runsOwnEntrypoint } from '../../../../simulation/daemon/containers/processes/main-process';
@@ -125,8 +126,8 @@ export const sqlServer = (dialect: ServerDialect) =>
     check({ container: { definition, mounts }, process }, { byEntryScript, isNew }) {
       const unfit =
         isNew && byEntryScript && mounts.some((one) => !one.anonymous) && dataFolderError(definition.name, process);
-      // Check the version only for the official image, as the tags of derived images don't always show it.
-      const said = unfit || (!isNew && definition.name === 'postgres' && versionMismatchError(process));
+      const isVersioned = hasTrait(imageFacts(definition), 'versioned-data');
+      const said = unfit || (!isNew && isVersioned && versionMismatchError(process));
       return said ? { after: 100 * millisecond, said } : undefined;
     },
     begin({ container, process }, { isNew }) {

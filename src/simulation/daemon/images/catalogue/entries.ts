@@ -14,6 +14,13 @@ export const catalogueEntries: ReadonlyMap<string, { readonly name: string }> = 
   ]),
 );
 
+/**
+ * Returns the name of an image's entry. LinuxServer's images are the same on several registries, and Bitnami has moved
+ * its versions to another account.
+ */
+export const plainName = (name: string): string =>
+  name.replace(/^(?:lscr|ghcr)\.io\/(?=linuxserver\/)/, '').replace(/^bitnamilegacy\//, 'bitnami/');
+
 type Named = { readonly site?: string; readonly server?: string };
 type Entry = { readonly behaviour?: Named; readonly variants?: Record<string, Entry> };
 

@@ -1,0 +1,85 @@
+// Reads what a Dockerfile says about its image. Nothing is run.
+import { attempt } from '../../api/errors';
+import { familiarName, isImageReference, parseReference } from '../../formats/reference';
+import { defaultImage } from '../../simulation/daemon/images/assumed-image';
+import { withChanges } from '../../simulation/daemon/images/changes';
+import type { ImageDefinition } from '../../simulation/daemon/images/definition';
+import { isKnownServer } from '../../simulation/daemon/images/dockerfile-image';
+import { imageFacts } from '../../simulation/daemon/images/facts';
+import { writeConfiguration } from '../../simulation/daemon/images/image-configuration';
+import type { ImageRecord } from '../../simulation/daemon/images/records';
+import { splitWords } from '../../formats/words';
+import { relativePath } from '../project/disk';
+import { addedProgramsOf } from './added-programs';
+import type { Build, BuildFiles } from './build';
+import { readBuildFile } from './build';
+import { copiedFilesOf } from './copied-files';
+import type { Stage, Step } from './stages';
+import { stageOf } from './stages';
+
+export interface DockerfileSource extends BuildFiles {
+  /** The text of the images file. */
+  readonly images: string | undefined;
+  /** Returns the build of an image that the repository makes itself. */
+  buildOf(image: string): Promise<Build | undefined>;
+}
+
+const maxOwnBases = 3;
+const configuring: ReadonlySet<string> = new Set(['CMD', 'ENTRYPOINT', 'ENV', 'EXPOSE', 'HEALTHCHECK', 'USER', 'VOLUME', 'WORKDIR']);
+const needsShell = /[$&|<>`*]|;(?=[^'"]*$)|^\w+=/;
+
+/** Reads a build's stage, after the steps of a base that the repository builds too. */
+async function wholeStageOf(build: Build, source: DockerfileSource, depth = 0): Promise<Stage | undefined> {
+  const text = await readBuildFile(build.dockerfile, source);
+  const stage = text === undefined ? undefined : stageOf(text, build);
+  const ofBase = stage?.base !== undefined && depth < maxOwnBases ? await source.buildOf(stage.base) : undefined;
+  if (!stage || !ofBase || ofBase.dockerfile === build.dockerfile) return stage;
+
+  const base = await wholeStageOf(ofBase, source, depth + 1);
+  return base ? { base: base.base, steps: [...base.steps, ...stage.steps] } : stage;
+}
+
+/** Returns the words of a command that only needs its shell to split it. */
+function withoutShell(command: readonly string[] | undefined): readonly string[] | undefined {
+  const [shell, option, line = ''] = command ?? [];
+  const isPlain = shell === '/bin/sh' && option === '-c' && !needsShell.test(line);
+  return (isPlain && attempt(() => splitWords(line.replace(/^exec /, '')))) || command;
+}
+
+function configurationOf(steps: readonly Step[]): object {
+  let image: ImageDefinition = { ...defaultImage, env: undefined };
+  // An instruction that rests on an argument without a value sets nothing that we know.
+  for (const { name, text } of steps.filter((step) => configuring.has(step.name))) {
+    const before = image;
+    image = attempt(() => withChanges(before, [`${name} ${text}`], { oldWords: false })) ?? before;
+  }
+
+  const workingDir = image.workingDir?.startsWith('/') ? image.workingDir : undefined;
+  return writeConfiguration({ ...image, workingDir, command: withoutShell(image.command), entrypoint: withoutShell(image.entrypoint) });
+}
+
+/** Returns what a Dockerfile says about the image that it builds, or undefined if it can't be read. */
+export async function dockerfileRecord(image: string, build: Build, source: DockerfileSource): Promise<ImageRecord | undefined> {
+  const stage = isImageReference(image) ? await wholeStageOf(build, source) : undefined;
+  if (!stage) return undefined;
+
+  const { base, steps } = stage;
+  const parent = base === undefined ? undefined : imageFacts(base, source.images).definition;
+  const copied = parent && isKnownServer(parent) ? await copiedFilesOf(steps, parent, source) : undefined;
+
+  // A fact of the base's own Dockerfile points to this one's FROM.
+  const ownSteps = steps.filter((step) => step.build === build);
+  const lines = { ...Object.fromEntries(ownSteps.map(({ name, line }) => [name, line])), FROM: ownSteps[0]?.line ?? 1 };
+  return {
+    name: familiarName(parseReference(image)),
+    source: 'dockerfile',
+    config: configurationOf(steps),
+    dockerfile: {
+      path: relativePath(source.root, build.dockerfile),
+      lines,
+      base,
+      ...(copied ?? { files: {}, removed: [], hasUnreadSettings: false }),
+      ...addedProgramsOf(steps),
+    },
+  };
+}
