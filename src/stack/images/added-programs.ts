@@ -5,9 +5,11 @@ import { baseName } from '../project/disk';
 import type { Step } from './stages';
 import { commandsOf } from './stages';
 
-const packageInstallation = /\b(?:apk|apt|apt-get|yum|dnf|microdnf|zypper|pip3?|uv|poetry|gem|bundle|go|cargo|npm|yarn|pnpm)\b.* (?:add|install|i|ci|sync)\b|\binstall_packages\b/;
+const packageInstallation =
+  /\b(?:apk|apt|apt-get|yum|dnf|microdnf|zypper|pip3?|uv|poetry|gem|bundle|go|cargo|npm|yarn|pnpm)\b.* (?:add|install|i|ci|sync)\b|\binstall_packages\b/;
 /** Matches a step that runs a script, unpacks an archive, or takes its packages from a file or a variable. */
-const unnamedInstallation = /^(?:\S*\/)?(?:ba)?sh\b|^\S*\.sh\b|^\.\/|^(?:tar|unzip|xargs|dpkg|rpm)\b|^make\b.* install|\b(?:apk|apt|apt-get|yum|dnf)\b.*\$/;
+const unnamedInstallation =
+  /^(?:\S*\/)?(?:ba)?sh\b|^\S*\.sh\b|^\.\/|^(?:tar|unzip|xargs|dpkg|rpm)\b|^make\b.* install|\b(?:apk|apt|apt-get|yum|dnf)\b.*\$/;
 const removal = /\b(?:apk|apt|apt-get|yum|dnf|microdnf)\b.* (?:del|remove|purge)\b|^rm\b/;
 /** Matches the folders that are or hold a folder of programs. */
 const programFolder = /^\/(?:usr\/?(?:local\/?)?)?$|\/s?bin\/?$/;
@@ -30,6 +32,7 @@ export function addedProgramsOf(steps: readonly Step[]): Pick<DockerfileFacts, '
 
   const copiesFolder = (paths: readonly string[]) =>
     programFolder.test(paths.at(-1) ?? '') && paths.slice(0, -1).some((source) => folderSource.test(source));
-  if (copies.some(copiesFolder) || lines.some((line) => unnamedInstallation.test(line))) return { added, alsoAdds: 'anything' };
+  if (copies.some(copiesFolder) || lines.some((line) => unnamedInstallation.test(line)))
+    return { added, alsoAdds: 'anything' };
   return { added, alsoAdds: lines.some((line) => packageInstallation.test(line)) ? 'packages' : undefined };
 }

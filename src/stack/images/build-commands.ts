@@ -8,12 +8,14 @@ export type Variables = ReadonlyMap<string, string>;
 const lineContinuation = /[\\`]\r?\n/g;
 /** Captures the name and the default of `${A:-b}`, or the name of `$(A)` or `$A`. Other substitutions have neither. */
 const variable = /\$\{(\w+)(?::?[-=]([^{}]{0,200}))?\}|\$\((\w+)\)|\$(\w+)|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\)/g;
-const assignment = /^\s*(?:(?:export|local|readonly)\s+)?(\w+)(?:=("[^"]*"|'[^']*'|[^\s;]*)\s*(?:[;#].*)?|\s*[:?]?=\s*(.*))$/;
+const assignment =
+  /^\s*(?:(?:export|local|readonly)\s+)?(\w+)(?:=("[^"]*"|'[^']*'|[^\s;]*)\s*(?:[;#].*)?|\s*[:?]?=\s*(.*))$/;
 const loop = /^\s*for (\w+) in ([\w\s./-]+?)\s*(?:;.*)?$/;
 const endOfLoop = /(?:^|;)\s*done\b/;
 const endOfCommand = /&&|\|\||[;|]| #| \d?>/;
 const quote = /["']/g;
-const buildCommand = /(?:^|[\s@(])(?:docker|podman|\*)(?: +--?[\w-]+(?:[ =]\S+)?){0,3}? +(?:image +|buildx +|builder +)?(build|tag) +(.*)/;
+const buildCommand =
+  /(?:^|[\s@(])(?:docker|podman|\*)(?: +--?[\w-]+(?:[ =]\S+)?){0,3}? +(?:image +|buildx +|builder +)?(build|tag) +(.*)/;
 const changeOfFolder = /(?:^|[\s@(])(?:cd|pushd) +(\S+)/;
 const switches = /^(?:-[qD]|--(?:push|load|pull|quiet|rm|no-cache|force-rm|compress|squash|debug|check))$/;
 const maxValueLength = 500;

@@ -9,7 +9,8 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const fieldsOf = (value: unknown): Fields => (isRecord(value) ? value : {});
 const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-const textOf = (value: unknown): string | undefined => (value === undefined || typeof value === 'object' ? undefined : String(value));
+const textOf = (value: unknown): string | undefined =>
+  value === undefined || typeof value === 'object' ? undefined : String(value);
 
 const expression = /\$\{\{(.{0,200}?)\}\}/g;
 const maxCombinations = 100;
@@ -35,7 +36,9 @@ class Scope {
   /** Adds the values of a mapping under each prefix, and those of its mappings too. */
   with(fields: unknown, ...prefixes: string[]): Scope {
     const added = Object.entries(fieldsOf(fields)).flatMap(([key, value]) =>
-      isRecord(value) ? Object.entries(value).map(([inner, item]) => [`${key}.${inner}`, item] as const) : [[key, value] as const],
+      isRecord(value)
+        ? Object.entries(value).map(([inner, item]) => [`${key}.${inner}`, item] as const)
+        : [[key, value] as const],
     );
     const entries = added.flatMap(([key, value]) =>
       prefixes.map((prefix) => [prefix + key, this.expand(value)?.slice(0, 2_000) ?? anyText] as const),
@@ -96,12 +99,15 @@ export function buildsOfPipeline(pipeline: Fields, repository: string): WrittenB
   function visit(value: unknown, outer: Variables, depth: number): WrittenBuild[] {
     if (depth > 6) return [];
     if (typeof value === 'string') return buildCommandsIn(value, outer);
-    if (Array.isArray(value) && value.every((line) => typeof line === 'string')) return buildCommandsIn(value.join('\n'), outer);
+    if (Array.isArray(value) && value.every((line) => typeof line === 'string'))
+      return buildCommandsIn(value.join('\n'), outer);
 
     const variables = new Map(outer);
     for (const [name, text] of Object.entries(fieldsOf(fieldsOf(value).variables)))
       variables.set(name, expandVariables(textOf(text) ?? anyText, variables).slice(0, 500));
-    return Object.values(Array.isArray(value) ? value : fieldsOf(value)).flatMap((part) => visit(part, variables, depth + 1));
+    return Object.values(Array.isArray(value) ? value : fieldsOf(value)).flatMap((part) =>
+      visit(part, variables, depth + 1),
+    );
   }
 
   return visit(pipeline, new Map([['CI_REGISTRY_IMAGE', `${anyText}/${repository}`]]), 0);
@@ -119,8 +125,16 @@ export function buildsOfComposeFile({ services }: Fields): WrittenBuild[] {
     .flatMap(({ image, build }) => {
       if (!build) return [];
 
-      const { context = '.', dockerfile, target, args, tags } = isRecord(build) ? build : ({ context: build } as Fields);
-      const pairs = Array.isArray(args) ? args : Object.entries(fieldsOf(args)).map(([name, value]) => `${name}=${value ?? anyText}`);
+      const {
+        context = '.',
+        dockerfile,
+        target,
+        args,
+        tags,
+      } = isRecord(build) ? build : ({ context: build } as Fields);
+      const pairs = Array.isArray(args)
+        ? args
+        : Object.entries(fieldsOf(args)).map(([name, value]) => `${name}=${value ?? anyText}`);
       return {
         names: [image, ...itemsOf(tags)].flatMap((name) => expanded(name) ?? []),
         context: expanded(context) ?? '.',

@@ -38,7 +38,8 @@ export interface BuildFiles {
 /** Returns a file's text, or undefined if it is missing, too large or outside the repository. */
 export async function readBuildFile(path: string, { root, disk }: BuildFiles): Promise<string | undefined> {
   const stat = await disk.stat(path);
-  if (stat?.kind !== 'file' || stat.size > maxBuildFileBytes || !(await staysInRepository(root, path, disk))) return undefined;
+  if (stat?.kind !== 'file' || stat.size > maxBuildFileBytes || !(await staysInRepository(root, path, disk)))
+    return undefined;
 
   return disk.read(path).then(decodeTextFile, () => undefined);
 }

@@ -22,7 +22,8 @@ const certificateName = /\.(?:pem|crt|cer|key)$/;
 /** The entrypoint of nginx runs the scripts in this folder before the server. */
 const startScripts = '/docker-entrypoint.d';
 /** Matches the commands that leave the text of the files that they name as it is. */
-const harmlessCommand = /^(?:chown|chmod|chgrp|mkdir|touch|ls|cat|test|setcap|dos2unix|openssl|htpasswd|nginx -t|caddy (?:validate|fmt)|haproxy -c)\b[^>]*$/;
+const harmlessCommand =
+  /^(?:chown|chmod|chgrp|mkdir|touch|ls|cat|test|setcap|dos2unix|openssl|htpasswd|nginx -t|caddy (?:validate|fmt)|haproxy -c)\b[^>]*$/;
 const wildcard = /[*?[]/;
 
 type Copied = Pick<DockerfileFacts, 'files' | 'removed' | 'hasUnreadSettings'>;
@@ -120,7 +121,9 @@ class ImageFiles {
     // `.dockerignore` has the same wildcards.
     const pattern = new IgnoreList(baseName(source));
     const entries = await disk.list(folderOf(source)).catch(() => []);
-    return entries.filter(({ name }) => pattern.ignores(name)).map(({ name }) => toAbsolutePath(folderOf(source), name));
+    return entries
+      .filter(({ name }) => pattern.ignores(name))
+      .map(({ name }) => toAbsolutePath(folderOf(source), name));
   }
 
   async #copyPath(path: string, target: string, isIgnored: (path: string) => boolean): Promise<void> {
@@ -133,13 +136,15 @@ class ImageFiles {
     for (const { name, kind } of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
       if (this.#entries > copyLimits.entries) return this.#writeUnread(target);
       if (kind === 'link') this.#writeUnread(toAbsolutePath(target, name));
-      else if (!skippedFolders.has(name)) await this.#copyPath(toAbsolutePath(path, name), toAbsolutePath(target, name), isIgnored);
+      else if (!skippedFolders.has(name))
+        await this.#copyPath(toAbsolutePath(path, name), toAbsolutePath(target, name), isIgnored);
     }
   }
 
   async #copyFile(path: string, target: string): Promise<void> {
     const isStartScript = isAtOrBelow(target, startScripts);
-    if (!isStartScript && !this.#isSetting(target)) return this.#write(target, certificateName.test(target) ? assumedText : '');
+    if (!isStartScript && !this.#isSetting(target))
+      return this.#write(target, certificateName.test(target) ? assumedText : '');
 
     const text = await readBuildFile(path, this.source);
     if (text === undefined) return this.#writeUnread(target);
@@ -167,7 +172,11 @@ class ImageFiles {
   }
 }
 
-export async function copiedFilesOf(steps: readonly Step[], base: ImageDefinition, source: BuildFiles): Promise<Copied> {
+export async function copiedFilesOf(
+  steps: readonly Step[],
+  base: ImageDefinition,
+  source: BuildFiles,
+): Promise<Copied> {
   const image = new ImageFiles(base, source);
   for (const step of steps) await image.apply(step);
 

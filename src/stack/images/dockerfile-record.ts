@@ -1,6 +1,7 @@
 // Reads what a Dockerfile says about its image. Nothing is run.
 import { attempt } from '../../api/errors';
 import { familiarName, isImageReference, parseReference } from '../../formats/reference';
+import { splitWords } from '../../formats/words';
 import { defaultImage } from '../../simulation/daemon/images/assumed-image';
 import { withChanges } from '../../simulation/daemon/images/changes';
 import type { ImageDefinition } from '../../simulation/daemon/images/definition';
@@ -8,7 +9,6 @@ import { isKnownServer } from '../../simulation/daemon/images/dockerfile-image';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { writeConfiguration } from '../../simulation/daemon/images/image-configuration';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
-import { splitWords } from '../../formats/words';
 import { relativePath } from '../project/disk';
 import { addedProgramsOf } from './added-programs';
 import type { Build, BuildFiles } from './build';
@@ -25,7 +25,16 @@ export interface DockerfileSource extends BuildFiles {
 }
 
 const maxOwnBases = 3;
-const configuring: ReadonlySet<string> = new Set(['CMD', 'ENTRYPOINT', 'ENV', 'EXPOSE', 'HEALTHCHECK', 'USER', 'VOLUME', 'WORKDIR']);
+const configuring: ReadonlySet<string> = new Set([
+  'CMD',
+  'ENTRYPOINT',
+  'ENV',
+  'EXPOSE',
+  'HEALTHCHECK',
+  'USER',
+  'VOLUME',
+  'WORKDIR',
+]);
 const needsShell = /[$&|<>`*]|;(?=[^'"]*$)|^\w+=/;
 
 /** Reads a build's stage, after the steps of a base that the repository builds too. */
@@ -55,11 +64,20 @@ function configurationOf(steps: readonly Step[]): object {
   }
 
   const workingDir = image.workingDir?.startsWith('/') ? image.workingDir : undefined;
-  return writeConfiguration({ ...image, workingDir, command: withoutShell(image.command), entrypoint: withoutShell(image.entrypoint) });
+  return writeConfiguration({
+    ...image,
+    workingDir,
+    command: withoutShell(image.command),
+    entrypoint: withoutShell(image.entrypoint),
+  });
 }
 
 /** Returns what a Dockerfile says about the image that it builds, or undefined if it can't be read. */
-export async function dockerfileRecord(image: string, build: Build, source: DockerfileSource): Promise<ImageRecord | undefined> {
+export async function dockerfileRecord(
+  image: string,
+  build: Build,
+  source: DockerfileSource,
+): Promise<ImageRecord | undefined> {
   const stage = isImageReference(image) ? await wholeStageOf(build, source) : undefined;
   if (!stage) return undefined;
 

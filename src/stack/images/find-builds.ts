@@ -13,7 +13,8 @@ import { buildsOfComposeFile, buildsOfPipeline, buildsOfWorkflow } from './build
 /** The most scripts and YAML files that are read, the nearest to the top first. */
 export const maxBuildScripts = 1_000;
 
-const script = /\.(?:sh|bash|zsh|ps1|mk|just)$|^(?:makefile|justfile|jenkinsfile|package\.json|build|deploy|release|publish)$/i;
+const script =
+  /\.(?:sh|bash|zsh|ps1|mk|just)$|^(?:makefile|justfile|jenkinsfile|package\.json|build|deploy|release|publish)$/i;
 const yamlFile = /\.ya?ml$/i;
 const mayBuild = /\bbuild["']?\s*:|\bbuild-push-action|\s(?:buildx )?build\s/;
 
@@ -34,7 +35,8 @@ async function buildsIn(path: string, files: BuildFiles): Promise<FoundBuild[]> 
   const text = (await readBuildFile(path, files)) ?? '';
   if (!mayBuild.test(text)) return [];
 
-  const inFolders = (builds: readonly WrittenBuild[], ...folders: string[]) => builds.map((build) => ({ ...build, folders }));
+  const inFolders = (builds: readonly WrittenBuild[], ...folders: string[]) =>
+    builds.map((build) => ({ ...build, folders }));
   const isStructured = yamlFile.test(path) || path.endsWith('.json');
   if (!isStructured) return inFolders(buildCommandsIn(text), folderOf(path), files.root);
 
@@ -123,7 +125,10 @@ export async function buildOfImage(
     }
 
     const [first] = found;
-    if (first) return found.every(({ dockerfile, target }) => dockerfile === first.dockerfile && target === first.target) ? first : undefined;
+    if (first)
+      return found.every(({ dockerfile, target }) => dockerfile === first.dockerfile && target === first.target)
+        ? first
+        : undefined;
   }
   return undefined;
 }

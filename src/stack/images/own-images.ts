@@ -1,22 +1,21 @@
 // Links a stack's images to the repository's Dockerfiles, for the program and the editor.
 import { isImageReference, parseReference } from '../../formats/reference';
 import { catalogueEntries, plainName } from '../../simulation/daemon/images/catalogue/entries';
-import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
 import { tagWords } from '../../simulation/daemon/images/catalogue/tags';
+import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import type { LoadedStack } from '../compose/load';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import type { ComposeBuild } from '../compose/types';
 import type { ProjectDisk } from '../project/disk';
 import { foldersUpFrom, isInFolder, repositoryOf } from '../project/disk';
-import type { Project } from '../project/types';
 import type { Build } from './build';
 import { argumentsIn } from './build';
 import type { FoundBuild } from './find-builds';
 
 export interface OwnImagesOptions {
   readonly disk: ProjectDisk;
-  readonly project?: Pick<Project, 'root' | 'files'> | undefined;
+  readonly project?: { readonly root: string; readonly files?: readonly string[] | undefined } | undefined;
   /** The images file, whose entries may name their Dockerfiles. */
   readonly imagesFile?: { readonly path: string; readonly text: string } | undefined;
   /** The folder that stands for the repository, if a stack is in none and lies below it. */
@@ -34,7 +33,11 @@ function mayBeOwn(image: string): boolean {
   return !isListed(repository) || !(/\d/.test(tag) || tag.split('-').every((word) => tagWords.has(word)));
 }
 
-function buildFrom(folder: string, { context = '.', dockerfile = 'Dockerfile', target }: ComposeBuild, args: Build['args']): Build {
+function buildFrom(
+  folder: string,
+  { context = '.', dockerfile = 'Dockerfile', target }: ComposeBuild,
+  args: Build['args'],
+): Build {
   const absolute = toAbsolutePath(folder, context);
   return { context: absolute, dockerfile: toAbsolutePath(absolute, dockerfile), target, args };
 }
@@ -48,8 +51,12 @@ export class OwnImages {
 
   async recordsOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): Promise<ImageRecord[]> {
     const stated = new Map<string, Build | undefined>();
-    for (const { image = '', build } of Object.values(config.services).filter(({ image = '' }) => isImageReference(image))) {
-      const args = Object.entries(build?.args ?? {}).flatMap(([name, value]) => (value === null ? [] : [[name, value]]));
+    for (const { image = '', build } of Object.values(config.services).filter(({ image = '' }) =>
+      isImageReference(image),
+    )) {
+      const args = Object.entries(build?.args ?? {}).flatMap(([name, value]) =>
+        value === null ? [] : [[name, value]],
+      );
       const own = this.#listedBuild(image) ?? (build && buildFrom(folder, build, Object.fromEntries(args)));
       if (own || mayBeOwn(image)) stated.set(image, stated.get(image) ?? own);
     }
@@ -57,7 +64,8 @@ export class OwnImages {
 
     const { disk, imagesFile } = this.options;
     const root = await this.#rootOf(folder);
-    const buildOf = async (image: string) => stated.get(image) ?? this.#listedBuild(image) ?? this.#foundBuild(image, root, folder);
+    const buildOf = async (image: string) =>
+      stated.get(image) ?? this.#listedBuild(image) ?? this.#foundBuild(image, root, folder);
 
     const records: ImageRecord[] = [];
     for (const image of stated.keys()) {
@@ -102,7 +110,8 @@ export class OwnImages {
     // Without a search of the whole project, only the folders above the stack and the usual ones are read.
     const near = [...foldersUpFrom(folder), ...scriptFolders.map((name) => toAbsolutePath(root, name))];
     const builds = [...(await search('', async () => this.options.project?.files ?? []))];
-    for (const path of near.filter((above) => isInFolder(root, above))) builds.push(...(await search(path, () => this.#unseenFilesIn(path))));
+    for (const path of near.filter((above) => isInFolder(root, above)))
+      builds.push(...(await search(path, () => this.#unseenFilesIn(path))));
 
     const reference = parseReference(image);
     return buildOfImage(reference, builds, files, isListed(reference.repository));

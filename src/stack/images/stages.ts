@@ -52,7 +52,11 @@ function lastStageOf(instructions: readonly Instruction[], build: Build): Stage 
     if (name === 'FROM') {
       const [from = '', , alias] = expandWord(text, globals).split(/\s+/);
       const parent = named.get(from.toLowerCase());
-      stage = { base: parent ? parent.base : baseOf(from), steps: [...(parent?.steps ?? [])], variables: new Map(parent?.variables) };
+      stage = {
+        base: parent ? parent.base : baseOf(from),
+        steps: [...(parent?.steps ?? [])],
+        variables: new Map(parent?.variables),
+      };
       if (alias !== undefined) named.set(alias.toLowerCase(), stage);
     }
     if (name === 'ARG') declareArguments(text, stage?.variables ?? globals, build, globals);
@@ -82,7 +86,10 @@ const plainVariable = /\$\{(\w+)\}|\$(\w+)/g;
 
 /** Returns the commands of a RUN as lists of words. */
 export function commandsOf({ text, documents, variables }: Step): string[][] {
-  const script = [execForm(text)?.join(' ') ?? text.replace(/^<<\S+$/, ''), ...documents.map((document) => document.text)];
+  const script = [
+    execForm(text)?.join(' ') ?? text.replace(/^<<\S+$/, ''),
+    ...documents.map((document) => document.text),
+  ];
 
   return script
     .join('\n')

@@ -6,7 +6,23 @@ import type { ChangeContext, ChangedService } from './evidence';
 
 /** Hardly any other package brings these programs along. */
 const namedWhenInstalled: ReadonlySet<string> = new Set(['bash', 'curl', 'nc', 'sh', 'wget']);
-const shellWords: ReadonlySet<string> = new Set(['[', '[[', '!', ':', 'case', 'cd', 'command', 'eval', 'exit', 'export', 'for', 'if', 'kill', 'set', 'type']);
+const shellWords: ReadonlySet<string> = new Set([
+  '[',
+  '[[',
+  '!',
+  ':',
+  'case',
+  'cd',
+  'command',
+  'eval',
+  'exit',
+  'export',
+  'for',
+  'if',
+  'kill',
+  'set',
+  'type',
+]);
 const startOfCommand = /^(?:\w+=\S*\s+|exec\s+)*([^\s;&|<>]+)/;
 const usualProgram = /^(?:(?:\/usr)?\/s?bin\/)?([\w.+-]+)$/;
 const shell = /^(?:\S*\/)?(?:ba)?sh$/;
@@ -20,7 +36,9 @@ function programsNeededBy([kind, ...words]: readonly string[]): string[] {
   const hasScript = shell.test(program) && option === '-c' && !alternative.test(line);
   const called = hasScript ? startOfCommand.exec(line.trim())?.[1] : undefined;
 
-  return [program, called ?? ''].flatMap((word) => usualProgram.exec(word)?.[1] ?? []).filter((name) => !shellWords.has(name));
+  return [program, called ?? '']
+    .flatMap((word) => usualProgram.exec(word)?.[1] ?? [])
+    .filter((name) => !shellWords.has(name));
 }
 
 /** Yields a doubt if the base of a Dockerfile lacks the program of the health check, and no step installs it. */
@@ -34,13 +52,22 @@ export function* healthProgramDoubts(
 
   // A running task has passed its health check.
   const ownTest = container.Healthcheck?.Test ?? [];
-  const isProven = running.some(({ Spec: { ContainerSpec: old } }) => old?.Image === container.Image && `${old?.Healthcheck?.Test ?? ''}` === `${ownTest}`);
+  const isProven = running.some(
+    ({ Spec: { ContainerSpec: old } }) =>
+      old?.Image === container.Image && `${old?.Healthcheck?.Test ?? ''}` === `${ownTest}`,
+  );
   if (isProven) return;
 
   const { names, isComplete } = programs.value;
-  const given = [...(container.Mounts ?? []).map(({ Target }) => Target), ...(container.Configs ?? []).map(({ File }) => File?.Name)];
+  const given = [
+    ...(container.Mounts ?? []).map(({ Target }) => Target),
+    ...(container.Configs ?? []).map(({ File }) => File?.Name),
+  ];
   const missing = programsNeededBy(ownTest.length > 0 ? ownTest : (healthCheck?.value.Test ?? [])).find(
-    (program) => !names.has(program) && (isComplete || namedWhenInstalled.has(program)) && !given.some((path) => path?.endsWith(`/${program}`)),
+    (program) =>
+      !names.has(program) &&
+      (isComplete || namedWhenInstalled.has(program)) &&
+      !given.some((path) => path?.endsWith(`/${program}`)),
   );
   if (missing === undefined) return;
 

@@ -1,4 +1,3 @@
-import { imageOfDockerfile } from './dockerfile-image';
 import type { Reference } from '../../../formats/reference';
 import { parseReference } from '../../../formats/reference';
 import { withGuest } from '../installed-guests';
@@ -9,6 +8,7 @@ import { adaptedToTag, listsToolsOf, resolveTag, tagHasWord, withBuildTools, wit
 import type { ImageDefinition } from './definition';
 import type { Description } from './description';
 import { readDescription } from './description';
+import { imageOfDockerfile } from './dockerfile-image';
 import { withOwnSettings } from './own-settings';
 import { platformsOf } from './processors';
 import type { ImageRecord, MatchedRecord } from './records';
@@ -242,7 +242,9 @@ export class Catalogue {
 
   /** Returns the image that a Dockerfile builds under a name, or else the built-in one. */
   #undescribed(repository: string, tag: string): ImageDefinition | undefined {
-    const record = this.#records.get(repository)?.find(({ name, dockerfile }) => dockerfile && parseReference(name).tag === tag);
+    const record = this.#records
+      .get(repository)
+      ?.find(({ name, dockerfile }) => dockerfile && parseReference(name).tag === tag);
     if (!record?.dockerfile || this.#resolving.has(record)) return this.#builtIn(repository, tag);
 
     this.#resolving.add(record);

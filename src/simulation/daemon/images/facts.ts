@@ -190,7 +190,10 @@ function builtProgramsOf(definition: ImageDefinition): Fact<Programs> | undefine
   if (!dockerfile || !inherited || dockerfile.alsoAdds === 'anything') return undefined;
 
   const names = new Set([...inherited.names, ...dockerfile.added]);
-  return { value: { names, isComplete: inherited.isComplete && !dockerfile.alsoAdds }, source: ownSourceOf(definition) };
+  return {
+    value: { names, isComplete: inherited.isComplete && !dockerfile.alsoAdds },
+    source: ownSourceOf(definition),
+  };
 }
 
 function programsOf(definition: ImageDefinition): Fact<Programs> | undefined {

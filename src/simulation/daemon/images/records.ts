@@ -1,6 +1,7 @@
 // What an image says about itself: its configuration, from an engine, a registry or its Dockerfile.
-import { isAtOrBelow } from '../../../formats/paths';
+
 import { isRecord } from '../../../formats/collections';
+import { isAtOrBelow } from '../../../formats/paths';
 import type { Reference } from '../../../formats/reference';
 import { isImageReference, parseReference } from '../../../formats/reference';
 import { stringsInArray } from './image-configuration';

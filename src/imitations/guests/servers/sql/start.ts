@@ -1,9 +1,9 @@
-import { hasTrait, imageFacts } from '../../../../simulation/daemon/images/facts';
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import { serverLog, writeServerLog } from '../../../../simulation/daemon/containers/logs/server-log';
 import { runsOwnEntrypoint } from '../../../../simulation/daemon/containers/processes/main-process';
 import type { GuestServer } from '../../../../simulation/daemon/guest';
 import type { Behaviour } from '../../../../simulation/daemon/images/definition';
+import { hasTrait, imageFacts } from '../../../../simulation/daemon/images/facts';
 import { millisecond } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import type { Run } from '../../../../simulation/unix/run-command';
