@@ -1,4 +1,5 @@
 import { oneLineIn } from '../formats/one-line';
+import { withImageRecords } from '../simulation/daemon/images/images-text';
 import { defaultChaosLimits } from '../trials/chaos/chaos';
 import { tryChaos } from '../trials/chaos/stack-chaos';
 import { chaosText } from '../trials/chaos/text';
@@ -31,7 +32,8 @@ export async function chaos(args: readonly string[]): Promise<number> {
     'chaos',
     values,
     positionals,
-    async ({ cluster, disk, host, profile, images, assumptions, missing, ...stack }) => {
+    async ({ cluster, disk, host, profile, assumptions, missing, ...stack }) => {
+      const images = withImageRecords(stack.images, stack.imageRecords);
       const assumed = assumedLines(assumptions);
       const report = await tryChaos({ cluster, stack, disk, host, profile, images, assumed, missing }, disturbance);
       return {

@@ -9,6 +9,7 @@ import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { LoadedStack } from '../stack';
 import { readStack } from '../stack/deploy/read';
+import { OwnImages } from '../stack/images/own-images';
 import { guessStackName, statedStackName } from '../stack/language';
 import { repositoryOf } from '../stack/project/disk';
 import { isIgnoredByGit } from '../stack/project/git-ignore';
@@ -52,12 +53,14 @@ export async function surroundingsOf(values: TrialValues, project: Project | und
   const profile = engineOf(values);
   const env = variablesOf(values);
   const cluster = await clusterOf(withProjectCluster(values, project), readClusterForTrial);
-  const images = values.images ?? project?.images;
+  const file = values.images ?? project?.images;
+  const imagesFile = file === undefined ? undefined : { path: path.resolve(file), text: readImagesFile(file) };
 
   return {
     env,
     cluster,
-    images: images === undefined ? undefined : readImagesFile(images),
+    images: imagesFile?.text,
+    ownImages: new OwnImages({ disk: projectDisk, project, imagesFile, workspace: process.cwd() }),
     // By default, simulate the engine version that the cluster runs.
     profile: profile ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine)),
     host: nodeTimers,
@@ -68,7 +71,7 @@ export async function surroundingsOf(values: TrialValues, project: Project | und
 /** Throws if a stack file or a file of variables can't be read. */
 export async function readTrialStack(
   { files, variables }: StackTarget,
-  { env, cluster }: Surroundings,
+  { env, cluster, ownImages }: Surroundings,
   options: Partial<CompletionOptions>,
 ): Promise<TrialStack> {
   const from = stackFiles.from(withProjectVariables(env, variables));
@@ -83,6 +86,7 @@ export async function readTrialStack(
   const read = (file: string) => (complete.ignoredFiles.includes(file) ? complete.read(file) : from.read(file));
   return {
     ...complete,
+    imageRecords: await ownImages.recordsOf(complete.loaded),
     written: () => readStack(files, { ...from, read, documents }, { keepUnset: true }),
     withExamples: () => completeStack(files, from, { ...completion, fillsAll: true }),
   };

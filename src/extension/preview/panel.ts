@@ -9,6 +9,7 @@ import { timers } from '../cluster/simulation';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import { FileWatch } from '../stack-files/file-watch';
+import { projectDiskOf } from '../stack-files/projects';
 import { readingOnce } from '../stacks/deployment';
 import { baseName, fileBeside, readerFor } from '../stacks/files';
 import { openLine } from '../stacks/open-place';
@@ -117,6 +118,7 @@ export class PreviewPanel implements vscode.Disposable {
       own: own.stack,
       sources,
       project,
+      projectDisk: projectDiskOf(file, signal),
       unsaved: file.scheme === 'file' && vscode.workspace.isTrusted ? unsavedTexts() : undefined,
       read: readingOnce((path) => {
         this.#watch.add(fileBeside(file, path));

@@ -1,4 +1,5 @@
 // Prepares, forecasts and sends a user's deployment, for *Deploy* and for a plan's page.
+
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
@@ -22,6 +23,7 @@ import { isComplete, stoppedText, throwUnlessComplete } from '../commands/change
 import type { Intent } from '../commands/confirm-write';
 import { undoWrite } from '../commands/confirm-write';
 import type { CopyOptions, Proposal } from '../commands/forecast-change';
+import { projectDiskOf } from '../stack-files/projects';
 import type { Variables } from '../stack-files/variables';
 import { trials } from '../thread/trials';
 import { showProgress } from '../ui/convergence';
@@ -80,6 +82,9 @@ export async function planDeployment(
   registry: RegistryAnswers | undefined,
   copy: CopyOptions,
 ): Promise<Plan> {
+  const imagesFile = project?.images
+    ? { path: project.images, text: decodeTextFile(await read(project.images)) }
+    : undefined;
   const options = {
     ...copy,
     stack,
@@ -88,13 +93,14 @@ export async function planDeployment(
     prune,
     registry,
     env: variables.env,
-    images: project?.images && decodeTextFile(await read(project.images)),
+    images: imagesFile?.text,
     // The registries were asked with the logins that the deployment sends.
     withRegistryAuth: true,
     translations: vscode.l10n.bundle,
     host: timers,
   };
-  return trials.run('planAndCheck', options, [...setting('stackFiles.ignore', file), ...(project?.ignore ?? [])]);
+  const ignore = [...setting('stackFiles.ignore', file), ...(project?.ignore ?? [])];
+  return trials.run('planAndCheck', options, ignore, { disk: projectDiskOf(file), project, imagesFile });
 }
 
 export async function proposeDeployment(

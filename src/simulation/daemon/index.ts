@@ -82,8 +82,9 @@ export {
   manifestOf,
   sharedSizes,
 } from './images/layers';
-export { asBase, withMainBehaviour, withWrittenFiles } from './images/made-image';
+export { asBase, withMainBehaviour } from './images/made-image';
 export { digestFromName, Registry, type UserImages } from './images/registry';
+export { withWrittenFiles } from './images/written-files';
 export type { PluginConfig, PluginPrivilege } from './plugins/plugin-config';
 export { assumedPluginConfig, privilegesOf, readPluginConfig } from './plugins/plugin-config';
 export type { ManagedPlugin } from './plugins/plugin-store';

@@ -24,10 +24,10 @@ const maxRounds = 30;
 
 /** Replaces variables by their values, also within defaults, and all others by `anyText`. */
 export function expandVariables(text: string, variables: Variables): string {
-  const valueOf = (_: string, braced?: string, fallback?: string, inMake?: string, plain?: string) =>
+  const replacement = (_: string, braced?: string, fallback?: string, inMake?: string, plain?: string) =>
     variables.get(braced ?? inMake ?? plain ?? '') ?? fallback ?? anyText;
 
-  return text.replace(variable, valueOf).replace(variable, valueOf);
+  return text.replace(variable, replacement).replace(variable, replacement);
 }
 
 function buildOf(words: readonly string[], folder: string | undefined): WrittenBuild | undefined {

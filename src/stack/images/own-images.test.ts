@@ -4,7 +4,7 @@ import { assumedText } from '../../api';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ComposeConfig, ComposeService } from '../compose/types';
-import { memoryDisk } from '../project/testing/disk';
+import { memoryDisk } from '../project/testing/memory-disk';
 import { OwnImages } from './own-images';
 
 type Files = Readonly<Record<string, string>>;

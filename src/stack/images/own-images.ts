@@ -1,4 +1,5 @@
 // Links a stack's images to the repository's Dockerfiles, for the program and the editor.
+
 import { isImageReference, parseReference } from '../../formats/reference';
 import { catalogueEntries, plainName } from '../../simulation/daemon/images/catalogue/entries';
 import { tagWords } from '../../simulation/daemon/images/catalogue/tags';
@@ -9,13 +10,14 @@ import { folderOf, toAbsolutePath } from '../compose/paths';
 import type { ComposeBuild } from '../compose/types';
 import type { ProjectDisk } from '../project/disk';
 import { foldersUpFrom, isInFolder, repositoryOf } from '../project/disk';
+import type { Project } from '../project/types';
 import type { Build } from './build';
 import { argumentsIn } from './build';
 import type { FoundBuild } from './find-builds';
 
 export interface OwnImagesOptions {
   readonly disk: ProjectDisk;
-  readonly project?: { readonly root: string; readonly files?: readonly string[] | undefined } | undefined;
+  readonly project?: Pick<Project, 'root' | 'files'> | undefined;
   /** The images file, whose entries may name their Dockerfiles. */
   readonly imagesFile?: { readonly path: string; readonly text: string } | undefined;
   /** The folder that stands for the repository, if a stack is in none and lies below it. */

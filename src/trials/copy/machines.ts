@@ -15,7 +15,7 @@ import type { TrialCluster } from './trial-cluster';
 export function machinesOf(
   cluster: ClusterView,
   more: Pick<NodeConfig, 'folders' | 'plugins' | 'cpus' | 'memoryBytes'> = {},
-): { nodes: NodeConfig[]; managers: number; minApiVersion?: string } | undefined {
+): { nodes: NodeConfig[]; managers: number; minApiVersion?: string; managerImages: ClusterView['images'] } | undefined {
   const { nodes = [], tasks = [], services } = cluster;
   if (nodes.length === 0) return undefined;
   const rank = ({ Spec, Status }: Node) => (Spec.Role === 'manager' ? 0 : 2) + (Status?.State === 'down' ? 1 : 0);
@@ -36,6 +36,7 @@ export function machinesOf(
   };
   return {
     minApiVersion: loweredApiOf(cluster),
+    managerImages: cluster.images,
     managers: Math.max(1, nodes.filter(({ Spec }) => Spec.Role === 'manager').length),
     nodes: [...nodes]
       .sort((a, b) => rank(a) - rank(b))

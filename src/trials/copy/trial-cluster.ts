@@ -4,6 +4,8 @@ import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { familiarName, isImageReference, parseReference } from '../../formats/reference';
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
+import type { ImageRecord } from '../../simulation/daemon/images/records';
 import { digestFromName } from '../../simulation/daemon/images/registry';
 import type { NodeConfig } from '../../simulation/engine/config';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
@@ -25,6 +27,8 @@ export interface TrialOptions {
   readonly managers?: number;
   /** Extra entries for the image catalogue, as YAML. */
   readonly images?: string | undefined;
+  /** What the original's manager knows about its images. */
+  readonly managerImages?: readonly ImageRecord[] | undefined;
   /**
    * A state from `client.lab.state()` to resume, with the same machines, engine, IDs, containers and files. The options
    * for a new cluster are then ignored, except the seed.
@@ -64,7 +68,8 @@ export class TrialCluster {
   }
 
   static async open(options: TrialOptions) {
-    const { host, seed, profile = defaultProfile, nodes = 3, managers = 1, images, state, minApiVersion } = options;
+    const { host, seed, profile = defaultProfile, nodes = 3, managers = 1, state, minApiVersion } = options;
+    const images = withImageRecords(options.images, options.managerImages);
     const config = {
       seed: seed ?? 1,
       profile,

@@ -1,6 +1,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import { readObservation } from '../../diagnosis';
 import { withTimeout } from '../../diagnosis/requests';
+import { readManagerImages } from '../../stack/images/manager-images';
 import { readManagerFacts } from '../manager/read';
 import type { ExaminedSwarm } from './report';
 import { stackServiceFilter } from './report';
@@ -17,7 +18,7 @@ export async function readForReport(
   const containers = (swarm.services ?? []).flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec ?? []);
   const listIf = async <T>(isNeeded: boolean, list: () => Promise<T>) =>
     isNeeded ? withTimeout(timeout, list, signal).catch(() => undefined) : undefined;
-  const [configs, volumes] = await Promise.all([
+  const [configs, volumes, images] = await Promise.all([
     listIf(
       containers.some(({ Configs }) => Configs?.length),
       () => client.configs.list(),
@@ -26,10 +27,11 @@ export async function readForReport(
       containers.some(({ Mounts }) => Mounts?.some(({ Type }) => Type === 'volume')),
       () => client.volumes.list(),
     ),
+    containers.length > 0 ? readManagerImages(client, swarm.services ?? [], { onlyUsed: true, signal }) : undefined,
   ]);
 
   const { self, tasks, networks } = swarm;
   const onManager =
     self && tasks && networks && (await readManagerFacts(client, { ...swarm, configs }, self.NodeID, signal));
-  return { ...swarm, configs, volumes, onManager };
+  return { ...swarm, configs, volumes, images, onManager };
 }

@@ -43,7 +43,7 @@ export interface Report extends Diagnosis {
 }
 
 /** An observation with the objects that only the report needs. */
-export type ExaminedSwarm = Observation & Pick<ClusterView, 'configs' | 'volumes' | 'onManager'>;
+export type ExaminedSwarm = Observation & Pick<ClusterView, 'configs' | 'volumes' | 'onManager' | 'images'>;
 
 /** The results of a swarm's connections on a copy, or the reason why there are none. */
 export interface Connections extends Partial<LogEvidence> {

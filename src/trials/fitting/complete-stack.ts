@@ -1,6 +1,7 @@
 import { assumedText } from '../../api';
 import { decodeTextFile } from '../../formats/text';
 import { quoteIfNeeded } from '../../formats/words';
+import type { ImageRecord } from '../../simulation/daemon/images/records';
 import { parseDotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
 import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
@@ -53,6 +54,8 @@ export interface CompleteStack {
   /** The missing files that Git ignores, and that have a stand-in. */
   readonly ignoredFiles: readonly string[];
   readonly assumptions: readonly Assumption[];
+  /** What the repository's Dockerfiles say about the stack's images. */
+  readonly imageRecords?: readonly ImageRecord[] | undefined;
 }
 
 export interface CompletionOptions {

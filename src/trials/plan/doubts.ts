@@ -7,6 +7,7 @@ import { replicasOf } from '../../diagnosis/slots';
 import { withoutCredentials } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { isFailure } from '../../simulation/swarm/precedent';
 import { scopedName } from '../../stack/convert/namespace';
@@ -18,6 +19,7 @@ import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
 import type { ChangeContext, ChangedService, Evidence, TrialService } from './evidence';
 import { distinctSpecs, nodesFor, openRisks } from './evidence';
 import { isRaised, uncertainSettings } from './fields';
+import { healthProgramDoubts } from './health-program';
 import type { PlanOptions } from './plan';
 import { mentions } from './risky-changes';
 
@@ -73,6 +75,7 @@ export function* doubtsOf(
     if (state) continue;
     yield* settingDoubts(service, options, evidence, unknown.includes(service.image));
     yield* portDoubts(service, options);
+    yield* healthProgramDoubts(service, options);
     if (service.isRevert) continue;
     if (unknown.includes(service.image)) yield* targetPortDoubts(service);
     if (after.Precedents?.some(isFailure) && !rollout!.tasks.some(({ error }) => error))
@@ -133,7 +136,7 @@ export function* doubtsOf(
  */
 export function* settingDoubts(
   { name, image, before, running, wanted, isRevert }: ChangedService & { readonly isRevert?: boolean },
-  { cluster, showValues }: Pick<PlanOptions, 'cluster' | 'showValues'>,
+  { cluster, showValues, images }: Pick<PlanOptions, 'cluster' | 'showValues' | 'images'>,
   evidence: Evidence,
   isUnknown: boolean,
 ): Generator<Doubt> {
@@ -149,7 +152,7 @@ export function* settingDoubts(
   const present = new Set(current.map(({ text }) => text));
   const oldNodes = before ? nodesFor(before.Spec, cluster) : [];
   // A revert returns to settings with which the program has already run.
-  const risks = isRevert ? [] : openRisks({ before, running, wanted });
+  const risks = isRevert ? [] : openRisks({ before, running, wanted }, withImageRecords(images, cluster?.images));
   const ofProgram = risks.flatMap((risk) => risk.with ?? []);
   const ofNodes: string[] = [];
   const unproven = new Set<Node>();

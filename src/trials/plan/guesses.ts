@@ -54,7 +54,7 @@ export function guessFor(
 function guessForDockerfile({ name, image }: FailedService, end: End, { images }: ChangeContext): Guess | undefined {
   const isUnhealthy = end.reason === 'unhealthy';
   const { definition } = imageFacts(image, images);
-  const isOfFile = isUnhealthy ? !/connection refused/i.test(end.output) : missingFileIn(end.output) !== undefined;
+  const isOfFile = isUnhealthy ? !/connection refused/i.test(end.output) : /no such file|not exist/i.test(end.output);
   if (!definition?.parent || definition.unknown || !isOfFile || end.reason === 'engine-error') return undefined;
 
   const doubt = say(

@@ -1,6 +1,13 @@
 import type { ProfileName } from '../../api';
 import type { Quorum } from '../../diagnosis/quorum';
+
+
 import type { FileLine } from '../../formats/file-line';
+
+
+import type { ImageRecord } from '../../simulation/daemon/images/records';
+
+
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Files } from '../../simulation/unix/files';
 import type { ClusterView } from '../../stack/checks';
@@ -27,7 +34,14 @@ import { withFileValues } from './credentials';
 import type { Doubt } from './doubts';
 import type { Guess } from './guesses';
 import type { LostName } from './names';
+
+
 import type { PlanPlaces } from './places';
+
+
+import { withOwnImages } from './own-images';
+
+
 import type { RegistryAnswers } from './registry';
 import { revertedChanges } from './reverted';
 import type { ServicePlan } from './services';
@@ -171,6 +185,8 @@ export interface PlanOptions {
   readonly signal?: AbortSignal;
   /** Extra entries for the image catalogue, as YAML. */
   readonly images?: string;
+  /** What the repository's Dockerfiles say about the stack's images. */
+  readonly imageRecords?: readonly ImageRecord[] | undefined;
   /** The assumptions made while reading the files. */
   readonly assumptions?: readonly Assumption[];
   readonly missing?: MissingInputs;
@@ -195,7 +211,7 @@ export async function planStack(options: PlanOptions): Promise<Plan> {
  * that describe the cluster are the same for all stacks.
  */
 export async function planStacks(stacks: readonly PlanOptions[]): Promise<Plan[]> {
-  const results = await tryWithProxy(stacks, async (all) => (await tryWithAssumptions(all)).results);
+  const results = await tryWithProxy(withOwnImages(stacks), async (all) => (await tryWithAssumptions(all)).results);
 
   const plans: Plan[] = [];
   for (const { options, plan } of results) {

@@ -1,4 +1,5 @@
 // Fills the gaps of stack files from the rest of their repository, when there is no swarm to ask.
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { StackHost } from '../../stack/deploy/deploy';
 import type { CompleteStack } from '../fitting/complete-stack';
 import { withWorkingTraefik } from './proxy-examples';
@@ -23,6 +24,6 @@ export async function repositoryFitter(
   return async <Stack extends CompleteStack>(stack: Stack): Promise<Stack> => {
     const matched = withRepositoryFiles(stack, files, exists);
     const configured = await withTraefikSettings(matched, staticSettings, exists);
-    return withWorkingTraefik(withUnreadFolders(configured, exists), images);
+    return withWorkingTraefik(withUnreadFolders(configured, exists), withImageRecords(images, stack.imageRecords));
   };
 }

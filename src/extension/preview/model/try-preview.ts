@@ -1,4 +1,5 @@
 // The preview's trial. It runs in the trials' thread, which also parses the files.
+
 import { profileFor } from '../../../api';
 import { disk, nativePath } from '../../../client/user-files/node/disk';
 import { decodeTextFile } from '../../../formats/text';
@@ -6,6 +7,8 @@ import type { Files } from '../../../simulation/unix/files';
 import { readCluster } from '../../../stack/checks';
 import { folderOf } from '../../../stack/compose/paths';
 import { beforeDeploy } from '../../../stack/deploy/read';
+import { OwnImages } from '../../../stack/images/own-images';
+import type { ProjectDisk } from '../../../stack/project/disk';
 import { inDeploymentOrder } from '../../../stack/project/together';
 import type { Project } from '../../../stack/project/types';
 import { completeStack } from '../../../trials/fitting/complete-stack';
@@ -28,6 +31,8 @@ export interface PreviewInputs extends Pick<PlanOptions, 'host' | 'read' | 'sign
   readonly own: string;
   readonly sources: readonly PreviewSource[];
   readonly project?: Project | undefined;
+  /** The disk on which the trial looks for Dockerfiles. */
+  readonly projectDisk?: ProjectDisk | undefined;
   /** The unsaved texts by path. If this is absent, the trial reads no bind mounts from this machine. */
   readonly unsaved?: ReadonlyMap<string, string> | undefined;
 }
@@ -42,22 +47,26 @@ export interface Preview extends StackConnections {
 
 /** Reads the stacks as `swarmscope connections` does. Throws if Docker would refuse the previewed stack. */
 export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
-  const { own, sources, project, unsaved, read, host, signal } = inputs;
+  const { own, sources, project, projectDisk, unsaved, read, host, signal } = inputs;
   const cluster = project?.cluster === undefined ? undefined : readCluster(decodeTextFile(await read(project.cluster)));
   const images = project?.images && decodeTextFile(await read(project.images));
   const profile = cluster?.engine === undefined ? undefined : profileFor(cluster.engine);
+
+  const imagesFile = project?.images && images ? { path: project.images, text: images } : undefined;
+  const ownImages = projectDisk && new OwnImages({ disk: { ...projectDisk, read }, project, imagesFile });
 
   const samples = cluster ? [] : project?.files?.filter(isSampleFile);
   const fitted = project && !cluster ? await repositoryFitter(project, read, disk.exists, images) : undefined;
   const { stacks, unread } = await completeStacks(sources, async ({ files, env }, exampleValues) => {
     const from = { folder: folderOf(files[0] ?? ''), env, read };
-    const stack = await completeStack(files, from, {
+    const complete = await completeStack(files, from, {
       fillsGaps: !cluster,
       fillsAll: true,
       readsDotEnv: false,
       exampleValues,
       samples,
     });
+    const stack = { ...complete, imageRecords: await ownImages?.recordsOf(complete.loaded) };
     return fitted?.(stack) ?? stack;
   });
 

@@ -13,7 +13,8 @@ import type { BuildStep, ImageDefinition } from './definition';
 import { readConfiguration, stringsInArray, withConfiguration, writeConfiguration } from './image-configuration';
 import type { LocalImage } from './image-store';
 import { derivedDigest, indexMediaType, layersOf, manifestMediaType, manifestOf } from './layers';
-import { asBase, withMainBehaviour, withWrittenFiles } from './made-image';
+import { asBase, withMainBehaviour } from './made-image';
+import { withWrittenFiles } from './written-files';
 
 export interface LoadedImage {
   readonly id: string;

@@ -1,7 +1,7 @@
 import type { Config, NetworkResource, Node, Secret, Service, Task } from '../../../api';
 import type { VolumeSummary } from '../../../client/engine-client';
-import type { ManagerFacts } from './manager-facts';
 import type { ImageRecord } from '../../../simulation/daemon/images/records';
+import type { ManagerFacts } from './manager-facts';
 
 /** Data that the API shows only for the queried manager, and not for other nodes. */
 export interface ManagerView {
