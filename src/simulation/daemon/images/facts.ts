@@ -135,8 +135,12 @@ function healthCheckOf(witnesses: readonly Witness[]): Fact<HealthConfig> | unde
 }
 
 /** Recognizes a server by the program that an image starts, directly or through an entrypoint script. */
-const startedSoftware = ({ entrypoint = [], command = [] }: Witness['says']): Software | undefined =>
-  softwareByProgram(entrypoint[0] ?? '') ?? softwareByProgram(command[0] ?? '');
+function startedSoftware(witnesses: readonly Witness[]): Fact<Software> | undefined {
+  const witness = witnesses.find(({ says }) => says.entrypoint ?? says.command);
+  const { entrypoint = [], command = [] } = witness?.says ?? {};
+  const value = softwareByProgram(entrypoint[0] ?? '') ?? softwareByProgram(command[0] ?? '');
+  return witness && value && { value, source: witness.sourceOf('CMD') };
+}
 
 function softwareOf(
   definition: ImageDefinition,
@@ -152,7 +156,7 @@ function softwareOf(
 
   // The catalogue says which of its own images are servers, so only other images are judged by their commands.
   const named = softwareByName(name, tag);
-  const started = records.length > 0 || definition.steps ? firstFact(witnesses, 'CMD', startedSoftware) : undefined;
+  const started = records.length > 0 || definition.steps ? startedSoftware(witnesses) : undefined;
   if (started && started.value.family !== named?.family) return started;
   return named && { value: named, source: started?.source ?? { kind: 'name' } };
 }
