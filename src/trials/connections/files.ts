@@ -1,4 +1,6 @@
-// Reads the text files that a task gets from configs, secrets and bind mounts.
+// Reads the text files that a task gets from configs, secrets, bind mounts and its Dockerfile.
+import { assumedText } from '../../api';
+import { mountAt } from '../../formats/paths';
 import type { Container } from '../../simulation/daemon';
 
 export interface TextFile {
@@ -14,9 +16,19 @@ const systemFolder = /^\/(?:etc|var|tmp)?\/?$|^\/(?:proc|sys|dev|run|var\/(?:run
 export function textFilesOf(container: Container): TextFile[] {
   const files = [...(container.task?.files ?? [])].map(([path, { content }]) => ({ path, text: content }));
 
-  return [...files, ...boundFiles(container)].filter(
+  return [...files, ...boundFiles(container), ...copiedFilesOf(container)].filter(
     ({ text }) => text.length <= most.characters && !text.includes('\0'),
   );
+}
+
+/** Returns the settings that a Dockerfile copies into a container's image, unless a mount or a config covers them. */
+export function copiedFilesOf({ definition, mounts, task }: Container): TextFile[] {
+  const { files = {} } = definition.records?.find(({ dockerfile, isHint }) => dockerfile && !isHint)?.dockerfile ?? {};
+  const isCovered = (path: string) => task?.files?.has(path) || mountAt(mounts, path);
+
+  return Object.entries(files)
+    .filter(([path, text]) => text !== '' && text !== assumedText && !isCovered(path))
+    .map(([path, text]) => ({ path, text }));
 }
 
 function* boundFiles(container: Container): Iterable<TextFile> {

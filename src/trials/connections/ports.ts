@@ -9,7 +9,7 @@ import { runsUnknownProgram } from '../../simulation/daemon/containers/processes
 import { hasTrait, imageFacts } from '../../simulation/daemon/images/facts';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { httpRequest } from '../../simulation/unix';
-import { textFilesOf } from './files';
+import { copiedFilesOf, textFilesOf } from './files';
 
 /** Matches the paths of configuration files and start scripts. */
 const settingsPlace =
@@ -45,15 +45,16 @@ export const isTraefik = ({ definition }: Container): boolean => imageFacts(defi
 export const isProxy = ({ definition }: Container): boolean => imageFacts(definition).role?.value === 'proxy';
 
 const isImitatedExactly = (container: Container): boolean =>
-  isTraefik(container) || container.definition.name === 'nginx';
+  isTraefik(container) || (container.definition.parent ?? container.definition).name === 'nginx';
 
-/** Returns the texts of a container's configs, secrets and mounted files. */
+/** Returns the texts of a container's configs, secrets, and mounted or copied files. */
 function givenTexts(container: Container): string[] {
   const fs = container.serverProcess()?.fs;
   const mounted = container.mounts.filter(({ target }) => fs?.stat(target)?.kind === 'file');
   return [
     ...[...(container.task?.files?.values() ?? [])].map(({ content }) => content),
     ...mounted.map(({ target }) => fs!.read(target) ?? ''),
+    ...copiedFilesOf(container).map(({ text }) => text),
   ];
 }
 

@@ -16,7 +16,6 @@ import { CopyView } from './copy-view';
 import { maxCopiedServices, OriginalSwarm } from './original';
 import { notChecked } from './outcomes';
 import { withOutdatedTasks } from './outdated-tasks';
-import { isFileProxy } from './roles';
 import { copyServices, machinesFor, startTime } from './small-copy';
 import { tryConnection } from './try';
 import type { ServiceScope } from './try-all';
@@ -62,7 +61,14 @@ async function tryServices(swarm: OriginalSwarm, scope: ServiceScope, options: C
   let tried: TriedConnection[] = [];
   if (clients.size > 0) {
     const minApiVersion = loweredApiOf(cluster);
-    const trial = await TrialCluster.open({ host, profile, minApiVersion, state, nodes: machinesFor(copied) });
+    const trial = await TrialCluster.open({
+      host,
+      profile,
+      minApiVersion,
+      state,
+      nodes: machinesFor(copied),
+      managerImages: swarm.cluster.images,
+    });
     try {
       if (!state) await copyServices(trial, swarm, copied);
       tried = await tryDespiteCrashes(trial, copied, clients, signal);
@@ -93,7 +99,7 @@ export async function tryDespiteCrashes(
 ): Promise<TriedConnection[]> {
   const started = new CopyView(trial);
   const failing = copied.filter((service) => isFailing(started, service));
-  const upstreams = failing.filter(isFileProxy).flatMap((proxy) => lostUpstreamOf(trial, proxy));
+  const upstreams = failing.flatMap((proxy) => lostUpstreamOf(trial, proxy));
 
   // Replace each program that doesn't stay up with a plain server, so that the connections of a crashing client can
   // be tried too.

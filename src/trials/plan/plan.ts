@@ -1,13 +1,7 @@
 import type { ProfileName } from '../../api';
 import type { Quorum } from '../../diagnosis/quorum';
-
-
 import type { FileLine } from '../../formats/file-line';
-
-
 import type { ImageRecord } from '../../simulation/daemon/images/records';
-
-
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Files } from '../../simulation/unix/files';
 import type { ClusterView } from '../../stack/checks';
@@ -34,14 +28,8 @@ import { withFileValues } from './credentials';
 import type { Doubt } from './doubts';
 import type { Guess } from './guesses';
 import type { LostName } from './names';
-
-
-import type { PlanPlaces } from './places';
-
-
 import { withOwnImages } from './own-images';
-
-
+import type { PlanPlaces } from './places';
 import type { RegistryAnswers } from './registry';
 import { revertedChanges } from './reverted';
 import type { ServicePlan } from './services';
