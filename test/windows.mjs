@@ -111,6 +111,10 @@ const tests = {
     await expectRun(['init', at('stacks')], /Found 1 stack/);
     assert.match(read('stacks/swarmscope.yml'), /blog\/stack\.yml/);
   },
+  'images loads its bundle, and asks no registry for a name with an unset variable'() {
+    fs.writeFileSync(at('unset.yml'), 'services:\n  web: {image: "127.0.0.1:1/web:$NO_TAG"}\n');
+    return expectRun(['images', at('unset.yml')], /needs a value for NO_TAG/, 1);
+  },
   'chaos accepts a relative path with a backslash': () =>
     expectRun(['chaos', '--for', '5s', '.\\shop.yml'], /Nothing was violated/),
   'test runs a scenario file': () => expectRun(['test', at('shop.swarmtest.yml')], /1 passed/),

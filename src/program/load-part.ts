@@ -55,8 +55,12 @@ export function loadPart(name: string): unknown {
   return module.exports;
 }
 
-/** Node modules that take milliseconds to load and are seldom used, so they are loaded lazily. */
-const seldomUsed = /^(?:node:)?(?:crypto|child_process|dgram|https?|readline(?:\/promises)?|stream\/consumers)$/;
+/**
+ * Node modules that take milliseconds to load and are seldom used, so they are loaded lazily. The plain name `http`
+ * isn't, because the proxy agents copy that module's own properties.
+ */
+const seldomUsed =
+  /^(?!http$)(?:node:)?(?:crypto|child_process|dgram|https?|readline(?:\/promises)?|stream\/consumers)$/;
 
 /** The `require` function that bundle parts get. */
 function requireFromPart(wanted: string): unknown {

@@ -27,7 +27,7 @@ export interface RecordingInputs extends ImagesPlace {
 export type ImageOutcome = { readonly image: string } & (
   | { readonly result: 'new' | 'unchanged'; readonly record: ImageRecord }
   | { readonly result: 'changed'; readonly record: ImageRecord; readonly before: ImageRecord }
-  | { readonly result: 'removed' }
+  | { readonly result: 'removed' | 'cancelled' }
   | { readonly result: 'unread'; readonly reason: Message }
 );
 
@@ -72,7 +72,9 @@ function outcomeOf(image: string, { records, failures }: RegistryReadings, befor
   const record = records.get(image);
   if (!record) {
     const failure = failures.get(image);
-    return { image, result: 'unread', reason: failure ? say('{0}', failure) : say('the reading was cancelled') };
+    return failure === undefined
+      ? { image, result: 'cancelled' }
+      : { image, result: 'unread', reason: say('{0}', failure) };
   }
   if (!before) return { image, result: 'new', record };
 

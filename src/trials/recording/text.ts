@@ -69,11 +69,12 @@ function outcomeLine(outcome: ImageOutcome): Message[] {
     case 'unread':
       return [say('{0} wasn’t read: {1}', image, [outcome.reason])];
     case 'unchanged':
+    case 'cancelled':
       return [];
   }
 }
 
-/** Returns a line for each image that isn't unchanged, and for each registry that limits pulls. */
+/** Returns a line for each image that has changed or failed, and for each registry that limits pulls. */
 export function recordingLines({ outcomes, limits }: Recording): Message[] {
   return [
     ...outcomes.flatMap(outcomeLine),
@@ -89,7 +90,7 @@ export function recordingSummary({ outcomes, file, isWritten }: Recording, folde
     count('new'),
     count('changed'),
     count('unchanged'),
-    count('unread'),
+    count('unread') + count('cancelled'),
   );
 
   const path = relativePath(folder, file.path);
