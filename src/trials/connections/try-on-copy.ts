@@ -60,7 +60,7 @@ async function tryServices(swarm: OriginalSwarm, scope: ServiceScope, options: C
   );
   let tried: TriedConnection[] = [];
   if (clients.size > 0) {
-    const minApiVersion = loweredApiOf(cluster);
+    const minApiVersion = loweredApiOf(swarm.cluster);
     const trial = await TrialCluster.open({
       host,
       profile,
