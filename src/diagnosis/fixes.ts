@@ -71,7 +71,7 @@ const updateRepair = ({ name }: ServiceView, advice: Message, edit: SpecEdit | u
 /** Extends a fix with an update that changes nothing. It replaces only the tasks that are out of date. */
 export const resendFix = (view: ServiceView, fix: Message): Advice => ({
   fix,
-  command: `docker service update ${view.name}`,
+  command: `docker service update ${quoteIfNeeded(view.name)}`,
   repair: updateRepair(view, fix, {}),
 });
 
@@ -85,7 +85,11 @@ function replaceTasks(view: ServiceView, fix: Message, { flags, edit }: Pick<Spe
   const constraints = service.Spec.TaskTemplate.Placement?.Constraints;
   const allowed = (swarm.nodes ?? []).filter((node) => nodeMeetsConstraints(constraints, node));
   if (!data || isGlobal(service) || allowed.length === 1 || hasNeverStarted(view))
-    return { fix, command: `docker service update ${flags} ${name}`, repair: updateRepair(view, fix, edit) };
+    return {
+      fix,
+      command: `docker service update ${flags} ${quoteIfNeeded(name)}`,
+      repair: updateRepair(view, fix, edit),
+    };
 
   const used = new Set(history.tasks.filter(hadContainer).map(({ NodeID }) => NodeID));
   const home = allowed.find((node) => used.has(node.ID) && takesTasks(node));
@@ -105,7 +109,7 @@ function replaceTasks(view: ServiceView, fix: Message, { flags, edit }: Pick<Spe
       fix,
       say('The constraint keeps the service on {0}, which has the service’s data in {1}.', hostnameOf(home), data),
     ),
-    command: `docker service update ${flags} --constraint-add ${quoteIfNeeded(constraint)} ${name}`,
+    command: `docker service update ${flags} --constraint-add ${quoteIfNeeded(constraint)} ${quoteIfNeeded(name)}`,
     repair: updateRepair(view, joinSentences(fix, keepData), edit && { ...edit, addsConstraint: constraint }),
   };
 }
@@ -122,7 +126,7 @@ export function changeFix(view: ServiceView, fix: Message, change: SpecChange): 
   if (stack === undefined) {
     const text = joinSentences(fix, say('The change can replace all tasks of {0}.', name), effect);
     return pins
-      ? { fix: text, command: `docker service update ${flags} ${name}`, repair }
+      ? { fix: text, command: `docker service update ${flags} ${quoteIfNeeded(name)}`, repair }
       : replaceTasks(view, text, change);
   }
 

@@ -2,6 +2,7 @@ import type { Node, Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
+import { quoteIfNeeded } from '../../formats/words';
 import { causeOf } from '../causes';
 import { hasHealthCheck } from '../ends';
 import type { Failures } from '../failures';
@@ -56,7 +57,7 @@ function adviceFor({ last, count }: Failures, status: number, view: ServiceView)
   const { name, swarm } = view;
   const log = swarm.logs?.get(last.ID);
   const node = nodeNameOf(swarm, last);
-  const command = `docker service logs --tail 20 ${name}`;
+  const command = `docker service logs --tail 20 ${quoteIfNeeded(name)}`;
   const hasError = log !== undefined && showsError(log);
   const host = byID(swarm.nodes, last.NodeID);
   if (host && log?.some((line) => line.includes('exec format error'))) return { fix: platformFix(last, host) };

@@ -71,7 +71,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
   }
   const other = {
     reason: say('no suitable node'),
-    command: `docker service ps --no-trunc ${name}`,
+    command: `docker service ps --no-trunc ${quoteIfNeeded(name)}`,
   };
   const allowed = candidates.filter(({ failed }) => !failed.has('Constraint'));
   if (candidates.length === 0) return other;

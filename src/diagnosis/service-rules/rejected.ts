@@ -82,7 +82,7 @@ export const rejected: ServiceRule = (view) => {
     cause: (error.includes('missing network attachments') && fullNetworkOf(view.service, view.swarm)?.Id) || error,
     ...causeOf('start-failed', name, nodes),
     reason: isPort ? say('host port in use') : isCommand ? say('no such command') : say("can't start"),
-    command: `docker service ps --no-trunc ${name}`,
+    command: `docker service ps --no-trunc ${quoteIfNeeded(name)}`,
   };
 };
 

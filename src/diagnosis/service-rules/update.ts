@@ -2,6 +2,7 @@ import type { Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
+import { quoteIfNeeded } from '../../formats/words';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { causeOf } from '../causes';
 import { healthCheckTimes, isDeclaredOneShot } from '../ends';
@@ -120,7 +121,7 @@ function previousRecord({ service, history }: ServiceView): TrackRecord {
 
 const rollbackFix = ({ name }: ServiceView, fix: Message): Advice => ({
   fix,
-  command: `docker service rollback ${name}`,
+  command: `docker service rollback ${quoteIfNeeded(name)}`,
   repair: { service: name, step: { kind: 'rollback' }, advice: fix },
 });
 

@@ -12,6 +12,7 @@ import type { Failure, Verdict, WatchedService } from '../../diagnosis/wait';
 import { formatDuration } from '../../formats/duration';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { quoteIfNeeded } from '../../formats/words';
 import type { Report } from './report';
 
 export interface WaitResult {
@@ -170,6 +171,6 @@ function unfinished({ service, state }: WatchedService, troubles: readonly Findi
       ...troubles.flatMap(({ message, evidence }) => [message, ...evidence]),
       ...(service.UpdateStatus?.Message ? [verbatim(service.UpdateStatus.Message)] : []),
     ],
-    command: `docker service ps --no-trunc ${service.Spec.Name}`,
+    command: `docker service ps --no-trunc ${quoteIfNeeded(service.Spec.Name)}`,
   };
 }
