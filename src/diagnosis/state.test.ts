@@ -130,14 +130,20 @@ describe("the cause and the fix in a service's finding", () => {
     expect(await found(swarm)).toMatch(pattern);
   });
 
-  it('the diagnosis suggests no rollback if the previous spec failed too, and a cautious one once its tasks are pruned', async () => {
-    const swarm = await testSwarm();
-    await swarm.create('app', { script: 'exit 1' });
-    await swarm.pass(20);
-    await swarm.update('app', { script: 'exit 2' });
-    await swarm.pass(10);
-    expect(await found(swarm)).toMatch(/^error update-paused.*previous version failed too.*\$ undefined$/);
-    await swarm.pass(60);
-    expect(await found(swarm)).toMatch(/^error update-paused.*couldn't confirm.*\$ docker service rollback app$/);
-  });
+  it.each([
+    [20, /task history doesn't show whether.*\$ undefined$/],
+    [40, /couldn't confirm.*\$ docker service rollback app$/],
+  ])(
+    'the diagnosis suggests no rollback to a spec that failed, until it is pruned after %i s of use',
+    async (seconds, advice) => {
+      const swarm = await testSwarm();
+      await swarm.create('app', { script: 'exit 1' });
+      await swarm.pass(seconds);
+      await swarm.update('app', { script: 'exit 2' });
+      await swarm.pass(10);
+      expect(await found(swarm)).toMatch(/^error update-paused.*previous version failed too.*\$ undefined$/);
+      await swarm.pass(60);
+      expect(await found(swarm)).toMatch(advice);
+    },
+  );
 });

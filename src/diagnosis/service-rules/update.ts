@@ -5,7 +5,7 @@ import { formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { causeOf } from '../causes';
-import { healthCheckTimes, isDeclaredOneShot } from '../ends';
+import { healthCheckTimes, isDeclaredOneShot, minute } from '../ends';
 import { exceededLimitOf, showsError, taskEvidence } from '../failures';
 import { verbatim } from '../finding';
 import { changeFix, forced, joinSentences, resendFix, stopFirst } from '../fixes';
@@ -130,7 +130,15 @@ function hasLostEarlierTasks({ service, slots, swarm }: ServiceView): boolean {
   const limit = swarm.self?.Cluster?.Spec?.Orchestration?.TaskHistoryRetentionLimit ?? 5;
   const isFull = ({ tasks }: Slot) =>
     tasks.length >= limit && tasks.every((task) => hasSpec(task, service.Spec.TaskTemplate));
-  return limit >= 0 && service.PreviousSpec !== undefined && !isDeclaredOneShot(service) && slots.some(isFull);
+  // A version that was replaced so soon after the service's creation has never proved itself.
+  const earlierTime = Date.parse(service.UpdateStatus?.StartedAt ?? '') - Date.parse(service.CreatedAt);
+  return (
+    earlierTime >= minute / 2 &&
+    limit >= 0 &&
+    service.PreviousSpec !== undefined &&
+    !isDeclaredOneShot(service) &&
+    slots.some(isFull)
+  );
 }
 
 /** Advises a rollback unless the history speaks against it. `fix` is the advice for that case. */

@@ -49,15 +49,18 @@ const familiesByPort = new Map([
   [27_017, 'mongodb'],
 ]);
 
+/** The codes of partial results whose only doubt is the server's port. */
+const portCodes = new Set<Outcome['code']>([undefined, 'other-port', 'unknown-port']);
+
 const logNote = say('This result comes from the log of a running task.');
 
 const isByName = ({ kind }: TriedConnection): boolean => kind === 'reference' || kind === 'upstream';
 
-/** Returns the server and the port of a connection of which only that port is unconfirmed. */
-function openPortOf({ kind, isPartial, code, leadsTo = [], port, targetPort, hops }: TriedConnection) {
+/** Returns the server and the port of a connection whose port no source has confirmed. */
+function openPortOf({ kind, isPartial, hasOpenPort, leadsTo = [], port, targetPort, hops }: TriedConnection) {
   const [server] = leadsTo;
   const wanted = kind === 'port' ? targetPort : (hops?.at(-1)?.port ?? port);
-  const isOpen = isPartial && (code === undefined || code === 'other-port');
+  const isOpen = isPartial && hasOpenPort;
   return isOpen && server && wanted && leadsTo.length === 1 ? { server, port: wanted } : undefined;
 }
 
@@ -108,7 +111,14 @@ export async function withLogEvidence(
     if (verdict.quote) quotes.set(connectionKey(connection), isKnown ? verdict.quote : logNote);
     if (isKnown) return connection;
 
-    return { ...connection, isPartial: undefined, nextStep: undefined, fault: undefined, ...verdict.outcome };
+    return {
+      ...connection,
+      isPartial: undefined,
+      hasOpenPort: undefined,
+      nextStep: undefined,
+      fault: undefined,
+      ...verdict.outcome,
+    };
   });
 
   const missed = names.filter((name) => logged.tasksOf(name).length > 0 && logged.logsOf(name).length === 0);
@@ -307,8 +317,12 @@ function judgePort(connection: TriedConnection, logged: LoggedSwarm): Verdict | 
     const listener = listenerIn(line.text);
     return listener ? { ...listener, line } : [];
   });
-  if (listeners.some(({ port }) => port === open.port))
-    return { outcome: { result: 'works', code: undefined, cause: undefined } };
+  if (listeners.some(({ port }) => port === open.port)) {
+    const isAboutPort = portCodes.has(connection.code) && !connection.unknownSettings?.length;
+    return isAboutPort
+      ? { outcome: { result: 'works', code: undefined, cause: undefined, fix: undefined } }
+      : undefined;
+  }
 
   // The program may have a second port that it doesn't log, if its own settings or its image name that port.
   const { Image, Env, Command, Args, Healthcheck } = log.task.Spec.ContainerSpec ?? {};
