@@ -3,13 +3,8 @@
 import type { ContainerSpec, Mount } from '../../api';
 import type { VolumeSummary } from '../../client/engine-client';
 import type { DataPlace } from '../../diagnosis/data/mounts';
-import { dataPlaceOf } from '../../diagnosis/data/mounts';
-import {
-  commandLineOf,
-  isAppendOnlyRedis,
-  runsDatabaseServer,
-  runsStandaloneDatabase,
-} from '../../diagnosis/data/servers';
+import { chosenDataFolder, dataPlaceOf } from '../../diagnosis/data/mounts';
+import { isAppendOnlyRedis, runsDatabaseServer, runsStandaloneDatabase } from '../../diagnosis/data/servers';
 import { isAtOrBelow } from '../../formats/paths';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 
@@ -46,15 +41,13 @@ export function unreplicatedDataOf(container: ContainerSpec = {}, volumes?: read
   return storedDataOf(container, volumes).find(({ mount, place }) => mayHoldDatabase(mount) && place !== 'shared');
 }
 
-const folderSetting = /(?:\bPGDATA=|--(?:datadir|dbpath|dir)[= ])(\/[^\s"']+)/;
-
 /** Returns the folder in which a database keeps its files, if no mount of its spec holds that folder. */
 export function unmountedDataFolder(container: ContainerSpec): string | undefined {
   if (!runsDatabaseServer(container)) return undefined;
 
   const { dataFolders, definition } = imageFacts(container.Image);
   const declared = dataFolders?.value.find((Target) => mayHoldDatabase({ Target }));
-  const chosen = folderSetting.exec([...(container.Env ?? []), commandLineOf(container)].join(' '))?.[1];
+  const chosen = chosenDataFolder(container);
   // All kinds of Redis use /data, also those that the catalogue lacks.
   const folder = chosen ?? declared ?? (isAppendOnlyRedis(container) ? '/data' : undefined);
   if (folder === undefined) return undefined;

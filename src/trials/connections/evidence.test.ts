@@ -282,3 +282,15 @@ it('a task of a crash loop does not make a connection work while it runs', async
   const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers });
   expect(tried.map(({ cause }) => cause && english(cause))).toEqual(['s_bad keeps crashing.', undefined]);
 });
+
+it('a published port is tested only for TCP', async () => {
+  const { connections } = await change(undefined, { web: whoami({ ports: ['8080:80', '8081:80/udp'] }) });
+  expect(connections.map(summary)).toEqual(['works', 'not checked']);
+});
+
+it("a dotted name that ends in another network is not mistaken for a server's missing alias", async () => {
+  const app = client({ A_URL: 'http://api.s_back' }, { networks: ['front'] });
+  expect(await resultsIn({ app, api: whoami({ networks: ['front', 'back'] }) })).toEqual({
+    app: 'fails no-shared-network',
+  });
+});

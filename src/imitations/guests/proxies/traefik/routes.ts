@@ -391,11 +391,6 @@ function addLabelled(
     const extra = (key: string) => (readsSwarmLabels && label(`swarm.${key}`)) || label(`docker.${key}`);
     const network = extra('network') || setting('network') || undefined;
     const isVirtual = /^true$/i.test(extra('lbswarm') ?? ofFirst('backend.loadbalancer.swarm') ?? '');
-    if (isVirtual && store?.named('service', name)?.Spec.EndpointSpec?.Mode === 'dnsrr') {
-      // Traefik's warning promises to use the tasks instead, but it drops the service.
-      found.skipped.set(name, { reason: 'error', error: 'Ignored dnsrr endpoint-mode not supported' });
-      continue;
-    }
     // A fix keeps the prefix that the service uses, because Traefik skips a service that has both.
     const prefix = hasDockerLabels || !store ? 'traefik.docker' : usualPrefix;
     const discovery = { network, isVirtual, seconds, prefix, usualNetwork: setting('network'), isAhead: found.isTrial };
