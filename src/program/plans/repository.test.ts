@@ -43,7 +43,7 @@ async function planned(files: Record<string, string | object>, names = ['.'], ..
   return { status, out, routes, results: Object.fromEntries(results), assumed: report.assumed as string[] };
 }
 
-const networks = { edge: { external: true }, edge_: { external: true } };
+const networks = { edge: { external: true }, edeg: { external: true } };
 const stackOf = (services: object) => ({ services, networks });
 const web = (settings: object) => stackOf({ web: { image: 'nginx:1.27', ...settings } });
 
@@ -78,7 +78,7 @@ it('judges the labels with an ordinary Traefik, and says so once', async () => {
     provider: site('provider', ['middlewares.zip.compress=true', 'routers.provider.middlewares=zip@docker']),
     typo: site('typo', ['middlewares.squeeze.compress=true', 'routers.typo.middlewares=squeze']),
     apart: site('apart', [], { networks: ['default'] }),
-    network: site('network', [], { networks: ['edge_'], ports: ['80:80'] }),
+    network: site('network', [], { networks: ['edeg'], ports: ['80:80'] }),
   };
   const { results, assumed } = await planned({ 's/stack.yml': stackOf(services) });
 
@@ -111,11 +111,11 @@ it.each([
 
 it("assumes no proxy beside a working one, and doesn't invent a misspelt network", async () => {
   const proxy = traefik({ deploy: { placement: { constraints: ['node.role == ${ROLE}'] } } });
-  const sites = stackOf({ good: site('good'), bad: site('bad', [], { networks: ['edge_'] }) });
+  const sites = stackOf({ good: site('good'), bad: site('bad', [], { networks: ['edeg'] }) });
   const { results, assumed, out } = await planned({ 'proxy/stack.yml': proxy, 's/stack.yml': sites });
 
   expect(results).toEqual({ s_good: 'works', s_bad: 'fails' });
-  expect(assumed.join('\n')).not.toMatch(/ordinary|edge_/);
+  expect(assumed.join('\n')).not.toMatch(/ordinary|edeg/);
   expect(out).toContain('misspelt-network');
 });
 

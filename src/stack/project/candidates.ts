@@ -11,7 +11,7 @@ import { isMap } from '../yaml/values';
 import type { Deployment } from './deployments';
 import type { ProjectDisk } from './disk';
 import { baseName, relativePath } from './disk';
-import { nameFromPath } from './names';
+import { isForTests, nameFromPath, wordsOf } from './names';
 import { hasServices, hasSwarmOnlySettings, isStackFile } from './stack-file';
 import { sharedObjects } from './together';
 import type { LeftOut, ProjectStack } from './types';
@@ -165,7 +165,7 @@ function single(path: string, text: string): Candidate {
 
 const isBroken = ({ problems }: LoadedStack): boolean => problems.some(({ kind }) => kind === 'syntax');
 
-/** Joins each override with its base. A base that has an override is no candidate by itself. */
+/** Joins each override with its base. A base is a candidate by itself only if all its overrides are for tests. */
 async function pairOverrides(singles: ReadonlyMap<string, Candidate>): Promise<Candidate[]> {
   const bases = new Map<Candidate, Candidate>();
   for (const candidate of singles.values()) {
@@ -174,17 +174,38 @@ async function pairOverrides(singles: ReadonlyMap<string, Candidate>): Promise<C
       const other = beside(name);
       return other ? textOf(other) : '';
     });
-    const base = found && beside(found.name);
+    const base = found ? beside(found.name) : baseByWords(candidate, singles);
     if (base) bases.set(candidate, base);
   }
 
-  const overridden = new Set(bases.values());
+  const isOptional = (override: Candidate, base: Candidate) => isForTests(baseName(override.path)) && partialServices(base).length === 0;
+  const overridden = new Set([...bases].filter(([override, base]) => !isOptional(override, base)).map(([, base]) => base));
   const chains = [...singles.values()].map((last) => {
     const chain = new Set([last]);
     for (const link of chain) chain.add(bases.get(link) ?? link);
     return { last, chain: [...chain] };
   });
   return chains.filter(({ last }) => !overridden.has(last)).map(({ chain }) => chain.reduce(onBase));
+}
+
+const partialServices = ({ loaded }: Candidate): string[] =>
+  Object.entries(loaded.config.services).flatMap(([name, { image, build }]) => (image || build ? [] : name));
+
+/** Finds `compose.kafka.yml` for `compose.cluster.kafka.yml`: it lacks some of the words, and has the images. */
+function baseByWords(override: Candidate, singles: ReadonlyMap<string, Candidate>): Candidate | undefined {
+  const partial = partialServices(override);
+  if (partial.length === 0) return undefined;
+
+  const wordsIn = ({ path }: Candidate) => wordsOf(baseName(path));
+  const words = wordsIn(override);
+  const bases = [...singles.values()].filter(
+    (base) =>
+      folderOf(base.path) === folderOf(override.path) &&
+      wordsIn(base).length < words.length &&
+      wordsIn(base).every((word) => words.includes(word)) &&
+      partial.some((service) => base.loaded.config.services[service]?.image),
+  );
+  return bases.sort((a, b) => wordsIn(b).length - wordsIn(a).length)[0];
 }
 
 export function onBase(override: Candidate, base: Candidate): Candidate {

@@ -6,7 +6,7 @@ import type { DeployCommand } from './deploy-commands';
 import { anyVariable, deployCommandsIn, deployStepsIn, stackAction } from './deploy-commands';
 import type { ProjectDisk } from './disk';
 import { baseName, pathParts, relativePath, sharedEnd } from './disk';
-import { productionWord, subjectOf, variantWord, wordsOf } from './names';
+import { isForTests, subjectOf } from './names';
 import type { ProjectStack } from './types';
 
 export interface Deployment {
@@ -76,9 +76,8 @@ async function commandsOf(path: string, disk: ProjectDisk): Promise<DeployComman
 
 /** A command for production counts more than one for a test, and one that runs counts more than one in a manual. */
 function rankOf({ name = '', files }: DeployCommand, path: string): number {
-  const words = [name, ...files.map(baseName), baseName(path)].flatMap(wordsOf);
-  const isForTests = words.some((word) => variantWord.test(word)) && !words.some((word) => productionWord.test(word));
-  return 2 * Number(isForTests) + Number(manual.test(baseName(path)));
+  const names = [name, ...files.map(baseName), baseName(path)];
+  return 2 * Number(isForTests(names.join('/'))) + Number(manual.test(baseName(path)));
 }
 
 /**

@@ -20,6 +20,12 @@ export const wordsOf = (text: string): string[] =>
     .split(/[\s._()/\\-]+/)
     .filter(Boolean);
 
+/** True if a name has a word such as `dev` or `staging`, and none for production. */
+export function isForTests(name: string): boolean {
+  const words = wordsOf(name);
+  return words.some((word) => variantWord.test(word) && word !== 'override') && !words.some((word) => productionWord.test(word));
+}
+
 const ownWords = (name: string): string[] =>
   wordsOf(name).filter((word) => !usualWord.test(word) && !variantWord.test(word));
 
@@ -45,6 +51,15 @@ export function nameFromPath(candidate: Candidate): string {
   if (isUsual) return asStackName(pathParts(file).at(-2) ?? '', candidate);
 
   return guessStackName(file, Object.keys(candidate.loaded.config.services));
+}
+
+const maxServiceName = 63;
+
+/** Appends a number, and shortens the name so that a guess never makes a service's full name too long. */
+function numbered(name: string, number: number, { loaded }: Candidate): string {
+  const longest = Math.max(0, ...Object.keys(loaded.config.services).map(({ length }) => length));
+  const room = maxServiceName - longest - `-${number}_`.length;
+  return `${name.slice(0, Math.max(1, room))}-${number}`;
 }
 
 /** Returns the names that the deploy commands give. Of two stacks with one name, the more credible keeps it. */
@@ -84,8 +99,8 @@ export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, str
   const lesser = clashes().flatMap((same) => same.sort(([a], [b]) => claimOf(b) - claimOf(a)).slice(1));
   for (const [candidate, name] of lesser) {
     let number = 2;
-    while (taken.has(`${name}-${number}`)) number++;
-    rename(candidate, `${name}-${number}`);
+    while (taken.has(numbered(name, number, candidate))) number++;
+    rename(candidate, numbered(name, number, candidate));
   }
 
   // A file that calls its own service `shop_api` works only as `shop`.

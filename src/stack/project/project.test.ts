@@ -70,6 +70,16 @@ describe('the search for stacks', () => {
       ['a=a/stack.yml+a/prod.yml', 'variant a/dev.yml'],
     ],
     [
+      'deploys a base without its override for development',
+      { 'a/stack.yml': stack(), 'a/stack.dev.yml': override },
+      ['a=a/stack.yml', 'variant a/stack.dev.yml'],
+    ],
+    [
+      'finds a base whose name lacks a word in the middle',
+      { 'compose.db.yml': stack(), 'compose.large.db.yml': override },
+      ['db=compose.db.yml+compose.large.db.yml'],
+    ],
+    [
       'uses one of two whole variants',
       { 'shop-dev.yml': stack(), 'shop.yml': stack() },
       ['shop=shop.yml', 'variant shop-dev.yml'],

@@ -88,9 +88,11 @@ export class RepositoryFiles {
     const owners = this.#stackFolders.filter((folder) => isInFolder(folder, own));
     const nearest = owners.filter((folder) => owners.every((other) => isInFolder(other, folder)));
     if (nearest.length > 0 && !nearest.some((folder) => isInFolder(folder, home))) return false;
-    if (!commonName.test(baseName(own))) return this.#files.has(own) || !nearest.includes(own);
+    if (commonName.test(baseName(own))) return nearest.length === 1 && folderOf(own) === home;
+    if (this.#files.has(own)) return true;
 
-    return nearest.length === 1 && folderOf(own) === home;
+    const parent = folderOf(own);
+    return !nearest.includes(own) && ([home, this.repository.root].includes(parent) || commonName.test(baseName(parent)));
   }
 }
 

@@ -5,7 +5,7 @@ import type { CompleteStack } from '../fitting/complete-stack';
 import { withWorkingTraefik } from './proxy-examples';
 import type { Repository } from './repository-files';
 import { RepositoryFiles, withRepositoryFiles } from './repository-files';
-import { staticSettingsAmong, withTraefikSettings, withUnreadFolders } from './traefik-settings';
+import { staticSettingsAmong, withTraefikSettings, withTraefikFolders } from './traefik-settings';
 
 /**
  * Returns a function that completes a stack of a repository. `exists` tells whether this machine has a mounted path,
@@ -24,6 +24,7 @@ export async function repositoryFitter(
   return async <Stack extends CompleteStack>(stack: Stack): Promise<Stack> => {
     const matched = withRepositoryFiles(stack, files, exists);
     const configured = await withTraefikSettings(matched, staticSettings, exists);
-    return withWorkingTraefik(withUnreadFolders(configured, exists), withImageRecords(images, stack.imageRecords));
+    const known = withImageRecords(images, stack.imageRecords);
+    return withWorkingTraefik(withTraefikFolders(configured, files, exists), known);
   };
 }

@@ -1,5 +1,6 @@
 // Finds the settings that Traefik expects on the nodes or in an external config, among the repository's files.
 
+import type { RepositoryFiles } from './repository-files';
 import { isAtOrBelow } from '../../formats/paths';
 import { decodeTextFile } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
@@ -116,20 +117,37 @@ export async function withTraefikSettings<Stack extends CompleteStack>(
 
 const fileProviderFlag = /^--providers\.file\.(?:directory|filename)=(.+)/i;
 
-/** States that the folders of Traefik's settings which stay unread change nothing about the labels. */
-export function withUnreadFolders<Stack extends CompleteStack>(stack: Stack, exists: Exists): Stack {
-  const unread = traefikServicesOf(stack.loaded).flatMap(([, { command = [], volumes = [] }]) => {
-    if (!command.some((word) => word.toLowerCase().startsWith('--providers'))) return [];
+/**
+ * Gives Traefik's file provider the repository's folder that is named like its directory. A folder that stays unread is
+ * assumed to change nothing about the labels.
+ */
+export function withTraefikFolders<Stack extends CompleteStack>(stack: Stack, repository: RepositoryFiles, exists: Exists): Stack {
+  const { loaded } = stack;
+  const services = { ...loaded.config.services };
+  const assumptions = [...stack.assumptions];
 
-    const places = command.flatMap((word) => fileProviderFlag.exec(word)?.[1] ?? []);
-    const hasSettings = ({ target = '' }: ComposeMount) =>
-      isAtOrBelow('/etc/traefik', target) ||
-      places.some((place) => isAtOrBelow(place, target) || isAtOrBelow(target, place));
-    return volumes.filter((mount) => hasSettings(mount) && (mount.type !== 'bind' || !exists(mount.source ?? '')));
-  });
+  for (const [name, proxy] of traefikServicesOf(loaded)) {
+    const { command = [] } = proxy;
+    if (!command.some((word) => word.toLowerCase().startsWith('--providers'))) continue;
 
-  const stated = unread.map(({ source = '' }) =>
-    statedAssumption('proxy', source, `the unread files in ${source} override none of Traefik's flags and labels`),
-  );
-  return { ...stack, assumptions: [...stack.assumptions, ...stated] };
+    const places = command.flatMap((word) => fileProviderFlag.exec(word)?.[1]?.replace(/\/$/, '') ?? []);
+    const volumes = proxy.volumes?.map((mount) => {
+      const { type, source = '', read_only } = mount;
+      const target = toAbsolutePath('/', mount.target ?? '').replace(/\/$/, '');
+      const isNested = (place: string) => isAtOrBelow(place, target) || isAtOrBelow(target, place);
+      if ((target !== '/etc/traefik' && !places.some(isNested)) || (type === 'bind' && exists(source))) return mount;
+
+      const own = places.includes(target) && target !== '/etc/traefik' && repository.endingLike(target, loaded.folder);
+      if (own) {
+        assumptions.push(statedAssumption('copy', source, `${source} on the nodes is a copy of ${own}`));
+        return { type: 'bind', source: own, target, read_only };
+      }
+
+      const fact = `the unread files in ${source} override none of Traefik's flags and labels`;
+      assumptions.push(statedAssumption('proxy', source, fact));
+      return mount;
+    });
+    services[name] = { ...proxy, volumes };
+  }
+  return { ...stack, assumptions, loaded: { ...loaded, config: { ...loaded.config, services } } };
 }
