@@ -4,6 +4,7 @@ import { compareNatural } from '../../formats/natural';
 import { runToCompletion } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
 import type { LoadedStack } from '../compose/load';
+import { misspeltNetworks } from '../project/proxy-networks';
 import { combinedConfig } from '../project/together';
 import { traefikSetupOf } from '../proxies/traefik-setup';
 import { reportBaseFile } from './base-file';
@@ -108,6 +109,7 @@ export function* checkStacksInSteps(
   const neighbours = new Neighbours(views, cluster);
   const named = stacks.map(({ stack, name = '' }) => ({ stack: name, loaded: stack }));
   const project = isProject && stacks.length > 1 ? combinedConfig(named) : undefined;
+  const misspelt = project && misspeltNetworks(project);
   const ignored = new Set(ignore.flatMap((code) => causeCodesFor('check', code)));
   const found: Diagnostic[] = [];
   for (const [index, view] of views.entries()) {
@@ -159,7 +161,7 @@ export function* checkStacksInSteps(
       () => checkObjects(view, report, cluster, contents, project),
       () => checkDiscovery(view, report, names, neighbours),
       checkNetworkLabels,
-      () => cluster?.networks || checkMisspeltNetworks(view, report, project ?? view.config),
+      () => cluster?.networks || checkMisspeltNetworks(view, report, misspelt),
       () => checkLabelPlaces(view, report, neighbours),
       checkProxies,
       () => {

@@ -178,8 +178,11 @@ async function pairOverrides(singles: ReadonlyMap<string, Candidate>): Promise<C
     if (base) bases.set(candidate, base);
   }
 
-  const isOptional = (override: Candidate, base: Candidate) => isForTests(baseName(override.path)) && partialServices(base).length === 0;
-  const overridden = new Set([...bases].filter(([override, base]) => !isOptional(override, base)).map(([, base]) => base));
+  const isOptional = (override: Candidate, base: Candidate) =>
+    isForTests(baseName(override.path)) && partialServices(base).length === 0;
+  const overridden = new Set(
+    [...bases].filter(([override, base]) => !isOptional(override, base)).map(([, base]) => base),
+  );
   const chains = [...singles.values()].map((last) => {
     const chain = new Set([last]);
     for (const link of chain) chain.add(bases.get(link) ?? link);

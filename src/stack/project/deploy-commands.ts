@@ -29,6 +29,8 @@ const stackName = /^[a-z0-9][\w-]*$/i;
 const placeholder = /^(?:[A-Z_]+|(?:your|my)?[-_]?stack[-_]?name|your[-_].*)$/;
 const optionsWithValue: ReadonlySet<string> = new Set(['--resolve-image', '--orchestrator']);
 
+const maxLineLength = 2_000;
+
 /** Stands for every variable, so that its braces and spaces don't split a command. */
 export const anyVariable = '$';
 
@@ -39,7 +41,7 @@ export function deployCommandsIn(text: string): DeployCommand[] {
   for (const written of text.replace(lineContinuation, ' ').split(/\r?\n/)) {
     if (commentLine.test(written)) continue;
 
-    let rest = written.includes('stack') ? written : '';
+    let rest = written.includes('stack') ? written.slice(0, maxLineLength) : '';
     if (!rest) folder = changeOfFolder.exec(written)?.[1] ?? folder;
 
     // A line may have several commands.

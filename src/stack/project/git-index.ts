@@ -19,7 +19,7 @@ export function pathsInIndex(bytes: Uint8Array, hashSize = 20): string[] {
   const isCompressed = view.getUint32(4) === 4;
   const decoder = new TextDecoder();
   const paths: string[] = [];
-  let name = new Uint8Array();
+  let name: Uint8Array = new Uint8Array();
   let start = headerSize;
 
   for (let left = view.getUint32(8); left > 0; left--) {
@@ -32,9 +32,11 @@ export function pathsInIndex(bytes: Uint8Array, hashSize = 20): string[] {
     if (isCompressed) [dropped, at] = readOffset(bytes, at);
 
     const end = bytes.indexOf(0, at);
-    if (end < 0 || dropped > name.length || name.length > maxPathBytes) break;
+    if (end < 0 || dropped > name.length || name.length - dropped + end - at > maxPathBytes) break;
 
-    name = Uint8Array.from([...name.subarray(0, name.length - dropped), ...bytes.subarray(at, end)]);
+    const kept = name.subarray(0, name.length - dropped);
+    const added = bytes.subarray(at, end);
+    name = kept.length === 0 ? added : Uint8Array.of(...kept, ...added);
     paths.push(decoder.decode(name));
     start = isCompressed ? end + 1 : start + ((end - start + 8) & ~7);
   }

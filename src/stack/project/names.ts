@@ -23,7 +23,10 @@ export const wordsOf = (text: string): string[] =>
 /** True if a name has a word such as `dev` or `staging`, and none for production. */
 export function isForTests(name: string): boolean {
   const words = wordsOf(name);
-  return words.some((word) => variantWord.test(word) && word !== 'override') && !words.some((word) => productionWord.test(word));
+  return (
+    words.some((word) => variantWord.test(word) && word !== 'override') &&
+    !words.some((word) => productionWord.test(word))
+  );
 }
 
 const ownWords = (name: string): string[] =>

@@ -92,7 +92,9 @@ export class RepositoryFiles {
     if (this.#files.has(own)) return true;
 
     const parent = folderOf(own);
-    return !nearest.includes(own) && ([home, this.repository.root].includes(parent) || commonName.test(baseName(parent)));
+    return (
+      !nearest.includes(own) && ([home, this.repository.root].includes(parent) || commonName.test(baseName(parent)))
+    );
   }
 }
 

@@ -5,7 +5,7 @@ import type { CompleteStack } from '../fitting/complete-stack';
 import { withWorkingTraefik } from './proxy-examples';
 import type { Repository } from './repository-files';
 import { RepositoryFiles, withRepositoryFiles } from './repository-files';
-import { staticSettingsAmong, withTraefikSettings, withTraefikFolders } from './traefik-settings';
+import { staticSettingsAmong, withTraefikFolders, withTraefikSettings } from './traefik-settings';
 
 /**
  * Returns a function that completes a stack of a repository. `exists` tells whether this machine has a mounted path,

@@ -45,7 +45,11 @@ it.each<[object, Record<string, string>, string?]>([
   [{ ...mounts('/nas:/own/'), command: '--configFile /own/main.yml' }, { 'conf/main.yml': yaml }, 'conf'],
   [mounts('/nas:/own'), { 'conf/main.yml': yaml }],
   [mounts('kept:/etc/traefik'), { 'conf/traefik.yml': yaml }, 'conf'],
-  [{ ...mounts('fresh:/rules'), command: '--providers.file.directory=/rules/' }, { 'edge/rules/a.yml': '' }, 'edge/rules'],
+  [
+    { ...mounts('fresh:/rules'), command: '--providers.file.directory=/rules/' },
+    { 'edge/rules/a.yml': '' },
+    'edge/rules',
+  ],
   [mounts('fresh:/rules'), { 'edge/rules/a.yml': '' }],
   [mounts('fresh:/etc/traefik'), { 'conf/traefik.yml': yaml }],
   [{ configs: [{ source: 'main', target: 'traefik.toml' }] }, { 'traefik.toml': toml }, 'traefik.toml'],

@@ -1,6 +1,5 @@
 // Finds the settings that Traefik expects on the nodes or in an external config, among the repository's files.
 
-import type { RepositoryFiles } from './repository-files';
 import { isAtOrBelow } from '../../formats/paths';
 import { decodeTextFile } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
@@ -9,6 +8,7 @@ import type { StackHost } from '../../stack/deploy/deploy';
 import { baseName, isInFolder, pathParts } from '../../stack/project/disk';
 import { statedAssumption } from '../fitting/assumption';
 import type { CompleteStack } from '../fitting/complete-stack';
+import type { RepositoryFiles } from './repository-files';
 import { traefikServicesOf } from './traefik-services';
 
 /** Tells whether this machine has a path. */
@@ -121,7 +121,11 @@ const fileProviderFlag = /^--providers\.file\.(?:directory|filename)=(.+)/i;
  * Gives Traefik's file provider the repository's folder that is named like its directory. A folder that stays unread is
  * assumed to change nothing about the labels.
  */
-export function withTraefikFolders<Stack extends CompleteStack>(stack: Stack, repository: RepositoryFiles, exists: Exists): Stack {
+export function withTraefikFolders<Stack extends CompleteStack>(
+  stack: Stack,
+  repository: RepositoryFiles,
+  exists: Exists,
+): Stack {
   const { loaded } = stack;
   const services = { ...loaded.config.services };
   const assumptions = [...stack.assumptions];
