@@ -80,6 +80,15 @@ describe('the search for stacks', () => {
       ['db=compose.db.yml+compose.large.db.yml'],
     ],
     [
+      'joins a file without networks to the stack whose service it calls',
+      {
+        'a/stack.yml': stack(),
+        'a/stack.probe.yml': stack('probe', 'command: "curl http://web"'),
+        'a/stack.apart.yml': stack('apart', 'command: "curl http://web", networks: [edge]'),
+      },
+      ['apart=a/stack.apart.yml', 'a=a/stack.yml+a/stack.probe.yml'],
+    ],
+    [
       'uses one of two whole variants',
       { 'shop-dev.yml': stack(), 'shop.yml': stack() },
       ['shop=shop.yml', 'variant shop-dev.yml'],

@@ -2,11 +2,12 @@
 import { say } from '../../formats/message';
 import { decodeStrictText } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../compose/paths';
+import { withAddOns } from './add-ons';
 import { readCandidates } from './candidates';
 import { findDeployments } from './deployments';
 import type { ProjectDisk } from './disk';
 import { foldersUpFrom, isInFolder, isSubmodule, relativePath, repositoryOf, staysInRepository } from './disk';
-import { nameStacks } from './names';
+import { nameFromPath, nameStacks } from './names';
 import type { ProjectFile } from './project-file';
 import { ProjectFileError, readProjectFile } from './project-file';
 import type { SearchScope } from './search';
@@ -135,7 +136,8 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
   const deploymentsOf = (paths: readonly string[]) => findDeployments(scope.root, files, paths, disk);
   const { candidates, leftOut } = await readCandidates(scope.folder, searched.yamlFiles, disk, deploymentsOf);
   const variants = findVariants(scope.folder, candidates);
-  const names = nameStacks(candidates.filter((candidate) => !variants.has(candidate)));
+  const whole = withAddOns(candidates.filter((candidate) => !variants.has(candidate)));
+  const names = nameStacks([...whole.values()]);
 
   const unused = [...variants].map(
     ([{ path, files }, used]): LeftOut => ({
@@ -145,7 +147,7 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
         'the file looks like another version of {0}; choose which one to use in swarmscope.yml',
         relativePath(scope.folder, used.path),
       ),
-      stack: { name: names.get(used) ?? '', files, variables: [] },
+      stack: { name: names.get(whole.get(used) ?? used) ?? nameFromPath(used), files, variables: [] },
     }),
   );
   return {
