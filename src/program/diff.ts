@@ -1,3 +1,4 @@
+import { OutsideFiles } from './outside-files';
 import path from 'node:path';
 import { english } from '../formats/message';
 import { escapeCiCommands, escapeEachLine, oneLine } from '../formats/one-line';
@@ -20,17 +21,22 @@ export async function diff(args: readonly string[]): Promise<number> {
   if (values.help) return printHelp('diff');
 
   try {
-    const { files, name: stack, variables } = (await fileTarget('diff', values, positionals)).target;
+    const { target, project } = await fileTarget('diff', values, positionals);
+    const { files, name: stack, variables } = target;
     const env = withProjectVariables(variablesOf(values), variables);
-    const loaded = await readStack(files, stackFiles.from(env));
+    const outside = new OutsideFiles(values['show-values']);
+    const loaded = await readStack(files, { ...stackFiles.from(env), read: outside.read });
+    const read = { stacks: [{ loaded, stack }], project };
     const { refusal } = beforeDeploy(loaded);
     if (refusal !== undefined) {
       const cause = await variablesCausingRefusal(refusal, loaded, env);
-      throw new Error((values['show-values'] ? refusal : shownRefusal(refusal)) + (cause ? `\n${english(cause)}` : ''));
+      const shown = values['show-values'] ? refusal : await outside.hiddenIn(shownRefusal(refusal), read);
+      throw new Error(shown + (cause ? `\n${english(cause)}` : ''));
     }
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
     const name = stack ?? guessStackName(path.resolve(files[0]!));
-    const changes = compareStack(cluster, loaded.config, name, values['show-values']);
+    const compared = compareStack(cluster, loaded.config, name, values['show-values']);
+    const changes = await outside.hiddenIn(compared, { ...read, known: cluster });
     const notChecked = [...withFileValues(cluster, { loaded, stack: name }).hidden].map(
       ([service, names]) => `whether ${names} of ${service} changes: the snapshot has no value of it`,
     );

@@ -1,5 +1,6 @@
 // The steps that the commands share which try stacks on a simulated cluster.
 
+import { OutsideFiles } from './outside-files';
 import path from 'node:path';
 import { defaultProfile, profileFor } from '../api';
 import { disk } from '../client/user-files/node/disk';
@@ -28,7 +29,7 @@ import { clusterOf } from './real-swarm';
 import { readImagesFile, stackFiles, variablesOf, withProjectVariables } from './stack-files';
 import { isUsageError, printError } from './usage';
 
-export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & { readonly format: string };
+export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & { readonly format: string; readonly 'show-values'?: boolean };
 
 export interface TrialStack extends CompleteStack {
   /** Loads the stack as written, with unset variables left unexpanded. */
@@ -55,6 +56,7 @@ export async function surroundingsOf(values: TrialValues, project: Project | und
   const cluster = await clusterOf(withProjectCluster(values, project), readClusterForTrial);
   const file = values.images ?? project?.images;
   const imagesFile = file === undefined ? undefined : { path: path.resolve(file), text: readImagesFile(file) };
+  const outside = new OutsideFiles(values['show-values']);
 
   return {
     env,
@@ -64,17 +66,19 @@ export async function surroundingsOf(values: TrialValues, project: Project | und
     // By default, simulate the engine version that the cluster runs.
     profile: profile ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine)),
     host: nodeTimers,
-    disk,
+    outside,
+    disk: outside.disk,
+    onOutput: outside.onOutput,
   };
 }
 
 /** Throws if a stack file or a file of variables can't be read. */
 export async function readTrialStack(
   { files, variables }: StackTarget,
-  { env, cluster, ownImages }: Surroundings,
+  { env, cluster, ownImages, outside }: Surroundings,
   options: Partial<CompletionOptions>,
 ): Promise<TrialStack> {
-  const from = stackFiles.from(withProjectVariables(env, variables));
+  const from = { ...stackFiles.from(withProjectVariables(env, variables)), read: outside.read };
   const completion = { fillsGaps: !cluster, isIgnored: isIgnoredFile, ...options };
   const complete = await completeStack(files, from, completion);
 
@@ -141,12 +145,14 @@ export async function printTrial(
   }
 }
 
+type HideOutside = <Result>(result: Result) => Promise<Result>;
+
 /** Like `printTrial`, for a command that tries one stack alone. */
 export function tryStack(
   command: string,
   values: TrialValues,
   positionals: readonly string[],
-  attempt: (trial: Surroundings & TrialStack & { readonly name: string }) => Promise<Outcome>,
+  attempt: (trial: Surroundings & TrialStack & { readonly name: string }, hidden: HideOutside) => Promise<Outcome>,
 ): Promise<number> {
   return printTrial(values, async (noteStack) => {
     const { target, project } = await fileTarget(command, values, positionals);
@@ -154,6 +160,11 @@ export function tryStack(
     const stack = await readTrialStack(target, surroundings, { fillsAll: values.assume });
     noteStack(stack);
 
-    return attempt({ ...surroundings, ...stack, name: await stackNameOf(target, stack) });
+    const name = await stackNameOf(target, stack);
+    const read = { stacks: [{ ...stack, stack: name }], project, known: surroundings.cluster };
+    const hidden: HideOutside = (result) => surroundings.outside.hiddenIn(result, read);
+    return attempt({ ...surroundings, ...stack, name }, hidden).catch(async (error: Error) => {
+      throw isUsageError(error) ? error : new Error(await hidden(error.message));
+    });
   });
 }

@@ -67,7 +67,7 @@ export default async function walk(workbench, step) {
         await hasLens('Variables: environment only');
         await workbench.lens('Plan');
         const page = await workbench.webview('.verdict');
-        await page.locator('p.bad', { hasText: 'DB_PASSWORD isn’t set, so the deployment would clear' }).waitFor();
+        await page.locator('.problem', { hasText: 'DB_PASSWORD isn’t set, so the deployment would clear' }).waitFor();
         await workbench.shot('plan');
         await page.getByText('Variables: environment only').click();
         await workbench.pick('Variables to use for the file vault-stack.yml', /prod\.env/);

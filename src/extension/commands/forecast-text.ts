@@ -53,8 +53,10 @@ export function forecastText(findings: Findings): string {
   const rest = all.slice(maxConsequences).filter(({ mood }) => mood !== 'good').length;
   if (rest > 0) lines.push(t('Show Details has {0} more.', rest));
 
-  const start = t('On the real swarm {0}: {1}', findings.swarm, oneLine(changeSummary(findings.changes)));
-  return [start, ...lines].join('\n\n');
+  const { swarm, changes, notes = [] } = findings;
+  const change = t('On the real swarm {0}: {1}', swarm, changeSummary(changes));
+  const start = notes.length > 0 ? t('{0} ({1})', change, notes.join('; ')) : change;
+  return [oneLine(start), ...lines].join('\n\n');
 }
 
 function consequencesIn(findings: Findings): Consequence[] {

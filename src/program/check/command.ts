@@ -1,3 +1,4 @@
+import { OutsideFiles } from '../outside-files';
 import { escapeCiCommands } from '../../formats/one-line';
 import type { Diagnostic, StackToCheck } from '../../stack/checks';
 import { checkStacks, readContents } from '../../stack/checks';
@@ -13,7 +14,7 @@ import { readCommandLine } from '../options/read';
 import { paletteOf } from '../palette';
 import { projectDisk, shownPath } from '../project';
 import { clusterOf } from '../real-swarm';
-import { readClusterFile, stackFiles, variablesOf } from '../stack-files';
+import { readClusterFile, variablesOf } from '../stack-files';
 import { isUsageError, printError } from '../usage';
 import { checkFormats } from './formats';
 import { StackLoader } from './load';
@@ -48,7 +49,10 @@ export async function check(args: readonly string[]): Promise<number> {
 
     for (const selection of selections) {
       const stacks = await loadSelection(selection, loader, onError);
-      results.push(await checkSelection(selection, stacks, { cluster, engine, ignore }));
+      const outside = new OutsideFiles(values['show-values']);
+      const found = await checkSelection(selection, stacks, { cluster, engine, ignore }, outside);
+      const read = stacks.map(({ stack, name }) => ({ loaded: stack, stack: name }));
+      results.push(await outside.hiddenIn(found, { stacks: read, project: selection.project, known: cluster }));
 
       const sources = stacks.filter(({ isNeighbour }) => !isNeighbour).flatMap(({ stack }) => stack.sources);
       for (const { name, document } of sources) documents.set(name, document);
@@ -90,10 +94,11 @@ async function checkSelection(
   { project, isFolder }: Selection,
   stacks: readonly StackToCheck[],
   { cluster, engine, ignore = [] }: CheckOptions,
+  { read }: OutsideFiles,
 ): Promise<Diagnostic[]> {
   const contents = new Map<string, string | null>();
   for (const { stack } of stacks)
-    for (const [file, data] of await readContents(stack, stackFiles.read)) contents.set(file, data);
+    for (const [file, data] of await readContents(stack, read)) contents.set(file, data);
 
   if (project?.cluster !== undefined) cluster ??= readClusterFile(shownPath(project.cluster));
   return checkStacks(stacks, {

@@ -53,10 +53,11 @@ export async function connectionsOfFiles(
 
   const { surroundings, wanted, project, folder } = selection;
   const progress = new Progress(wanted.length);
-  const found = await progress.during(() =>
+  const tried = await progress.during(() =>
     connectionsOfStacks(progress.following(stacks).map((stack) => ({ ...surroundings, ...stack }))),
   );
 
+  const found = await surroundings.outside.hiddenIn(tried, { stacks, project, known: surroundings.cluster });
   const swarm = await swarmSentences(withProjectCluster(values, project), {
     ...surroundings,
     nodeCount: found.nodeCount,

@@ -24,6 +24,7 @@ export const variables = {
 export const envFile = { value: 'FILE', text: 'Former name of --variables', isFormer: true } as const;
 export const images = { value: 'FILE', text: 'YAML file that describes how your images behave' } as const;
 export const showValues = { text: 'Show values that may be credentials' } as const;
+export const showOutsideValues = { text: 'Quote the files that the stack names outside its repository' } as const;
 export const output = { short: 'o', value: 'FILE', text: 'File to write (default: the standard output)' } as const;
 
 export const ignore = {

@@ -149,6 +149,7 @@ export const commands = {
       ...shared.oneStack,
       ...shared.targetSwarm,
       engine: shared.engine,
+      'show-values': shared.showOutsideValues,
       format: shared.format('json', 'sarif'),
       'fail-on': {
         value: 'LEVEL',
@@ -225,6 +226,7 @@ export const commands = {
     options: {
       seed: { value: 'N', default: '1', text: 'Number that selects the failures; the same seed repeats them' },
       for: { value: 'DURATION', text: 'Duration in simulated time (default 30m)' },
+      'show-values': shared.showOutsideValues,
       'allow-below': { value: 'TIME', text: 'Longest time that a service may have too few tasks (default 5m)' },
       'allow-down': { value: 'TIME', text: 'Longest time that a service may have no task (default 0s)' },
       'allow-failed': {
@@ -315,6 +317,7 @@ export const commands = {
       assume: {
         text: 'Use example values for missing required variables and files. Without a swarm, this is the default',
       },
+      'show-values': shared.showOutsideValues,
       format: shared.format('json', 'mermaid'),
       verbose: { text: 'Also show the steps of each request, the assumptions and the skipped files' },
     },

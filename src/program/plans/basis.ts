@@ -24,7 +24,9 @@ export interface TriedSwarm {
 export async function swarmSentences(options: SwarmOptions, swarm: TriedSwarm): Promise<string[]> {
   const { cluster, profile, nodeCount = cluster?.nodes?.length } = swarm;
   const isChosen = (options.engine ?? options.profile) !== undefined;
-  const docker = `Docker ${isChosen ? profile : (cluster?.engine ?? profile)}`;
+  const manager = cluster?.nodes?.find(({ ManagerStatus }) => ManagerStatus);
+  const running = cluster?.engine ?? manager?.Description?.Engine?.EngineVersion;
+  const docker = `Docker ${running && !isChosen ? running : profile}`;
 
   if (cluster) {
     const nodes = counted(cluster.nodes?.length ?? nodeCount ?? 0, 'node');

@@ -77,7 +77,9 @@ async function planWithProgress(request: PlanRequest, progress: Progress): Promi
       assumptions: [...(first.assumptions ?? []), ...ofNeighbours],
     });
   }
-  return { plans, unread, nodeCount };
+
+  const read = { stacks, project: request.project, known: cluster };
+  return request.surroundings.outside.hiddenIn({ plans, unread, nodeCount }, read);
 }
 
 async function sharedOptions(

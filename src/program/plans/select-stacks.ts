@@ -13,7 +13,6 @@ import { completeStacks } from '../../trials/project/complete-stacks';
 import { repositoryFitter } from '../../trials/project/repository-fitter';
 import { stackArguments } from '../arguments';
 import { isFolder, openFolder, openTogether, projectDisk, withOnlyStack } from '../project';
-import { stackFiles } from '../stack-files';
 import type { Surroundings, TrialStack, TrialValues } from '../try-stack';
 import { readTrialStack, stackNameOf, surroundingsOf } from '../try-stack';
 import type { SingleTarget, StackTarget } from './target';
@@ -86,7 +85,7 @@ export async function readStacks(
   const repository = !surroundings.cluster &&
     project && { ...project, files: await filesOfProject(project, projectDisk) };
   const fitted = repository
-    ? await repositoryFitter(repository, stackFiles.read, existsSync, surroundings.images)
+    ? await repositoryFitter(repository, surroundings.outside.read, existsSync, surroundings.images)
     : undefined;
   const samples = repository ? repository.files.filter(isSampleFile) : [];
   const fillsUncommitted = isSearched && !surroundings.cluster;

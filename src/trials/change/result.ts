@@ -145,7 +145,7 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
 
   const specs = [...originals, ...services.map(({ wanted }) => wanted)];
   return {
-    plan: context.showValues ? plan : withoutQuotedValues(plan, context, specs),
+    plan: context.showValues ? plan : withoutQuotedValues(plan, context, specs, course.trial),
     services,
     failures,
     guesses: furtherGuesses(course, context, services, failures),

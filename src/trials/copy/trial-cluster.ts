@@ -1,3 +1,4 @@
+import type { TaskEnd } from './waiting-tasks';
 import type { ProfileName, Task } from '../../api';
 import { defaultProfile } from '../../api';
 import { EngineClient } from '../../client/engine-client';
@@ -53,6 +54,8 @@ export class TrialCluster {
   readonly #begin: number;
   /** True if the trial resumed a simulated cluster's saved state. */
   readonly isExact: boolean;
+  /** The ends of tasks that were read from their containers. A result may quote these. */
+  readonly taskEnds: TaskEnd[] = [];
   #changed = true;
   #lastYield: number;
 

@@ -1,3 +1,5 @@
+import { hiddenValue } from '../../formats/credentials';
+import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import type { Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
 import type { Observation } from '../../diagnosis';
@@ -136,7 +138,21 @@ export interface TaskEnd {
   readonly message: string;
 }
 
-export async function containerExitOf(
+export async function containerExitOf(trial: TrialCluster, task: Task, nodes: readonly Node[]) {
+  const end = await readContainerExit(trial, task, nodes);
+  if (end?.output) trial.taskEnds.push(end);
+  return end;
+}
+
+/** Returns what containers have printed, in the sentences that quote it. `shown` is what a result does to those. */
+export const quotedOutputs = ({ taskEnds }: TrialCluster, shown = (text: string) => text): QuotedOutput[] =>
+  taskEnds.map(({ output, message }) => ({
+    output,
+    sentence: shown(message),
+    without: message.replace(`: ${output}`, `: ${hiddenValue}`),
+  }));
+
+async function readContainerExit(
   trial: TrialCluster,
   { Status, NodeID }: Task,
   nodes: readonly Node[],

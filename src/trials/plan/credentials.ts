@@ -1,4 +1,6 @@
 // Keeps credentials out of a plan's messages, and restores the values that a snapshot hides.
+import type { TrialCluster } from '../copy/trial-cluster';
+import { quotedOutputs } from '../copy/waiting-tasks';
 import type { ServiceSpec } from '../../api';
 import type { CredentialContext } from '../../formats/credentials';
 import { credentialContextOf, hiddenValue, namesIn, shownOutput, shownText } from '../../formats/credentials';
@@ -56,7 +58,7 @@ export const shownRefusal = (refusal: string): string =>
   );
 
 /** Hides what a plan's errors and logs may quote: secrets' contents, and the credentials in the files and in `specs`. */
-export function withoutQuotedValues(plan: Plan, context: ChangeContext, specs: readonly object[]): Plan {
+export function withoutQuotedValues(plan: Plan, context: ChangeContext, specs: readonly object[], trial: TrialCluster): Plan {
   const { stack = '', loaded, cluster, secrets } = context;
   let known: CredentialContext | undefined;
   const collect = (): CredentialContext => {
@@ -71,6 +73,9 @@ export function withoutQuotedValues(plan: Plan, context: ChangeContext, specs: r
     known ??= collect();
     return shownOutput(text, known);
   };
+  const { onOutput } = context;
+  if (onOutput) quotedOutputs(trial, shown).forEach(onOutput);
+
   return {
     ...plan,
     ...(plan.refusal !== undefined && { refusal: shown(shownRefusal(plan.refusal)) }),

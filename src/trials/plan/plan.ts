@@ -1,3 +1,4 @@
+import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import type { ProfileName } from '../../api';
 import type { Quorum } from '../../diagnosis/quorum';
 import type { FileLine } from '../../formats/file-line';
@@ -180,6 +181,8 @@ export interface PlanOptions {
   readonly missing?: MissingInputs;
   /** The values and files that were invented while reading the files. */
   readonly examples?: Examples;
+  /** Gets each output of a container that the plan may quote. */
+  readonly onOutput?: ((quoted: QuotedOutput) => void) | undefined;
   /** Called before the stack is deployed to the copy, in each trial. */
   readonly onDeploy?: () => void;
   /** Examines the copy of the swarm in its planned state. If the trial is repeated, the last call counts. */

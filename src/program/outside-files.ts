@@ -1,0 +1,94 @@
+// A stack file may come from a pull request, and name any file of the machine. No output may quote such a file.
+import path from 'node:path';
+import { disk } from '../client/user-files/node/disk';
+import type { QuotedOutput } from '../formats/credentials/private-texts';
+import { withoutPrivateTexts } from '../formats/credentials/private-texts';
+import { decodeTextFile } from '../formats/text';
+import type { Files } from '../simulation/unix/files';
+import type { LoadedStack } from '../stack';
+import { repositoryOf, staysInRepository } from '../stack/project/disk';
+import type { Project } from '../stack/project/types';
+import { projectDisk, shownPath } from './project';
+import { stackFiles } from './stack-files';
+import { printError } from './usage';
+
+export interface ReadStacks {
+  readonly stacks: readonly { readonly loaded: LoadedStack; readonly stack?: string | undefined }[];
+  readonly project?: Project | undefined;
+  /** Other data that the reader may see, such as the swarm's objects. */
+  readonly known?: unknown;
+}
+
+/** Reads the files that stack files name, and afterwards hides those from outside the repository in the result. */
+export class OutsideFiles {
+  readonly #texts = new Map<string, () => string>();
+  readonly #outputs = new Map<string, QuotedOutput>();
+
+  constructor(private readonly showsValues = false) {}
+
+  readonly read = async (file: string): Promise<Uint8Array> => {
+    const bytes = await stackFiles.read(file);
+    this.#texts.set(path.resolve(file), () => decodeTextFile(bytes));
+    return bytes;
+  };
+
+  readonly disk: Files = {
+    ...disk,
+    read: (file) => {
+      const content = disk.read(file);
+      if (content !== undefined) this.#texts.set(path.resolve(file), () => String(content));
+      return content;
+    },
+  };
+
+  readonly onOutput = (quoted: QuotedOutput): void => void this.#outputs.set(quoted.sentence, quoted);
+
+  /** Returns a result without quotes from outside files, and tells the user if it has hidden any. */
+  async hiddenIn<Result>(result: Result, { stacks, project, known }: ReadStacks): Promise<Result> {
+    const outside = this.showsValues ? [] : await this.#outside(stacks, project);
+    const [first] = outside;
+    if (first === undefined) return result;
+
+    const textsOf = (isOutside: boolean) =>
+      [...this.#texts].flatMap(([file, text]) => (outside.includes(file) === isOutside ? text() : []));
+    const open = [
+      ...textsOf(false),
+      ...stacks.flatMap(({ loaded, stack = '' }) => [stack, loaded.folder, ...loaded.sources.map(({ document }) => document.text)]),
+      ...outside,
+      jsonOf(known),
+    ];
+    const hidden = withoutPrivateTexts(result, { texts: textsOf(true), outputs: [...this.#outputs.values()], open });
+
+    if (jsonOf(hidden) !== jsonOf(result))
+      printError(`some texts are hidden, because ${shownPath(first)} is outside the repository. --show-values shows them`);
+    return hidden;
+  }
+
+  async #outside(stacks: ReadStacks['stacks'], project: Project | undefined): Promise<string[]> {
+    const chosen = new Set(stacks.flatMap(({ loaded }) => loaded.sources).map(({ name }) => path.resolve(name)));
+    const roots = new Set(project && [project.root]);
+    for (const folder of new Set(stacks.map(({ loaded }) => loaded.folder))) roots.add(await rootOf(path.resolve(folder)));
+
+    const outside: string[] = [];
+    for (const file of this.#texts.keys()) {
+      if (!chosen.has(file) && !(await isInAny(roots, file))) outside.push(file);
+    }
+    return outside;
+  }
+}
+
+/** Without Git, the current folder stands for the repository if it has the stack. */
+async function rootOf(folder: string): Promise<string> {
+  const repository = await repositoryOf(folder, projectDisk);
+  if (repository !== undefined) return repository;
+
+  return (await staysInRepository(process.cwd(), folder, projectDisk)) ? process.cwd() : folder;
+}
+
+async function isInAny(roots: ReadonlySet<string>, file: string): Promise<boolean> {
+  for (const root of roots) if (await staysInRepository(root, file, projectDisk)) return true;
+  return false;
+}
+
+const jsonOf = (data: unknown): string =>
+  JSON.stringify(data ?? '', (_, value) => (typeof value === 'bigint' ? String(value) : value));
