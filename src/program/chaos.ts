@@ -35,7 +35,9 @@ export async function chaos(args: readonly string[]): Promise<number> {
     async ({ cluster, disk, host, profile, assumptions, missing, ...stack }, hidden) => {
       const images = withImageRecords(stack.images, stack.imageRecords);
       const assumed = assumedLines(assumptions);
-      const report = await hidden(await tryChaos({ cluster, stack, disk, host, profile, images, assumed, missing }, disturbance));
+      const report = await hidden(
+        await tryChaos({ cluster, stack, disk, host, profile, images, assumed, missing }, disturbance),
+      );
       return {
         report,
         text: [...assumptionLines(report), chaosText(oneLineIn(report))].join('\n'),

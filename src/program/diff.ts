@@ -1,4 +1,3 @@
-import { OutsideFiles } from './outside-files';
 import path from 'node:path';
 import { english } from '../formats/message';
 import { escapeCiCommands, escapeEachLine, oneLine } from '../formats/one-line';
@@ -11,6 +10,7 @@ import { shownRefusal, withFileValues } from '../trials/plan/credentials';
 import { variablesCausingRefusal } from '../trials/plan/unset-variables';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
+import { OutsideFiles } from './outside-files';
 import { fileTarget } from './plans/target';
 import { clusterOf, withSwarm } from './real-swarm';
 import { stackFiles, variablesOf, withProjectVariables } from './stack-files';

@@ -53,21 +53,28 @@ export class OutsideFiles {
       [...this.#texts].flatMap(([file, text]) => (outside.includes(file) === isOutside ? text() : []));
     const open = [
       ...textsOf(false),
-      ...stacks.flatMap(({ loaded, stack = '' }) => [stack, loaded.folder, ...loaded.sources.map(({ document }) => document.text)]),
+      ...stacks.flatMap(({ loaded, stack = '' }) => [
+        stack,
+        loaded.folder,
+        ...loaded.sources.map(({ document }) => document.text),
+      ]),
       ...outside,
       jsonOf(known),
     ];
     const hidden = withoutPrivateTexts(result, { texts: textsOf(true), outputs: [...this.#outputs.values()], open });
 
     if (jsonOf(hidden) !== jsonOf(result))
-      printError(`some texts are hidden, because ${shownPath(first)} is outside the repository. --show-values shows them`);
+      printError(
+        `some texts are hidden, because ${shownPath(first)} is outside the repository. --show-values shows them`,
+      );
     return hidden;
   }
 
   async #outside(stacks: ReadStacks['stacks'], project: Project | undefined): Promise<string[]> {
     const chosen = new Set(stacks.flatMap(({ loaded }) => loaded.sources).map(({ name }) => path.resolve(name)));
     const roots = new Set(project && [project.root]);
-    for (const folder of new Set(stacks.map(({ loaded }) => loaded.folder))) roots.add(await rootOf(path.resolve(folder)));
+    for (const folder of new Set(stacks.map(({ loaded }) => loaded.folder)))
+      roots.add(await rootOf(path.resolve(folder)));
 
     const outside: string[] = [];
     for (const file of this.#texts.keys()) {

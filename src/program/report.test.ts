@@ -82,7 +82,9 @@ it('a plan says that its swarm is invented, and how to use the one that docker w
   stubEnv('DOCKER_CONFIG', folderWith({ 'contexts/meta/1/meta.json': meta }));
   stubEnv('DOCKER_HOST', '');
   stubEnv('DOCKER_CONTEXT', '');
-  expect(await basis()).toMatch(/^ {2}On an invented swarm of 3 nodes with Docker \d+\. To use yours, add --context NAME/);
+  expect(await basis()).toMatch(
+    /^ {2}On an invented swarm of 3 nodes with Docker \d+\. To use yours, add --context NAME/,
+  );
 
   stubEnv('DOCKER_CONTEXT', 'prod');
   expect(await basis()).toContain('add --context prod.');
@@ -104,7 +106,10 @@ it('the progress of several stacks takes one line of a terminal, and none of a l
   const written = async (isTTY: boolean) => {
     let text = '';
     const progress = new Progress(2, { isTTY, write: (more) => (text += more) });
-    const stacks = [{ stack: 'a', onDeploy() {} }, { stack: 'b', onDeploy() {} }];
+    const stacks = [
+      { stack: 'a', onDeploy() {} },
+      { stack: 'b', onDeploy() {} },
+    ];
     await progress.during(async () => progress.following(stacks)[0]?.onDeploy());
     return text.split('\r\x1b[K').slice(-2);
   };
@@ -125,5 +130,9 @@ it("an error's line is underlined, and shows no credential", () => {
 });
 
 it('the help starts with the four main commands', () => {
-  expect(listOfCommands().match(/(?<=^ {2})[a-z]+/gm)?.slice(0, 4)).toEqual(['check', 'plan', 'connections', 'doctor']);
+  expect(
+    listOfCommands()
+      .match(/(?<=^ {2})[a-z]+/gm)
+      ?.slice(0, 4),
+  ).toEqual(['check', 'plan', 'connections', 'doctor']);
 });

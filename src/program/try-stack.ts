@@ -1,6 +1,5 @@
 // The steps that the commands share which try stacks on a simulated cluster.
 
-import { OutsideFiles } from './outside-files';
 import path from 'node:path';
 import { defaultProfile, profileFor } from '../api';
 import { disk } from '../client/user-files/node/disk';
@@ -22,6 +21,7 @@ import { readClusterForTrial } from '../trials/manager/read';
 import { engineOf } from './arguments';
 import type { OptionValues } from './options/read';
 import type { trial } from './options/shared';
+import { OutsideFiles } from './outside-files';
 import type { StackTarget } from './plans/target';
 import { fileTarget } from './plans/target';
 import { projectDisk, withProjectCluster } from './project';
@@ -29,7 +29,10 @@ import { clusterOf } from './real-swarm';
 import { readImagesFile, stackFiles, variablesOf, withProjectVariables } from './stack-files';
 import { isUsageError, printError } from './usage';
 
-export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & { readonly format: string; readonly 'show-values'?: boolean };
+export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & {
+  readonly format: string;
+  readonly 'show-values'?: boolean;
+};
 
 export interface TrialStack extends CompleteStack {
   /** Loads the stack as written, with unset variables left unexpanded. */

@@ -45,11 +45,13 @@ export function withoutPrivateTexts<Result>(result: Result, { texts, outputs, op
 
   const sentences = new Map(outputs.map(({ sentence, without }) => [sentence, without]));
   const withoutOutputs = (text: string) =>
-    sentences.get(text) ?? outputs.reduce((rest, { sentence, without }) => rest.replaceAll(sentence, () => without), text);
+    sentences.get(text) ??
+    outputs.reduce((rest, { sentence, without }) => rest.replaceAll(sentence, () => without), text);
 
   const inValues = new Set<string>();
   mapTexts(result, (text, key) => {
-    if (!sentenceKeys.test(key)) for (const word of wordsIn([withoutOutputs(text)])) if (isSecret(word)) inValues.add(word);
+    if (!sentenceKeys.test(key))
+      for (const word of wordsIn([withoutOutputs(text)])) if (isSecret(word)) inValues.add(word);
     return text;
   });
 

@@ -1,4 +1,3 @@
-import { OutsideFiles } from '../outside-files';
 import { escapeCiCommands } from '../../formats/one-line';
 import type { Diagnostic, StackToCheck } from '../../stack/checks';
 import { checkStacks, readContents } from '../../stack/checks';
@@ -11,6 +10,7 @@ import { engineOf, engineVersionOf } from '../arguments';
 import { readIgnoredCodes } from '../explain/codes';
 import { printHelp } from '../options/help';
 import { readCommandLine } from '../options/read';
+import { OutsideFiles } from '../outside-files';
 import { paletteOf } from '../palette';
 import { projectDisk, shownPath } from '../project';
 import { clusterOf } from '../real-swarm';
@@ -97,8 +97,7 @@ async function checkSelection(
   { read }: OutsideFiles,
 ): Promise<Diagnostic[]> {
   const contents = new Map<string, string | null>();
-  for (const { stack } of stacks)
-    for (const [file, data] of await readContents(stack, read)) contents.set(file, data);
+  for (const { stack } of stacks) for (const [file, data] of await readContents(stack, read)) contents.set(file, data);
 
   if (project?.cluster !== undefined) cluster ??= readClusterFile(shownPath(project.cluster));
   return checkStacks(stacks, {

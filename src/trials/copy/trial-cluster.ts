@@ -1,4 +1,3 @@
-import type { TaskEnd } from './waiting-tasks';
 import type { ProfileName, Task } from '../../api';
 import { defaultProfile } from '../../api';
 import { EngineClient } from '../../client/engine-client';
@@ -16,6 +15,7 @@ import { taskProjectionCache } from '../../simulation/engine/projection/task-cac
 import type { ObjectKind, StoredObjects } from '../../simulation/swarm/objects';
 import type { Precedent } from '../../simulation/swarm/precedent';
 import type { Change, Store } from '../../simulation/swarm/store';
+import type { TaskEnd } from './waiting-tasks';
 
 export interface TrialOptions {
   readonly host: HostTimers;

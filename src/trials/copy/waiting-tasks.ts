@@ -1,5 +1,3 @@
-import { hiddenValue } from '../../formats/credentials';
-import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import type { Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
 import type { Observation } from '../../diagnosis';
@@ -7,6 +5,8 @@ import { isGlobal, isJob, nodeNameOf, runsNow } from '../../diagnosis/observatio
 import type { Slot } from '../../diagnosis/slots';
 import { slotsOf } from '../../diagnosis/slots';
 import { isDone, stateOf } from '../../diagnosis/state';
+import { hiddenValue } from '../../formats/credentials';
+import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import { formatSize } from '../../formats/size';
 import { standIn } from '../../simulation/daemon/agent/stand-in';
 import { nodeMatches, parseConstraints } from '../../simulation/swarm/constraint';

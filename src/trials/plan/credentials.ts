@@ -1,6 +1,5 @@
 // Keeps credentials out of a plan's messages, and restores the values that a snapshot hides.
-import type { TrialCluster } from '../copy/trial-cluster';
-import { quotedOutputs } from '../copy/waiting-tasks';
+
 import type { ServiceSpec } from '../../api';
 import type { CredentialContext } from '../../formats/credentials';
 import { credentialContextOf, hiddenValue, namesIn, shownOutput, shownText } from '../../formats/credentials';
@@ -8,6 +7,8 @@ import type { ClusterView } from '../../stack/checks';
 import { withWantedValues } from '../../stack/compare/hidden-values';
 import { scopedName } from '../../stack/convert/namespace';
 import { wantedSpec } from '../../stack/convert/wanted-spec';
+import type { TrialCluster } from '../copy/trial-cluster';
+import { quotedOutputs } from '../copy/waiting-tasks';
 import type { ChangeContext } from './evidence';
 import type { Plan, PlanOptions } from './plan';
 
@@ -58,7 +59,12 @@ export const shownRefusal = (refusal: string): string =>
   );
 
 /** Hides what a plan's errors and logs may quote: secrets' contents, and the credentials in the files and in `specs`. */
-export function withoutQuotedValues(plan: Plan, context: ChangeContext, specs: readonly object[], trial: TrialCluster): Plan {
+export function withoutQuotedValues(
+  plan: Plan,
+  context: ChangeContext,
+  specs: readonly object[],
+  trial: TrialCluster,
+): Plan {
   const { stack = '', loaded, cluster, secrets } = context;
   let known: CredentialContext | undefined;
   const collect = (): CredentialContext => {

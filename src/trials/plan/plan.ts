@@ -1,6 +1,6 @@
-import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import type { ProfileName } from '../../api';
 import type { Quorum } from '../../diagnosis/quorum';
+import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import type { FileLine } from '../../formats/file-line';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
