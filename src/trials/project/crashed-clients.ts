@@ -4,7 +4,7 @@ import type { Declared } from '../connections/collect';
 import type { TriedConnection } from '../connections/connection';
 import { CopyView } from '../connections/copy-view';
 import { textFilesOf } from '../connections/files';
-import { withoutInventedFailure } from '../connections/invented';
+import { hasInventedHost, withoutInventedFailure } from '../connections/invented';
 import { mentionsInFile } from '../connections/mentions';
 import { noTaskOutcome } from '../connections/outcomes';
 import { isFileProxy } from '../connections/roles';
@@ -42,7 +42,8 @@ export async function connectionsOfCrashed(
 
   const examplesOf = (service: string) =>
     inventionsOf(service, {}, owners.get(service) ?? {}).filter((invention) => invention.kind === 'value');
-  return [...tried, ...others].map((connection) =>
+  const real = [...tried, ...others].filter((connection) => !hasInventedHost(connection, examplesOf));
+  return real.map((connection) =>
     connection.result === 'fails'
       ? withoutInventedFailure(connection, examplesOf)
       : { ...connection, ...noTaskOutcome(connection.service), isPartial: undefined },
