@@ -24,7 +24,11 @@ export class OutsideFiles {
   readonly #texts = new Map<string, () => string>();
   readonly #outputs = new Map<string, QuotedOutput>();
 
-  constructor(private readonly showsValues = false) {}
+  /** `reachesProxyFiles` tells whether a trial gives the stacks a proxy's files from a real manager. */
+  constructor(
+    private readonly showsValues = false,
+    private readonly reachesProxyFiles: (stacks: ReadStacks['stacks']) => boolean = () => false,
+  ) {}
 
   readonly read = async (file: string): Promise<Uint8Array> => {
     const bytes = await stackFiles.read(file);
@@ -46,8 +50,9 @@ export class OutsideFiles {
   /** Returns a result without quotes from outside files, and tells the user if it has hidden any. */
   async hiddenIn<Result>(result: Result, { stacks, project, known }: ReadStacks): Promise<Result> {
     const outside = this.showsValues ? [] : await this.#outside(stacks, project);
+    const hasProxyFiles = !this.showsValues && this.reachesProxyFiles(stacks);
     const [first] = outside;
-    if (first === undefined) return result;
+    if (first === undefined && !hasProxyFiles) return result;
 
     const textsOf = (isOutside: boolean) =>
       [...this.#texts].flatMap(([file, text]) => (outside.includes(file) === isOutside ? text() : []));
@@ -65,7 +70,7 @@ export class OutsideFiles {
 
     if (jsonOf(hidden) !== jsonOf(result))
       printError(
-        `some texts are hidden, because ${shownPath(first)} is outside the repository. --show-values shows them`,
+        `some texts are hidden, because ${first === undefined ? "a proxy's file" : shownPath(first)} is outside the repository. --show-values shows them`,
       );
     return hidden;
   }

@@ -18,6 +18,7 @@ import { mountedFiles } from '../trials/copy/mounted-files';
 import type { CompleteStack, CompletionOptions } from '../trials/fitting/complete-stack';
 import { completeStack, hasMissingInputs } from '../trials/fitting/complete-stack';
 import { readClusterForTrial } from '../trials/manager/read';
+import { reachesProxyFiles } from '../trials/manager/stand-ins';
 import { engineOf } from './arguments';
 import type { OptionValues } from './options/read';
 import type { trial } from './options/shared';
@@ -59,7 +60,7 @@ export async function surroundingsOf(values: TrialValues, project: Project | und
   const cluster = await clusterOf(withProjectCluster(values, project), readClusterForTrial);
   const file = values.images ?? project?.images;
   const imagesFile = file === undefined ? undefined : { path: path.resolve(file), text: readImagesFile(file) };
-  const outside = new OutsideFiles(values['show-values']);
+  const outside = new OutsideFiles(values['show-values'], (stacks) => reachesProxyFiles(cluster, stacks));
 
   return {
     env,

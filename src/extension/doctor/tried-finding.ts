@@ -19,7 +19,7 @@ export async function triedFinding<Found extends Finding>({ model }: App, findin
   const { nodes, networks, now, services: all = [] } = observationOf(model.objects, Date.parse(model.now()));
   const services = withRivals(all, repair.service);
   const tasks = services.flatMap(({ ID }) => model.objects.tasksOfService(ID));
-  const untried = { ...finding, fix: repair.advice, command: undefined };
+  const untried = { ...finding, fix: repair.advice, command: undefined, mayRollBack: repair.step.kind === 'rollback' };
   if (tasks.length > maxTasks) return untried;
 
   const cluster = { nodes, networks, now, services, tasks };

@@ -10,6 +10,7 @@ import { readSnapshot } from '../../stack/snapshot/read-swarm';
 import { fullReport, readForReport } from '../doctor/examine';
 import { tryStacks } from '../plan/try-stacks';
 import { readClusterForTrial } from './read';
+import { boundProxyFiles, reachesProxyFiles } from './stand-ins';
 
 const edge = 'docker network create -d overlay --attachable edge';
 const networks = { edge: { external: true } };
@@ -102,6 +103,15 @@ server { listen 80; resolver 127.0.0.11; set $to http://shop_web:81; location / 
       found: [],
       unchecked: expect.stringContaining("proxy front weren't read: forbidden"),
     });
+  });
+
+  it("is given only to a plan of the proxy's own stack, whose containers may then print it", async () => {
+    const own = nginx('swarm-1').replace('--name', '--label com.docker.stack.namespace=gate --name');
+    const cluster = await readClusterForTrial((await swarmAfter(site, own)).client);
+    const loaded = loadStack({ files: [{ name: 'stack.yml', text: JSON.stringify(shop()) }], folder: '/', env: {} });
+
+    expect(['gate', 'shop'].map((stack) => reachesProxyFiles(cluster, [{ stack, loaded }]))).toEqual([true, false]);
+    expect([...boundProxyFiles(cluster, [{ stack: 'gate' }]).keys()]).toEqual(['/opt/sites']);
   });
 
   it('is not checked on another node', async () => {

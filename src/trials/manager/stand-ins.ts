@@ -5,6 +5,7 @@ import { stackOf } from '../../diagnosis/observation';
 import { toBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../../stack/checks';
 import type { PlainContainer, ProxyFiles } from '../../stack/checks/cluster/manager-facts';
+import type { LoadedStack } from '../../stack/compose/load';
 import { connectionsInSpec } from '../connections/collect';
 import type { TriedConnection } from '../connections/connection';
 import { SwarmNames } from '../connections/names';
@@ -143,7 +144,7 @@ function withFilesAsConfigs(
   });
 
   const references = [...files].map(([path, text], index) => {
-    const Name = `file-${owner.slice(0, 25)}-${index}`;
+    const Name = configPrefixOf(owner) + index;
     // A config can't be empty.
     configs.push({ ID: Name, Spec: { Name, Data: toBase64(new TextEncoder().encode(text || '\n')) } } as Config);
     return { ConfigID: Name, ConfigName: Name, File: { Name: path, UID: '0', GID: '0', Mode: 0o444 } };
@@ -151,12 +152,32 @@ function withFilesAsConfigs(
   return { ...spec, Mounts, Configs: [...(spec.Configs ?? []), ...references] };
 }
 
-/** Returns the files that were read from services' bind mounts, by the mounts' paths on the manager. */
-export function boundProxyFiles({ onManager, services = [] }: ClusterView = {}): Map<string, LabFiles> {
+/** True if a simulated container of these stacks can get a file that was read from the manager, and so may print it. */
+export function reachesProxyFiles(
+  cluster: ClusterView | undefined,
+  stacks: readonly { readonly loaded: LoadedStack; readonly stack?: string | undefined }[],
+): boolean {
+  const names = stacks.flatMap(({ loaded }) =>
+    Object.entries(loaded.config.configs).flatMap(([key, { name }]) => [key, name ?? '']),
+  );
+  const isMounted = ({ owner }: ProxyFiles) => names.some((name) => name.startsWith(configPrefixOf(owner)));
+  return boundProxyFiles(cluster, stacks).size > 0 || (cluster?.onManager?.proxyFiles.some(isMounted) ?? false);
+}
+
+const configPrefixOf = (owner: string): string => `file-${owner.slice(0, 25)}-`;
+
+/** Returns the files in the bind mounts of the planned stacks' own proxies, by the mounts' paths on the manager. */
+export function boundProxyFiles(
+  { onManager, services = [] }: ClusterView = {},
+  planned: readonly { readonly stack?: string | undefined }[] = [],
+): Map<string, LabFiles> {
   const bound = new Map<string, LabFiles>();
 
   for (const { owner, mounts, files } of onManager?.proxyFiles ?? []) {
-    const spec = services.find(({ ID }) => ID === owner)?.Spec.TaskTemplate.ContainerSpec;
+    const service = services.find(({ ID }) => ID === owner);
+    if (!service || !planned.some(({ stack }) => stack === stackOf(service))) continue;
+
+    const spec = service.Spec.TaskTemplate.ContainerSpec;
     for (const { Type, Source = '', Target = '' } of spec?.Mounts ?? []) {
       const target = resolvePath('/', Target);
       if (Type !== 'bind' || !mounts.includes(target)) continue;

@@ -96,7 +96,7 @@ async function deployTogether(
 
   const { host, seed, profile, images, state, signal } = shared;
   const config = combinedConfig(stacks.map(withExpandedPaths));
-  const files = new Map([...boundProxyFiles(shared.cluster), ...mountedFiles(config, shared.disk)]);
+  const files = new Map([...boundProxyFiles(shared.cluster, stacks), ...mountedFiles(config, shared.disk)]);
   const fitting = shared.cluster ? undefined : fittingCluster(config, files);
   const assumed = [...(fitting?.assumptions ?? []), ...neighbours.map(neighbourAssumption)];
 
