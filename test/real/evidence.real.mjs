@@ -33,7 +33,7 @@ const jobs = (password) => ({
     image: 'busybox',
     command: [
       'nc',
-      '-lk',
+      '-ll',
       '-p',
       '6379',
       '-e',
