@@ -45,7 +45,7 @@ for (const file of files) {
   const lacking = test.options && (await provideEditor());
   if (lacking) stop(lacking);
   swarm?.remove();
-  swarm = await RealSwarm.start();
+  swarm = test.needsSwarm === false ? undefined : await RealSwarm.start();
   const { passed, failed } = await runWalk({
     name: `real-${file.replace(/\.real\.mjs$/, '')}`,
     default: (workbench, step) => test.default(swarm, step, workbench),

@@ -25,6 +25,7 @@ services:
     networks: [labelled]
     deploy:
       labels:
+        - traefik.enable=true
         - traefik.http.routers.news.entrypoint=public
         - traefik.http.routers.news.rule=Host(\`news.test\`, \`www.news.test\`)
         - traefik.http.routers.news`;
@@ -48,18 +49,20 @@ async function applyFix(workbench, line, column, title) {
 }
 
 export default async function walk(workbench, step) {
+  // Without a project file, the editor has to find the other stacks itself.
+  fs.rmSync(path.join(workbench.folder, 'swarmscope.yml'));
   for (const [name, text] of Object.entries({ edge, news }))
     fs.writeFileSync(path.join(workbench.folder, `${name}-stack.yml`), text);
 
   await step('a quick fix corrects a misspelt label', async () => {
     await workbench.openFile('news-stack.yml');
     await workbench.page.locator('.squiggly-error').first().waitFor();
-    await applyFix(workbench, 9, 40, 'Change to "entrypoints"');
+    await applyFix(workbench, 10, 40, 'Change to "entrypoints"');
     await shows(workbench, 'news.entrypoints=public');
   });
 
   await step('a quick fix rewrites a rule for the Traefik 3 of another stack', async () => {
-    await applyFix(workbench, 10, 44, 'Rewrite the rule for Traefik 3');
+    await applyFix(workbench, 11, 44, 'Rewrite the rule for Traefik 3');
     await shows(workbench, 'Host(`news.test`) || Host(`www.news.test`)');
   });
 

@@ -18,6 +18,7 @@ import type { FileContents } from '../checks/rules/files';
 import type { StackView } from '../checks/stack-view';
 import { toAbsolutePath } from '../compose/paths';
 import type { ComposeService } from '../compose/types';
+import type { Pair } from './pairs';
 
 export interface TraefikSetup extends TraefikVersion {
   readonly traefik: Traefik;
@@ -107,6 +108,15 @@ export function readersOf(view: StackView, service: ComposeService, all: readonl
   const setups = all.filter(({ isFirstVersion }) => !isFirstVersion);
   const near = setups.filter(({ traefik }) => view.networksOf(service).some(traefik.isOn));
   return near.length > 0 ? { setups: near, isNear: true } : { setups, isNear: false };
+}
+
+const exposingSetting = /^providers\.(?:docker|swarm)\.exposedbydefault$/i;
+
+/** Returns false if all Traefiks skip these labels, because none of them enables the service. */
+export function isRead(labels: readonly Pair[], setups: readonly TraefikSetup[]): boolean {
+  const needsLabel = ({ settings }: TraefikSetup) =>
+    settings.some(([key, value]) => exposingSetting.test(key) && /^false$/i.test(value));
+  return setups.length === 0 || !setups.every(needsLabel) || labels.some(({ key }) => /^traefik\.enable/i.test(key));
 }
 
 /** Returns the names that the settings define in a section such as `entrypoints`. */

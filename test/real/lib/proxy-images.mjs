@@ -43,9 +43,19 @@ const recipes = {
   },
 };
 
+function providePackages() {
+  if (!fs.existsSync(packagesRoot)) unpackPackages(packagesRoot, 'bookworm', packages);
+}
+
+/** Returns the command line of one of Debian's proxies, such as `usr/sbin/nginx`, for use outside a container. */
+export function debianProxy(program) {
+  providePackages();
+  return outsideCommand(program, packagesRoot);
+}
+
 /** Gives the images to the swarm's nodes. Only the manager gets Traefik, which is large and needs a manager's socket. */
 export async function loadProxyImages(swarm) {
-  if (!fs.existsSync(packagesRoot)) unpackPackages(packagesRoot, 'bookworm', packages);
+  providePackages();
   const traefik = await condaProgram('traefik-3.7', 'bin/traefik', 'traefik=3.7');
   if (!traefik) throw new Error("micromamba couldn't fetch Traefik from conda-forge. See test/real/README.md.");
 

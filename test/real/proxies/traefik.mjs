@@ -140,7 +140,7 @@ function writeRoutesFile({ proxy, options, routes, scheme, api }) {
 }
 
 /** Turns dotted keys into nested objects. */
-function nested(entries) {
+export function nested(entries) {
   const top = {};
   for (const [path, value] of Object.entries(entries)) {
     const keys = path.split('.');

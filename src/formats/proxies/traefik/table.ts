@@ -1,5 +1,8 @@
 // Traefik's settings with their kinds, for every release of versions 2 and 3. `scripts/traefik-settings.mjs` writes the data.
+
 import { compareNatural } from '../../natural';
+import type { ReleaseSpan } from '../releases';
+import { isInSpan } from '../releases';
 import data from './settings.json';
 
 /** `static` has the flags, the variables and `traefik.yml`. `routes` has the files of the file provider. */
@@ -26,11 +29,8 @@ export type SettingKind =
 /** A setting's kinds with their spans, as in `text -3.0.0, duration 3.0.0-`. A group has them under `.`. */
 type Entry = string | { readonly [name: string]: Entry };
 
-/** The releases from `from` up to, but not including, `before`. An empty end is open. */
-export interface Span {
+export interface Span extends ReleaseSpan {
   readonly kind: SettingKind;
-  readonly from: string;
-  readonly before: string;
 }
 
 export class TraefikSetting {
@@ -75,10 +75,7 @@ export class TraefikSetting {
 
   /** Returns the setting's kind in a release, or all its kinds without a release. */
   kindsIn(release: string | undefined): SettingKind[] {
-    const covers = ({ from, before }: Span) =>
-      release === undefined ||
-      ((!from || compareNatural(release, from) >= 0) && (!before || compareNatural(release, before) < 0));
-    return this.spans.filter(covers).map(({ kind }) => kind);
+    return this.spans.filter((span) => release === undefined || isInSpan(release, span)).map(({ kind }) => kind);
   }
 
   /** Returns the fields that have an effect in a release, or in any release. */

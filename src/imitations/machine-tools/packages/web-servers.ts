@@ -69,6 +69,7 @@ export const nginx: Program = function* (process) {
   const { argv, fs, stderr } = process;
   const file = fileOf(process, 'nginx', '-c');
   const command = nginxCommand(
+    undefined,
     () => {},
     () => {},
   );
@@ -126,7 +127,7 @@ export const haproxy: Program = function* (process) {
   }
   const file = fileOf(process, 'haproxy', '-f');
   const started = yield* startOf(process, file, fs.read(file) ?? '');
-  const { trouble } = new Haproxy(serverProcess('haproxy', started, process), `haproxy:${serverVersions.haproxy}`);
+  const { trouble } = new Haproxy(serverProcess('haproxy', started, process), undefined, serverVersions.haproxy);
   if (trouble) return fails(process, trouble);
   if (argv.includes('-c')) {
     if (!argv.includes('-q')) stdout('Configuration file is valid\n');

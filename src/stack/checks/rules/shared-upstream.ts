@@ -1,3 +1,4 @@
+import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -17,7 +18,7 @@ function upstreamOf(url: string): { readonly host: string; readonly key: string 
  */
 export function checkSharedUpstreams(view: StackView, report: Report, contents: FileContents): void {
   for (const [name, service] of contents.size > 0 ? view.services : []) {
-    if (!/nginx|openresty/.test(service.image ?? '')) continue;
+    if (likelySoftware(imageFacts(service.image)).family !== 'nginx') continue;
     const text = settingFiles(view, service, contents).replace(/["']/g, '');
     const groups = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, group]) => group);
     const values = [...text.matchAll(/\bset\s+\$(\w+)\s+([^\s;]+)\s*;/g)];

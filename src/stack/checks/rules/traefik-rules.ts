@@ -7,7 +7,7 @@ import type { Pair } from '../../proxies/pairs';
 import { changeWord, valueRangeOf } from '../../proxies/pairs';
 import { ruleMessage } from '../../proxies/traefik-messages';
 import type { Readers, TraefikSetup } from '../../proxies/traefik-setup';
-import { settingOf } from '../../proxies/traefik-setup';
+import { isRead, settingOf } from '../../proxies/traefik-setup';
 import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import { replacementEdits, scalar } from '../edits';
@@ -33,7 +33,10 @@ export function checkTraefikRules(report: Report, labels: readonly Pair[], { set
     const usual = setups.length > 0 && !own ? setups.flatMap(syntaxesOf) : bothSyntaxes;
     // A static file that wasn't read may choose the other syntax.
     const isKnown = isNear && setups.every(({ isInTable, source }) => isInTable && source !== 'unread');
-    checkRule(report, pair, protocol, chosen.length > 0 ? chosen : usual, isKnown || chosen.length > 0);
+    checkRule(report, pair, protocol, chosen.length > 0 ? chosen : usual, {
+      isSyntaxKnown: isKnown || chosen.length > 0,
+      isRead: isRead(labels, setups),
+    });
   }
 }
 
@@ -42,7 +45,7 @@ function checkRule(
   pair: Pair,
   protocol: RuleProtocol,
   syntaxes: readonly RuleSyntax[],
-  isSyntaxKnown: boolean,
+  { isSyntaxKnown, isRead }: { readonly isSyntaxKnown: boolean; readonly isRead: boolean },
 ): void {
   const { view, path, value: rule } = pair;
   const faultIn = (syntax: RuleSyntax) => {
@@ -64,7 +67,7 @@ function checkRule(
   if (!isOld && (scope.includes(unsetText) || /\$|\{\{/.test(scope))) return;
 
   const range = valueRangeOf(pair, { offset: fault.start, length: marked.length });
-  const severity = isSyntaxKnown || bothSyntaxes.every(faultIn) ? 'error' : 'warning';
+  const severity = isRead && (isSyntaxKnown || bothSyntaxes.every(faultIn)) ? 'error' : 'warning';
   if (isOld) {
     const message = say('Traefik 3 refuses this rule, which has the syntax of version 2.');
     report.add(view, path, severity, 'traefik-rule', message, { range, fixes: upgradeFixes(pair) });

@@ -15,8 +15,8 @@ import { unsetText } from '../../compose/interpolate';
 import type { Pair } from '../../proxies/pairs';
 import { changeWord, keyRangeOf, labelSetsOf, pairsAt } from '../../proxies/pairs';
 import { settingMessage } from '../../proxies/traefik-messages';
-import type { TraefikSetup } from '../../proxies/traefik-setup';
-import { readersOf } from '../../proxies/traefik-setup';
+import type { Readers, TraefikSetup } from '../../proxies/traefik-setup';
+import { isRead, readersOf } from '../../proxies/traefik-setup';
 import type { Severity } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
@@ -34,7 +34,7 @@ export function checkTraefikSettings(view: StackView, report: Report, setups: re
     for (const labels of labelSetsOf(view, name)) {
       if (labels.some(({ key, value }) => key === 'traefik.enable' && /^false$/i.test(value))) continue;
 
-      checkLabels(report, labels, readers.setups, readers.isNear);
+      checkLabels(report, labels, readers);
       checkIgnoredLabels(report, labels);
       checkTraefikRules(report, labels, readers);
     }
@@ -77,7 +77,7 @@ function reportFault(
 }
 
 /** Reports the labels that every Traefik which may read them refuses. */
-function checkLabels(report: Report, labels: readonly Pair[], setups: readonly TraefikSetup[], isNear: boolean): void {
+function checkLabels(report: Report, labels: readonly Pair[], { setups, isNear }: Readers): void {
   const entries = labels.map(({ key, value }) => [key, value] as const);
   const faultsIn = (release: string | undefined) =>
     traefikFaults('labels', traefikLabels(entries, release), release).filter(isAboutFinishedText);
@@ -89,7 +89,8 @@ function checkLabels(report: Report, labels: readonly Pair[], setups: readonly T
     const isRefusedIn = (other: string | undefined) => faultsIn(other).some(({ entry }) => entry[2] === index);
     if (!pair || !setups.slice(1).every((setup) => isRefusedIn(setup.release))) continue;
 
-    const isSure = setups.every(({ isInTable }) => isInTable) && (isNear || isRefusedIn(undefined));
+    const isSure =
+      setups.every(({ isInTable }) => isInTable) && (isNear || isRefusedIn(undefined)) && isRead(labels, setups);
     reportFault(report, pair, traefikLabelPrefix, fault, isSure ? 'error' : 'warning', release);
   }
 }

@@ -21,7 +21,7 @@ import { KeepAlive } from '../../common/upstreams';
 import { healthyServers, noteEnd, noteUnknown } from '../trial/visits';
 import type { Caddyfile, CaddySite, Directive } from './caddyfile';
 import { globalOptionsOf, readCaddyfiles, unknownDirective } from './caddyfile';
-import { enterBlock, hasUnknownTls, isRewrite, unknownGlobalOptions } from './known';
+import { enterBlock, hasUnknownTls, isRewrite, startRisks, unknownGlobalOptions } from './known';
 import { collectedCaddyfiles, hasOtherIngress, lacksSwarmAccess, readsLabels, unknownLabelSettings } from './labels';
 import { caddyRoutes } from './listing';
 import { matchesSiteHost, matchesWildcards, matchingDirectives, reachedDirectives, withMatchers } from './matchers';
@@ -38,6 +38,7 @@ interface Listing {
   readonly sites: readonly CaddySite[];
   readonly options: readonly Directive[];
   readonly routes: ReturnType<typeof caddyRoutes>;
+  readonly risks: readonly string[];
 }
 
 const own = { server: 'Caddy' };
@@ -170,8 +171,8 @@ const isOnLoopback = ({ directives }: CaddySite): boolean =>
 export const hasCaddyfile = (process: Process): boolean => readsLabels(process) || settingsOf(process) !== undefined;
 
 /** Returns true if a container runs the official Caddy image, which has no plugins. */
-export const isPlainCaddy = ({ config, definition }: Pick<Container, 'config' | 'definition'>): boolean =>
-  !definition.steps && /^caddy(?:$|[:@])/.test(config.Image ?? '');
+export const isPlainCaddy = ({ definition }: Pick<Container, 'definition'>): boolean =>
+  !definition.steps && definition.name === 'caddy';
 
 /** Returns the error that stops a Caddy without plugins from starting, if there is one. */
 export const caddyTrouble = (process: Process): string | undefined =>
@@ -218,7 +219,9 @@ export class Caddy implements Server {
 
     const files = this.#caddyfiles;
     const sites = readCaddyfiles(files, env);
-    this.#listing = { time: sim.now, sites, options: globalOptionsOf(files, env), routes: caddyRoutes(sites) };
+    // caddy-docker-proxy leaves out a site that Caddy refuses, and serves the others.
+    const risks = readsLabels(this.process) ? [] : sites.flatMap(({ directives }) => startRisks(directives, env));
+    this.#listing = { time: sim.now, sites, risks, options: globalOptionsOf(files, env), routes: caddyRoutes(sites) };
     return this.#listing;
   }
 
@@ -234,7 +237,7 @@ export class Caddy implements Server {
     const { routes, options } = this.#currentListing();
 
     // With other default ports, the simulation doesn't know where the sites listen.
-    const unknown = unknownGlobalOptions(options).filter((name) => name.endsWith('_port'));
+    const unknown = unknownGlobalOptions(options, process.env).filter((name) => name.endsWith('_port'));
     if (unknown.length > 0) return [...routes.values()].map((route) => ({ ...route, requests: [], unknown }));
     if (!readsLabels(process) || !lacksSwarmAccess(process, neighbours)) return [...routes.values()];
 
@@ -250,7 +253,8 @@ export class Caddy implements Server {
     const visit = beginVisit(process);
     if (!visit) return undefined;
 
-    noteUnknown(visit, unknownGlobalOptions(this.#currentListing().options));
+    const { options, risks } = this.#currentListing();
+    noteUnknown(visit, [...unknownGlobalOptions(options, process.env), ...risks]);
     if (readsLabels(process)) noteUnknown(visit, unknownLabelSettings(process));
     return visit;
   }

@@ -1,4 +1,5 @@
 import type { Place } from '../../../../formats/place';
+import { isCaddyDirective } from '../../../../formats/proxies/caddy';
 /** One line of a Caddyfile, with the lines of its block. */
 export interface Directive {
   readonly words: readonly string[];
@@ -112,14 +113,8 @@ export function readCaddyfiles(origins: readonly Caddyfile[], env: ReadonlyMap<s
   }));
 }
 
-/** The directives of Caddy 2 without plugins. */
-const known = new Set(
-  `abort acme_server basic_auth basicauth bind copy_response copy_response_headers encode error file_server forward_auth fs handle
-  handle_errors handle_path header import intercept invoke log log_append log_name log_skip map method metrics php_fastcgi push redir
-  request_body request_header respond reverse_proxy rewrite root route skip_log templates tls tracing try_files uri vars`.split(
-    /\s+/,
-  ),
-);
+export const caddyVersionIn = (env: ReadonlyMap<string, string>): string | undefined =>
+  env.get('CADDY_VERSION')?.replace(/^v/, '');
 
 const namesIn = (directives: readonly Directive[]): string[] =>
   directives.flatMap(({ words: [name = ''], block }) => [
@@ -136,7 +131,7 @@ export function unknownDirective(file: string, text: string, env: ReadonlyMap<st
   const top = blockOf([...lines]);
   if (top.some(({ words }, at) => words[0] === 'import' || (at > 0 && words.length === 0))) return undefined;
   const names = readCaddyfiles([{ text }], env).flatMap(({ directives }) => namesIn(directives));
-  const name = names.find((one) => /^[a-z_-]+$/.test(one) && !known.has(one));
+  const name = names.find((one) => /^[a-z_-]+$/.test(one) && !isCaddyDirective(one, '', caddyVersionIn(env)));
   const number = 1 + lines.findIndex((line) => line.trim().split(/\s/)[0] === name);
   return name && `Error: adapting config using caddyfile: ${file}:${number}: unrecognized directive: ${name}\n`;
 }

@@ -1,41 +1,20 @@
-// The directives of Caddy that the simulation imitates, or that can't affect a route. A trial request names all others.
+// Names the lines of a Caddyfile that the simulation doesn't understand, or for which the real program may not start.
 
-import { settingList } from '../../../../formats/proxies/known-settings';
+import {
+  alsoAcceptedByCaddy,
+  isCaddyCondition,
+  understoodByCaddy,
+  understoodCaddyCondition,
+  understoodGloballyByCaddy,
+} from '../../../../formats/proxies/caddy';
+import type { SettingTest } from '../../../../formats/proxies/known-settings';
 import type { ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import type { HttpRequest } from '../../../../simulation/unix';
 import type { Files } from '../../../../simulation/unix/files';
 import { noteUnknown } from '../trial/visits';
 import type { CaddySite, Directive } from './caddyfile';
+import { caddyVersionIn } from './caddyfile';
 import { conditionsOfMatcher, matcherOf, matchingDirectives, withMatchers } from './matchers';
-
-const upstreams = String.raw`(?:(?:(?:http|h2c)://)?[\w.-]+(?::\d+)?(?:\s|$))*`;
-const knownText = String.raw`(?:[^{]|\{(?:host|hostport|path|query|scheme|uri)\})*`;
-
-/** In these lists, a dot joins a directive and a line of its block. */
-const isListed = settingList(String.raw`
-  handle= handle_path= route= handle_errors respond respond.* error abort root file_server file_server.* templates
-  {redir,rewrite,try_files}=${knownText} uri=(?:strip_prefix\s/|strip_suffix\s|replace\s)[^*{]* metrics
-  header header.* request_header encode=(?:\s?(?:gzip|zstd))* encode.{gzip,zstd,minimum_length}=\d* vars vars.*
-  log log.output=stdout|stderr|discard|file\s.+ log.output.roll_* log.format=json|console log.level=debug|info|warn|error
-  request_body request_body.max_size=\d+(?:[kmg]i?)?b?
-  tls=internal|\S+[@\s]\S+| tls.protocols=(?:\s?tls1\.[23])+ basic{_,}auth basic{_,}auth.*=\S{59,}|\(.* bind=0\.0\.0\.0
-  forward_auth=${upstreams} forward_auth.{uri,copy_headers*,header_up} reverse_proxy{,.to}=${upstreams}
-  reverse_proxy.header_{up,down}=.+ reverse_proxy.trusted_proxies=private_ranges|[\d\s./]+
-  reverse_proxy.{lb_retries,max_fails}=\d+ reverse_proxy.flush_interval=-1|\d+m?s
-  reverse_proxy.{lb_try_duration,lb_try_interval,fail_duration}=TIME
-  reverse_proxy.lb_policy=(?:random|first|(?:weighted_)?round_robin|least_conn|\w+_hash|header|cookie)\b.*
-  reverse_proxy.health_{uri,path}=/.* reverse_proxy.health_port=\d+ reverse_proxy.health_status=\d\d\d|\dxx
-  reverse_proxy.health_{interval,timeout}=TIME reverse_proxy.dynamic=a(?:\s.*)? reverse_proxy.dynamic.{name,port,refresh}
-  reverse_proxy.transport=http reverse_proxy.transport.{keepalive,compression}=off|TIME
-  reverse_proxy.transport.{dial,read,write,response_header}_timeout=TIME`);
-
-const isListedGlobally = settingList(`
-  debug email admin admin.* log log.* metrics metrics.* grace_period=TIME persist_config=off local_certs skip_install_trust
-  acme_ca auto_https=off|disable_redirects http_port=80 https_port=443
-  servers servers.{metrics,trusted_proxies*,client_ip_headers,timeouts} servers.timeouts.*=TIME`);
-
-const isListedCondition = settingList(String.raw`
-  {path,host,method,header,query}=[^{]+ path_regexp=(?!.*(?:\(\?[^:]|\[:)).+`);
 
 const nesting = /^(?:handle|handle_path|handle_errors|route)$/;
 const refusing = /^(?:abort|error|respond)$/;
@@ -45,16 +24,47 @@ const uncertifiable = /\.(?:example|invalid|lan|test)$|^(?!localhost$)[^.]*$/;
 /** Of each of these groups, only one directive acts on a request. */
 const exclusive = [['handle', 'handle_path', 'route'], ['reverse_proxy'], ['respond'], ['redir'], ['rewrite']];
 
-function unknownLines(isKnown: typeof isListed, { words, block }: Directive, above: readonly string[] = []): string[] {
+/** Returns the unknown lines of a directive and its block. A line is known if one of the lists has it. */
+function unknownLines(
+  lists: readonly SettingTest[],
+  version: string | undefined,
+  { words, block }: Directive,
+  above: readonly string[] = [],
+): string[] {
   const [name = '', ...values] = words;
   const path = [...above, name];
-  if (!isKnown(path.join('.'), values.join(' ')) || values.some((value) => value.includes('{{')))
-    return [path.join(' ')];
-  return nesting.test(name) ? [] : block.flatMap((line) => unknownLines(isKnown, line, path));
+  const isKnown = lists.some((list) => list(path.join('.'), values.join(' '), version));
+  if (!isKnown || values.some((value) => value.includes('{{'))) return [path.join(' ')];
+  return nesting.test(name) ? [] : block.flatMap((line) => unknownLines(lists, version, line, path));
 }
 
-export const unknownGlobalOptions = (options: readonly Directive[]): string[] =>
-  options.flatMap((line) => unknownLines(isListedGlobally, line));
+const withoutMatcher = (line: Directive): Directive =>
+  matcherOf(line) ? { ...line, words: line.words.toSpliced(1, 1) } : line;
+
+export const unknownGlobalOptions = (options: readonly Directive[], env: ReadonlyMap<string, string>): string[] =>
+  options.flatMap((line) => unknownLines([understoodGloballyByCaddy], caddyVersionIn(env), line));
+
+/** Returns the lines in a block and below it for which the real Caddy may not start. They concern all routes. */
+export function startRisks(
+  block: readonly Directive[],
+  env: ReadonlyMap<string, string>,
+  outer: readonly Directive[] = [],
+): string[] {
+  const version = caddyVersionIn(env);
+  const matchers = withMatchers([], withMatchers(block, outer));
+
+  return block.flatMap((line) => {
+    const [name = ''] = line.words;
+    const matcher = name.startsWith('@') ? name : matcherOf(line);
+    const conditions = conditionsOfMatcher(matcher, matchers);
+    const isKnown = ([kind = '', ...values]: readonly string[]) => isCaddyCondition(kind, values.join(' '), version);
+    if (matcher.startsWith('@') && (conditions.length === 0 || !conditions.every(isKnown))) return matcher;
+    if (matcher === name) return [];
+
+    const own = unknownLines([understoodByCaddy, alsoAcceptedByCaddy], version, withoutMatcher(line));
+    return nesting.test(name) ? [...own, ...startRisks(line.block, env, matchers)] : own;
+  });
+}
 
 /** Returns true if a site may lack the certificate that it needs, or may use TLS where the simulation doesn't. */
 export function hasUnknownTls(
@@ -91,13 +101,13 @@ export function enterBlock(visit: ProxyVisit, block: readonly Directive[], reque
     }
 
     for (const [kind = '', ...values] of conditions)
-      if (!isListedCondition(kind, values.join(' '))) visit.unknown.add(matcher);
+      if (!understoodCaddyCondition(kind, values.join(' '))) visit.unknown.add(matcher);
     if (matcher.startsWith('@') && conditions.length === 0) visit.unknown.add(matcher);
 
     // A rewrite in this block may make a directive match later.
     const mayMatch = rewrites || matchingDirectives(request, [line, ...matchers], name).length > 0;
-    const words = matcher ? line.words.toSpliced(1, 1) : line.words;
-    if (mayMatch || name === 'import') noteUnknown(visit, unknownLines(isListed, { ...line, words }));
+    if (mayMatch || name === 'import')
+      noteUnknown(visit, unknownLines([understoodByCaddy], caddyVersionIn(visit.process.env), withoutMatcher(line)));
     return true;
   });
 

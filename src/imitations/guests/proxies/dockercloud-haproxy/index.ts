@@ -121,7 +121,7 @@ class HaproxyOfServices extends Haproxy {
     private readonly own: Process,
     private readonly neighbours: Neighbours,
   ) {
-    super(own, '', () => haproxyOfServices(own, neighbours));
+    super(own, () => haproxyOfServices(own, neighbours));
   }
 
   *work(): Generator<Wait, undefined, void> {

@@ -1,4 +1,5 @@
 import { inFile } from '../../../../formats/place';
+import { isInSpan } from '../../../../formats/proxies/releases';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { Backend, ProxyRoute, ProxyVisit, ServerProtocol } from '../../../../simulation/daemon/proxy-routes';
 import { beginVisit, recordCall } from '../../../../simulation/daemon/proxy-routes';
@@ -52,6 +53,33 @@ const kinds =
 const keywords =
   /^(?:acl|appsession|backlog|balance|bind(?:-process)?|block|capture|cli\w+(?:-\w+)?|compression|contimeout|cookie|crt|declare|default[-_]\w+|description|disabled|dispatch|dynamic-cookie-key|email-alert|enabled|error[\w-]+|external-check|filter|force-[\w-]+|fullconn|grace|guid|hash-[\w-]+|http-[\w-]+|id|ignore-persist|load-server-state-from-file|log(?:-[\w-]+)?|max[\w-]+|mode|monitor(?:-\w+)?|no|option|persist|quic-initial|rate-limit|redirect|redisp\w*|re[qt][\w-]+|rsp\w+|server(?:-[\w-]+)?|source|srv[\w-]+|ssl-f-use|stats|stick(?:-table)?|tcp-\w+|timeout|transparent|unique-id-\w+|use[-_][\w-]+|\.\w+)$/;
 const isProxy = ({ kind }: Section) => /^(?:defaults|frontend|backend|listen)$/.test(kind);
+
+const isReleaseFrom = (from: string, version: string | undefined): boolean =>
+  version !== undefined && isInSpan(version, { from, before: '' });
+
+/** Returns the errors for servers that have an earlier one's name. HAProxy tolerates that if the earlier one has an `id`. */
+function doubledServers(file: string, section: Section): string[] {
+  const servers = section.lines.filter(({ words }) => words[0] === 'server');
+  return servers.flatMap(({ words: [, name = ''], number }) => {
+    const first = servers.find(({ words }) => words[1] === name);
+    if (!first || first.number === number || first.words.includes('id') || name.includes('$')) return [];
+    return `parsing [${file}:${number}] : ${section.kind} '${section.name}', another server named '${name}' was already defined at line ${first.number}, please use distinct names.`;
+  });
+}
+
+/** Returns the error for a line in front of the first section. A byte-order mark is a part of the first word. */
+function lineOutsideSections(file: string, lines: readonly string[]): string[] {
+  if (lines[0]?.startsWith('\ufeff'))
+    return [
+      `parsing [${file}:1]: unknown keyword out of section (the file starts with a byte-order mark; save it without one).`,
+    ];
+
+  const at = lines.findIndex((line) => !/^\s*(?:#|$)/.test(line));
+  const [word = ''] = lines[at]?.match(/[^\s#]+/) ?? [];
+  return /^[a-z]/i.test(word) && !kinds.test(word)
+    ? [`parsing [${file}:${at + 1}]: unknown keyword '${word}' out of section.`]
+    : [];
+}
 
 /** Returns the configuration file given with `-f`, or the default file. */
 export function haproxyFile(argv: readonly string[]): string {
@@ -133,8 +161,8 @@ export class Haproxy implements Server {
   /** `make` returns the current configuration, for an image that generates its own. */
   constructor(
     private readonly process: Process,
-    private readonly image = '',
     private readonly make?: () => string,
+    private readonly version = process.env.get('HAPROXY_VERSION'),
   ) {
     this.#read(process.fs.read(normalizePath(haproxyFile(process.argv), process.cwd)) ?? '');
   }
@@ -187,7 +215,10 @@ export class Haproxy implements Server {
         return isLost ? `Proxy '${name}': unable to find required ${word}: '${value}'.` : [];
       }),
     );
-    if (lines.at(-1) && /(?:^|\/)haproxy(?:$|@|:(?!1|2\.[0-2]\b))/.test(this.image))
+    found.push(...lineOutsideSections(file, lines));
+    if (isReleaseFrom('2.1', this.version))
+      found.push(...this.#sections.flatMap((section) => doubledServers(file, section)));
+    if (lines.at(-1) && isReleaseFrom('2.3', this.version))
       found.push(
         `parsing [${file}:${lines.length}]: Missing LF on last line, file might have been truncated at position ${lines.at(-1)!.length + 1}.`,
       );
@@ -230,8 +261,8 @@ export class Haproxy implements Server {
   /** Records the unknown settings of a frontend that a trial request has got to. */
   #noteFrontend(visit: ProxyVisit, frontend: Section): void {
     const global = this.#sections.flatMap(({ kind, lines }) => (kind === 'global' ? lines : []));
-    noteUnknown(visit, unknownKeywords([...global, ...this.#withDefaults(frontend)]));
-    this.#startRisks ??= startRisks(this.#sections, this.process.fs);
+    noteUnknown(visit, unknownKeywords([...global, ...this.#withDefaults(frontend)], this.version));
+    this.#startRisks ??= startRisks(this.#sections, this.process.fs, this.version);
     noteUnknown(visit, this.#startRisks);
     if (this.#hasMoreFiles) visit.unknown.add('-f');
 
@@ -247,14 +278,14 @@ export class Haproxy implements Server {
   /** Records the backend that takes a trial request, and its unknown settings. */
   #noteBackend(visit: ProxyVisit, frontend: Section, backend: Section): void {
     visit.route = routeIdentity(frontend, backend);
-    noteUnknown(visit, unknownKeywords(this.#withDefaults(backend)));
+    noteUnknown(visit, unknownKeywords(this.#withDefaults(backend), this.version));
     if (this.#readsHttp(frontend) && !this.#readsHttp(backend)) visit.unknown.add('mode');
 
     for (const server of this.#places(backend, false)) {
       const { address, options } = server;
       const name = wordAfter(options, 'resolvers');
       const resolvers = this.#sections.find((section) => section.kind === 'resolvers' && section.name === name);
-      if (resolvers) noteUnknown(visit, unknownKeywords(resolvers.lines));
+      if (resolvers) noteUnknown(visit, unknownKeywords(resolvers.lines, this.version));
       if (options.includes('ssl') && wordAfter(options, 'verify') !== 'none') visit.unknown.add('server verify');
       // The real HAProxy may start before its server has a name.
       if (address && onlyLookup(server)) visit.unknown.add('init-addr');
@@ -513,13 +544,14 @@ export class Haproxy implements Server {
  * Returns the program for `haproxy -c -f FILE`, or undefined for other commands. Since version 2.9, a valid file prints
  * nothing without `-V`.
  */
-export function haproxyCheck(argv: readonly string[], image: string): Program | undefined {
+export function haproxyCheck(argv: readonly string[]): Program | undefined {
   if (!/(?:^|\/)haproxy$/.test(argv[0] ?? '') || !argv.includes('-c')) return undefined;
   return (process) => {
     // In a health check the file must be valid, because the server has already started with it.
-    const trouble = process.isProbe ? undefined : new Haproxy(process, image).trouble;
+    const trouble = process.isProbe ? undefined : new Haproxy(process).trouble;
     if (trouble) process.stderr(trouble);
-    else if (argv.includes('-V') || /:(?:1|2\.[0-8]\b)/.test(image)) process.stdout('Configuration file is valid\n');
+    else if (argv.includes('-V') || !isReleaseFrom('2.9', process.env.get('HAPROXY_VERSION')))
+      process.stdout('Configuration file is valid\n');
     return trouble ? 1 : 0;
   };
 }

@@ -6,7 +6,7 @@ import { Haproxy, haproxyCheck } from './haproxy';
 /** Loads the configuration and resolves its servers. Returns the error message, if any. */
 function read(host: GuestHost): string | undefined {
   if (hasUnknownSettings(host.container)) return undefined;
-  const site = new Haproxy(host.process, host.image);
+  const site = new Haproxy(host.process);
   const { trouble } = site;
   if (trouble) return trouble;
   site.findServers();
@@ -23,6 +23,5 @@ export const haproxy: Guest = {
     },
   },
   shortFlags: { haproxy: /^-(?:c|v+|h)$/ },
-  shortCommand: ({ argv, container }) =>
-    hasUnknownSettings(container) ? undefined : haproxyCheck(argv, container.config.Image ?? ''),
+  shortCommand: ({ argv, container }) => (hasUnknownSettings(container) ? undefined : haproxyCheck(argv)),
 };

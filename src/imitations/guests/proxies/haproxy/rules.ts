@@ -1,3 +1,4 @@
+import { haproxyOwnAcl } from '../../../../formats/proxies/haproxy';
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import { cidrsOverlap } from '../../../../simulation/network/ipam';
@@ -111,12 +112,20 @@ function testsOfTerm(term: string, { lines }: Section): (readonly string[])[] {
   return named.length > 0 ? named : [own.trim().split(/\s+/)];
 }
 
-/** Returns the names in a rule's condition that no `acl` line defines. Those in capitals may be predefined. */
+/** Returns the tests in braces in a rule's condition. */
+export const inlineTests = (words: readonly string[]): string[][] =>
+  alternativesOf(words)
+    .flat()
+    .map((term) => term.replace(negation, ''))
+    .flatMap((term) => (term.startsWith('{') ? [term.slice(1, -1).trim().split(/\s+/)] : []));
+
+/** Returns the names in a rule's condition that are neither predefined nor defined by an `acl` line. */
 export const undefinedAcls = (words: readonly string[], { lines }: Section): string[] =>
   alternativesOf(words)
     .flat()
     .map((term) => term.replace(negation, ''))
-    .filter((name) => /^[a-z]/.test(name) && !lines.some((line) => line.words[0] === 'acl' && line.words[1] === name));
+    .filter((name) => !name.startsWith('{') && !haproxyOwnAcl.test(name))
+    .filter((name) => !lines.some((line) => line.words[0] === 'acl' && line.words[1] === name));
 
 /** Returns all tests that a rule's condition refers to. */
 export const testsOfCondition = (words: readonly string[], section: Section): (readonly string[])[] =>

@@ -6,9 +6,9 @@ import { emergMessage } from './log';
 import { configurationOf, Nginx } from './nginx';
 
 /** Returns the error that would stop nginx from starting with its current files, or undefined. */
-function trouble(process: Process): string | undefined {
+function trouble(process: Process, version: string | undefined): string | undefined {
   try {
-    new Nginx(process).checkSurroundings();
+    new Nginx(process, version).checkSurroundings();
     return undefined;
   } catch (error) {
     return emergMessage(process, error);
@@ -44,7 +44,11 @@ export function isNginxCommand([name = '', ...words]: readonly string[]): boolea
  * Imitates `nginx -t`, `-v`, `-s reload` and `service nginx reload` in the server's container. `reload` makes the
  * server reread its files.
  */
-export function nginxCommand(signal: (number: number) => void, reload: () => void): Program {
+export function nginxCommand(
+  version: string | undefined,
+  signal: (number: number) => void,
+  reload: () => void,
+): Program {
   return (process) => {
     const { env, stdout, stderr } = process;
     const verb = toolName(process.argv[0] ?? '') === 'service' ? process.argv[2] : undefined;
@@ -59,7 +63,7 @@ export function nginxCommand(signal: (number: number) => void, reload: () => voi
       return 0;
     }
     const file = configurationOf(argv);
-    const why = trouble(process);
+    const why = trouble(process, version);
     const isTest = !argv.includes('-s');
     if (why !== undefined) {
       stderr(why);

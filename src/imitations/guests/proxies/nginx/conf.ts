@@ -1,6 +1,6 @@
+import { nginxFormsOf } from '../../../../formats/proxies/nginx/table';
 import type { Files } from '../../../../simulation/unix/files';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import directives from './directives.json';
 
 /** A directive of nginx's configuration, with its block if it has one. */
 export interface Directive {
@@ -49,24 +49,6 @@ const blocks: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   M: { server: 'R' },
 };
 
-/**
- * Each directive's allowed contexts and arguments, by name. Arguments are given as counts, `+` for one or more, or `f`
- * for on/off.
- */
-let known: ReadonlyMap<string, readonly (readonly [places: string, takes: string])[]> | undefined;
-
-function rulesOf(name: string) {
-  if (!known) {
-    const all = new Map<string, (readonly [string, string])[]>();
-    for (const [rule, names] of Object.entries(directives)) {
-      const [places = '', takes = ''] = rule.split(' ');
-      for (const one of names.split(' ')) all.set(one, [...(all.get(one) ?? []), [places, takes]]);
-    }
-    known = all;
-  }
-  return known.get(name);
-}
-
 function takesAsMany(takes: string, count: number): boolean {
   if (takes.includes('*')) return true;
   if (takes.includes('+')) return count >= takes.split('+').length - 1;
@@ -75,7 +57,7 @@ function takesAsMany(takes: string, count: number): boolean {
 
 /** Returns nginx's error for a directive in a given context, if any. The checks run in nginx's order. */
 function faultOf(name: string, args: readonly string[], opens: boolean, place: string): string | undefined {
-  const rules = rulesOf(name);
+  const rules = nginxFormsOf(name);
   if (!rules) return `unknown directive "${name}"`;
   const [, takes] = rules.find(([places]) => places === '*' || places.includes(place)) ?? [];
   if (takes === undefined) return `"${name}" directive is not allowed here`;
@@ -117,6 +99,12 @@ export function readConfiguration(
 ): readonly Directive[] {
   const text = files.read(file);
   if (text === undefined) throw new Error(`open() "${file}" failed (2: No such file or directory)`);
+  // nginx takes a byte-order mark for a part of the first word, even in front of a comment.
+  if (text.startsWith('\ufeff'))
+    throw new ConfigurationError('unknown directive (the file starts with a byte-order mark; save it without one)', {
+      file,
+      line: 1,
+    });
   const all = [...tokens(text)];
   let at = 0;
   // Blocks such as `map` and `types` have no context letter, because their lines aren't directives.
@@ -150,7 +138,7 @@ export function readConfiguration(
       words = [];
       const directive = { name: name.text, args: args.map((one) => one.text), file, line: token.line };
       const opens = token.text === '{';
-      const isOwn = letter !== undefined && (rulesOf(name.text) !== undefined || !isAdded(name.text));
+      const isOwn = letter !== undefined && (nginxFormsOf(name.text) !== undefined || !isAdded(name.text));
       const fault = isOwn ? faultOf(name.text, directive.args, opens, letter) : undefined;
       if (fault !== undefined) throw new ConfigurationError(fault, place);
       if (opens) {

@@ -7,6 +7,8 @@ import { isInHighSlot } from '../../../../simulation/daemon/containers/processes
 import { notFoundLine } from '../../../../simulation/daemon/containers/processes/wrapped-failure';
 import type { FailedStart, Guest, GuestHost, GuestServer, Start } from '../../../../simulation/daemon/guest';
 import { installedServer } from '../../../../simulation/daemon/images/catalogue/packages';
+import { imageFacts } from '../../../../simulation/daemon/images/facts';
+import { proxyVersionOf } from '../../../../simulation/daemon/proxy-versions';
 import type { Program } from '../../../../simulation/unix';
 import { isOfficial, mayHaveCustomFiles, rootLacks } from '../../common/start';
 import { isNginxCommand, nginxCommand } from './command';
@@ -16,6 +18,14 @@ import { emergMessage } from './log';
 import { configurationOf, leavesDaemon, Nginx } from './nginx';
 import { hidesNotices, nginxStartLog } from './start';
 
+/** Returns the version of an image of nginx. Another image may have any release from its packages. */
+function versionOf({ config, definition }: Container): string | undefined {
+  if (definition.behaviour.site !== 'nginx' || imageFacts(definition).family?.value !== 'nginx') return undefined;
+
+  const { version, isSure } = proxyVersionOf(config.Image ?? '', definition);
+  return isSure ? version : undefined;
+}
+
 /**
  * Loads the configuration and returns its error message, if any. With `keeps`, later file changes take effect only
  * after a reload.
@@ -24,7 +34,7 @@ function read(host: GuestHost, keeps = true): string | undefined {
   const { argv, container, process } = host;
   const isUnknown = hasUnknownSettings(container);
   try {
-    const site = new Nginx(process, argv);
+    const site = new Nginx(process, versionOf(container), argv);
     if (!isUnknown) site.checkSurroundings();
     if (site.upstreams.hasAddresses || (keeps && !isUnknown)) host.keep(site);
     return undefined;
@@ -59,9 +69,9 @@ function check(host: GuestHost, start: Start): FailedStart | undefined {
 }
 
 const server: GuestServer = {
-  open({ process, argv }) {
+  open({ container, process, argv }) {
     try {
-      return new Nginx(process, argv);
+      return new Nginx(process, versionOf(container), argv);
     } catch {
       return undefined;
     }
@@ -85,6 +95,7 @@ function commandIn(container: Container, signalFirst: (number: number) => void):
   if (!isInstalled && !definition.behaviour.site?.startsWith('nginx')) return undefined;
   const started = shellServers?.find(({ behaviour }) => behaviour.site === 'nginx');
   return nginxCommand(
+    versionOf(container),
     (number) => (started?.isBehind || started?.end ? endServer(container, started) : signalFirst(number)),
     () => {
       (started ?? container).site = undefined;

@@ -1,4 +1,5 @@
 // Errors that nginx finds in a syntactically valid configuration.
+import { isNginxVariable, nginxLackedWord, nginxLacksDirective } from '../../../../formats/proxies/nginx/table';
 import type { Directive } from './conf';
 import { ConfigurationError, nginxDirectivesNamed } from './conf';
 
@@ -6,18 +7,11 @@ import { ConfigurationError, nginxDirectivesNamed } from './conf';
 const single =
   /^(?:alias|auth_basic|charset|client_max_body_size|default_type|gzip|keepalive_timeout|proxy_(?:buffering|http_version|pass|(?:connect|read|send)_timeout)|root|sendfile|server_tokens|try_files)$/;
 
-/** Matches the built-in variables of nginx and of the modules in its images, by name or by prefix. */
-const builtIn = new RegExp(
-  `^(?:\\d|(?:arg|cookie|http|sent_http|sent_trailer|upstream|ssl|proxy|fastcgi|geoip|quic|realip|request|remote|server|time|limit|connections?|content|document|tcpinfo|uid|secure_link|date|gzip)_|(?:${(
-    'ancient_browser args binary_remote_addr body_bytes_sent bytes_received bytes_sent connection host hostname http2 http3 https ' +
-      'invalid_referer is_args is_request_port modern_browser msec msie nginx_version pid pipe query_string realpath_root request scheme ' +
-      'secure_link slice_range status uri'
-  ).replaceAll(' ', '|')})$)`,
-);
-
-/** Directives whose last argument may have variables. */
+/** Matches the directives in whose arguments nginx certainly looks for variables. */
 const withVariables =
-  /^(?:add_header|alias|fastcgi_pass|proxy_pass|proxy_set_header|return|root|set|try_files|log_format)$/;
+  /^(?:add_header|alias|(?:fastcgi|uwsgi)_(?:pass|param)|proxy_(?:pass|set_header|cache_key)|return|root|set|try_files|log_format|map|limit_(?:req|conn)_zone|auth_request_set)$/;
+const usedVariable = /(?<=\$\{?)[a-z_]\w*/gi;
+const namedGroup = /(?<=\(\?P?[<'])\w+/g;
 
 const everyOne = (block: readonly Directive[] = []): readonly Directive[] =>
   block.flatMap((one) => [one, ...(/^(?:if|limit_except|location|server)$/.test(one.name) ? everyOne(one.block) : [])]);
@@ -90,32 +84,48 @@ function checkPorts(http: readonly Directive[]): void {
   }
 }
 
-/**
- * Checks that all log formats and variables are defined. Environment variables don't count, because nginx doesn't read
- * them.
- */
-function checkNames(directives: readonly Directive[]): void {
+function checkLogFormats(directives: readonly Directive[]): void {
   const formats = ['combined', ...nginxDirectivesNamed(directives, 'log_format').map(({ args }) => args[0])];
   for (const one of nginxDirectivesNamed(directives, 'access_log')) {
     const [, format = 'combined'] = one.args;
     if (!formats.includes(format)) throw new ConfigurationError(`unknown log format "${format}"`, one);
   }
-  const defined = new Set(
-    directives.flatMap(({ name, args, block = [] }) => {
-      const made = /^(?:geo|map|split_clients)$/.test(name) ? args.at(-1) : /set$/.test(name) ? args[0] : undefined;
-      const patterns = [...args, ...(name === 'map' ? block.map((line) => line.name) : [])].join(' ');
-      return [made?.slice(1), ...(patterns.match(/(?<=\(\?P?[<'])\w+/g) ?? [])].map((one) => one?.toLowerCase());
-    }),
-  );
-  for (const { name, args } of directives) {
-    const used = withVariables.test(name)
-      ? args
-          .join(' ')
-          .toLowerCase()
-          .match(/(?<=\$\{?)\w+/g)
-      : undefined;
-    const unknown = used?.find((one) => !builtIn.test(one) && !defined.has(one));
-    if (unknown) throw new Error(`unknown "${unknown}" variable`);
+}
+
+function variablesDefinedBy({ name, args, block = [] }: Directive): string[] {
+  const made = /^(?:geo|map|split_clients)$/.test(name) ? args.slice(-1) : args.slice(0, Number(name.endsWith('set')));
+  const patterns = [...args, ...(name === 'map' ? block.map((line) => line.name) : [])].join(' ');
+  return [...made.map((variable) => variable.slice(1)), ...(patterns.match(namedGroup) ?? [])];
+}
+
+/**
+ * Returns the variables in the `http` block that are neither built in nor defined, each with its directive. Environment
+ * variables don't count, because nginx doesn't read them.
+ */
+export function unknownVariables(http: readonly Directive[], version: string | undefined) {
+  const directives = everyOne(http);
+  const defined = new Set(directives.flatMap(variablesDefinedBy).map((variable) => variable.toLowerCase()));
+
+  return directives.flatMap(({ name, args, block = [] }) => {
+    const inner = name === 'map' || name === 'upstream' ? block.flatMap((line) => line.args) : [];
+    const used = [...args, ...inner].join(' ').toLowerCase().match(usedVariable) ?? [];
+    return used
+      .filter((variable) => !defined.has(variable) && !isNginxVariable(variable, version))
+      .map((variable) => ({ variable, directive: name }));
+  });
+}
+
+/** Throws nginx's message for the first directive or parameter that this version doesn't have. */
+function checkVersion(block: readonly Directive[], version: string, around = ''): void {
+  for (const directive of block) {
+    const { name, args } = directive;
+    if (nginxLacksDirective(name, version)) throw new ConfigurationError(`unknown directive "${name}"`, directive);
+
+    const word = nginxLackedWord(around, [name, ...args], version);
+    if (word === name) throw new ConfigurationError(`"${name}" directive is not allowed here`, directive);
+    if (word) throw new ConfigurationError(`invalid parameter "${word}"`, directive);
+
+    if (/^(?:if|location|server|upstream)$/.test(name)) checkVersion(directive.block ?? [], version, name);
   }
 }
 
@@ -123,11 +133,16 @@ function checkNames(directives: readonly Directive[]): void {
  * Throws nginx's message for the first error in the `http` block. With `isExtended`, unknown variables pass, since
  * add-on modules define their own.
  */
-export function checkHttp(http: readonly Directive[], isExtended: boolean): void {
+export function checkHttp(http: readonly Directive[], isExtended: boolean, version: string | undefined): void {
+  if (version) checkVersion(http, version);
   checkBlock(http);
   const directives = everyOne(http);
   // An included file that the simulation lacks may define the missing parts.
   if (nginxDirectivesNamed(directives, 'include').length > 0) return;
   checkPorts(http);
-  if (!isExtended) checkNames(directives);
+  if (isExtended) return;
+
+  checkLogFormats(directives);
+  const unknown = unknownVariables(http, version).find(({ directive }) => withVariables.test(directive));
+  if (unknown) throw new Error(`unknown "${unknown.variable}" variable`);
 }

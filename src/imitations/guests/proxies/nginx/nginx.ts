@@ -18,7 +18,7 @@ import { isDefaultServer, isOpenTo, listensForHttp2, mayHaveIPv6, serversAt } fr
 import { nginxRoutes, routeName } from './listing';
 import { locationOf, runRewrites } from './locations';
 import { logAnswer, logError } from './log';
-import { checkHttp } from './mistakes';
+import { checkHttp, unknownVariables } from './mistakes';
 import type { Question, Scope } from './request';
 import { directiveArguments, expandNginxVariables, inheritedDirectives, nginxRegex, storeCaptures } from './request';
 import { fixedPages, nginxHeaderNames, nginxStatusPage, plainRequest, withHeaders } from './response';
@@ -61,9 +61,10 @@ export class Nginx implements Server {
   #startRisks: readonly string[] | undefined;
   #listing: ReadonlyMap<Directive, ProxyRoute> | undefined;
 
-  /** Throws nginx's error message if it can't start. */
+  /** Throws nginx's error message if it can't start. `version` is that of the image, if its tag or its facts say it. */
   constructor(
     private readonly process: Process,
+    private readonly version?: string,
     argv = process.argv,
   ) {
     const mainFile = configurationOf(argv);
@@ -90,7 +91,7 @@ export class Nginx implements Server {
    * first error.
    */
   checkSurroundings(): void {
-    checkHttp(this.#http, this.#isExtended);
+    checkHttp(this.#http, this.#isExtended, this.version);
     this.upstreams.checkHosts();
     this.#checkCertificates();
     checkFolders(this.process, nginxDirectivesNamed(this.#http, 'client_body_temp_path')[0]?.args[0], this.#pidFile);
@@ -126,7 +127,10 @@ export class Nginx implements Server {
   #noteLocation({ visit, scope = [], server, isPart, status }: Question, location: Directive | undefined): void {
     if (!visit) return;
 
-    this.#startRisks ??= startRisks([this.#http], this.process.fs);
+    this.#startRisks ??= [
+      ...startRisks([this.#http], this.process.fs),
+      ...unknownVariables(this.#http, this.version).map(({ directive }) => directive),
+    ];
     noteUnknown(visit, [...unknownDirectives(scope), ...this.#startRisks]);
     if (isPart || status) return;
 

@@ -1,6 +1,8 @@
 // Finds harmless directives whose values or combinations may keep the real nginx from starting. They concern all routes.
 
 import { settingList } from '../../../../formats/proxies/known-settings';
+import { nginxFormsOf } from '../../../../formats/proxies/nginx/table';
+import { hasNginxValueRule, isValidForNginx, mayRepeatInNginx } from '../../../../formats/proxies/nginx/understood';
 import type { Files } from '../../../../simulation/unix/files';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Directive } from './conf';
@@ -8,25 +10,6 @@ import { namedArgument, nginxDirectivesNamed } from './conf';
 import type { Scope } from './request';
 import { directiveArguments } from './request';
 
-const size = String.raw`\d+[kmg]?`;
-const time = String.raw`(?:\d+(?:ms|[smhdwy]))*\d*`;
-const values = String.raw`
-  *_size=${size} *_buffers=\d+\s${size} *_timeout=${time}(?:\s${time})? gzip_comp_level=[1-9] gzip_min_length=${size}
-  gzip_http_version=1\.[01] gzip_proxied=(?:\s?(?:off|any|expired|no-cache|no-store|private|auth|no_last_modified|no_etag))+
-  {allow,deny,set_real_ip_from}=all|\d+(?:\.\d+){3}(?:/(?:[12]?\d|3[0-2]))?|[\da-f]*:[\da-f:]+(?:/\d+)?
-  expires=off|max|epoch|\$\w+|(?:modified\s)?[-+@]?${time} satisfy=all|any server_tokens=on|off|build aio=off|threads
-  limit_req_zone=\S+\szone=\w+:${size}\srate=[1-9]\d*r/[sm] limit_req=(?:\s?(?:zone=\w+|(?:burst|delay)=[1-9]\d*|nodelay))+
-  limit_conn=\w+\s[1-9]\d* limit_{req,conn}_status=[45]\d\d {keepalive_requests,*_tries}=\d+ proxy_http_version=1\.[01]
-  *_next_upstream=(?:\s?(?:error|timeout|invalid_header|http_(?:50[0234]|40[34]|429)|non_idempotent|off))+
-  ssl_protocols=(?:\s?(?:SSLv[23]|TLSv1(?:\.[123])?))+ ssl_session_cache=(?:\s?(?:off|none|builtin(?::\d+)?|shared:\w+:${size}))+`;
-const hasValidValue = settingList(values);
-const hasValueRule = settingList(values.replace(/=\S*/g, ''));
-
-const mayRepeat = settingList(`
-  server server_name listen location upstream map geo split_clients types if set rewrite return break include index
-  allow deny error_page {access,error}_log log_format add_* *_header *_headers *_param *_types *_path *_zone *_cookie_*
-  limit_{req,conn} set_real_ip_from sub_filter auth_request_set proxy_redirect *_cache_{valid,bypass} *_no_cache
-  ssl_certificate* ssl_protocols gzip_{disable,proxied}`);
 const readsFile = settingList('ssl_{certificate,certificate_key,trusted_certificate,dhparam}');
 const writesFile = settingList(
   '{access,error}_log=/(?!dev/|proc/|var/log/nginx/[^/]*$).* *_{cache,temp}_path=/(?!var/cache/nginx/[^/]*$).*',
@@ -41,9 +24,10 @@ export function startRisks(scope: Scope, fs: Files): string[] {
   const seen = new Set<string>();
   return (scope[0] ?? []).flatMap((directive) => {
     const { name, block } = directive;
+    if (name === 'upstream') return startRisks([block ?? [], ...scope], fs);
     if (block && nesting.test(name)) return startRisks([block, ...scope], fs);
 
-    const isDuplicate = seen.has(name) && !mayRepeat(name);
+    const isDuplicate = seen.has(name) && !mayRepeatInNginx(name);
     seen.add(name);
     return isDuplicate || !isAccepted(directive, scope, fs) ? name : [];
   });
@@ -54,7 +38,8 @@ function isAccepted({ name, args }: Directive, scope: Scope, fs: Files): boolean
   const hasZone = (definer: string, key: string, zone: string) =>
     nginxDirectivesNamed(scope.at(-1), definer).some((line) => namedArgument(line.args, key).startsWith(`${zone}:`));
 
-  if (hasValueRule(name) && !hasValidValue(name, args.join(' '))) return false;
+  if (!nginxFormsOf(name)) return false;
+  if (hasNginxValueRule(name) && !isValidForNginx(name, args.join(' '))) return false;
   if (readsFile(name)) return fs.exists(normalizePath(first, '/etc/nginx'));
   if (writesFile(name, first)) return fs.isFolder(normalizePath(`${first}/..`));
   if (name === 'add_header') return (args[2] ?? 'always') === 'always';
