@@ -1,6 +1,8 @@
 // A plan without a swarm judges labels with a Traefik that it assumes, or whose folder it can't read. Real Traefik
 // has to agree.
 import assert from 'node:assert/strict';
+import path from 'node:path';
+import { root } from '../../scripts/lib.mjs';
 import { until } from '../ui/until.mjs';
 import { tryRun } from './lib/machine.mjs';
 import { curlOutside, loadProxyImages, proxyImages } from './lib/proxy-images.mjs';
@@ -77,7 +79,9 @@ export default async function test(swarm, step) {
     for (const name of expected) await until(() => isServed(name), `Traefik to serve ${name}`, 120_000);
     for (const name of names) assert.equal(await isServed(name), expected.includes(name), name);
 
-    const { out } = await swarm.swarmscope('connections', '--format=json', 'repository');
+    // `swarm.swarmscope` would name the real swarm.
+    const program = [process.execPath, path.join(root, 'dist/swarmscope.js')];
+    const { out } = await tryRun([...program, 'connections', '--format=json', 'repository'], swarm.processOptions);
     const { connections, assumed } = JSON.parse(out);
     const routes = connections.filter(({ kind }) => kind === 'route');
     const planned = routes.map(({ service, result, code }) => [

@@ -43,7 +43,7 @@ async function planned(files: Record<string, string | object>, names = ['.'], ..
   return { status, out, routes, results: Object.fromEntries(results), assumed: report.assumed as string[] };
 }
 
-const networks = { edge: { external: true }, edeg: { external: true } };
+const networks = { edge: { external: true }, edeg: { external: true }, own: { attachable: true } };
 const stackOf = (services: object) => ({ services, networks });
 const web = (settings: object) => stackOf({ web: { image: 'nginx:1.27', ...settings } });
 
@@ -111,7 +111,7 @@ it.each([
 
 it("assumes no proxy beside a working one, and doesn't invent a misspelt network", async () => {
   const proxy = traefik({ deploy: { placement: { constraints: ['node.role == ${ROLE}'] } } });
-  const sites = stackOf({ good: site('good'), bad: site('bad', [], { networks: ['edeg'] }) });
+  const sites = stackOf({ good: site('good'), bad: site('bad', [], { networks: ['edeg', 'own'] }) });
   const { results, assumed, out } = await planned({ 'proxy/stack.yml': proxy, 's/stack.yml': sites });
 
   expect(results).toEqual({ s_good: 'works', s_bad: 'fails' });

@@ -7,6 +7,7 @@ import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
 import { stackLabel } from '../../stack/convert/namespace';
+import { nearName } from '../../stack/project/proxy-networks';
 import { assumedProxy } from '../fitting/assumption';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
@@ -107,9 +108,11 @@ function mayBeForOtherProxy(copy: CopyView, listed: ListedRoute, service: string
   const isNear = (other: Service) => copy.networksOf(other).some((network) => networks.includes(network));
   const others = copy.names.services.filter((other) => other !== proxy && mayBeTraefik(other) && isNear(other));
 
-  // A standalone container on an attachable network may be a proxy too.
+  // A standalone container on an attachable network may be a proxy too, unless the service has misspelt this one's.
   if (!isNear(proxy) && stackOf(proxy) !== stackOf(own)) {
-    return others.length > 0 || networks.some(({ Spec }) => Spec.Attachable);
+    const ofProxy = copy.networksOf(proxy).map(({ Spec }) => Spec.Name);
+    const isMisspelt = copy.earlier?.services.size === 0 && networks.some(({ Spec }) => nearName(Spec.Name, ofProxy));
+    return others.length > 0 || (!isMisspelt && networks.some(({ Spec }) => Spec.Attachable));
   }
   if (!listed.route.dropped) return false;
 

@@ -4,7 +4,6 @@ import type { NetworkResource } from '../../api';
 import { quoteIfNeeded } from '../../formats/words';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { defaultNetwork, networksOf } from '../../stack/convert/objects';
-import { misspeltNetworks } from '../../stack/project/proxy-networks';
 
 const ownNetworks = new Set(['bridge', 'host', 'ingress', 'none', defaultNetwork]);
 
@@ -23,8 +22,6 @@ export function assumedNetworks(config: ComposeConfig): NetworkResource[] {
     }
   }
 
-  // No container outside the swarm waits on a misspelt network, so a route through it fails.
-  const misspelt = misspeltNetworks(config);
   let large = 0;
   return [...addresses].map(([Name, count]) => ({
     Name,
@@ -39,7 +36,7 @@ export function assumedNetworks(config: ComposeConfig): NetworkResource[] {
       Config: count > addressesInDefaultSubnet ? [{ Subnet: `10.${140 + large++}.0.0/16` }] : [],
     },
     Internal: false,
-    Attachable: !misspelt.has(Name),
+    Attachable: true,
     Ingress: false,
     ConfigFrom: { Network: '' },
     ConfigOnly: false,

@@ -116,7 +116,7 @@ export function softwareByProgram(program: string): Software | undefined {
 }
 
 /** Matches the images that are named after a proxy, and only work beside it. */
-const companionName = /auth|cert|bouncer|companion|\blog|error|exporter/;
+const companionName = /auth|cert|bouncer|companion|\blog|error|exporter|traefik-(?:manager|dashboard|ui|kop)/;
 
 /** Returns the proxy or tunnel that a part of an image's name suggests, as in `acme/edge-traefik`. */
 export function softwareInName(repository: string): Software | undefined {
