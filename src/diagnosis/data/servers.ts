@@ -7,8 +7,8 @@ export const commandLineOf = ({ Command, Args }: ContainerSpec): string =>
   [...(Command ?? []), ...(Args ?? [])].join(' ');
 
 /** True if the image's server needs exclusive access to its files. */
-export function isDatabase(container: ContainerSpec): boolean {
-  const facts = imageFacts(container.Image);
+export function isDatabase(container: ContainerSpec, images?: string): boolean {
+  const facts = imageFacts(container.Image, images);
   return facts.role?.value === 'database' || hasTrait(facts, 'locks-files');
 }
 
@@ -40,8 +40,8 @@ export function isRedisCache(container: ContainerSpec, isNamedVolume: boolean): 
 const startedProgram = /(?<=^|exec |entrypoint\.sh |sh -c |bin\/)[\w-]+(?= |$)/g;
 
 /** True if a container runs a server whose purpose is to keep data. The same images also run clients, such as a dump. */
-export function runsDatabaseServer(container: ContainerSpec): boolean {
-  const { role, software } = imageFacts(container.Image);
+export function runsDatabaseServer(container: ContainerSpec, images?: string): boolean {
+  const { role, software } = imageFacts(container.Image, images);
   if (role?.value !== 'database') return isAppendOnlyRedis(container);
 
   const command = commandLineOf(container);
@@ -55,8 +55,9 @@ const replicationSetting =
   /repl(?:set|ica)|slave|standby|primary_|wsrep|galera|repmgr|patroni|cluster[-_]|--config\b|(?:^| )-f /i;
 
 /** True if a container runs a database, and nothing in its spec suggests that it copies data from or to other tasks. */
-export function runsStandaloneDatabase(container: ContainerSpec): boolean {
-  if (!runsDatabaseServer(container) || hasTrait(imageFacts(container.Image), 'clustered')) return false;
+export function runsStandaloneDatabase(container: ContainerSpec, images?: string): boolean {
+  if (!runsDatabaseServer(container, images) || hasTrait(imageFacts(container.Image, images), 'clustered'))
+    return false;
 
   const settings = [
     commandLineOf(container),

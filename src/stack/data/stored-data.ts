@@ -17,9 +17,13 @@ export interface StoredData {
 }
 
 /** Returns the data that a task writes and its successor needs. */
-export function storedDataOf(container: ContainerSpec = {}, volumes?: readonly VolumeSummary[]): StoredData[] {
+export function storedDataOf(
+  container: ContainerSpec = {},
+  volumes?: readonly VolumeSummary[],
+  images?: string,
+): StoredData[] {
   const mounts = [...(container.Mounts ?? [])];
-  const unmounted = unmountedDataFolder(container);
+  const unmounted = unmountedDataFolder(container, images);
   if (unmounted) mounts.push({ Type: 'volume', Target: unmounted });
 
   return mounts.flatMap((mount) => {
@@ -36,16 +40,18 @@ const otherThanData =
 export const mayHoldDatabase = ({ Target = '', ReadOnly }: Mount): boolean => !ReadOnly && !otherThanData.test(Target);
 
 /** Returns the files of a database that each replica has for itself, if the replicas run on different nodes. */
-export function unreplicatedDataOf(container: ContainerSpec = {}, volumes?: readonly VolumeSummary[]) {
-  if (!runsStandaloneDatabase(container)) return undefined;
-  return storedDataOf(container, volumes).find(({ mount, place }) => mayHoldDatabase(mount) && place !== 'shared');
+export function unreplicatedDataOf(container: ContainerSpec = {}, volumes?: readonly VolumeSummary[], images?: string) {
+  if (!runsStandaloneDatabase(container, images)) return undefined;
+  return storedDataOf(container, volumes, images).find(
+    ({ mount, place }) => mayHoldDatabase(mount) && place !== 'shared',
+  );
 }
 
 /** Returns the folder in which a database keeps its files, if no mount of its spec holds that folder. */
-export function unmountedDataFolder(container: ContainerSpec): string | undefined {
-  if (!runsDatabaseServer(container)) return undefined;
+export function unmountedDataFolder(container: ContainerSpec, images?: string): string | undefined {
+  if (!runsDatabaseServer(container, images)) return undefined;
 
-  const { dataFolders, definition } = imageFacts(container.Image);
+  const { dataFolders, definition } = imageFacts(container.Image, images);
   const declared = dataFolders?.value.find((Target) => mayHoldDatabase({ Target }));
   const chosen = chosenDataFolder(container);
   // All kinds of Redis use /data, also those that the catalogue lacks.

@@ -104,7 +104,7 @@ describe('a Dockerfile', () => {
     const { ports, user, healthCheck, programs } = await built(stages);
     expect(ports).toEqual({ value: [3000], source: { kind: 'dockerfile', path: 'Dockerfile', line: 8 } });
     expect([user?.value, healthCheck?.value.Test]).toEqual(['node', ['CMD-SHELL', 'wget -q localhost']]);
-    expect(['wget', 'curl'].map((name) => programs?.value.names.has(name))).toEqual([true, false]);
+    expect(programs?.value.listedIn).toMatchObject({ name: 'node', base: 'alpine' });
   });
 
   it('follows the target and the arguments of the build', async () => {

@@ -1,4 +1,5 @@
 // Doubts about the data that a service's new tasks open.
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ContainerSpec } from '../../api';
 import { isPerSlot } from '../../diagnosis/data/mounts';
 import { isDatabase } from '../../diagnosis/data/servers';
@@ -18,7 +19,7 @@ const unlockedTarget = /^\/etc\/|\.\w+$/;
 /** Yields a doubt if the change lets two tasks write to the same files, which a database doesn't allow. */
 export function* writerDoubts(
   { name, before, running, wanted }: ChangedService,
-  { cluster }: Pick<ChangeContext, 'cluster'>,
+  { cluster, images }: Pick<ChangeContext, 'cluster' | 'images'>,
   isReplaced: boolean,
 ): Generator<Doubt> {
   const sharesNode = new Set(running.map(({ NodeID }) => NodeID)).size < running.length;
@@ -34,7 +35,8 @@ export function* writerDoubts(
   const contested = storedDataOf(container, cluster.volumes).filter(({ mount, place }) => {
     // The old and the new task of an update have the same slot.
     if (!mount.Source || (isPerSlot(mount) && !overlaps)) return false;
-    if (place !== 'node' && isDatabase(container)) return mayHoldDatabase(mount);
+    if (place !== 'node' && isDatabase(container, withImageRecords(images, cluster.images)))
+      return mayHoldDatabase(mount);
     if (mount.Type === 'bind' && unlockedTarget.test(mount.Target ?? '')) return false;
     return place !== 'shared' && meetOnNode;
   });

@@ -1,4 +1,5 @@
 // Finds the data that a change leaves behind. Plans, forecasts and `--what-if` all ask here.
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { Mount, Service, ServiceSpec, Task } from '../../api';
 import { isPerSlot } from '../../diagnosis/data/mounts';
 import { runsDatabaseServer } from '../../diagnosis/data/servers';
@@ -49,13 +50,19 @@ interface HeldData extends StoredData {
   readonly holder: Holder;
 }
 
+/** A swarm, with all that is known about its images. */
+interface KnownSwarm extends ClusterView {
+  readonly imagesText: string | undefined;
+}
+
 /** Returns the data that the `services` and the `removed` services leave behind. */
 export function dataLeftBehind(
-  { cluster, stack }: Pick<ChangeContext, 'cluster' | 'stack'>,
+  { cluster: given, stack, images }: Pick<ChangeContext, 'cluster' | 'stack' | 'images'>,
   services: readonly Succession[],
   removed: readonly Service[] = [],
 ): LeftData[] {
-  if (!cluster) return [];
+  if (!given) return [];
+  const cluster = { ...given, imagesText: withImageRecords(images, given.images) };
   const tasks = groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
   const tasksOf = ({ ID }: Service) => tasks.get(ID) ?? [];
 
@@ -94,7 +101,7 @@ export function dataLeftBehind(
 }
 
 /** Returns the nodes of the tasks that the change ends or, if it starts a service that was down, of the last tasks. */
-function leavingHolders(service: Succession, before: Service, tasks: readonly Task[], cluster: ClusterView): Holder[] {
+function leavingHolders(service: Succession, before: Service, tasks: readonly Task[], cluster: KnownSwarm): Holder[] {
   const { stopped, kept, started, isReplaced } = service;
   if (stopped.length + kept.length > 0) return holdersOf(stopped, cluster);
 
@@ -102,13 +109,13 @@ function leavingHolders(service: Succession, before: Service, tasks: readonly Ta
   const restartsAnyway = !cluster.tasks || tasks.some((task) => isLive(task) && task.NodeID);
   const hasCompleted = tasks.some(({ Status }) => Status.State === 'complete');
   if (started.length === 0 || (restartsAnyway && !isReplaced)) return [];
-  if (hasCompleted && !runsDatabaseServer(before.Spec.TaskTemplate.ContainerSpec ?? {})) return [];
+  if (hasCompleted && !runsDatabaseServer(before.Spec.TaskTemplate.ContainerSpec ?? {}, cluster.imagesText)) return [];
   return lastHoldersOf(before, tasks, cluster);
 }
 
-function heldData(holders: readonly Holder[], { volumes }: ClusterView): HeldData[] {
+function heldData(holders: readonly Holder[], { volumes, imagesText }: KnownSwarm): HeldData[] {
   const uses = holders.flatMap((holder) =>
-    storedDataOf(holder.spec.ContainerSpec, volumes).map((data) => ({ ...data, holder })),
+    storedDataOf(holder.spec.ContainerSpec, volumes, imagesText).map((data) => ({ ...data, holder })),
   );
   return [...groupBy(uses, ({ name }) => name).values()].map((same) => ({
     ...same[0]!,
@@ -129,7 +136,7 @@ function mountsSource({ TaskTemplate }: ServiceSpec, { Source, Target }: Mount):
 const trailingSlash = /\/$/;
 
 /** Says how a change separates a service from some of its data, if it does. */
-function separationOf(service: Succession, data: HeldData, cluster: ClusterView): Separation | undefined {
+function separationOf(service: Succession, data: HeldData, cluster: KnownSwarm): Separation | undefined {
   const { wanted, stopped, started } = service;
   const { mount, nodes, holder } = data;
   const container = wanted.TaskTemplate.ContainerSpec ?? {};
@@ -142,8 +149,8 @@ function separationOf(service: Succession, data: HeldData, cluster: ClusterView)
     return next ? { kind: 'exchanged', nodes, next } : { kind: 'dropped', nodes };
   }
 
-  const folder = unmountedDataFolder(container);
-  if (folder && mayHoldDatabase(mount) && !unmountedDataFolder(holder.spec.ContainerSpec ?? {}))
+  const folder = unmountedDataFolder(container, cluster.imagesText);
+  if (folder && mayHoldDatabase(mount) && !unmountedDataFolder(holder.spec.ContainerSpec ?? {}, cluster.imagesText))
     return { kind: 'bypassed', nodes, folder };
 
   return data.place === 'shared' ? undefined : moveOf(service, data, cluster);
@@ -177,11 +184,11 @@ function moveOf(service: Succession, data: HeldData, cluster: ClusterView): Sepa
 }
 
 /** Reports a database that gets a second replica, which may start on another node or volume than the first. */
-function splitData({ name, wanted, stopped, kept, started }: Succession, cluster: ClusterView): LeftData[] {
+function splitData({ name, wanted, stopped, kept, started }: Succession, cluster: KnownSwarm): LeftData[] {
   const holders = holdersOf([...stopped, ...kept], cluster);
   if (holders.length !== 1 || kept.length + started.length < 2 || wanted.Mode?.Replicated?.Replicas === 1) return [];
 
-  const data = unreplicatedDataOf(wanted.TaskTemplate.ContainerSpec, cluster.volumes);
+  const data = unreplicatedDataOf(wanted.TaskTemplate.ContainerSpec, cluster.volumes, cluster.imagesText);
   if (!data) return [];
 
   const nodes = holders.map(({ node }) => node);

@@ -1,4 +1,5 @@
 // Finds databases whose running replicas each have their own data.
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
@@ -11,7 +12,11 @@ import type { ExaminedSwarm } from './report';
 
 export function splitDatabases(swarm: ExaminedSwarm, services: readonly Service[]): Finding[] {
   return services.flatMap((service): Finding[] => {
-    const data = unreplicatedDataOf(service.Spec.TaskTemplate.ContainerSpec, swarm.volumes);
+    const data = unreplicatedDataOf(
+      service.Spec.TaskTemplate.ContainerSpec,
+      swarm.volumes,
+      withImageRecords(undefined, swarm.images),
+    );
     if (!data || isJob(service)) return [];
 
     // During an update with start-first, one slot has two tasks.

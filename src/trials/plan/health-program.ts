@@ -1,4 +1,5 @@
 // Doubts a health check whose program an own image seems to lack.
+import { imageContents } from '../../simulation/daemon/images/contents';
 import { say } from '../../formats/message';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { Doubt } from './doubts';
@@ -47,7 +48,7 @@ export function* healthProgramDoubts(
   { images }: Pick<ChangeContext, 'images'>,
 ): Generator<Doubt> {
   const container = wanted.TaskTemplate.ContainerSpec ?? {};
-  const { programs, healthCheck, definition } = imageFacts(image, images);
+  const { programs, healthCheck } = imageFacts(image, images);
   if (programs?.source.kind !== 'dockerfile') return;
 
   // A running task has passed its health check.
@@ -58,7 +59,8 @@ export function* healthProgramDoubts(
   );
   if (isProven) return;
 
-  const { names, isComplete } = programs.value;
+  const { listedIn, added, isComplete } = programs.value;
+  const names = new Set([...imageContents(listedIn).tools, ...added]);
   const given = [
     ...(container.Mounts ?? []).map(({ Target }) => Target),
     ...(container.Configs ?? []).map(({ File }) => File?.Name),
@@ -75,7 +77,7 @@ export function* healthProgramDoubts(
     'Swarmscope doesn’t know whether the health check of {0} finds {1}. The base image {2} lacks it, and no step of {3} installs it.',
     name,
     missing,
-    definition?.parent?.name ?? '',
+    listedIn.name,
     programs.source.path,
   );
   yield { code: 'missing-program', kind: 'specific', services: [name], message };

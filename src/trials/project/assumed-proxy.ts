@@ -32,7 +32,7 @@ export async function tryWithProxy(stacks: readonly PlanOptions[], run: Trial): 
   if (!shared || shared.cluster || !ordinaryTraefik(readable, { absent: new Set() })) return run(stacks);
 
   const own = stacks.flatMap(proxiesOf);
-  const major = own.map(({ service }) => traefikMajorOf(service)).find(Boolean);
+  const major = own.map(({ service }) => traefikMajorOf(service, shared.images)).find(Boolean);
   // Traefik 1 reads other labels, so an ordinary one would hide that nothing serves these.
   if (major === 1) return run(stacks);
 
@@ -51,8 +51,8 @@ export async function tryWithProxy(stacks: readonly PlanOptions[], run: Trial): 
     .map((result) => ({ ...result, plan: withAssumption(result.plan, assumption) }));
 }
 
-const proxiesOf = ({ stack, loaded }: PlanOptions): OwnProxy[] =>
-  traefikServicesOf(loaded).map(([key, service]) => ({ name: scopedName(stack, key), service }));
+const proxiesOf = ({ stack, loaded, images }: PlanOptions): OwnProxy[] =>
+  traefikServicesOf(loaded, images).map(([key, service]) => ({ name: scopedName(stack, key), service }));
 
 /** Runs the trial as it is, and says whether one of the proxies lists routes, and which of them don't run. */
 async function tryOwnProxies(stacks: readonly PlanOptions[], own: readonly OwnProxy[], run: Trial) {

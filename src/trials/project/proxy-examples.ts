@@ -129,7 +129,7 @@ export function withWorkingTraefik<Stack extends CompleteStack>(stack: Stack, im
   const services = { ...loaded.config.services };
   const assumptions = [...stack.assumptions];
 
-  for (const [name, proxy] of traefikServicesOf(loaded)) {
+  for (const [name, proxy] of traefikServicesOf(loaded, images)) {
     let { command, deploy, extras } = proxy;
     if (command?.includes('')) {
       command = command.filter((word) => word !== '');

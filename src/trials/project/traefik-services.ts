@@ -15,13 +15,13 @@ export const traefikVersionFor = ({ command = [] }: ComposeService): string | un
   swarmFlags.find(([flag]) => command.some((word) => flag.test(word)))?.[1];
 
 /** Returns the major version that a Traefik's flags are written for, or else that of its image. */
-export function traefikMajorOf(service: ComposeService): 1 | 2 | 3 | undefined {
-  const version = traefikVersionFor(service) ?? imageFacts(service.image ?? '').version?.value;
+export function traefikMajorOf(service: ComposeService, images?: string): 1 | 2 | 3 | undefined {
+  const version = traefikVersionFor(service) ?? imageFacts(service.image, images).version?.value;
   return ([1, 2, 3] as const).find((major) => major === Number.parseInt(String(version), 10));
 }
 
-export const traefikServicesOf = ({ config }: LoadedStack): [string, ComposeService][] =>
+export const traefikServicesOf = ({ config }: LoadedStack, images?: string): [string, ComposeService][] =>
   Object.entries(config.services).filter(
     ([, service]) =>
-      imageFacts(service.image ?? '').family?.value === 'traefik' || traefikVersionFor(service) !== undefined,
+      imageFacts(service.image, images).family?.value === 'traefik' || traefikVersionFor(service) !== undefined,
   );

@@ -1,9 +1,8 @@
 // The image that a Dockerfile would build, as far as reading it tells.
-import { toolName } from '../../unix/table';
+import { parseReference } from '../../../formats/reference';
 import { assumedImage } from './assumed-image';
 import type { ImageDefinition } from './definition';
 import { readConfiguration } from './image-configuration';
-import { asBase, assumedServer, withMainBehaviour } from './made-image';
 import type { DockerfileFacts } from './records';
 import { isRemovedBy } from './records';
 import { envToMap } from './words';
@@ -16,32 +15,56 @@ const emptyImage: ImageDefinition = { ...assumedImage('scratch'), base: 'scratch
 
 type Configuration = ReturnType<typeof readConfiguration>;
 
-/**
- * Returns the base's server with the Dockerfile's files, or undefined if the image starts something else. The user and
- * the health check stay out, because they depend on steps that weren't run.
- */
-function serverOf(parent: ImageDefinition, own: Configuration, { base, files, removed }: DockerfileFacts) {
-  const before = asBase(parent, base);
+const programName = (path = ''): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** Matches the arguments before which an entrypoint script puts its server. */
+const serverArgument = /^-|\.conf$/;
+
+/** True if an image starts its base's server directly, or through the base's own entrypoint. */
+function startsServer(
+  parent: ImageDefinition,
+  { entrypoint, command }: Configuration,
+  files: DockerfileFacts['files'],
+): boolean {
+  const servers = [programName(parent.command?.[0]), ...(parent.software?.servers ?? [])];
+  const script = programName(parent.entrypoint?.[0]);
+  if (entrypoint && programName(entrypoint[0]) !== script) return servers.includes(programName(entrypoint[0]));
+  if (Object.keys(files).some((path) => programName(path) === script)) return false;
+
+  const takesProgram = script === '' || parent.entrypointRunsArguments;
+  const [first] = command ?? [];
+  return !takesProgram || first === undefined || serverArgument.test(first) || servers.includes(programName(first));
+}
+
+/** Adds a Dockerfile's files to its base's server. The user and the health check depend on steps that weren't run. */
+function withDockerfile(
+  parent: ImageDefinition,
+  own: Configuration,
+  { base = '', files, removed }: DockerfileFacts,
+): ImageDefinition {
+  const { tags: _, described: __, records: ___, ...before } = parent;
   const kept = Object.entries(before.files ?? {}).filter(
     ([path]) => path.endsWith('/') || !removed.some((gone) => isRemovedBy(gone, path)),
   );
-  const image: ImageDefinition = {
+  const hasOwnEntrypoint = own.entrypoint && programName(own.entrypoint[0]) !== programName(parent.entrypoint?.[0]);
+
+  return {
     ...before,
     ...(own.entrypoint && { entrypoint: own.entrypoint, command: [] }),
+    ...(hasOwnEntrypoint && { entrypointRunsArguments: false, subcommands: false }),
     ...(own.command && { command: own.command }),
     ...(own.workingDir && { workingDir: own.workingDir }),
     env: [...envToMap([...(before.env ?? []), ...(own.env ?? [])])].map((pair) => pair.join('=')),
     files: { ...Object.fromEntries(kept), ...files },
     anyTool: true,
+    madeFrom: parent.madeFrom ?? parent.name,
+    madeFromTag: parent.madeFromTag ?? parseReference(base).tag,
   };
-
-  const started = withMainBehaviour(image, before);
-  return started.behaviour === assumedServer ? undefined : started;
 }
 
 /** True if an image still runs its base's server, if only through a script. A database's image also makes backups. */
 function keepsServer({ software }: ImageDefinition, { entrypoint = [], command = [] }: Configuration): boolean {
-  const words = [...entrypoint, ...command].flatMap((word) => word.split(/\s+/)).map(toolName);
+  const words = [...entrypoint, ...command].flatMap((word) => word.split(/\s+/)).map(programName);
   return words.length === 0 || software?.role === 'proxy' || words.some((word) => software?.servers?.includes(word));
 }
 
@@ -55,8 +78,9 @@ export function imageOfDockerfile(
   if (!parent || parent.unknown) return assumedImage(name);
 
   const own = readConfiguration(config);
-  const server = isKnownServer(parent) && !dockerfile.hasUnreadSettings && serverOf(parent, own, dockerfile);
-  if (server) return { ...server, name, parent };
+  const isReadable = isKnownServer(parent) && !dockerfile.hasUnreadSettings;
+  if (isReadable && startsServer(parent, own, dockerfile.files))
+    return { ...withDockerfile(parent, own, dockerfile), name, parent };
 
   return { ...assumedImage(name), parent, ...(keepsServer(parent, own) && { software: parent.software }) };
 }

@@ -3,7 +3,6 @@ import type { HealthConfig } from '../../../api';
 import type { Reference } from '../../../formats/reference';
 import { isImageReference, parseReference } from '../../../formats/reference';
 import { parseCatalogue } from './catalogue-file';
-import { imageContents } from './contents';
 import type { ImageDefinition } from './definition';
 import { readConfiguration, tcpPortsIn } from './image-configuration';
 import type { MatchedRecord } from './records';
@@ -29,7 +28,10 @@ export interface Fact<T> {
 }
 
 export interface Programs {
-  readonly names: ReadonlySet<string>;
+  /** The image whose `imageContents` list them. That list needs the simulation, which most callers don't load. */
+  readonly listedIn: ImageDefinition;
+  /** The names of the programs that a Dockerfile may add to those. */
+  readonly added: readonly string[];
   /** False if the image may have more, so that a missing program is only a doubt. */
   readonly isComplete: boolean;
 }
@@ -193,11 +195,9 @@ function builtProgramsOf(definition: ImageDefinition): Fact<Programs> | undefine
   const inherited = parent && programsOf(parent)?.value;
   if (!dockerfile || !inherited || dockerfile.alsoAdds === 'anything') return undefined;
 
-  const names = new Set([...inherited.names, ...dockerfile.added]);
-  return {
-    value: { names, isComplete: inherited.isComplete && !dockerfile.alsoAdds },
-    source: ownSourceOf(definition),
-  };
+  const added = [...inherited.added, ...dockerfile.added];
+  const isComplete = inherited.isComplete && !dockerfile.alsoAdds;
+  return { value: { ...inherited, added, isComplete }, source: ownSourceOf(definition) };
 }
 
 function programsOf(definition: ImageDefinition): Fact<Programs> | undefined {
@@ -205,7 +205,7 @@ function programsOf(definition: ImageDefinition): Fact<Programs> | undefined {
   if (anyTool) return builtProgramsOf(definition);
 
   const source: FactSource = described?.tools ? { kind: 'description' } : ownSourceOf(definition);
-  return { value: { names: imageContents(definition).tools, isComplete: !hasOtherTools }, source };
+  return { value: { listedIn: definition, added: [], isComplete: !hasOtherTools }, source };
 }
 
 function readFacts(definition: ImageDefinition, tag: string): ImageFacts {
@@ -219,10 +219,7 @@ function readFacts(definition: ImageDefinition, tag: string): ImageFacts {
     user: firstFact(witnesses, 'USER', ({ user }, { isWhole }) => user ?? (isWhole ? 'root' : undefined)),
     healthCheck: healthCheckOf(witnesses),
     variables: firstFact(witnesses, 'ENV', ({ env }) => env),
-    // Listing a base system's programs takes time, and few callers ask.
-    get programs() {
-      return programsOf(definition);
-    },
+    programs: programsOf(definition),
     software: software?.value ?? {},
     resembles: software ? undefined : softwareInName(definition.name),
     definition,

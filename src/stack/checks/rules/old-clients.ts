@@ -1,3 +1,4 @@
+import { imageFacts } from '../../../simulation/daemon/images/facts';
 import { minApiVersionOf } from '../../../api/profile';
 import type { ComposeService } from '../../compose/types';
 import type { ClusterView } from '../cluster/cluster-view';
@@ -13,17 +14,17 @@ type Era = { readonly before?: Version; readonly api?: string };
 
 /** Programs with a fixed Engine API version, each with its eras from the oldest on. Later releases are sound. */
 const clients: readonly {
-  readonly image: RegExp;
+  readonly family: string;
   readonly eras: readonly Era[];
   /** True if the program may reach the engine through another service. */
   readonly byAgent?: true;
 }[] = [
   {
-    image: /(^|\/)traefik$/,
+    family: 'traefik',
     eras: [{ before: [2, 11, 31], api: '1.24' }, { before: [3, 0, 0] }, { before: [3, 6, 1], api: '1.24' }],
   },
   {
-    image: /(^|\/)portainer(-[ce]e)?$/,
+    family: 'portainer',
     eras: [
       { before: [2, 19, 0], api: '1.37' },
       { before: [2, 33, 5], api: '1.41' },
@@ -33,15 +34,15 @@ const clients: readonly {
     byAgent: true,
   },
   {
-    image: /(^|\/)caprover\/caprover$/,
+    family: 'caprover',
     eras: [
       { before: [1, 8, 0], api: '1.30' },
       { before: [1, 12, 0], api: '1.40' },
       { before: [1, 14, 1], api: '1.43' },
     ],
   },
-  { image: /(^|\/)docker-flow-swarm-listener$/, eras: [{ api: '1.25' }] },
-  { image: /(^|\/)containrrr\/watchtower$/, eras: [{ api: '1.25' }] },
+  { family: 'docker-flow-swarm-listener', eras: [{ api: '1.25' }] },
+  { family: 'watchtower', eras: [{ api: '1.25' }] },
 ];
 
 const variables = ['DOCKER_API_VERSION', 'SWARMPIT_DOCKER_API'];
@@ -76,13 +77,13 @@ const numberOf = (api: string): number => Number(api.split('.')[1]);
 
 /** Returns the API version that a service's program requests, if the program can't use another. */
 function fixedVersion({ image = '', volumes = [] }: ComposeService): string | undefined {
-  const [, repository = '', tag = ''] = /^([^:@]*(?::\d+\/[^:@]*)?)(?::([^/@]*))?/.exec(image) ?? [];
-  const client = clients.find((candidate) => candidate.image.test(repository));
+  const { family, version } = imageFacts(image);
+  const client = clients.find((candidate) => candidate.family === family?.value);
   const asks = client?.byAgent || volumes.some(({ source = '' }) => source.endsWith('/docker.sock'));
   if (!client || !asks) return undefined;
 
   // A tag without numbers is assumed to be the newest release.
-  const numbers = /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(tag)?.slice(1) ?? [];
+  const numbers = version?.value.split('.') ?? [];
   return client.eras.find(({ before }) => !before || isBefore(numbers, before))?.api;
 }
 
