@@ -37,6 +37,12 @@ describe('a database under another name', () => {
     expect(await failuresOf('pgautoupgrade/pgautoupgrade:17')).toBe(0);
   });
 
+  it("refuses it in Bitnami's folder too", async () => {
+    const bitnami = (tag: number) => database(`bitnamilegacy/postgresql:${tag}`, ['data:/bitnami/postgresql']);
+    const { failures } = await planStack({ ...stackOptions(bitnami(16)), cluster: await swarmAfter(bitnami(15)) });
+    expect(failures?.[0]?.evidence.join()).toContain('incompatible');
+  });
+
   it('loses its data without a volume, if its Dockerfile shows what it is', async () => {
     const cluster = await swarmAfter(database('acme/store:1', []));
     const changed = { db: { ...database('acme/store:1', []).db, build: '.', hostname: 'new' } };

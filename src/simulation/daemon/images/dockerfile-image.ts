@@ -36,6 +36,21 @@ function startsServer(
   return !takesProgram || first === undefined || serverArgument.test(first) || servers.includes(programName(first));
 }
 
+/** The imitated servers read their settings only in an image that has these marks of a build. */
+function builtMarks(parent: ImageDefinition): Partial<ImageDefinition> {
+  const { entrypoint = [], command = [], software, behaviour, size, created, tools = [] } = parent;
+  if (!software?.settingsFiles) return {};
+
+  const started =
+    entrypoint.length === 0 || parent.entrypointRunsArguments ? [entrypoint[0], command[0]] : [entrypoint[0]];
+  const names = [...started, ...(software.servers ?? [])].map(programName).filter(Boolean);
+  return {
+    servers: Object.fromEntries(names.map((name) => [name, behaviour])),
+    tools: [...new Set([...tools, ...names])],
+    steps: [{ id: 'dockerfile', createdBy: 'COPY', size, created }],
+  };
+}
+
 /** Adds a Dockerfile's files to its base's server. The user and the health check depend on steps that weren't run. */
 function withDockerfile(
   parent: ImageDefinition,
@@ -57,6 +72,7 @@ function withDockerfile(
     env: [...envToMap([...(before.env ?? []), ...(own.env ?? [])])].map((pair) => pair.join('=')),
     files: { ...Object.fromEntries(kept), ...files },
     anyTool: true,
+    ...builtMarks(parent),
     madeFrom: parent.madeFrom ?? parent.name,
     madeFromTag: parent.madeFromTag ?? parseReference(base).tag,
   };

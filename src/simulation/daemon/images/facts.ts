@@ -82,9 +82,9 @@ function witnessOfRecord({ name, source, config, dockerfile, isHint }: MatchedRe
 }
 
 /** Returns the source of the fields that an image's definition has without the user's description. */
-function ownSourceOf({ steps, records = [] }: ImageDefinition): FactSource {
+function ownSourceOf({ steps, parent, records = [] }: ImageDefinition): FactSource {
   // An image that a simulated engine has built or loaded is that engine's own.
-  if (steps) return { kind: 'manager' };
+  if (steps && !parent) return { kind: 'manager' };
   const build = records.find(({ dockerfile, isHint }) => dockerfile && !isHint);
   return build ? witnessOfRecord(build).sourceOf('FROM') : { kind: 'catalogue' };
 }

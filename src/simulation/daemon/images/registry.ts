@@ -181,7 +181,8 @@ export class Registry {
   /** Looks up an image by name without checking whether the registry is reachable. */
   known(reference: Reference): Manifest | undefined {
     const manifest = this.#find(reference);
-    if (!manifest || manifest.definition.steps) return manifest;
+    // An image that was built in the simulation is no longer the one that the records describe.
+    if (!manifest || (manifest.definition.steps && !manifest.definition.parent)) return manifest;
 
     const definition = this.#withRecords(manifest.definition, reference);
     return definition === manifest.definition ? manifest : { ...manifest, definition };
