@@ -15,8 +15,8 @@ function messages(): Set<string> {
     ...literals('src/views', 't'),
     ...literals('src/site', 't'),
     ...literals('src/extension', 't'),
-    ...['checks', 'language'].flatMap((folder) => literals(`src/stack/${folder}`, 'say')),
-    ...['plan', 'doctor', 'connections', 'forecast', 'report'].flatMap((folder) =>
+    ...['checks', 'language', 'proxies'].flatMap((folder) => literals(`src/stack/${folder}`, 'say')),
+    ...['plan', 'doctor', 'connections', 'forecast', 'logs', 'manager', 'report'].flatMap((folder) =>
       literals(`src/trials/${folder}`, 'say'),
     ),
     ...literals('src/diagnosis', 'say'),
