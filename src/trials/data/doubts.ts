@@ -1,11 +1,12 @@
 // Doubts about the data that a service's new tasks open.
-import { withImageRecords } from '../../simulation/daemon/images/images-text';
+
 import type { ContainerSpec } from '../../api';
 import { isPerSlot } from '../../diagnosis/data/mounts';
 import { isDatabase } from '../../diagnosis/data/servers';
 import { shortList } from '../../diagnosis/finding';
 import { replicasOf } from '../../diagnosis/slots';
 import { say } from '../../formats/message';
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { mayHoldDatabase, storedDataOf } from '../../stack/data/stored-data';
 import { imageDefinitionOf } from '../fitting/assumed-images';
 import type { Doubt } from '../plan/doubts';

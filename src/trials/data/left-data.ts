@@ -1,5 +1,5 @@
 // Finds the data that a change leaves behind. Plans, forecasts and `--what-if` all ask here.
-import { withImageRecords } from '../../simulation/daemon/images/images-text';
+
 import type { Mount, Service, ServiceSpec, Task } from '../../api';
 import { isPerSlot } from '../../diagnosis/data/mounts';
 import { runsDatabaseServer } from '../../diagnosis/data/servers';
@@ -9,6 +9,7 @@ import { isLive } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { pathsOverlap } from '../../formats/paths';
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ClusterView } from '../../stack/checks';
 import type { StoredData } from '../../stack/data/stored-data';
 import { mayHoldDatabase, storedDataOf, unmountedDataFolder, unreplicatedDataOf } from '../../stack/data/stored-data';

@@ -1,5 +1,5 @@
 // Finds databases whose running replicas each have their own data.
-import { withImageRecords } from '../../simulation/daemon/images/images-text';
+
 import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
 import { causeOf } from '../../diagnosis/causes';
@@ -7,6 +7,7 @@ import { isPerSlot } from '../../diagnosis/data/mounts';
 import { aboutService, shortList } from '../../diagnosis/finding';
 import { isGlobal, isJob, isRunning, nodeNameOf, tasksByService } from '../../diagnosis/observation';
 import { say } from '../../formats/message';
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { ExaminedSwarm } from './report';
 

@@ -1,6 +1,7 @@
 // Doubts a health check whose program an own image seems to lack.
-import { imageContents } from '../../simulation/daemon/images/contents';
+
 import { say } from '../../formats/message';
+import { imageContents } from '../../simulation/daemon/images/contents';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { Doubt } from './doubts';
 import type { ChangeContext, ChangedService } from './evidence';

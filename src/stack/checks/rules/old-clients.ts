@@ -1,5 +1,5 @@
-import { imageFacts } from '../../../simulation/daemon/images/facts';
 import { minApiVersionOf } from '../../../api/profile';
+import { imageFacts } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
