@@ -13,6 +13,7 @@ import type { TraefikVersion } from '../../formats/proxies/traefik/table';
 import { decodeUtf8File } from '../../formats/text';
 import { proxyVersionOf, traefikTableVersion } from '../../simulation/daemon/proxy-versions';
 import { fromBase64 } from '../../simulation/runtime/base64';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Traefik } from '../checks/discovery/traefik';
 import type { FileContents } from '../checks/rules/files';
 import type { StackView } from '../checks/stack-view';
@@ -71,6 +72,16 @@ export function traefikFileEntries(name: string, text: string): TraefikEntry[] |
 export const settingOf = (settings: readonly TraefikEntry[], key: string): string | undefined =>
   settings.findLast(([own]) => own.toLowerCase() === key)?.[1];
 
+/** Each stack of a project asks for the same Traefik's file, and its parser is slow. */
+const parsedFilesOf = memoizeByObject((_: FileContents) => new Map<string, TraefikEntry[] | undefined>());
+
+function staticFileEntries(contents: FileContents, source: string, target: string): TraefikEntry[] | undefined {
+  const data = contents.get(source);
+  const parsed = parsedFilesOf(contents);
+  if (data && !parsed.has(source)) parsed.set(source, traefikFileEntries(target, decodeUtf8File(fromBase64(data))));
+  return parsed.get(source);
+}
+
 const flagOfFirst = /^(?:docker|web)(?:$|\.)/i;
 
 export function traefikSetupOf(traefik: Traefik, contents: FileContents): TraefikSetup {
@@ -86,8 +97,7 @@ export function traefikSetupOf(traefik: Traefik, contents: FileContents): Traefi
   const mounts = mountsOf(traefik);
   const files = paths.flatMap((path) => mountsAt(mounts, path));
   for (const { source = '', target } of files) {
-    const data = contents.get(source);
-    const settings = data && traefikFileEntries(target, decodeUtf8File(fromBase64(data)));
+    const settings = staticFileEntries(contents, source, target);
     if (settings) return { ...common, source: 'file', settings };
   }
 

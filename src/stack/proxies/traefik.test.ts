@@ -83,6 +83,17 @@ describe('check', () => {
     expect(severities(shop(rule), proxy('v3.6', '', 'volumes: ["/srv:/etc/traefik"]'))).toEqual(['warning']);
   });
 
+  it('reads the syntax of rules in the static file', () => {
+    const stack = load('proxy.yml', proxy('v3.6', '', 'volumes: ["./traefik.yml:/traefik.yml"]'));
+    const severitiesWith = (text: string) =>
+      checkStacks([{ stack: load('shop.yml', shop('- traefik.http.routers.a.rule=Host(`a`, `b`)')) }, { stack }], {
+        contents: new Map([['/repo/traefik.yml', btoa(text)]]),
+      }).flatMap(({ code, severity }) => (code === 'traefik-rule' ? severity : []));
+
+    expect(severitiesWith('api: {}')).toEqual(['error']);
+    expect(severitiesWith('core: {defaultRuleSyntax: v2}')).toEqual([]);
+  });
+
   it('leaves alone what a variable without a value decides, and a disabled service', () => {
     const labels = ['rule=$RULE', 'priority=$RANK', 'tls.$KEY=1'].map((label) => `- traefik.http.routers.a.${label}`);
 
