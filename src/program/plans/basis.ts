@@ -7,7 +7,7 @@ import type { ClusterView } from '../../stack/checks';
 import type { Project } from '../../stack/project/types';
 import { counted } from '../../trials/report/counts';
 import type { SkippedFiles } from '../../trials/report/of-folder';
-import { leftOutText } from '../project';
+import { leftOutText, withoutWorkflows } from '../project';
 
 interface SwarmOptions extends Partial<Record<'cluster' | 'context' | 'host' | 'engine' | 'profile', string>> {
   readonly format: string;
@@ -56,13 +56,10 @@ async function ownSwarmAdvice(): Promise<string> {
   return `To use the swarm of your current context, add --context ${quoteIfNeeded(chosen.name)}.`;
 }
 
-const workflowPath = /[\\/]\.(?:github|gitea|forgejo)[\\/]/;
-
-/** Nobody takes a workflow for a stack, so it isn't worth a mention. */
 export function skippedFiles(project: Project | undefined): SkippedFiles {
   if (!project) return { lines: [], stacks: 0 };
 
-  const leftOut = project.leftOut.filter(({ kind, path }) => kind !== 'other' || !workflowPath.test(path));
+  const { leftOut } = withoutWorkflows(project);
   const stacks = leftOut.filter(({ kind }) => kind !== 'other' && kind !== 'ignored' && kind !== 'excluded');
   return { lines: leftOutText({ ...project, leftOut }), stacks: stacks.length };
 }

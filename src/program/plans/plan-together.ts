@@ -78,6 +78,7 @@ async function planWithProgress(request: PlanRequest, progress: Progress): Promi
     });
   }
 
+  progress.show('');
   const read = { stacks, project: request.project, known: cluster };
   return request.surroundings.outside.hiddenIn({ plans, unread, nodeCount }, read);
 }

@@ -1,7 +1,6 @@
 // Lists what plans couldn't check.
 
 import { groupBy } from '../../formats/collections';
-import { say } from '../../formats/message';
 import { nextStepText } from '../connections/causes';
 import type { NextStep } from '../connections/connection';
 import { reasonLines } from '../connections/words';
@@ -38,9 +37,7 @@ function openConnections(plans: readonly Plan[], words: Words): Entry[] {
   const partial = reasonLines(connections.filter(({ result, isPartial }) => result === 'works' && isPartial));
   const unchecked = reasonLines(connections.filter(({ result }) => result === 'not checked'));
 
-  return [...unchecked, ...partial.map((line) => say('Partly checked: {0}', [line]))].map((line) => ({
-    message: words(line),
-  }));
+  return [...unchecked, ...partial].map((line) => ({ message: words(line) }));
 }
 
 /** Returns the steps that would decide open connections, each once. */

@@ -24,7 +24,7 @@ const statusStyles: Readonly<Record<ArrowStatus, keyof Palette>> = {
 };
 
 /** A longer cell doesn't widen its column. */
-const maxColumnWidth = 40;
+const maxColumnWidth = 60;
 
 const indented = (lines: readonly string[], by = '  '): string[] => lines.map((line) => by + line);
 const spaced = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join('  ');
