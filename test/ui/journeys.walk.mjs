@@ -71,8 +71,8 @@ async function newUserJourneys(workbench, step) {
       for (const view of ['Services', 'Networks']) await opensPanel(() => workbench.viewAction(view, 'Ask DNS'));
       await workbench.runCommand('Swarmscope: Start Over…');
       await workbench.dialog('Start over with a new swarm?', 'Start Over');
-      assert.match(await workbench.welcome('Services'), /Connect to a Real Swarm/);
-      await opensPanel(() => workbench.page.locator('.welcome-view-content a', { hasText: 'ask DNS' }).click());
+      assert.match(await workbench.welcome('Services'), /No services yet/);
+      await opensPanel(() => workbench.viewAction('Services', 'Ask DNS'));
       await (await workbench.webview('#name')).locator('#age', { hasText: 'web.1 no longer exists' }).waitFor();
       await workbench.shot('gone');
       await workbench.runCommand('View: Toggle Panel Visibility');

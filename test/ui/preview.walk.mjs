@@ -89,7 +89,9 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
 
     map = await workbench.webview('#map .box[data-name="shop_cache"]');
-    await arrows('works').locator('text', { hasText: 'shop:80' }).click();
+    await arrows('works')
+      .locator('text', { hasText: /^shop\./ })
+      .click();
     await map.locator('[data-declaration]').click();
     await workbench.statusItem('Ln 10,');
     await workbench.runCommand('View: Close All Editors');

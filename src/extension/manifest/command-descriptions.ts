@@ -36,6 +36,8 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     compareNodes: 'Shows whether the nodes agree about the names and addresses of tasks.',
   },
   Stacks: {
+    showConnections:
+      'Opens the map of the swarm’s connections. If the simulated swarm is empty, the map shows the workspace’s stack files, and nothing is deployed.',
     previewConnections:
       'Opens the map of a stack file’s connections beside the file. The map follows your edits, and nothing is deployed.',
     planStack: 'Deploys a stack file to a copy of the swarm, and shows what would happen.',

@@ -106,6 +106,7 @@ export const commands = {
   },
   deployStack: { title: ['Deploy Stack (as written)', '部署堆栈（按文件原样）'], icon: 'rocket', changes: 'swarm' },
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
+  showConnections: { title: ['Show Connections', '显示连接'], icon: 'map' },
   previewConnections: { title: ['Preview Connections', '预览连接'], icon: 'open-preview' },
   readImages: {
     title: ['Read Images from Their Registries', '从镜像仓库读取镜像信息'],

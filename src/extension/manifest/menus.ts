@@ -122,6 +122,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'showTopology', when: 'view =~ /^swarmscope\\.(nodes|networks)$/', group: 'navigation@0' },
     { command: 'backToNow', when: `${mainTrees} && swarmscope.time == past`, group: 'navigation@0' },
     { command: 'showTimeline', when: `${nodes} && ${whenSimulated}`, group: '1_time@3' },
+    { command: 'showConnections', when: services, group: 'navigation@0' },
     { command: 'createService', when: services, group: 'navigation@1' },
     { command: 'askDns', when: 'view =~ /^swarmscope\\.(services|networks)$/', group: 'navigation@2' },
     { command: 'diagnose', when: services, group: 'navigation@3' },

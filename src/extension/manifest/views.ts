@@ -51,13 +51,29 @@ export const containers: Readonly<Record<string, Container>> = {
 
 const inNoSwarm = ['active', 'off', 'worker', 'locked'].map((state) => `swarmscope.swarm != ${state}`).join(' && ');
 
+const isEmptySimulation = `swarmscope.state == running && swarmscope.swarm == active && swarmscope.time != past && swarmscope.file != true && ${simulated}`;
+
+/** A welcome text can't hold a variable, so each number of stacks has its own. One more stands for all larger ones. */
+export const mostCountedStacks = 40;
+
+function foundText(count: number): Text {
+  if (count === 1) return ['No services yet. Found 1 stack.', '还没有服务。找到 1 个堆栈。'];
+  if (count <= mostCountedStacks)
+    return [`No services yet. Found ${count} stacks.`, `还没有服务。找到 ${count} 个堆栈。`];
+
+  return [
+    `No services yet. Found more than ${mostCountedStacks} stacks.`,
+    `还没有服务。找到超过 ${mostCountedStacks} 个堆栈。`,
+  ];
+}
+
 const welcomes: readonly { readonly view: string; readonly when: string; readonly contents: Text }[] = [
   ...[true, false].map((hasMachine) => ({
     view: 'services',
-    when: `swarmscope.state == running && swarmscope.swarm == active && swarmscope.time != past && swarmscope.file != true && ${simulated} && ${hasMachine ? '!' : ''}swarmscope.web`,
+    when: `${isEmptySimulation} && ${hasMachine ? '!' : ''}swarmscope.web && !swarmscope.foundStacks`,
     contents: [
-      `No services yet. See a small web app start on your simulated swarm:\n[Start with an Example](command:swarmscope.startExample?%22demo%22)\n[Run All Stacks](command:swarmscope.runAllStacks)\n[Create Service](command:swarmscope.createService)${hasMachine ? '\n[Connect to a Real Swarm](command:swarmscope.connectReal)' : ''}\nNew to swarms? [Start a lesson](command:swarmscope.startLesson?%2201-first-service%22), [take the tour](command:workbench.action.openWalkthrough?%22swarmscope.swarmscope%23start%22) or [read the manual](command:swarmscope.openManual).\nOr [ask DNS](command:swarmscope.askDns), [choose another example](command:swarmscope.startExample), or [run your own stack file](command:swarmscope.runHere).`,
-      `还没有服务。看一个小型 Web 应用在模拟集群中启动：\n[从示例开始](command:swarmscope.startExample?%22demo%22)\n[运行所有堆栈](command:swarmscope.runAllStacks)\n[创建服务](command:swarmscope.createService)${hasMachine ? '\n[连接到真实集群](command:swarmscope.connectReal)' : ''}\n初次接触集群？[开始课程](command:swarmscope.startLesson?%2201-first-service%22)、[开始导览](command:workbench.action.openWalkthrough?%22swarmscope.swarmscope%23start%22)或[阅读手册](command:swarmscope.openManual)。\n或[查询 DNS](command:swarmscope.askDns)，[选择其他示例](command:swarmscope.startExample)，或[运行您自己的堆栈文件](command:swarmscope.runHere)。`,
+      `No services yet. See a small web app start on your simulated swarm:\n[Start with an Example](command:swarmscope.startExample?%22demo%22)\n[Create Service](command:swarmscope.createService)${hasMachine ? '\n[Connect to a Real Swarm](command:swarmscope.connectReal)' : ''}\nNew to swarms? [Start a lesson](command:swarmscope.startLesson?%2201-first-service%22).`,
+      `还没有服务。看一个小型 Web 应用在模拟集群中启动：\n[从示例开始](command:swarmscope.startExample?%22demo%22)\n[创建服务](command:swarmscope.createService)${hasMachine ? '\n[连接到真实集群](command:swarmscope.connectReal)' : ''}\n初次接触集群？[开始课程](command:swarmscope.startLesson?%2201-first-service%22)。`,
     ] as const,
   })),
   {
@@ -159,6 +175,19 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
     contents: [
       'This engine is not a manager of a swarm.\n[Create a Swarm](command:swarmscope.initSwarm)\n[Return to the Simulation](command:swarmscope.disconnectReal)',
       '此引擎不是集群的管理节点。\n[创建集群](command:swarmscope.initSwarm)\n[返回模拟集群](command:swarmscope.disconnectReal)',
+    ],
+  },
+  ...Array.from({ length: mostCountedStacks + 1 }, (_, index) => ({
+    view: 'services',
+    when: `swarmscope.foundStacks == ${index + 1} && ${isEmptySimulation}`,
+    contents: foundText(index + 1),
+  })),
+  {
+    view: 'services',
+    when: `swarmscope.foundStacks && ${isEmptySimulation}`,
+    contents: [
+      'See what works and what is broken, without deploying anything:\n[Show Connections](command:swarmscope.showConnections)\nOr use your simulated swarm:\n[Run All Stacks](command:swarmscope.runAllStacks)\n[Start with an Example](command:swarmscope.startExample?%22demo%22)\n[Create Service](command:swarmscope.createService)',
+      '无需部署，即可查看哪些连接正常、哪些已中断：\n[显示连接](command:swarmscope.showConnections)\n或使用模拟集群：\n[运行所有堆栈](command:swarmscope.runAllStacks)\n[从示例开始](command:swarmscope.startExample?%22demo%22)\n[创建服务](command:swarmscope.createService)',
     ],
   },
 ];

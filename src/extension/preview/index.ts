@@ -1,14 +1,42 @@
 import * as vscode from 'vscode';
+import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import { readCall } from '../stacks/call';
 import { chooseFile } from '../stacks/choose-stack';
+import { workspaceStacks } from '../stacks/workspace-stacks';
+import { showError } from '../ui/errors';
+import { notifyProgress } from '../ui/notify';
+import { countStacks, isEmptySimulation } from './found-stacks';
+import type { PreviewSubject } from './panel';
 import { PreviewPanel } from './panel';
 
-/** Registers *Preview Connections*. It needs no swarm, and starts none. */
+/** Registers *Preview Connections* and *Show Connections*. A preview needs no swarm. */
 export function registerPreview(app: App, documents: StackDocuments, checks: StackDiagnostics): void {
   let open: PreviewPanel | undefined;
+
+  const show = (subject: PreviewSubject) => {
+    const viewColumn = subject.isProject ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside;
+    const preserveFocus = !subject.isProject;
+    if (open) {
+      open.show(subject);
+      if (!open.tab.visible) open.tab.reveal(viewColumn, preserveFocus);
+      return;
+    }
+
+    const tab = vscode.window.createWebviewPanel(
+      'swarmscope.preview',
+      '',
+      { viewColumn, preserveFocus },
+      { retainContextWhenHidden: true },
+    );
+    open = new PreviewPanel(app, documents, checks, tab, subject);
+    tab.onDidDispose(() => {
+      open?.dispose();
+      open = undefined;
+    });
+  };
 
   const preview = async (argument?: unknown) => {
     const call = readCall(argument);
@@ -18,22 +46,29 @@ export function registerPreview(app: App, documents: StackDocuments, checks: Sta
     // The file must not cover the preview.
     const shown = vscode.window.visibleTextEditors.find(({ document }) => document.uri.toString() === file.toString());
     await vscode.window.showTextDocument(file, { viewColumn: shown?.viewColumn ?? vscode.ViewColumn.One });
-    if (open) {
-      open.show(file, call.stack);
-      if (!open.tab.visible) open.tab.reveal(vscode.ViewColumn.Beside, true);
-      return;
-    }
-
-    const where = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
-    const tab = vscode.window.createWebviewPanel('swarmscope.preview', '', where, { retainContextWhenHidden: true });
-    open = new PreviewPanel(app, documents, checks, tab, file, call.stack);
-    tab.onDidDispose(() => {
-      open?.dispose();
-      open = undefined;
-    });
+    show({ file, stack: call.stack });
   };
 
-  app.context.subscriptions.push(vscode.commands.registerCommand('swarmscope.previewConnections', preview), {
-    dispose: () => open?.tab.dispose(),
-  });
+  const firstStack = () =>
+    notifyProgress({ title: t('Looking for stacks'), delay: 1_000 }, async (_, signal) => {
+      const { chosen } = await workspaceStacks(documents, signal);
+      return chosen[0];
+    });
+
+  const showConnections = async () => {
+    await app.start(true);
+    const first = isEmptySimulation(app) ? await firstStack() : undefined;
+
+    if (first) show({ file: first.file, stack: first.stack, isProject: true });
+    else await vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
+  };
+
+  app.context.subscriptions.push(
+    vscode.commands.registerCommand('swarmscope.previewConnections', preview),
+    vscode.commands.registerCommand('swarmscope.showConnections', () =>
+      showConnections().catch((error: unknown) => void showError(app.log, error)),
+    ),
+    countStacks(app, documents),
+    { dispose: () => open?.tab.dispose() },
+  );
 }

@@ -27,7 +27,15 @@ import { ConnectionUnderlines } from './underlines';
 /** An idle thread ends, and a new one needs longer than an edit may take. So the preview calls on it this often. */
 const keepAliveMilliseconds = 10_000;
 
-/** The tab with the map of a stack file. Like Markdown's preview, it follows the active editor. */
+export interface PreviewSubject {
+  readonly file: vscode.Uri;
+  /** Chooses among the stacks that share the file. */
+  readonly stack?: string | undefined;
+  /** True if the map shows the file's whole project, and no stack of it first. */
+  readonly isProject?: boolean;
+}
+
+/** The tab with the map of a project or a stack file. Like Markdown's preview, a file's map follows the active editor. */
 export class PreviewPanel implements vscode.Disposable {
   readonly #map: MapHost;
   readonly #runs: PreviewRuns;
@@ -41,8 +49,7 @@ export class PreviewPanel implements vscode.Disposable {
     private readonly documents: StackDocuments,
     checks: StackDiagnostics,
     readonly tab: vscode.WebviewPanel,
-    private file: vscode.Uri,
-    private stack?: string,
+    private subject: PreviewSubject,
   ) {
     const underlines = new ConnectionUnderlines(checks);
     this.#map = new MapHost((message) => void tab.webview.postMessage(message));
@@ -77,13 +84,13 @@ export class PreviewPanel implements vscode.Disposable {
 
     setTabIcon(tab, 'open-preview');
     void showPage(tab.webview, app.context.extensionUri, 'topology', topologyHtml);
-    this.show(file, stack);
+    this.show(subject);
   }
 
-  show(file: vscode.Uri, stack?: string): void {
-    this.file = file;
-    this.stack = stack;
-    this.tab.title = t('Connections of {0}', baseName(file));
+  show(subject: PreviewSubject): void {
+    const { file, isProject } = subject;
+    this.subject = subject;
+    this.tab.title = isProject ? t('Connections of the Project') : t('Connections of {0}', baseName(file));
     this.#watch.add(file);
     this.#searchAgain();
 
@@ -96,10 +103,12 @@ export class PreviewPanel implements vscode.Disposable {
   }
 
   #follow(document: vscode.TextDocument): void {
+    if (this.subject.isProject) return;
+
     const { uri } = document;
     // Another scheme is another version of a file, as on the left side of a diff.
-    const isOther = uri.scheme === this.file.scheme && uri.toString() !== this.file.toString();
-    if (isOther && this.documents.isStackDocument(document)) this.show(uri);
+    const isOther = uri.scheme === this.subject.file.scheme && uri.toString() !== this.subject.file.toString();
+    if (isOther && this.documents.isStackDocument(document)) this.show({ file: uri });
   }
 
   #searchAgain(): void {
@@ -108,14 +117,14 @@ export class PreviewPanel implements vscode.Disposable {
   }
 
   async #try(signal: AbortSignal): Promise<Preview> {
-    const { file, documents } = this;
-    this.#search ??= stacksAround(documents, file, this.stack);
+    const { file, stack, isProject } = this.subject;
+    this.#search ??= stacksAround(this.documents, file, stack);
     const { own, stacks, sources, project } = await this.#search;
     this.#stacks = stacks;
     signal.throwIfAborted();
 
     const preview = await trials.run('tryPreview', {
-      own: own.stack,
+      own: isProject ? undefined : own.stack,
       sources,
       project,
       projectDisk: projectDiskOf(file, signal),
@@ -137,7 +146,7 @@ export class PreviewPanel implements vscode.Disposable {
     else if (message?.kind === 'save') await savePicture(message.format, message.data);
     else if (message?.kind === 'declaration') await this.#open(this.#map.connection(message.id));
     else if (message?.kind === 'mapAction' && message.action === 'readImages')
-      await vscode.commands.executeCommand('swarmscope.readImages', this.file);
+      await vscode.commands.executeCommand('swarmscope.readImages', this.subject.file);
   }
 
   async #open(connection: DeclaredConnection | undefined): Promise<void> {
@@ -145,7 +154,7 @@ export class PreviewPanel implements vscode.Disposable {
 
     const { service, declaration } = connection;
     if (!declaration) throw new Error(t('No stack file of this project has the service {0}.', service));
-    await openLine(fileBeside(this.file, declaration.file), declaration);
+    await openLine(fileBeside(this.subject.file, declaration.file), declaration);
   }
 }
 

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
-import { projectOfFolder } from '../../stack/project/project';
 import { leftOutLines } from '../../stack/project/text';
 import { t } from '../../views/model/l10n';
 import type { StackDocuments } from '../stack-files/documents';
 import { originInProject, projectDiskOf } from '../stack-files/projects';
+import { trials } from '../thread/trials';
 import type { ChosenStack } from './choose-stack';
 import { fileBeside, pathOfUri } from './files';
 
@@ -17,7 +17,7 @@ export async function workspaceStacks(
   const leftOut: string[] = [];
 
   for (const { uri } of vscode.workspace.workspaceFolders ?? []) {
-    const project = await projectOfFolder(pathOfUri(uri), projectDiskOf(uri, signal));
+    const project = await trials.run('projectOfFolder', pathOfUri(uri), projectDiskOf(uri, signal));
     leftOut.push(...leftOutLines(project, pathOfUri(uri)).map((line) => formatMessage(line, t)));
 
     for (const { name, files } of project.stacks) {

@@ -37,8 +37,8 @@ describe('the map of connections', () => {
     expect(linesOf(map)).toEqual([
       ':80 > proxy :80 works',
       'web.test > proxy :80 works',
-      'proxy > api api:81 fails',
-      'proxy > web web:80 works',
+      'proxy > api web.test/api fails',
+      'proxy > web web.test works',
       'web > queue queue:5672 not checked',
       'web > db db:5432 fails',
     ]);

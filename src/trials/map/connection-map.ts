@@ -12,9 +12,17 @@ export interface MapConnection extends Omit<TriedConnection, 'cause' | 'fix'> {
   readonly change?: ArrowChange | undefined;
 }
 
+export interface ServiceState {
+  readonly running: number;
+  readonly desired: number;
+  /** A short reason why the service doesn't run. */
+  readonly sickness?: string | undefined;
+}
+
 export interface MapService {
   readonly name: string;
   readonly stack?: string | undefined;
+  readonly state?: ServiceState | undefined;
 }
 
 export interface Box {
@@ -32,7 +40,7 @@ export interface Arrow<C = MapConnection> {
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  /** The name and the port, such as `db:5432`. */
+  /** The name and the port, such as `db:5432`, or a route's host and path. */
   readonly label: string;
   readonly status: ArrowStatus;
   readonly change?: ArrowChange | undefined;
@@ -60,6 +68,8 @@ export const statusOf = ({ result, isPartial }: MapConnection): ArrowStatus =>
   result === 'works' && isPartial ? 'partly checked' : result;
 
 export const serviceBoxID = (name: string): string => `service ${name}`;
+/** Returns the service that has to change so that a failing connection works. */
+export const culpritOf = ({ fault, service }: MapConnection): string => fault?.service ?? service;
 export const addressText = (host = '', port?: number): string => (port === undefined ? host : `${host}:${port}`);
 
 /** Returns the map of some connections. Each of `services` gets a box, even if it has no connection. */
@@ -106,6 +116,18 @@ const plainBox = (kind: 'entrance' | 'host', name: string): Box => ({ id: `${kin
 /** Matches the part of a host name that a trial has made up for a wildcard. */
 const madeUpPart = /\bswarmscope\.test$|^swarmscope(?=\.)/g;
 const tasksPrefix = /^tasks\./;
+const hostAndPath = /^\w+:\/\/([^/:]*)(?::\d+)?(\/[^?]*)?/;
+
+/** Returns the host and path of a route's request. A route that got no request has only its name. */
+function routeLabel({ url = '', service, router = service }: MapConnection): string {
+  const [, asked, path = '/'] = hostAndPath.exec(url) ?? [];
+  if (!asked) return router;
+
+  const host = asked.replace(madeUpPart, '*');
+  if (host === '*') return path;
+
+  return path === '/' ? host : host + path;
+}
 
 /** Finds the boxes that a connection passes. */
 class Ways {
@@ -143,10 +165,10 @@ class Ways {
   }
 
   #routeSteps(connection: MapConnection): Step[] {
-    const { service, proxy, router = service, hops, result, leadsTo } = connection;
+    const { service, proxy, router = service, result, leadsTo } = connection;
     const approach = this.#approachOf(connection);
     const key = `route ${router}`;
-    const label = addressText(router, hops?.[1]?.port);
+    const label = routeLabel(connection);
 
     // A broken route points at the service that declares it, even if another service answers.
     const servers = result === 'works' && leadsTo?.length ? leadsTo : [service];

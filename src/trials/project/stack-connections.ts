@@ -46,7 +46,8 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
 
   let ofCrashed: TriedConnection[] = [];
   let nodeCount: number | undefined;
-  const afterTrial = async (trial: TrialCluster) => {
+  const afterTrial = async (trial: TrialCluster, plans: readonly Plan[]) => {
+    await stacks[0]?.afterTrial?.(trial, plans);
     nodeCount = trial.all('node').length;
     ofCrashed = await connectionsOfCrashed(trial, owners);
   };

@@ -215,10 +215,16 @@ export class TopologyHost {
       services: drawn.map((service) => ({ name: service.Spec.Name, stack: stackOf(service) })),
       note: [note, mapOffer?.note].filter(Boolean).join(' '),
       actions: mapOffer && [{ id: 'offer', title: mapOffer.title }],
+      engine: this.#engineVersion(),
       isOld: status === 'outdated' || status === 'failed',
       isPending: status === 'unknown',
       hasNoFiles: openDeclaration === undefined,
     });
+  }
+
+  #engineVersion(): string | undefined {
+    const nodes = this.#context.model.objects.nodes.values();
+    return nodes.find(({ Spec }) => Spec.Role === 'manager')?.Description.Engine?.EngineVersion;
   }
 
   #sendOutage(): void {

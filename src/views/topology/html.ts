@@ -20,6 +20,7 @@ export function topologyHtml(options: PageOptions): string {
 <div class="choice" role="group" id="views" data-label="view">
 <button type="button" data-view="connections" data-text="viewConnections">Connections</button><button type="button" data-view="nodes" data-text="viewNodes">Nodes</button><button type="button" data-view="networks" data-text="viewNetworks">Networks</button><button type="button" data-view="table" data-text="viewTable">Table</button>
 </div>
+<div class="choice" role="group" id="map-scopes" data-label="scope" hidden></div>
 <div class="find" role="search">
 <input id="find" type="search" maxlength="200" autocomplete="off" spellcheck="false" data-label="find" data-hint="findHint">
 <span id="found" role="status"></span>
@@ -55,11 +56,12 @@ ${icon('smaller', 'smaller', drawings.smaller)}${icon('larger', 'larger', drawin
 <dl id="details-facts"></dl>
 <ol id="details-stops"></ol>
 </aside>
+<section id="map-problems" aria-labelledby="map-problems-title" hidden><h2 id="map-problems-title"></h2><ul></ul><button type="button" class="link" hidden></button></section>
 <div id="drops" hidden aria-hidden="true"></div>
 </main>
 <section id="map-bar" data-label="result" hidden>
 <p id="map-empty" role="status"></p>
-<div id="map-legend" role="group" data-label="legend"></div>
+<div id="map-legend" role="group" data-label="legend"><span id="map-engine"></span></div>
 <div id="map-note" role="status" hidden></div>
 </section>
 <footer><strong id="real" hidden></strong><span id="counts"></span><span id="story" role="status"></span></footer>

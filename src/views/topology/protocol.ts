@@ -71,6 +71,17 @@ export interface ShownConnection extends MapConnection {
   readonly fix?: string | undefined;
 }
 
+/** One cause in the list beside a map, with translated texts. */
+export interface MapProblem {
+  readonly title: string;
+  readonly cause: string;
+  readonly fix?: string | undefined;
+  /** The services that have to change. */
+  readonly services: readonly string[];
+  /** The IDs of the connections that fail for this cause. */
+  readonly connections: readonly number[];
+}
+
 /** The notes and settings of a map. */
 export interface MapState {
   readonly note?: string | undefined;
@@ -80,7 +91,9 @@ export interface MapState {
   readonly isOld?: boolean | undefined;
   /** True while the first results are on their way. */
   readonly isPending?: boolean | undefined;
-  /** A stack that doesn't fold by itself. */
+  /** The version of Docker that the results hold for. */
+  readonly engine?: string | undefined;
+  /** The stack that the map opens on, with its neighbours. */
   readonly openStack?: string | undefined;
   /** True if the host can't open the line that declares a connection. */
   readonly hasNoFiles?: boolean | undefined;
@@ -102,7 +115,12 @@ export type ToPage =
   /** A slice of the next map's connections. */
   | { readonly kind: 'connections'; readonly start: number; readonly connections: readonly ShownConnection[] }
   /** Shows the connections that were sent. Without `services`, only the state changes. */
-  | { readonly kind: 'map'; readonly state: MapState; readonly services?: readonly MapService[] }
+  | {
+      readonly kind: 'map';
+      readonly state: MapState;
+      readonly services?: readonly MapService[];
+      readonly problems?: readonly MapProblem[];
+    }
   /** Switches the view. A default applies only until the user has done something in the webview. */
   | { readonly kind: 'view'; readonly view: View; readonly isDefault?: boolean }
   | {

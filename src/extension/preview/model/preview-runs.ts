@@ -3,6 +3,7 @@ import { messageOf } from '../../../api/errors';
 import { shortList } from '../../../diagnosis/finding';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
+import { previewMap } from './preview-map';
 import type { Preview } from './try-preview';
 
 /** In milliseconds: the pause after a keystroke before a trial starts, and the time after which its map counts as old. */
@@ -61,10 +62,10 @@ export class PreviewRuns {
     this.#slowTimer = undefined;
     if (typeof result !== 'string') {
       this.#last = result;
-      this.show({ ...mapOf(result), note: noteOf(result), actions: actionsOf(result) }, result);
+      this.show({ ...previewMap(result), note: noteOf(result), actions: actionsOf(result) }, result);
     } else if (this.#last) {
       this.show({
-        ...mapOf(this.#last),
+        ...previewMap(this.#last),
         isOld: true,
         note: t('This map is old. It shows your last valid edit, because the stack has an error: {0}', result),
       });
@@ -78,12 +79,10 @@ export class PreviewRuns {
   }
 
   #showWaiting(): void {
-    if (this.#last) this.show({ ...mapOf(this.#last), isOld: true, note: t('Testing your edit…') });
+    if (this.#last) this.show({ ...previewMap(this.#last), isOld: true, note: t('Testing your edit…') });
     else this.show({ ...emptyMap, isPending: true });
   }
 }
-
-const mapOf = ({ connections, services, own }: Preview): MapContent => ({ connections, services, openStack: own });
 
 const needsImages = ({ connections }: Preview): boolean =>
   connections.some(({ nextStep }) => nextStep === 'read-images');
@@ -92,17 +91,12 @@ const actionsOf = (preview: Preview): MapContent['actions'] =>
   needsImages(preview) ? [{ id: 'readImages', title: t('Read Images from Their Registries') }] : undefined;
 
 function noteOf(preview: Preview): string {
-  const { refused, failures, examples } = preview;
+  const { examples, assumptions = [] } = preview;
   const lines = [t('This preview deploys nothing.')];
 
-  const [first, ...others] = refused;
-  if (failures.length > 0)
-    lines.push(t('These services wouldn’t run: {0}.', shortList(failures.map(({ service }) => service))));
+  if (assumptions.some(({ kind }) => kind === 'proxy')) lines.push(t('It assumes an ordinary Traefik for the routes.'));
   if (examples.length > 0)
     lines.push(t('These variables aren’t set, so the preview uses example values: {0}.', shortList(examples)));
-  if (others.length > 0)
-    lines.push(t('Docker would refuse these stacks: {0}.', shortList(refused.map(({ stack }) => stack))));
-  else if (first) lines.push(t('The stack {0} can’t run: {1}', first.stack, first.error));
   if (needsImages(preview)) lines.push(t('Some connections are open, because the ports of their images are unknown.'));
 
   return lines.join(' ');

@@ -1,6 +1,7 @@
 // The preview's trial. It runs in the trials' thread, which also parses the files.
 
-import { profileFor } from '../../../api';
+import type { ProfileName } from '../../../api';
+import { defaultProfile, profileFor, profiles } from '../../../api';
 import { disk, nativePath } from '../../../client/user-files/node/disk';
 import { decodeTextFile } from '../../../formats/text';
 import type { Files } from '../../../simulation/unix/files';
@@ -11,8 +12,10 @@ import { OwnImages } from '../../../stack/images/own-images';
 import type { ProjectDisk } from '../../../stack/project/disk';
 import { inDeploymentOrder } from '../../../stack/project/together';
 import type { Project } from '../../../stack/project/types';
+import type { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { completeStack } from '../../../trials/fitting/complete-stack';
 import { isSampleFile } from '../../../trials/fitting/sample-variables';
+import type { ServiceState } from '../../../trials/map/connection-map';
 import { shownRefusal } from '../../../trials/plan/credentials';
 import type { PlanOptions } from '../../../trials/plan/plan';
 import { completeStacks } from '../../../trials/project/complete-stacks';
@@ -26,9 +29,9 @@ export interface PreviewSource {
   readonly env: Readonly<Record<string, string>>;
 }
 
-export interface PreviewInputs extends Pick<PlanOptions, 'host' | 'read' | 'signal'> {
-  /** The name of the stack whose file is previewed. */
-  readonly own: string;
+export interface PreviewInputs extends Pick<PlanOptions, 'host' | 'read' | 'signal' | 'profile' | 'afterTrial'> {
+  /** The name of the stack whose file is previewed. A preview of the whole project has none. */
+  readonly own?: string | undefined;
   readonly sources: readonly PreviewSource[];
   readonly project?: Project | undefined;
   /** The disk on which the trial looks for Dockerfiles. */
@@ -38,7 +41,10 @@ export interface PreviewInputs extends Pick<PlanOptions, 'host' | 'read' | 'sign
 }
 
 export interface Preview extends StackConnections {
-  readonly own: string;
+  readonly own: string | undefined;
+  /** The version of Docker that the trial has used. */
+  readonly profile: ProfileName;
+  readonly engine: string;
   /** The variables that got example values. */
   readonly examples: readonly string[];
   /** The paths of the bind-mounted files that the trial has read. */
@@ -50,7 +56,7 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   const { own, sources, project, projectDisk, unsaved, read, host, signal } = inputs;
   const cluster = project?.cluster === undefined ? undefined : readCluster(decodeTextFile(await read(project.cluster)));
   const images = project?.images && decodeTextFile(await read(project.images));
-  const profile = cluster?.engine === undefined ? undefined : profileFor(cluster.engine);
+  const profile = inputs.profile ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine));
 
   const imagesFile = project?.images && images ? { path: project.images, text: images } : undefined;
   const ownImages = projectDisk && new OwnImages({ disk: { ...projectDisk, read }, project, imagesFile });
@@ -71,23 +77,51 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   });
 
   const isOwn = ({ stack }: { readonly stack: string }) => stack === own;
-  const previewed = stacks.find(isOwn);
-  if (!previewed) throw new Error(unread.find(isOwn)?.error);
+  const previewed = stacks.filter(isOwn);
+  if (own !== undefined && previewed.length === 0) throw new Error(unread.find(isOwn)?.error);
 
-  const { refusal } = beforeDeploy(previewed.loaded);
+  const refusal = previewed[0] && beforeDeploy(previewed[0].loaded).refusal;
   if (refusal !== undefined) throw new Error(shownRefusal(refusal));
 
+  let states = new Map<string, ServiceState>();
+  const afterTrial: PlanOptions['afterTrial'] = async (trial, plans) => {
+    states = serviceStates(trial);
+    await inputs.afterTrial?.(trial, plans);
+  };
+
   const mounted = new Set<string>();
-  const shared = { cluster, images, profile, host, signal, disk: unsaved && editedDisk(unsaved, mounted) };
+  const shared = { cluster, images, profile, host, signal, afterTrial, disk: unsaved && editedDisk(unsaved, mounted) };
   // If two stacks clash, as over a port, the previewed one wins.
-  const ordered = inDeploymentOrder([previewed, ...stacks]);
+  const ordered = inDeploymentOrder([...previewed, ...stacks]);
   const found = await connectionsOfStacks(ordered.map((stack) => ({ ...shared, ...stack })));
 
   const refused = found.refused.find(isOwn);
   if (refused) throw new Error(refused.error);
 
   const examples = new Set(stacks.flatMap((stack) => stack.examples.variables));
-  return { ...found, own, refused: [...unread, ...found.refused], examples: [...examples], mounted: [...mounted] };
+  return {
+    ...found,
+    own,
+    profile,
+    engine: cluster?.engine ?? profiles[profile].engineVersion,
+    services: found.services.map((service) => ({ ...service, state: states.get(service.name) })),
+    refused: [...unread, ...found.refused],
+    examples: [...examples],
+    mounted: [...mounted],
+  };
+}
+
+function serviceStates(trial: TrialCluster): Map<string, ServiceState> {
+  const states = new Map<string, ServiceState>();
+
+  for (const { ID, Spec } of trial.all('service')) {
+    const wanted = trial
+      .tasksOf(ID)
+      .filter(({ DesiredState }) => DesiredState === 'running' || DesiredState === 'ready');
+    const running = wanted.filter(({ Status }) => Status.State === 'running').length;
+    states.set(Spec.Name, { running, desired: Spec.Mode?.Replicated?.Replicas ?? wanted.length });
+  }
+  return states;
 }
 
 function editedDisk(unsaved: ReadonlyMap<string, string>, opened: Set<string>): Files {

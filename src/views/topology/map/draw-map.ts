@@ -1,5 +1,6 @@
 // Draws a map with a pen, for the screen, for the export and for a plan's page.
 import type { Arrow, ArrowStatus } from '../../../trials/map/connection-map';
+import { culpritOf, serviceBoxID } from '../../../trials/map/connection-map';
 import type { Rect } from '../picture/arrangement';
 import type { Pen, ShapeName } from '../picture/pen';
 import type { Theme } from '../picture/theme';
@@ -11,6 +12,7 @@ import type { Direction, PlacedArrow, PlacedBox, Point } from './place';
 import type { Measure } from './sizes';
 import {
   changeRoom,
+  cutToWidth,
   framePadding,
   hostFont,
   iconRoom,
@@ -35,8 +37,6 @@ export interface MapScene {
   readonly emphasized?: ReadonlySet<string> | undefined;
   /** The stacks whose names are buttons that fold them. */
   readonly foldable?: ReadonlySet<string>;
-  /** Says what is wrong with a service itself. */
-  readonly sicknessOf?: (service: string) => string | undefined;
 }
 
 interface Look {
@@ -65,7 +65,8 @@ export function drawMap(scene: MapScene, pen: Pen): void {
   const ways = new Map(layout.arrows.map((way) => [way.id, way]));
   const names = new Map(map.boxes.map(({ id, name }) => [id, name]));
   const isBroken = ({ status }: Arrow) => Number(status === 'fails');
-  const needy = new Set(map.arrows.filter(isBroken).map(({ from }) => from));
+  const failing = map.arrows.flatMap(({ connections }) => connections.filter(({ result }) => result === 'fails'));
+  const culprits = new Set(failing.map((connection) => serviceBoxID(culpritOf(connection))));
 
   for (const frame of layout.frames) drawFrame(scene, pen, frame);
 
@@ -88,22 +89,27 @@ export function drawMap(scene: MapScene, pen: Pen): void {
   for (const frame of layout.frames) drawTab(scene, pen, frame);
 
   for (const box of map.boxes) {
-    const { id, name, members = [box] } = box;
+    const { id, name, members, state } = box;
     const place = places.get(id);
     if (!place) continue;
 
-    const sickness = isOutside(box)
-      ? undefined
-      : members.map((member) => scene.sicknessOf?.(member.name)).find(Boolean);
-    const title = [box.members ? say('folded', members.length) : say(box.kind), name, sickness]
-      .filter(Boolean)
-      .join(', ');
-    pen.group({ kind: box.members ? 'box folded' : 'box', title, data: { id, name } }, () =>
-      drawBox(scene, pen, box, place, { isNeedy: needy.has(id), isSick: sickness !== undefined }),
-    );
+    const kind = members ? say('folded', members.length) : say(box.kind);
+    const title = [kind, name, stateText(box, say)].filter(Boolean).join(', ');
+    const isRed = culprits.has(id) || Boolean(state?.sickness);
+    const data = { id, name, red: isRed ? 'true' : undefined };
+    pen.group({ kind: members ? 'box folded' : 'box', title, data }, () => drawBox(scene, pen, box, place, isRed));
   }
 
   pen.setOpacity(1);
+}
+
+function stateText({ state }: FoldedBox, say: Say): string {
+  if (!state) return '';
+
+  const replicas = `${state.running}/${state.desired}`;
+  if (state.sickness) return `${replicas} · ${state.sickness}`;
+
+  return state.running > 0 ? say('replicasRunning', replicas) : replicas;
 }
 
 const opacityOf = ({ emphasized }: MapScene, id: string): number =>
@@ -183,27 +189,30 @@ function drawCard(scene: MapScene, pen: Pen, { id, x, y, width, height }: Placed
   pen.setOpacity(opacity);
 }
 
-function drawBox(
-  scene: MapScene,
-  pen: Pen,
-  box: FoldedBox,
-  place: PlacedBox,
-  state: { isNeedy: boolean; isSick: boolean },
-): void {
-  const { theme } = scene;
+function drawBox(scene: MapScene, pen: Pen, box: FoldedBox, place: PlacedBox, isRed: boolean): void {
+  const { theme, say, measure } = scene;
   const { x, y, width, height } = place;
   const middle = y + height / 2;
-  const card = cardOf(theme, box, state.isNeedy);
+  const card = cardOf(theme, box, isRed);
 
   if (box.members) drawCard(scene, pen, { ...place, x: x + 4, y: y + 3, width: width - 8 }, card);
   drawCard(scene, pen, place, card);
 
   const icon = box.members && !isOutside(box) ? 'layers' : icons[box.kind];
-  if (state.isSick) pen.shape('warning', x + 16, middle, 15, theme.bad);
+  if (box.state?.sickness) pen.shape('warning', x + 16, middle, 15, theme.bad);
   else pen.shape(icon, x + 16, middle, 15, isOutside(box) ? theme.quiet : card.colour);
 
   const font = isOutside(box) ? hostFont : nameFont;
-  pen.text(shortened(box.label), x + iconRoom, middle, anyWidth, { ...font, color: theme.text });
+  pen.text(shortened(box.label), x + iconRoom, box.state ? middle - 7 : middle, anyWidth, {
+    ...font,
+    color: theme.text,
+  });
+
+  if (box.state) {
+    const text = cutToWidth(stateText(box, say), width - iconRoom - 5, labelFont, measure);
+    const color = box.state.sickness ? theme.text : theme.quiet;
+    pen.text(text, x + iconRoom, middle + 8, anyWidth, { ...labelFont, color });
+  }
 
   if (box.members) {
     pen.text(`${box.members.length} ›`, x + width - 9, middle, anyWidth, {
@@ -214,11 +223,11 @@ function drawBox(
   }
 }
 
-function cardOf(theme: Theme, box: FoldedBox, isNeedy: boolean): Card {
+function cardOf(theme: Theme, box: FoldedBox, isRed: boolean): Card {
   if (isOutside(box)) return { colour: theme.text, radius: 14, tint: 0, edge: 0.4, dash: box.kind === 'host' };
-  if (isNeedy && box.kind !== 'proxy') return { colour: theme.bad, radius: 8, tint: 0.1, edge: 0.9 };
+  if (isRed) return { colour: theme.bad, radius: 8, tint: 0.1, edge: 0.9 };
 
-  const colour = stackColour(theme, box.members ? box.name : box.stack);
+  const colour = stackColour(theme, box.members ? box.name : (box.stack ?? box.soleOf));
   return { colour, radius: 8, tint: theme.kind === 'light' ? 0.02 : 0.17, edge: 0.7 };
 }
 

@@ -1,6 +1,6 @@
-// Folds the sound parts of a large map into single boxes. A broken arrow and its ends never fold.
+// Folds the sound parts of a large map into single boxes. A broken arrow, its ends and a sick service never fold.
 import { groupBy } from '../../../formats/collections';
-import type { Arrow, Box, ConnectionMap, MapConnection } from '../../../trials/map/connection-map';
+import type { Arrow, Box, ConnectionMap, MapConnection, ServiceState } from '../../../trials/map/connection-map';
 import { arrowStatuses, serviceBoxID } from '../../../trials/map/connection-map';
 
 export type Say = (name: string, ...values: (string | number)[]) => string;
@@ -8,6 +8,9 @@ export type Say = (name: string, ...values: (string | number)[]) => string;
 export interface FoldedBox extends Box {
   /** The boxes that this one stands for. */
   readonly members?: readonly Box[];
+  readonly state?: ServiceState | undefined;
+  /** The stack of a box that stands without its frame. */
+  readonly soleOf?: string;
 }
 
 export interface FoldedMap<C = MapConnection> extends ConnectionMap<C> {
@@ -18,17 +21,19 @@ export const stackID = (stack: string): string => `stack ${stack}`;
 export const endsOf = (arrows: readonly Arrow[]): Set<string> => new Set(arrows.flatMap(({ from, to }) => [from, to]));
 const brokenEnds = ({ arrows }: ConnectionMap) => endsOf(arrows.filter(({ status }) => status === 'fails'));
 
-/** Returns the stacks that have several services, and no end of a broken arrow. */
-export function foldableStacks(map: ConnectionMap): Set<string> {
+/** Returns the stacks that have several services, no sick one, and no end of a broken arrow. */
+export function foldableStacks(map: FoldedMap): Set<string> {
   const broken = brokenEnds(map);
   const stacks = [...groupBy(map.boxes, ({ stack }) => stack)];
-  const sound = stacks.filter(([, boxes]) => boxes.length > 1 && !boxes.some(({ id }) => broken.has(id)));
+  const sound = stacks.filter(
+    ([, boxes]) => boxes.length > 1 && !boxes.some(({ id, state }) => broken.has(id) || state?.sickness),
+  );
   return new Set(sound.flatMap(([stack]) => stack ?? []));
 }
 
 /** Folds the stacks that `isFolded` selects by their ID, together with the hosts that only they use. */
 export function foldMap<C extends MapConnection>(
-  map: ConnectionMap<C>,
+  map: FoldedMap<C>,
   isFolded: (id: string) => boolean,
   say: Say,
 ): FoldedMap<C> {
@@ -48,6 +53,22 @@ export function foldMap<C extends MapConnection>(
     arrows: mergedArrows(map.arrows, folds, say),
   };
 }
+
+/** Takes the frame from each stack that shows only one service. The box then names the stack too. */
+export function withoutSoleFrames<C>({ boxes, arrows }: FoldedMap<C>): FoldedMap<C> {
+  const stacks = groupBy(boxes, ({ stack }) => stack);
+  const unframed = (box: FoldedBox): FoldedBox => {
+    const { stack, label, name } = box;
+    if (stack === undefined || stacks.get(stack)?.length !== 1) return box;
+
+    return { ...box, label: label === stack ? label : name, stack: undefined, soleOf: stack };
+  };
+
+  return { boxes: boxes.map(unframed), arrows };
+}
+
+/** Returns the name by which a box is sorted: its stack's, or else its own. */
+export const sortNameOf = ({ stack, soleOf, name }: FoldedBox): string => (stack ?? soleOf ?? name).toLowerCase();
 
 type Folds = ReadonlyMap<string, FoldedBox>;
 

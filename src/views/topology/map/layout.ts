@@ -2,6 +2,7 @@
 import { graphlib } from '@dagrejs/dagre';
 import { groupBy } from '../../../formats/collections';
 import type { FoldedMap } from './fold';
+import { sortNameOf } from './fold';
 import type { Direction, PlacedBox, Placement, Point } from './place';
 import { boundsOf, placeMap } from './place';
 import type { Measure, Size } from './sizes';
@@ -37,7 +38,7 @@ export function layOutMap(map: FoldedMap, room: Size, measure: Measure = estimat
   return fitOf(down) > fitOf(right) ? down : right;
 }
 
-/** Splits a map into parts that share no arrow and no stack. The part with the most arrows comes first. */
+/** Splits a map into parts that share no arrow and no stack. The parts with entrances come first, the rest from A to Z. */
 function connectedParts({ boxes, arrows }: FoldedMap, joinsEntrances: boolean): FoldedMap[] {
   const graph = new graphlib.Graph();
   for (const { id, stack } of boxes) graph.setEdge(id, stack === undefined ? id : `frame ${stack}`);
@@ -47,9 +48,11 @@ function connectedParts({ boxes, arrows }: FoldedMap, joinsEntrances: boolean): 
   const partOf = new Map(graphlib.alg.components(graph).flatMap((ids, part) => ids.map((id) => [id, part])));
   const arrowsOf = groupBy(arrows, ({ from }) => partOf.get(from));
 
-  return [...groupBy(boxes, ({ id }) => partOf.get(id))]
+  const sorted = boxes.toSorted((a, b) => sortNameOf(a).localeCompare(sortNameOf(b), 'en'));
+  const isEntered = (part: FoldedMap) => Number(part.boxes.some(({ kind }) => kind === 'entrance'));
+  return [...groupBy(sorted, ({ id }) => partOf.get(id))]
     .map(([part, own]) => ({ boxes: own, arrows: arrowsOf.get(part) ?? [] }))
-    .sort((a, b) => b.arrows.length - a.arrows.length);
+    .sort((a, b) => isEntered(b) - isEntered(a));
 }
 
 /** Puts the parts into rows, as words fill lines. */

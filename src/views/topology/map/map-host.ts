@@ -5,12 +5,15 @@ import type { TriedConnection } from '../../../trials/connections/connection';
 import { connectionData, openReason } from '../../../trials/connections/words';
 import type { MapService } from '../../../trials/map/connection-map';
 import { t } from '../../model/l10n';
-import type { MapState, ShownConnection, ToPage } from '../protocol';
+import type { MapProblem, MapState, ShownConnection, ToPage } from '../protocol';
 import { pageStrings } from '../strings';
+import { connectionProblems } from './problems';
 
 export interface MapContent extends MapState {
   readonly connections: readonly TriedConnection[];
   readonly services: readonly MapService[];
+  /** The problems that no connection shows, such as a stack that Docker would refuse. */
+  readonly problems?: readonly MapProblem[];
 }
 
 /** Small slices keep the extension host from stalling while it translates and packs them. */
@@ -63,17 +66,22 @@ export class MapHost {
     this.#timer = undefined;
     if (!this.#content) return;
 
-    const { connections, services } = this.#content;
+    const { connections, services, problems: others = [] } = this.#content;
     const end = start + connectionsPerMessage;
     const slice = connections.slice(start, end).map((one, at) => shownConnection(one, this.#firstID + start + at));
     this.#post({ kind: 'connections', start, connections: slice });
 
-    if (end < connections.length) this.#timer = setTimeout(() => this.#sendFrom(end));
-    else this.#post({ kind: 'map', state: stateOf(this.#content), services });
+    if (end < connections.length) {
+      this.#timer = setTimeout(() => this.#sendFrom(end));
+      return;
+    }
+
+    const problems = [...connectionProblems(connections, this.#firstID, translate), ...others];
+    this.#post({ kind: 'map', state: stateOf(this.#content), services, problems });
   }
 }
 
-const stateOf = ({ connections: _, services: __, ...state }: MapContent): MapState => state;
+const stateOf = ({ connections: _, services: __, problems: ___, ...state }: MapContent): MapState => state;
 const translate = (message: Message): string => formatMessage(message, t);
 
 function shownConnection(connection: TriedConnection, id: number): ShownConnection {

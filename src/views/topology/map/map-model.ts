@@ -2,18 +2,20 @@
 
 import { placeText } from '../../../formats/place';
 import { connectionKey } from '../../../trials/connections/connection';
-import type { ArrowStatus, ConnectionMap, MapService } from '../../../trials/map/connection-map';
+import type { ArrowStatus, ConnectionMap, MapService, ServiceState } from '../../../trials/map/connection-map';
 import { connectionMap } from '../../../trials/map/connection-map';
 import type { ShownConnection } from '../protocol';
 import { untriedCode } from '../protocol';
 import type { FoldedMap, Say } from './fold';
-import { endsOf, foldMap, stackID } from './fold';
+import { endsOf, foldMap, stackID, withoutSoleFrames } from './fold';
 import type { MapLayout } from './layout';
 import { layOutMap } from './layout';
+import type { Scope } from './scope';
+import { partOfStack, partWith, troubleIn } from './scope';
 import type { MapQuery } from './search';
 import { matchesIn, partAround } from './search';
 import type { Measure, Size } from './sizes';
-import { isOutside } from './sizes';
+import { boxSize, isOutside, labelSize } from './sizes';
 
 export interface ArrangedMap {
   readonly map: FoldedMap<ShownConnection>;
@@ -24,6 +26,8 @@ export interface ArrangedMap {
 const areaPerService = 24_000;
 /** A search unfolds its stacks only if they are this few. */
 const mostFoundStacks = 3;
+/** A label may outgrow its place by this many pixels, as when it gains its port. */
+const labelSlack = 36;
 
 export class MapModel {
   readonly #say: Say;
@@ -34,6 +38,12 @@ export class MapModel {
   /** The only result to show. */
   status: ArrowStatus | undefined;
   openStack: string | undefined;
+  scope: Scope = 'all';
+  /** Returns a service's state, if that changes apart from the connections. */
+  liveState: (service: string) => ServiceState | undefined = () => undefined;
+  #states = new Map<string, ServiceState | undefined>();
+  /** What the scope `problems` has shown. A repaired arrow stays, so that the user sees it turn green. */
+  readonly #troubled = new Set<string>();
   /** Says by ID whether a group is folded, if the user or a broken arrow has decided it. */
   readonly #folds = new Map<string, boolean>();
   #ways = new Map<string, ShownConnection>();
@@ -50,12 +60,30 @@ export class MapModel {
     const drawn = connections.map((one) => withEarlierWay(one, this.#ways.get(keyOf(one)), names));
 
     this.connections = connections;
+    this.#states = new Map(services.map(({ name, state }) => [name, state]));
     this.#ways = new Map(drawn.map((connection) => [keyOf(connection), connection]));
     this.whole = connectionMap(drawn, services);
 
     // A stack stays open after its repair, so that the user sees the arrow turn green.
     const broken = endsOf(this.whole.arrows.filter(({ status }) => status === 'fails'));
     for (const { id, stack } of this.whole.boxes) if (stack && broken.has(id)) this.setFolded(stackID(stack), false);
+  }
+
+  /** Returns the whole map or a part of it, with the present states of its services. */
+  withStates({ boxes, arrows } = this.whole): FoldedMap<ShownConnection> {
+    const stateOf = (name: string) => this.#states.get(name) ?? this.liveState(name);
+    return { boxes: boxes.map((box) => (isOutside(box) ? box : { ...box, state: stateOf(box.name) })), arrows };
+  }
+
+  /** Returns the part of the map that a scope shows. */
+  partIn(scope: Scope): ConnectionMap<ShownConnection> {
+    if (scope === 'stack' && this.openStack !== undefined) return partOfStack(this.whole, this.openStack);
+    if (scope !== 'problems') return this.whole;
+
+    if (this.scope !== 'problems') this.#troubled.clear();
+    for (const id of troubleIn(this.withStates())) this.#troubled.add(id);
+    const part = partWith(this.whole, this.#troubled);
+    return part.boxes.length > 0 ? part : this.whole;
   }
 
   /** Returns the connections behind some arrows, as they were tried. */
@@ -90,13 +118,13 @@ export class MapModel {
 
   arrange(room: Size): ArrangedMap {
     const filtered = this.#filtered();
-    const map = foldMap(filtered, this.#folding(filtered, room), this.#say);
+    const map = withoutSoleFrames(foldMap(this.withStates(filtered), this.#folding(filtered, room), this.#say));
 
     // Hosts and arrows may vanish with a fault, as when a proxy stops. The rest keeps its place.
-    const isFiltered = filtered !== this.whole;
+    const isFiltered = this.query.only || this.status !== undefined;
     const fixed = isFiltered ? [...map.boxes, ...map.arrows] : map.boxes.filter((box) => !isOutside(box));
-    const key = JSON.stringify([room, fixed.map(({ id }) => id)]);
-    if (this.#last?.key !== key || !hasPlaces(this.#last.layout, map)) {
+    const key = JSON.stringify([room, this.scope, fixed.map(({ id }) => id)]);
+    if (this.#last?.key !== key || !hasPlaces(this.#last.layout, map, this.#measure)) {
       this.#last = { key, layout: layOutMap(map, room, this.#measure) };
     }
 
@@ -105,7 +133,7 @@ export class MapModel {
 
   #filtered(): ConnectionMap<ShownConnection> {
     const matches = this.query.only && this.matches();
-    const found = matches ? partAround(this.whole, matches) : this.whole;
+    const found = matches ? partAround(this.whole, matches) : this.partIn(this.scope);
     if (!this.status) return found;
 
     return partAround(found, new Set(found.arrows.filter(({ status }) => status === this.status).map(({ id }) => id)));
@@ -122,13 +150,24 @@ export class MapModel {
       [this.openStack ?? '', ...(this.query.trouble || found.length <= mostFoundStacks ? found : [])].map(stackID),
     );
 
+    if (this.scope === 'problems') return () => false;
+
     return (id) => this.#folds.get(id) ?? (isCrowded && !open.has(id));
   }
 }
 
-function hasPlaces(layout: MapLayout, map: ConnectionMap): boolean {
-  const placed = new Set([...layout.boxes, ...layout.arrows].map(({ id }) => id));
-  return [...map.boxes, ...map.arrows].every(({ id }) => placed.has(id));
+/** A box needs a new place when it grows, as for the reason of a failure. */
+function hasPlaces(layout: MapLayout, map: FoldedMap, measure: Measure): boolean {
+  const placed = new Map([...layout.boxes, ...layout.arrows].map((place) => [place.id, place]));
+  const fits = (id: string, { width, height }: Size) => {
+    const place = placed.get(id);
+    return place !== undefined && place.width >= width && place.height >= height;
+  };
+
+  return (
+    map.boxes.every((box) => fits(box.id, boxSize(box, measure))) &&
+    map.arrows.every((arrow) => fits(arrow.id, { width: labelSize(arrow, measure).width - labelSlack, height: 0 }))
+  );
 }
 
 /** A trial that ends early doesn't find a connection's proxy or server. Its arrow stays where it was. */

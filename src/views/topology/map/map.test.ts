@@ -147,10 +147,13 @@ describe('a map of 60 services', () => {
 });
 
 it("keeps users' names as text in the map's SVG", () => {
-  const map = connectionMap([{ ...route(1), router: '"><script>' }], [{ name: nameOf(1), stack: '<script>' }]);
+  const map = connectionMap(
+    [{ ...route(1), url: 'http://h.test/"><script>' }],
+    [{ name: nameOf(1), stack: '<script>' }],
+  );
   const svg = staticMapSvg(map, layOutMap(map, room));
 
-  expect(svg).toContain('&quot;&gt;&lt;script&gt;:80');
+  expect(svg).toContain('h.test/&quot;&gt;&lt;script&gt;');
   expect(svg).not.toContain('<script');
 });
 

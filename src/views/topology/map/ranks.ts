@@ -6,6 +6,7 @@ import type { Arrow } from '../../../trials/map/connection-map';
 import type { FoldedBox, FoldedMap } from './fold';
 import { endsOf } from './fold';
 import { depthsOf, rankPlainly } from './plain-ranks';
+import { orderStacks } from './stack-order';
 
 /** A place in the map. Ranks grow in the direction of the arrows, and `across` counts pixels at a right angle. */
 export interface Spot {
@@ -167,6 +168,7 @@ function rankWithDagre(map: FoldedMap, breadths: Breadths, gap: number): RankedM
   layout(graph, {
     customOrder(inner, order) {
       order(inner);
+      orderStacks(inner, map);
 
       // dagre has no padding for groups, but it keeps their borders apart like boxes.
       for (const node of inner.nodes().map((id) => inner.node(id))) {

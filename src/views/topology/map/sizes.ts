@@ -55,10 +55,28 @@ export const estimateWidth: Measure = (text, { size, bold }) => {
 
 export const isOutside = ({ kind }: FoldedBox): boolean => kind === 'entrance' || kind === 'host';
 
+/** The widths for a service's second line. They are fixed, so that a change of its replicas moves no box. */
+const stateWidth = 66;
+const sicknessWidth = 200;
+
 export function boxSize(box: FoldedBox, measure: Measure): Size {
   const text = measure(shortened(box.label), isOutside(box) ? hostFont : nameFont);
+  if (box.state) {
+    const secondLine = box.state.sickness ? sicknessWidth : stateWidth;
+    return { width: Math.ceil(iconRoom + Math.max(text, secondLine) + 11), height: 38 };
+  }
+
   const width = Math.ceil(iconRoom + text + 11 + (box.members ? countRoom : 0));
   return { width, height: isOutside(box) || box.members ? 28 : 34 };
+}
+
+/** Cuts off the end of a text that is wider than `width`. */
+export function cutToWidth(text: string, width: number, font: Font, measure: Measure): string {
+  if (measure(text, font) <= width) return text;
+
+  const letters = [...text].slice(0, Math.ceil(width / 3));
+  while (letters.length > 0 && measure(`${letters.join('')}…`, font) > width) letters.pop();
+  return `${letters.join('').trimEnd()}…`;
 }
 
 /** The room for the word that names an arrow's change. It is the same in every language. */

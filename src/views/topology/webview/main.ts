@@ -96,7 +96,7 @@ const map = new MapView({
     return key !== 0;
   },
   menu: (target, x, y) => input.requestMenu(canvas.showing.selected, target, x, y),
-  sicknessOf: (name) => servicesByName.get(name)?.sickness,
+  stateOf: (name) => servicesByName.get(name),
 });
 
 /** Selects an object and scrolls to it. The map has only services, so another object switches the view. */
@@ -134,7 +134,8 @@ let openDetails = false;
 
 function indexServices(): void {
   const services = [...graph.services.values()].filter(({ key }) => !graph.isContainer(key));
-  const hasNews = services.some(({ name, sickness }) => sickness !== servicesByName.get(name)?.sickness);
+  const stateOf = (service?: ServiceItem) => `${service?.running}/${service?.desired} ${service?.sickness}`;
+  const hasNews = services.some((service) => stateOf(service) !== stateOf(servicesByName.get(service.name)));
 
   servicesByName = new Map(services.map((service) => [service.name, service]));
   if (hasNews) map.drawSoon();
@@ -251,6 +252,7 @@ function show(next: View): void {
   tableHost.hidden = !table;
   canvas.scroller.hidden = table || view === 'connections';
   map.stage.scroller.hidden = view !== 'connections';
+  document.body.classList.toggle('on-map', view === 'connections');
   element('map-legend').hidden = table;
   element('map-bar').hidden = !canvas.scroller.hidden;
   tableHost.parentElement?.classList.remove('flat');
@@ -308,7 +310,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       map.receive(data.start, data.connections);
       break;
     case 'map':
-      map.show(data.state, data.services);
+      map.show(data.state, data.services, data.problems);
       updateTablesSoon();
       break;
     case 'view':

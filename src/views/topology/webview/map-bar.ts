@@ -1,4 +1,4 @@
-/** The note and the legend. They stand below the map, so that a new note moves no box. */
+/** The scopes, the note and the legend. The last two stand below the map, so that a new note moves no box. */
 
 import type { ArrowStatus } from '../../../trials/map/connection-map';
 import { arrowStatuses, statusOf } from '../../../trials/map/connection-map';
@@ -6,6 +6,8 @@ import { element, make, say } from '../../webview/dom';
 import { drawSample, sampleWidth } from '../map/draw-map';
 import type { MapModel } from '../map/map-model';
 import { pictureSvg } from '../map/map-picture';
+import type { Scope } from '../map/scope';
+import { scopes } from '../map/scope';
 import type { Pen } from '../picture/pen';
 import type { Theme } from '../picture/theme';
 import type { MapState } from '../protocol';
@@ -14,17 +16,24 @@ import { parseSvg } from './map-stage';
 export class MapBar {
   readonly #note = element('map-note');
   readonly #buttons = new Map(arrowStatuses.map((status) => [status, make('button')]));
+  readonly #scopes = new Map(scopes.map((scope) => [scope, make('button')]));
   readonly #run: (action: string) => void;
   #state: MapState = {};
 
-  constructor(filter: (status: ArrowStatus) => void, run: (action: string) => void) {
+  constructor(filter: (status: ArrowStatus) => void, run: (action: string) => void, choose: (scope: Scope) => void) {
     this.#run = run;
+
+    for (const [scope, button] of this.#scopes) {
+      button.dataset.scope = scope;
+      button.addEventListener('click', () => choose(scope));
+      element('map-scopes').append(button);
+    }
 
     for (const [status, button] of this.#buttons) {
       button.dataset.status = status;
       button.hidden = true;
       button.addEventListener('click', () => filter(status));
-      element('map-legend').append(button);
+      element('map-engine').before(button);
     }
   }
 
@@ -33,6 +42,7 @@ export class MapBar {
     const isSame = note === this.#state.note && JSON.stringify(state.actions) === JSON.stringify(this.#state.actions);
     this.#state = state;
     this.#note.classList.toggle('old', isOld);
+    element('map-engine').textContent = state.engine ? say('engineVersion', state.engine) : '';
     if (isSame) return;
 
     const buttons = actions.map(({ id, title, disabled = false }) =>
@@ -44,6 +54,18 @@ export class MapBar {
     // The editor's notifications would cover a button below the map.
     const place = element(actions.length > 0 ? 'map-offer' : 'map-bar');
     if (this.#note.parentElement !== place) place.append(this.#note);
+  }
+
+  showScopes({ scope: chosen, openStack = '' }: MapModel, offered: readonly Scope[]): void {
+    const whole = document.body.classList.contains('map-only') ? 'wholeProject' : 'wholeSwarm';
+    const titles = { stack: say('stackScope', openStack), problems: say('problems'), all: say(whole) };
+
+    element('map-scopes').hidden = offered.length < 2;
+    for (const [scope, button] of this.#scopes) {
+      button.hidden = !offered.includes(scope);
+      button.textContent = titles[scope];
+      button.setAttribute('aria-pressed', String(scope === chosen));
+    }
   }
 
   showLegend({ connections, status: chosen }: MapModel, theme: Theme): void {

@@ -2,6 +2,7 @@
 
 import { element } from '../../webview/dom';
 import { leastScale } from '../map/layout';
+import { boundsOf } from '../map/place';
 import type { Size } from '../map/sizes';
 
 export interface StageOptions {
@@ -35,6 +36,13 @@ const scrollbarWidth = 12;
 /** A map is flat if it needs less than this share of the room's height. */
 const flatShare = 0.55;
 const largestFit = 1.3;
+/** Names can still be made out at this scale. */
+const smallScale = 0.62;
+/** The room that the problems take beside the map, or below it in a window up to `stackedWidth`. As in map.css. */
+const problemsWidth = 320;
+const problemsShare = 0.36;
+const stackedWidth = 760;
+const revealMargin = 16;
 /** The pointer drags the map once it has moved this many pixels. */
 const dragDistance = 5;
 
@@ -45,7 +53,8 @@ export class MapStage {
   readonly #options: StageOptions;
   #text = '';
   #size: Size = { width: 1, height: 1 };
-  #zoom: number | undefined;
+  /** Without a zoom, the map fits the screen as far as its names stay readable. */
+  #zoom: number | 'fit' | undefined;
   #items = new Map<string | undefined, SVGElement>();
   /** The ID of the one item that the Tab key reaches. */
   #current: string | undefined;
@@ -82,15 +91,47 @@ export class MapStage {
     this.#applyScale();
   }
 
-  /** Zooms in or out. `0` fits the map to the screen, as far as its names stay readable. */
+  /** Zooms in or out. `0` fits the whole map to the screen. */
   resize(by: -1 | 0 | 1): void {
     const { scrollLeft, scrollTop, clientWidth, clientHeight } = this.scroller;
     const earlier = this.#scale();
-    this.#zoom = by === 0 ? undefined : Math.max(0.2, Math.min(3, earlier * 1.2 ** by));
+    this.#zoom = by === 0 ? 'fit' : Math.max(Math.min(earlier, 0.2), Math.min(3, earlier * 1.2 ** by));
     this.#applyScale();
 
     const centred = (start: number, length: number) => ((start + length / 2) * this.#scale()) / earlier - length / 2;
     this.scroller.scrollTo(centred(scrollLeft, clientWidth), centred(scrollTop, clientHeight));
+  }
+
+  resetZoom(): void {
+    this.#zoom = undefined;
+    this.#applyScale();
+  }
+
+  /** Brings items onto the screen together, and zooms out if they need it. Returns false if they don't fit. */
+  reveal(ids: Iterable<string>): boolean {
+    const items = [...ids].flatMap((id) => this.#items.get(id) ?? []);
+    if (items.length === 0) return true;
+
+    const { scroller } = this;
+    const bounds = () => boundsOf(items.map((item) => item.getBoundingClientRect()));
+    const { width, height } = bounds();
+    const margins = 2 * revealMargin;
+    const share = Math.min((scroller.clientWidth - margins) / width, (scroller.clientHeight - margins) / height);
+    const needed = this.#scale() * share;
+    if (share < 1 && this.#scale() > smallScale) {
+      this.#zoom = Math.max(smallScale, needed);
+      this.#applyScale();
+    }
+
+    const own = bounds();
+    const view = scroller.getBoundingClientRect();
+    const shift = (start: number, length: number, room: number) =>
+      start >= 0 && start + length <= room ? 0 : start - Math.max(revealMargin, (room - length) / 2);
+    scroller.scrollBy(
+      shift(own.x - view.x, own.width, scroller.clientWidth),
+      shift(own.y - view.y, own.height, scroller.clientHeight),
+    );
+    return share >= 1 || needed >= smallScale;
   }
 
   goTo(id: string | undefined, focus: boolean): void {
@@ -138,29 +179,50 @@ export class MapStage {
   }
 
   #scale(): number {
-    const { width, height } = this.room;
-    const byWidth = width / this.#size.width;
+    if (typeof this.#zoom === 'number') return this.#zoom;
+    if (this.#zoom === undefined) return this.#readableScale(this.#isFlat() ? this.room : this.#roomBesideProblems());
+
+    const { clientWidth, offsetHeight } = this.scroller;
+    return Math.min(largestFit, clientWidth / this.#size.width, (offsetHeight - 1) / this.#size.height);
+  }
+
+  #readableScale({ width, height }: Size): number {
     const byHeight = height / this.#size.height;
     // A map that must scroll anyway gains little from smaller names.
-    const fit = Math.min(largestFit, byWidth, byHeight < leastScale ? 0.92 : byHeight);
-    return this.#zoom ?? Math.max(leastScale, fit);
+    const fit = Math.min(largestFit, width / this.#size.width, byHeight < leastScale ? 0.92 : byHeight);
+    return Math.max(leastScale, fit);
+  }
+
+  #roomBesideProblems(): Size {
+    const { width, height } = this.room;
+    if (!element('map-problems').matches(':not([hidden], .brief)')) return { width, height };
+
+    return innerWidth > stackedWidth
+      ? { width: width - problemsWidth, height }
+      : { width, height: height * (1 - problemsShare) };
+  }
+
+  /** A flat map leaves the lower part free for the details and the problems. */
+  #isFlat(): boolean {
+    return this.#size.height * this.#readableScale(this.room) < this.room.height * flatShare;
   }
 
   #applyScale(): void {
     const style = this.scroller.querySelector('svg')?.style;
     if (!style) return;
 
-    const height = Math.floor(this.#size.height * this.#scale());
-    style.width = `${Math.floor(this.#size.width * this.#scale())}px`;
+    const isFlat = this.#isFlat();
+    this.scroller.parentElement?.classList.toggle('flat', isFlat);
+    const scale = this.#scale();
+    const height = Math.floor(this.#size.height * scale);
+    style.width = `${Math.floor(this.#size.width * scale)}px`;
     style.height = `${height}px`;
 
-    // A flat map leaves the lower part free for the details.
-    const { height: whole } = this.room;
-    const aboveDetails = whole * flatShare - height;
+    const { height: whole } = isFlat ? this.room : this.#roomBesideProblems();
     const centred = (whole - height - 40) * 0.4;
-    const top = aboveDetails > 0 ? Math.min(aboveDetails, centred) : centred;
-    style.marginTop = `${Math.floor(Math.max(0, top - element('map-offer').offsetHeight))}px`;
-    this.scroller.parentElement?.classList.toggle('flat', aboveDetails > 0);
+    const top = isFlat ? Math.min(whole * flatShare - height, centred) : centred;
+    const margin = this.#zoom === 'fit' ? 0 : top - element('map-offer').offsetHeight;
+    style.marginTop = `${Math.floor(Math.max(0, margin))}px`;
   }
 
   #onKey(event: KeyboardEvent): void {

@@ -1,6 +1,6 @@
 /** The view Connections. It joins the map's model with its picture, its legend and the details pane. */
 
-import type { ArrowStatus, MapService } from '../../../trials/map/connection-map';
+import type { ArrowStatus, MapService, ServiceState } from '../../../trials/map/connection-map';
 import { statusOf } from '../../../trials/map/connection-map';
 import { element, say } from '../../webview/dom';
 import type { MapScene } from '../map/draw-map';
@@ -9,16 +9,20 @@ import { foldableStacks } from '../map/fold';
 import type { ArrangedMap } from '../map/map-model';
 import { MapModel } from '../map/map-model';
 import { mapPicture, pictureSvg } from '../map/map-picture';
+import type { Scope } from '../map/scope';
+import { troubleIn } from '../map/scope';
 import type { MapQuery } from '../map/search';
 import { partAround } from '../map/search';
 import type { Measure } from '../map/sizes';
 import { isOutside } from '../map/sizes';
 import type { Pen } from '../picture/pen';
-import type { FromPage, MapState, ShownConnection } from '../protocol';
+import type { FromPage, MapProblem, MapState, ShownConnection } from '../protocol';
 import { pngOf } from './canvas-pen';
 import type { DetailsPane } from './details';
 import { MapBar } from './map-bar';
 import { boxDetails, connectionDetails, worstFirst } from './map-details';
+import type { ProblemRow } from './map-problems';
+import { ProblemList, problemRows } from './map-problems';
 import { MapStage } from './map-stage';
 import { readTheme } from './theme';
 
@@ -29,7 +33,7 @@ export interface MapViewOptions {
   readonly chooseService: (name: string | undefined, open: boolean) => boolean;
   /** Opens the menu of the selected service. */
   readonly menu: (target: HTMLElement, x: number, y: number) => void;
-  readonly sicknessOf: (service: string) => string | undefined;
+  readonly stateOf: (service: string) => ServiceState | undefined;
 }
 
 /** Changes of the swarm and of the window's size within this many milliseconds cause one drawing. */
@@ -59,13 +63,26 @@ export class MapView {
   readonly #bar = new MapBar(
     (status) => this.#filter(status),
     (action) => this.#options.send({ kind: 'mapAction', action }),
+    (scope) => this.#chooseScope(scope),
   );
+  readonly #list = new ProblemList({
+    choose: (row) => this.#chooseProblem(row),
+    showDetails: (id) => this.select(id, true),
+    showAll: () => {
+      this.#chooseScope('all');
+      this.#revealTrouble();
+    },
+  });
 
   #model = new MapModel(say, this.#measure);
   #state: MapState = { isPending: true };
   #incoming: ShownConnection[] = [];
   #arranged: ArrangedMap | undefined;
   #selected: string | undefined;
+  #problems: readonly MapProblem[] = [];
+  #chosenProblem: ProblemRow | undefined;
+  /** True once the user has chosen a scope, so that the map no longer chooses one. */
+  #isScopeChosen = false;
   #hasHostDetails = false;
   #hasBegun = false;
   #fadeTimer: number | undefined;
@@ -111,7 +128,10 @@ export class MapView {
   begin(): void {
     this.#hasBegun = true;
     this.#model = new MapModel(say, this.#measure);
+    this.#model.liveState = this.#options.stateOf;
     this.#selected = undefined;
+    this.#problems = [];
+    this.#isScopeChosen = false;
     this.show({ isPending: true });
   }
 
@@ -119,37 +139,116 @@ export class MapView {
     this.#incoming = [...this.#incoming.slice(0, start), ...connections];
   }
 
-  show(state: MapState, services?: readonly MapService[]): void {
+  show(state: MapState, services?: readonly MapService[], problems?: readonly MapProblem[]): void {
     clearTimeout(this.#fadeTimer);
+    this.#problems = problems ?? this.#problems;
     if (state.isOld && !this.#state.isOld && !services)
       this.#fadeTimer = window.setTimeout(() => this.#apply(state), fadeDelay);
     else this.#apply(state, services);
   }
 
   #apply(state: MapState, services?: readonly MapService[]): void {
-    const hasFailure = () => this.#model.connections.some(({ result }) => result === 'fails');
-    const isFirst = this.#model.connections.length === 0;
+    const model = this.#model;
+    const hasFailure = () => model.connections.some(({ result }) => result === 'fails');
+    const isOtherStack = state.openStack !== model.openStack;
+    const isFirst = model.whole.boxes.length === 0 || isOtherStack;
     const wasSound = !hasFailure();
+    const earlier = new Map(model.whole.arrows.map(({ id, status }) => [id, status]));
 
     this.#state = state;
-    this.#model.openStack = state.openStack;
-    if (services) this.#model.update(this.#incoming, services);
+    model.openStack = state.openStack;
+    if (services) model.update(this.#incoming, services);
+    if (isOtherStack && !(this.#isScopeChosen && model.scope === 'all'))
+      this.#setScope(state.openStack === undefined ? 'all' : 'stack');
 
     this.#bar.showState(state);
     this.draw();
     this.#showDetails();
-    if (isFirst || (wasSound && hasFailure())) this.revealStart();
+    if (isFirst) this.revealStart();
+    else if (state.openStack !== undefined) this.#revealChange(earlier);
+    else if (wasSound && hasFailure()) this.revealStart();
   }
 
-  /** Scrolls to the selection, or else to the topmost broken arrow, or else to the stack that stays open. */
+  /** Scrolls to the selection, or else to the problems, or else to the stack that the map opens on. */
   revealStart(): void {
-    if (!this.#arranged) return;
+    if (!this.#arranged || this.stage.scroller.hidden) return;
 
-    const { map, layout } = this.#arranged;
-    const broken = new Set(map.arrows.filter(({ status }) => status === 'fails').map(({ id }) => id));
-    const [topmost] = layout.arrows.filter(({ id }) => broken.has(id)).sort((a, b) => a.y - b.y);
-    const own = map.boxes.find(({ stack }) => stack !== undefined && stack === this.#state.openStack);
-    this.stage.goTo(this.#selected ?? topmost?.id ?? own?.id, false);
+    const { map } = this.#arranged;
+    const own = map.boxes.filter(({ stack, soleOf }) => (stack ?? soleOf ?? '') === this.#state.openStack);
+    if (this.#selected !== undefined) this.stage.goTo(this.#selected, false);
+    else if (troubleIn(map).size > 0) this.#revealTrouble(!this.#isScopeChosen);
+    else this.stage.reveal(own.map(({ id }) => id));
+  }
+
+  /** If the problems lie too far apart for one screen, `mayNarrow` lets the map leave out the rest. */
+  #revealTrouble(mayNarrow = true): void {
+    const reveal = () => !this.#arranged || this.stage.reveal(troubleIn(this.#arranged.map));
+    if (reveal() || !mayNarrow || this.#model.scope !== 'all') return;
+
+    this.#setScope('problems');
+    this.draw();
+    reveal();
+  }
+
+  /** Shows the worst of the arrows that an edit has added or changed. */
+  #revealChange(earlier: ReadonlyMap<string, ArrowStatus>): void {
+    const { arrows } = this.#model.partIn(this.#model.scope);
+    const changed = arrows.filter(({ id, status }) => earlier.get(id) !== status);
+    // A route's own arrow sorts after the one that leads to its proxy.
+    const [worst] = worstFirst(changed.toReversed(), ({ status }) => status);
+    if (!worst) return;
+
+    if (!this.#isDrawn(worst.id)) {
+      this.#model.unfoldAround(worst.id);
+      this.draw();
+    }
+    this.stage.goTo(worst.id, false);
+  }
+
+  #setScope(scope: Scope): void {
+    // The model forgets the repaired problems while it has another scope.
+    this.#model.partIn(scope);
+    this.#model.scope = scope;
+    this.stage.resetZoom();
+  }
+
+  #chooseScope(scope: Scope): void {
+    this.#isScopeChosen = true;
+    this.#setScope(scope);
+    this.draw();
+    this.revealStart();
+  }
+
+  #chooseProblem(row: ProblemRow | undefined): void {
+    this.#chosenProblem = row;
+    this.draw();
+    if (row) this.stage.reveal(row.ids);
+  }
+
+  #showProblems(): void {
+    const model = this.#model;
+    const rows = problemRows(this.#problems, model.withStates());
+    const { boxes, arrows } = model.partIn(model.scope);
+    const shown = new Set([...boxes, ...arrows].map(({ id }) => id));
+    const isShown = ({ ids, connections }: ProblemRow) =>
+      ids.some((id) => shown.has(id) && (connections.length === 0 || arrows.some((arrow) => arrow.id === id)));
+    const own = model.scope === 'stack' ? rows.filter(isShown) : rows;
+
+    this.#chosenProblem = own.find(({ key }) => key === this.#chosenProblem?.key);
+    this.#list.show(own, rows.length - own.length, this.#chosenProblem?.key);
+    this.#bar.showScopes(model, this.#offeredScopes(rows));
+  }
+
+  /** A small map needs no scopes. */
+  #offeredScopes(rows: readonly ProblemRow[]): Scope[] {
+    const { whole, openStack, scope } = this.#model;
+    const stacks = new Set(whole.boxes.flatMap(({ stack }) => stack ?? []));
+    const offered: Scope[] = [];
+
+    if (openStack !== undefined && stacks.size > 1) offered.push('stack');
+    if (scope === 'problems' || (openStack === undefined && stacks.size > 2 && rows.length > 0))
+      offered.push('problems');
+    return [...offered, 'all'];
   }
 
   search(query: MapQuery): void {
@@ -185,11 +284,17 @@ export class MapView {
   mark(id: string | undefined, hasHostDetails = true): void {
     this.#selected = id;
     this.#hasHostDetails = hasHostDetails;
-    if (id !== undefined && !this.#isDrawn(id)) this.#model.unfoldAround(id);
+    if (id !== undefined && !this.#isDrawn(id)) this.#bringOntoMap(id);
 
     this.draw();
     this.#showDetails();
     this.stage.goTo(id, false);
+  }
+
+  #bringOntoMap(id: string): void {
+    const { boxes, arrows } = this.#model.partIn(this.#model.scope);
+    if (![...boxes, ...arrows].some((item) => item.id === id)) this.#setScope('all');
+    this.#model.unfoldAround(id);
   }
 
   /** Exports the whole map: SVG as text, or PNG as base64. */
@@ -209,6 +314,7 @@ export class MapView {
     this.#timer = undefined;
     if (this.stage.scroller.hidden || !this.#hasBegun) return;
 
+    this.#showProblems();
     const earlier = this.#arranged?.layout;
     const scene = this.#scene();
     const { map, layout, theme } = scene;
@@ -236,15 +342,15 @@ export class MapView {
       selected: this.#selected,
       emphasized: this.#emphasized(this.#arranged),
       foldable: foldableStacks(this.#arranged.map),
-      sicknessOf: this.#options.sicknessOf,
     };
   }
 
-  /** Returns the matches of the search, or else the selected box with its neighbours. */
+  /** Returns the matches of the search, or else the chosen problem, or else the selected box with its neighbours. */
   #emphasized({ map }: ArrangedMap): Set<string> | undefined {
     const idsOf = ({ boxes, arrows }: ArrangedMap['map']) => new Set([...boxes, ...arrows].map(({ id }) => id));
     const matches = this.#model.matches();
     const selected = this.#selected ?? '';
+    if (!matches && this.#chosenProblem && !selected) return new Set(this.#chosenProblem.ids);
     if (!matches)
       return map.boxes.some(({ id }) => id === selected) ? idsOf(partAround(map, new Set([selected]))) : undefined;
     if (this.#model.query.only) return undefined;
@@ -263,6 +369,7 @@ export class MapView {
     const isFolded = this.#arranged?.map.boxes.some((box) => box.id === id && box.members) ?? false;
     // Only a stack's name is neither a box nor an arrow.
     if (id === undefined || (!isFolded && this.#isDrawn(id))) {
+      this.#chosenProblem = undefined;
       this.select(id, byKey);
       return;
     }

@@ -1,0 +1,53 @@
+// Counts the workspace's stacks for the empty Services view.
+import * as vscode from 'vscode';
+import type { App } from '../app';
+import { mostCountedStacks } from '../manifest/views';
+import type { StackDocuments } from '../stack-files/documents';
+import { workspaceStacks } from '../stacks/workspace-stacks';
+
+/** Changes of files within this many milliseconds cause one search. */
+const searchDelay = 500;
+
+export const isEmptySimulation = ({ real, model }: App): boolean =>
+  real === undefined && model.objects.services.size === 0;
+
+/** Keeps the context key `swarmscope.foundStacks` current. It searches only while the simulated swarm is empty. */
+export function countStacks(app: App, documents: StackDocuments): vscode.Disposable {
+  let search: AbortController | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  const count = async () => {
+    if (search || app.model.state !== 'running' || !isEmptySimulation(app)) return;
+
+    search = new AbortController();
+    const { signal } = search;
+    // A mistake in the project file is underlined there, and the last number stays.
+    const found = await workspaceStacks(documents, signal).catch(() => undefined);
+    if (!found || signal.aborted) return;
+
+    const shown = Math.min(found.chosen.length, mostCountedStacks + 1);
+    await vscode.commands.executeCommand('setContext', 'swarmscope.foundStacks', shown);
+  };
+
+  const stop = () => {
+    clearTimeout(timer);
+    search?.abort();
+  };
+  const countAgain = () => {
+    stop();
+    timer = setTimeout(() => {
+      search = undefined;
+      void count();
+    }, searchDelay);
+  };
+
+  const yaml = vscode.workspace.createFileSystemWatcher('**/*.{yml,yaml}');
+  const changes = [yaml.onDidCreate, yaml.onDidChange, yaml.onDidDelete, documents.names.onDidChange];
+  return vscode.Disposable.from(
+    yaml,
+    ...changes.map((on) => on(countAgain)),
+    vscode.workspace.onDidChangeWorkspaceFolders(countAgain),
+    { dispose: app.model.onDidChange(() => void count()) },
+    { dispose: stop },
+  );
+}

@@ -1,0 +1,50 @@
+// Adds to a preview's map what no connection shows: the refused stacks, and the services that wouldn't run.
+import { groupBy } from '../../../formats/collections';
+import type { PlanFailure } from '../../../trials/plan/plan';
+import type { UnreadStack } from '../../../trials/project/complete-stacks';
+import { t } from '../../../views/model/l10n';
+import type { MapContent } from '../../../views/topology/map/map-host';
+import type { MapProblem } from '../../../views/topology/protocol';
+import type { Preview } from './try-preview';
+
+export function previewMap({ connections, services, failures, refused, own, engine }: Preview): MapContent {
+  const reasons = new Map(failures.map((failure) => [failure.service, reasonOf(failure)]));
+
+  return {
+    connections,
+    services: services.map(({ state, ...service }) => ({
+      ...service,
+      state: state && { ...state, sickness: reasons.get(service.name) },
+    })),
+    problems: [...failureProblems(failures), ...refused.map(refusalProblem)],
+    openStack: own,
+    engine,
+  };
+}
+
+const reasonOf = ({ evidence, message }: PlanFailure): string => evidence.at(-1) ?? message;
+
+function failureProblems(failures: readonly PlanFailure[]): MapProblem[] {
+  const causeOf = ({ code, evidence, fix, service }: PlanFailure) =>
+    JSON.stringify([code, fix, evidence.length > 0 ? evidence : service]);
+
+  return [...groupBy(failures, causeOf).values()].flatMap((same) => {
+    const [first, second] = same;
+    if (!first) return [];
+
+    return {
+      title: second ? t('{0} services wouldn’t run', same.length) : t('{0} wouldn’t run', first.service),
+      cause: [first.message, ...first.evidence].join(' '),
+      fix: first.fix,
+      services: same.map(({ service }) => service),
+      connections: [],
+    };
+  });
+}
+
+const refusalProblem = ({ stack, error }: UnreadStack): MapProblem => ({
+  title: t('The stack {0} can’t be deployed', stack),
+  cause: error,
+  services: [],
+  connections: [],
+});

@@ -1,0 +1,101 @@
+/** The list of problems beside the map. A row selects the arrows of its cause, and then shows the fix. */
+
+import { serviceBoxID } from '../../../trials/map/connection-map';
+import { element, make, say } from '../../webview/dom';
+import type { FoldedMap } from '../map/fold';
+import { endsOf } from '../map/fold';
+import { troubleIn } from '../map/scope';
+import type { MapProblem, ShownConnection } from '../protocol';
+
+export interface ProblemRow extends MapProblem {
+  readonly key: string;
+  /** The problem's arrows and boxes. The first one has its details. */
+  readonly ids: readonly string[];
+}
+
+export interface ProblemListOptions {
+  readonly choose: (row: ProblemRow | undefined) => void;
+  readonly showDetails: (id: string) => void;
+  readonly showAll: () => void;
+}
+
+const mostRows = 50;
+
+/** Finds the problems on a map. A sick service that no problem names is one too. */
+export function problemRows(problems: readonly MapProblem[], map: FoldedMap<ShownConnection>): ProblemRow[] {
+  const trouble = troubleIn(map);
+  const broken = map.arrows.filter(({ id }) => trouble.has(id));
+  const explained = new Set(problems.flatMap(({ services, connections }) => (connections.length > 0 ? [] : services)));
+  const sick = map.boxes.flatMap(({ name, state }): MapProblem | [] => {
+    if (!state?.sickness || explained.has(name)) return [];
+
+    return { title: say('sickService', name), cause: state.sickness, services: [name], connections: [] };
+  });
+
+  return [...problems, ...sick].slice(0, mostRows).map((problem) => {
+    const own = new Set(problem.connections);
+    const arrows = broken.filter(({ connections }) => connections.some(({ id }) => own.has(id)));
+    const ids = [...arrows.map(({ id }) => id), ...problem.services.map(serviceBoxID), ...endsOf(arrows)];
+    return { ...problem, key: `${problem.title} ${ids[0]}`, ids };
+  });
+}
+
+export class ProblemList {
+  readonly #section = element('map-problems');
+  readonly #options: ProblemListOptions;
+  /** The displayed content as JSON. The list is rebuilt only on a change, to keep its focus. */
+  #shown = '';
+
+  constructor(options: ProblemListOptions) {
+    this.#options = options;
+    this.#section.lastElementChild?.addEventListener('click', () => options.showAll());
+    this.#section.addEventListener('keydown', ({ key }) => {
+      if (key === 'Escape') options.choose(undefined);
+    });
+  }
+
+  /** `elsewhere` counts the problems outside the displayed part of the map. */
+  show(rows: readonly ProblemRow[], elsewhere: number, chosen: string | undefined): void {
+    this.#section.hidden = rows.length + elsewhere === 0;
+    this.#section.classList.toggle('brief', rows.length === 0);
+    const content = JSON.stringify([rows, elsewhere, chosen]);
+    if (content === this.#shown) return;
+
+    this.#shown = content;
+    element('map-problems-title').textContent = say('problemCounts', rows.length);
+    Object.assign(this.#section.lastElementChild ?? {}, {
+      hidden: elsewhere === 0,
+      textContent: say('moreProblems', elsewhere),
+    });
+
+    const focused = document.hasFocus() ? (document.activeElement as HTMLElement).dataset.problem : undefined;
+    this.#section
+      .querySelector('ul')
+      ?.replaceChildren(...rows.map((row) => this.#itemOf(row, row.key === chosen, rows.length === 1)));
+    for (const button of this.#section.querySelectorAll<HTMLElement>('.problem'))
+      if (button.dataset.problem === focused) button.focus({ preventScroll: true });
+  }
+
+  #itemOf(row: ProblemRow, isChosen: boolean, isAlone: boolean): HTMLElement {
+    const { key, title, cause, fix, ids } = row;
+    const button = make('button', 'problem');
+    button.dataset.problem = key;
+    button.setAttribute('aria-pressed', String(isChosen));
+    button.addEventListener('click', () => this.#options.choose(isChosen ? undefined : row));
+    button.append(make('strong', '', title), make('span', 'why', cause));
+
+    const item = make('li');
+    item.append(button);
+    if (!isChosen && !isAlone) return item;
+
+    item.className = 'open';
+    if (fix) item.append(make('p', '', fix));
+
+    const [first] = ids;
+    if (first !== undefined) {
+      const link = item.appendChild(make('button', 'link', say('showDetails')));
+      link.addEventListener('click', () => this.#options.showDetails(first));
+    }
+    return item;
+  }
+}
