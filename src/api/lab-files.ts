@@ -109,3 +109,7 @@ export interface LabMountChanges {
   readonly isFirst: boolean;
   readonly changes: readonly LabMountChange[];
 }
+
+/** Returns the file on a machine which says that the contents and the owner of a mounted path are only assumed. */
+export const assumedPathMark = (path: string): string =>
+  `/var/lib/swarmscope/assumed/${encodeURIComponent(path.replace(/\/$/, ''))}`;

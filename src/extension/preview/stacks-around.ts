@@ -48,7 +48,7 @@ export async function stacksAround(documents: StackDocuments, file: vscode.Uri, 
   return { own, stacks, sources: await Promise.all(stacks.map((chosen) => sourceOf(documents, chosen))), project };
 }
 
-async function sourceOf({ variables }: StackDocuments, chosen: ChosenStack): Promise<PreviewSource> {
+export async function sourceOf({ variables }: StackDocuments, chosen: ChosenStack): Promise<PreviewSource> {
   const { env } = await variables.usable(chosen, simulationIdentity);
   return { stack: chosen.stack, files: chosen.files.map(pathOfUri), env };
 }

@@ -2,6 +2,14 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
+import { disk } from '../../client/user-files/node/disk';
+import { shortList } from '../../diagnosis/finding';
+import { decodeTextFile } from '../../formats/text';
+import { withExpandedPaths } from '../../trials/fitting/path-templates';
+import { profileOf } from '../cluster/profile';
+import { assumeFolders, assumeServices, withStandIns } from '../preview/model/assumed-swarm';
+import type { Rehearsal } from '../preview/model/rehearse';
+import { chooseVersion, commonProject, rehearseStacks } from './run-all-rehearsal';
 import { groupBy } from '../../formats/collections';
 import { combinedConfig } from '../../stack/project/together';
 import { missingPrerequisites } from '../../trials/fitting/prerequisites';
@@ -9,7 +17,7 @@ import type { SentStep } from '../../trials/prepared/apply';
 import { applyChange } from '../../trials/prepared/apply';
 import { prepareDeployment } from '../../trials/prepared/deployment';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
-import { completeStacks } from '../../trials/project/complete-stacks';
+import { completeInRepository } from '../../trials/project/complete-in-repository';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { userFilesFor } from '../cluster/user-files';
@@ -24,7 +32,7 @@ import { rememberAnswers } from './answers';
 import type { StackCall } from './call';
 import type { ChosenStack } from './choose-stack';
 import { servicesOfStack } from './deployment';
-import { throwRefusal } from './files';
+import { readerFor, throwRefusal } from './files';
 import { removeWithRetry } from './restore';
 import { askInForm } from './run-form/panel';
 import type { Field } from './run-form/protocol';
@@ -87,19 +95,35 @@ export async function runAll(app: App, documents: StackDocuments, call: StackCal
   }
   await rememberAnswers(app.context, { files: form.files, stacks: stacks.map(({ stack }) => stack) });
 
-  return deployAll(app, documents, client, await readStacks(documents, found.chosen), call);
+  const profile = await profileOf(client);
+  const rehearsal = await rehearseStacks(documents, found.chosen, call.isProgram ? undefined : profile);
+  if (!rehearsal) return undefined;
+
+  const version = rehearsal.differing.length > 0 ? await chooseVersion(app, rehearsal, profile) : profile;
+  if (!version) return undefined;
+
+  const target = version === profile ? client : app.session.clientForCommand();
+  return deployAll(app, documents, target, await readStacks(documents, found.chosen), rehearsal, call);
 }
 
 const failureText = ({ stack, error }: UnreadStack): string => t('The stack {0} can’t run: {1}', stack, error);
 
-function readStacks({ variables }: StackDocuments, chosen: readonly ChosenStack[]) {
-  return completeStacks(chosen, async (stack, exampleValues) => {
+async function readStacks({ variables }: StackDocuments, chosen: readonly ChosenStack[]) {
+  const repository = commonProject(chosen);
+  const read = readerFor(chosen[0]?.file ?? vscode.Uri.file('/'));
+  const images = repository?.images && decodeTextFile(await read(repository.images));
+
+  return completeInRepository(chosen, { repository, read, exists: disk.exists, images }, async (stack, examples) => {
     const { env } = await variables.usable(stack, simulationIdentity);
-    const complete = await loadCompleted(stack, env, true, exampleValues);
+    const complete = await loadCompleted(stack, env, true, examples);
     await throwRefusal(complete.loaded, complete.env);
     return complete;
   });
 }
+
+/** A plan reads neither an empty folder nor hidden files. */
+const hasFiles = (path: string): boolean =>
+  disk.stat(path)?.kind === 'file' || (disk.exists(path) && disk.list(path).some((name) => !name.startsWith('.')));
 
 const additionsFor = (client: EngineClient, stacks: readonly ReadStack[]) =>
   missingPrerequisites(client, combinedConfig(stacks), ...stacks.map(({ stack }) => stack));
@@ -125,6 +149,7 @@ async function deployAll(
   { names }: StackDocuments,
   plain: EngineClient,
   { stacks, unread }: ReadStacks,
+  { services, standIns }: Rehearsal,
   call: StackCall,
 ): Promise<RunAllResult> {
   const folders = vscode.workspace.workspaceFolders?.map(({ uri }) => uri.fsPath) ?? [];
@@ -135,10 +160,12 @@ async function deployAll(
   const ids: string[] = [];
   const deployed: string[] = [];
   const failed = [...unread];
+  let assumed: readonly string[] = [];
 
   if (!call.isProgram) await vscode.commands.executeCommand('swarmscope.showTopology');
   await notifyProgress({ title, cancellable: true }, async (progress, signal) => {
     for (const { add } of await additionsFor(plain, stacks)) removals.unshift(await add());
+    removals.unshift(await assumeFolders(plain, combinedConfig(stacks.map(withExpandedPaths)), hasFiles));
 
     for (const source of stacks) {
       if (signal.aborted) break;
@@ -148,7 +175,7 @@ async function deployAll(
       try {
         const running = await servicesOfStack(client, stack);
         const change = await prepareDeployment(client, {
-          config: loaded.config,
+          config: withStandIns(loaded.config, stack, standIns),
           stack,
           read,
           running,
@@ -165,6 +192,10 @@ async function deployAll(
         failed.push({ stack, error: messageOf(error) });
       }
     }
+
+    // A service of the swarm may hold the port of an assumed proxy. That service then takes its place.
+    if (!signal.aborted) assumed = await assumeServices(plain, services, (error) => app.log.warn(messageOf(error)));
+    ids.push(...assumed);
   });
   app.model.touchAll();
   for (const failure of failed) app.log.error(failureText(failure));
@@ -174,18 +205,22 @@ async function deployAll(
   if (call.isProgram) return result;
 
   const undo = async () => {
+    // The assumed services hold the stacks' networks. One that the user has removed meanwhile needs no undoing.
+    await Promise.allSettled(assumed.map((id) => plain.services.remove(id)));
     await undoWrite(app, client, sent, async () => {
       for (const remove of removals) await removeWithRetry(remove);
     });
     app.model.touchAll();
   };
   const total = stacks.length + unread.length;
+  const standing = [...services.map(({ Name }) => Name), ...standIns.keys()];
+  const notes = standing.length > 0 ? [t('As in a plan, these services are stand-ins: {0}.', shortList(standing))] : [];
   if (deployed.length === total) {
-    showProgress(app, ids, title, {
-      undo: { text: t('All stacks are deployed, and their services are ready.'), run: undo },
-    });
+    const text = [t('All stacks are deployed, and their services are ready.'), ...notes].join(' ');
+    showProgress(app, ids, title, { undo: { text, run: undo } });
   } else {
-    const lines = [t('Swarmscope has deployed {0} of {1} stacks.', deployed.length, total), ...failed.map(failureText)];
+    const lines = [t('Swarmscope has deployed {0} of {1} stacks.', deployed.length, total)];
+    if (failed.length > 0) lines.push(t('Run "Show Log" to see why these can’t run: {0}.', shortList(failed.map(({ stack }) => stack))));
     notifyWithUndo(app.log, lines.join(' '), undo, failed.length > 0 ? 'error' : 'information');
   }
   return result;

@@ -4,6 +4,7 @@ import { stackLabel } from '../../stack';
 import type { CompleteStack } from '../../trials/fitting/complete-stack';
 import { completeStack, hasMissingInputs, missingText } from '../../trials/fitting/complete-stack';
 import { missingPrerequisites } from '../../trials/fitting/prerequisites';
+import type { RepositoryExamples } from '../../trials/project/complete-in-repository';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
@@ -113,12 +114,12 @@ export function loadCompleted(
   { file, files }: StackOrigin,
   env: CompleteStack['env'],
   fillsAll: boolean,
-  exampleValues?: ReadonlyMap<string, string>,
+  examples?: RepositoryExamples,
 ): Promise<CompleteStack> {
   const name = pathOfUri(file);
   return completeStack(
     files.map(pathOfUri),
     { folder: path.dirname(name), env, read: readerFor(file) },
-    { fillsGaps: true, fillsAll, readsDotEnv: false, exampleValues },
+    { fillsGaps: true, fillsAll, readsDotEnv: false, ...examples },
   );
 }

@@ -12,6 +12,7 @@ import { planAndCheck } from '../../trials/prepared/plan-and-check';
 import { recordImages } from '../../trials/recording/record-images';
 import { runTest } from '../../trials/scenario/run-scenario';
 import { tryLiveConnections } from '../../views/connections/live-trial';
+import { rehearse } from '../preview/model/rehearse';
 import { tryPreview } from '../preview/model/try-preview';
 import { layOutPlan } from '../stacks/model/plan-layout';
 
@@ -26,6 +27,7 @@ export const trialFunctions = {
   probeCopy,
   projectOfFolder,
   recordImages,
+  rehearse,
   runTest,
   tryChaos,
   tryLiveConnections,

@@ -7,10 +7,8 @@ import { filesOfProject } from '../../stack/project/project';
 import type { Project, ProjectStack } from '../../stack/project/types';
 import type { Assumption } from '../../trials/fitting/assumption';
 import { statedAssumption } from '../../trials/fitting/assumption';
-import { isSampleFile } from '../../trials/fitting/sample-variables';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
-import { completeStacks } from '../../trials/project/complete-stacks';
-import { repositoryFitter } from '../../trials/project/repository-fitter';
+import { completeInRepository } from '../../trials/project/complete-in-repository';
 import { stackArguments } from '../arguments';
 import { isFolder, openFolder, openTogether, projectDisk, withOnlyStack } from '../project';
 import type { Surroundings, TrialStack, TrialValues } from '../try-stack';
@@ -82,20 +80,15 @@ export async function readStacks(
     .map((other): Source => ({ ...targetOf(other), stack: other.name, isNeighbour: true }));
 
   // Without a swarm, the repository is all that there is to read.
-  const repository = !surroundings.cluster &&
-    project && { ...project, files: await filesOfProject(project, projectDisk) };
-  const fitted = repository
-    ? await repositoryFitter(repository, surroundings.outside.read, existsSync, surroundings.images)
-    : undefined;
-  const samples = repository ? repository.files.filter(isSampleFile) : [];
+  const repository = project && !surroundings.cluster ? { ...project, files: await filesOfProject(project, projectDisk) } : undefined;
+  const inputs = { repository, read: surroundings.outside.read, exists: existsSync, images: surroundings.images };
   const fillsUncommitted = isSearched && !surroundings.cluster;
 
   // The neighbours come first, so that a clash with one of them shows in a plan.
-  const { stacks, unread } = await completeStacks([...others, ...wanted], async (source, exampleValues) => {
+  const { stacks, unread } = await completeInRepository([...others, ...wanted], inputs, async (source, examples) => {
     const filling = source.isNeighbour ? { fillsGaps: true, fillsAll: true } : { fillsAll: assume, fillsUncommitted };
-    const known = exampleValues || samples.length > 0 ? undefined : source.known;
-    const stack = known ?? (await readTrialStack(source, surroundings, { ...filling, exampleValues, samples }));
-    return fitted?.(stack) ?? stack;
+    const known = examples.exampleValues || examples.samples?.length ? undefined : source.known;
+    return known ?? readTrialStack(source, surroundings, { ...filling, ...examples });
   });
 
   const isWanted = ({ stack }: UnreadStack) => wanted.some((source) => source.stack === stack);

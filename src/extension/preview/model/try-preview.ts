@@ -14,12 +14,10 @@ import { inDeploymentOrder } from '../../../stack/project/together';
 import type { Project } from '../../../stack/project/types';
 import type { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { completeStack } from '../../../trials/fitting/complete-stack';
-import { isSampleFile } from '../../../trials/fitting/sample-variables';
 import type { ServiceState } from '../../../trials/map/connection-map';
 import { shownRefusal } from '../../../trials/plan/credentials';
 import type { PlanOptions } from '../../../trials/plan/plan';
-import { completeStacks } from '../../../trials/project/complete-stacks';
-import { repositoryFitter } from '../../../trials/project/repository-fitter';
+import { completeInRepository } from '../../../trials/project/complete-in-repository';
 import type { StackConnections } from '../../../trials/project/stack-connections';
 import { connectionsOfStacks } from '../../../trials/project/stack-connections';
 
@@ -34,6 +32,8 @@ export interface PreviewInputs extends Pick<PlanOptions, 'host' | 'read' | 'sign
   readonly own?: string | undefined;
   readonly sources: readonly PreviewSource[];
   readonly project?: Project | undefined;
+  /** True if the trial takes only the version of Docker from the project's description of a swarm. */
+  readonly ignoresCluster?: boolean;
   /** The disk on which the trial looks for Dockerfiles. */
   readonly projectDisk?: ProjectDisk | undefined;
   /** The unsaved texts by path. If this is absent, the trial reads no bind mounts from this machine. */
@@ -54,26 +54,20 @@ export interface Preview extends StackConnections {
 /** Reads the stacks as `swarmscope connections` does. Throws if Docker would refuse the previewed stack. */
 export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   const { own, sources, project, projectDisk, unsaved, read, host, signal } = inputs;
-  const cluster = project?.cluster === undefined ? undefined : readCluster(decodeTextFile(await read(project.cluster)));
+  const described = project?.cluster === undefined ? undefined : readCluster(decodeTextFile(await read(project.cluster)));
+  const cluster = inputs.ignoresCluster ? undefined : described;
   const images = project?.images && decodeTextFile(await read(project.images));
-  const profile = inputs.profile ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine));
+  const profile = inputs.profile ?? (described?.engine === undefined ? defaultProfile : profileFor(described.engine));
 
   const imagesFile = project?.images && images ? { path: project.images, text: images } : undefined;
   const ownImages = projectDisk && new OwnImages({ disk: { ...projectDisk, read }, project, imagesFile });
 
-  const samples = cluster ? [] : project?.files?.filter(isSampleFile);
-  const fitted = project && !cluster ? await repositoryFitter(project, read, disk.exists, images) : undefined;
-  const { stacks, unread } = await completeStacks(sources, async ({ files, env }, exampleValues) => {
+  const around = { repository: cluster ? undefined : project, read, exists: disk.exists, images };
+  const { stacks, unread } = await completeInRepository(sources, around, async ({ files, env }, examples) => {
     const from = { folder: folderOf(files[0] ?? ''), env, read };
-    const complete = await completeStack(files, from, {
-      fillsGaps: !cluster,
-      fillsAll: true,
-      readsDotEnv: false,
-      exampleValues,
-      samples,
-    });
-    const stack = { ...complete, imageRecords: await ownImages?.recordsOf(complete.loaded) };
-    return fitted?.(stack) ?? stack;
+    const filling = { fillsGaps: !cluster, fillsAll: true, readsDotEnv: false };
+    const complete = await completeStack(files, from, { ...filling, ...examples });
+    return { ...complete, imageRecords: await ownImages?.recordsOf(complete.loaded) };
   });
 
   const isOwn = ({ stack }: { readonly stack: string }) => stack === own;

@@ -10,6 +10,7 @@ import { layOutMap } from './layout';
 import { MapHost } from './map-host';
 import { MapModel } from './map-model';
 import { overlaps } from './place';
+import { connectionProblems } from './problems';
 import { estimateWidth } from './sizes';
 import { staticMapSvg } from './static-map';
 
@@ -143,6 +144,51 @@ describe('a map of 60 services', () => {
 
     model.query = { ...model.query, only: true };
     expect(model.arrange(room).map.boxes.map(({ name }) => name)).toEqual(['s3_v0', 's3_v1']);
+  });
+});
+
+describe('the parts of a map', () => {
+  const routes = range(5).map((index) => route(5 + index * 5));
+  const names = (model: MapModel) => model.arrange(room).map.boxes.map(({ label }) => label);
+
+  it('puts the stacks from A to Z', () => {
+    const calls = range(5).map((index) => call(5 + index * 5, 6 + index * 5));
+    const { frames } = layOutMap(connectionMap([...routes, ...calls], servicesOf(30)), { width: 2_000, height: 2_000 });
+    const behindProxy = frames.filter(({ id }) => id !== 's0').sort((a, b) => a.y - b.y);
+
+    expect(behindProxy.map(({ id }) => id)).toEqual(['s1', 's2', 's3', 's4', 's5']);
+  });
+
+  it("shows a stack with its neighbours, and a neighbour's only service as one box", () => {
+    const { model, show } = openModel(30);
+    Object.assign(model, { openStack: 's2', scope: 'stack' });
+    const { layout } = show([...routes, call(11, 21), call(5, 6)]);
+
+    expect(names(model)).toEqual(['h10.test', 's0_v0', 'v0', 'v1', 'v2', 'v3', 'v4', 's4_v1']);
+    expect(layout.frames.map(({ id }) => id)).toEqual(['s2']);
+  });
+
+  it('shows only the problems, with a sick service, and keeps a repaired arrow', () => {
+    const { model, show } = openModel(30);
+    model.scope = 'problems';
+    model.liveState = (name) => ({ running: 0, desired: 1, sickness: name === 's5_v3' ? 'exits with 1' : '' });
+    show([...routes, call(11, 21, 'fails')]);
+    expect(names(model)).toEqual(['s2_v1', 's4_v1', 's5_v3']);
+
+    expect(show([...routes, call(11, 21)]).map.arrows).toMatchObject([{ status: 'works' }]);
+  });
+
+  it('lists one problem for each cause, and marks the service that has to change', () => {
+    const fault = { kind: 'settings', service: nameOf(0) } as const;
+    const failing = [call(5, 6, 'fails'), call(10, 11, 'fails')].map((one) => ({ ...one, fault }));
+    const problems = connectionProblems([call(1, 2), call(3, 4, 'fails'), ...failing], 10, ({ text }) => text);
+    expect(problems).toMatchObject([
+      { services: ['s0_v0'], connections: [12, 13] },
+      { services: ['s0_v3'], connections: [11] },
+    ]);
+
+    const map = connectionMap(failing, servicesOf(15));
+    expect(staticMapSvg(map, layOutMap(map, room)).match(/data-name="\w+" data-red/g)).toEqual(['data-name="s0_v0" data-red']);
   });
 });
 

@@ -1,5 +1,5 @@
 import type { ContainerConfig, HostConfig, Mount, Profile } from '../../../../api';
-import { hasReadOnlyOption, mountedFolder } from '../../../../api';
+import { assumedPathMark, hasReadOnlyOption, mountedFolder } from '../../../../api';
 import { DaemonError, invalid, messageOf } from '../../../../api/errors';
 import { isInReadOnlyShare, mountTable, readShares } from '../../../../formats/mount-table';
 import { isAtOrBelow, mountAround } from '../../../../formats/paths';
@@ -205,7 +205,7 @@ function pointOf(
       ...(mount.mode === undefined ? {} : { makesSource: true }),
       ...(isMade && { isMade }),
       ...(isShared && { isShared }),
-      ...(assumed.includes(source) ? { assumed: true } : {}),
+      ...(assumed.includes(source) || files.exists(assumedPathMark(source)) ? { assumed: true } : {}),
     };
   }
   const volume = volumes.create(volumeOf(mount));

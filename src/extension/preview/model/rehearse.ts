@@ -1,0 +1,67 @@
+// Runs the preview's trial for *Run All Stacks*, and lists what the trial had to assume.
+import type { ProfileName, ServiceSpec } from '../../../api';
+import { groupBy } from '../../../formats/collections';
+import type { Outcome } from '../../../simulation/swarm/precedent';
+import { isFailure } from '../../../simulation/swarm/precedent';
+import { stackLabel } from '../../../stack/convert/namespace';
+import { connectionKey } from '../../../trials/connections/connection';
+import type { TrialCluster } from '../../../trials/copy/trial-cluster';
+import { culpritOf } from '../../../trials/map/connection-map';
+import type { Preview, PreviewInputs } from './try-preview';
+import { tryPreview } from './try-preview';
+
+export interface Rehearsal {
+  readonly profile: ProfileName;
+  /** The services that no stack has, such as an ordinary Traefik. Their specs name the networks. */
+  readonly services: readonly ServiceSpec[];
+  /** The services that fail only for an example value or a gap of the simulation, with the outcome that they got. */
+  readonly standIns: ReadonlyMap<string, Outcome>;
+  /** What fails, by the stack that has to change. Equal texts stand for equal failures. */
+  readonly faults: ReadonlyMap<string, string>;
+}
+
+export async function rehearse(inputs: PreviewInputs): Promise<Rehearsal> {
+  const stacks = new Set(inputs.sources.map(({ stack }) => stack));
+  let assumed: Pick<Rehearsal, 'services' | 'standIns'> = { services: [], standIns: new Map() };
+  const afterTrial = async (trial: TrialCluster) => {
+    assumed = { services: await addedServices(trial, stacks), standIns: standInsOf(trial) };
+  };
+
+  const preview = await tryPreview({ ...inputs, ignoresCluster: true, afterTrial });
+  return { ...assumed, profile: preview.profile, faults: faultsOf(preview) };
+}
+
+async function addedServices(trial: TrialCluster, stacks: ReadonlySet<string>): Promise<ServiceSpec[]> {
+  const names = new Map(trial.all('network').map(({ ID, Spec }) => [ID, Spec.Name]));
+  const specs = (await trial.client.services.list()).map(({ Spec }) => Spec);
+
+  return specs
+    .filter(({ Labels }) => !stacks.has(Labels?.[stackLabel] ?? ''))
+    .map((spec) => {
+      const Networks = spec.TaskTemplate.Networks?.map((joined) => ({ ...joined, Target: names.get(joined.Target) ?? joined.Target }));
+      return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };
+    });
+}
+
+function standInsOf(trial: TrialCluster): Map<string, Outcome> {
+  const standIns = new Map<string, Outcome>();
+
+  for (const { Spec, Precedents = [] } of trial.all('service')) {
+    const outcome = Precedents.find((precedent) => !isFailure(precedent));
+    if (outcome) standIns.set(Spec.Name, outcome);
+  }
+  return standIns;
+}
+
+function faultsOf({ connections, services, failures, refused }: Preview): Map<string, string> {
+  const stacks = new Map(services.map(({ name, stack }) => [name, stack]));
+  const failing = connections.filter(({ result }) => result === 'fails');
+  const faults = [
+    ...refused.map(({ stack }) => ({ stack, what: 'refused' })),
+    ...failures.map(({ service }) => ({ stack: stacks.get(service) ?? service, what: service })),
+    ...failing.map((one) => ({ stack: stacks.get(culpritOf(one)) ?? one.service, what: connectionKey(one) })),
+  ];
+
+  const byStack = [...groupBy(faults, ({ stack }) => stack)];
+  return new Map(byStack.map(([stack, own]) => [stack, own.map(({ what }) => what).sort().join()]));
+}

@@ -1,0 +1,91 @@
+// Tries the stacks of *Run All Stacks* as a plan does, and offers the plan's version of Docker if that matters.
+import * as vscode from 'vscode';
+import type { ProfileName } from '../../api';
+import { shortList } from '../../diagnosis/finding';
+import type { Project } from '../../stack/project/types';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import { setting } from '../cluster/settings';
+import { timers } from '../cluster/simulation';
+import type { Rehearsal } from '../preview/model/rehearse';
+import { sourceOf } from '../preview/stacks-around';
+import type { StackDocuments } from '../stack-files/documents';
+import { projectDiskOf } from '../stack-files/projects';
+import { trials } from '../thread/trials';
+import { notifyProgress } from '../ui/notify';
+import type { ChosenStack } from './choose-stack';
+import { readingOnce } from './deployment';
+import { readerFor } from './files';
+
+export interface RehearsedStacks extends Rehearsal {
+  /** The stacks that fare differently on the swarm's version of Docker. */
+  readonly differing: readonly string[];
+}
+
+/** Stacks from several folders of a workspace have no common project. */
+export function commonProject([first, ...others]: readonly ChosenStack[]): Project | undefined {
+  return others.every(({ project }) => project?.root === first?.project?.root) ? first?.project : undefined;
+}
+
+/** With `swarmProfile`, it also compares the versions. Returns undefined if the user cancels. */
+export async function rehearseStacks(
+  documents: StackDocuments,
+  chosen: readonly ChosenStack[],
+  swarmProfile: ProfileName | undefined,
+): Promise<RehearsedStacks | undefined> {
+  const file = chosen[0]?.file;
+  if (!file) return undefined;
+
+  return notifyProgress({ title: t('Trying the stacks on a copy'), cancellable: true, delay: 500 }, async (_, signal) => {
+    const inputs = {
+      sources: await Promise.all(chosen.map((stack) => sourceOf(documents, stack))),
+      project: commonProject(chosen),
+      projectDisk: projectDiskOf(file, signal),
+      unsaved: file.scheme === 'file' && vscode.workspace.isTrusted ? new Map() : undefined,
+      read: readingOnce(readerFor(file)),
+      host: timers,
+      signal,
+    };
+
+    const planned = await trials.run('rehearse', inputs);
+    const isOther = swarmProfile !== undefined && swarmProfile !== planned.profile && !signal.aborted;
+    const here = isOther ? await trials.run('rehearse', { ...inputs, profile: swarmProfile }) : planned;
+    return signal.aborted ? undefined : { ...planned, differing: differingStacks(planned, here) };
+  });
+}
+
+function differingStacks(one: Rehearsal, other: Rehearsal): string[] {
+  const stacks = new Set([...one.faults.keys(), ...other.faults.keys()]);
+  return [...stacks].filter((stack) => one.faults.get(stack) !== other.faults.get(stack)).sort();
+}
+
+/** Asks on which version of Docker to run, and starts a new swarm for the plan's. Returns undefined on *Cancel*. */
+export async function chooseVersion(
+  app: App,
+  { profile, differing }: RehearsedStacks,
+  swarmProfile: ProfileName,
+): Promise<ProfileName | undefined> {
+  const message = t(
+    'Your simulated swarm runs Docker {0}, but the preview and plans use Docker {1}. These stacks fare differently there: {2}.',
+    swarmProfile,
+    profile,
+    shortList(differing),
+  );
+  const detail = [
+    t('Switching changes the setting swarmscope.profile, and starts a new swarm.'),
+    setting('saveCluster') && !app.session.guest
+      ? t('Your current swarm is kept. You can return to it from the timeline.')
+      : t('This deletes all services, networks and nodes of the simulated swarm. You can’t undo it.'),
+  ].join(' ');
+
+  const stay = t('Run on Docker {0}', swarmProfile);
+  const change = t('Switch to Docker {0}', profile);
+  const answer = await vscode.window.showWarningMessage(message, { modal: true, detail }, stay, change);
+  if (answer !== change) return answer === stay ? swarmProfile : undefined;
+
+  const settings = vscode.workspace.getConfiguration('swarmscope');
+  const isGlobal = settings.inspect('profile')?.workspaceValue === undefined;
+  await settings.update('profile', profile, isGlobal);
+  await app.startOver();
+  return profile;
+}
