@@ -91,9 +91,11 @@ const actionsOf = (preview: Preview): MapContent['actions'] =>
   needsImages(preview) ? [{ id: 'readImages', title: t('Read Images from Their Registries') }] : undefined;
 
 function noteOf(preview: Preview): string {
-  const { examples, assumptions = [] } = preview;
+  const { connections, failures, refused, examples, assumptions = [] } = preview;
   const lines = [t('This preview deploys nothing.')];
 
+  const hasProblem = failures.length + refused.length > 0 || connections.some(({ result }) => result === 'fails');
+  if (!hasProblem) lines.unshift(t('Nothing that Swarmscope could test fails.'));
   if (assumptions.some(({ kind }) => kind === 'proxy')) lines.push(t('It assumes an ordinary Traefik for the routes.'));
   if (examples.length > 0)
     lines.push(t('These variables aren’t set, so the preview uses example values: {0}.', shortList(examples)));

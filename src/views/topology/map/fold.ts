@@ -72,12 +72,21 @@ export const sortNameOf = ({ stack, soleOf, name }: FoldedBox): string => (stack
 
 type Folds = ReadonlyMap<string, FoldedBox>;
 
-/** Groups the hosts and ports of folded stacks that have the same neighbours. */
+/** The arrows of routes repeat their host names, so more entrances to proxies than this fold by themselves. */
+const mostProxyEntrances = 8;
+export const isEntranceFold = (id: string): boolean => id.startsWith('entrances ');
+
+/** Groups the hosts and ports that have the same neighbours, if their stacks are folded or a proxy has many. */
 function hostFolds(map: ConnectionMap, folds: Folds, say: Say): FoldedBox[] {
   const outgoing = groupBy(map.arrows, ({ from }) => from);
   const incoming = groupBy(map.arrows, ({ to }) => to);
   const isOfFolded = ({ service, leadsTo = [], result }: MapConnection) =>
     result !== 'fails' && [service, ...leadsTo].some((name) => folds.has(serviceBoxID(name)));
+
+  const proxies = new Set(map.boxes.filter(({ kind }) => kind === 'proxy').map(({ id }) => id));
+  const leadsToProxy = ({ id, kind }: Box) =>
+    kind === 'entrance' && outgoing.get(id)?.every(({ to, status }) => proxies.has(to) && status !== 'fails');
+  const isCrowded = map.boxes.filter(leadsToProxy).length > mostProxyEntrances;
 
   return (['entrance', 'host'] as const).flatMap((kind) => {
     const arrowsOf = ({ id }: Box) => (kind === 'entrance' ? outgoing : incoming).get(id) ?? [];
@@ -87,7 +96,7 @@ function hostFolds(map: ConnectionMap, folds: Folds, say: Say): FoldedBox[] {
     };
 
     const hosts = map.boxes.filter((box) => box.kind === kind);
-    const sound = hosts.filter((box) => arrowsOf(box).every(({ connections }) => connections.every(isOfFolded)));
+    const sound = hosts.filter((box) => (isCrowded && leadsToProxy(box)) || arrowsOf(box).every(({ connections }) => connections.every(isOfFolded)));
     return [...groupBy(sound, neighboursOf)].flatMap(([neighbours, members]) => {
       const name = say('addresses');
       return members.length > 2 ? { id: `${kind}s ${neighbours}`, kind, name, label: name, members } : [];

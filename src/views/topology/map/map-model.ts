@@ -7,7 +7,7 @@ import { connectionMap } from '../../../trials/map/connection-map';
 import type { ShownConnection } from '../protocol';
 import { untriedCode } from '../protocol';
 import type { FoldedMap, Say } from './fold';
-import { endsOf, foldMap, stackID, withoutSoleFrames } from './fold';
+import { endsOf, foldMap, isEntranceFold, stackID, withoutSoleFrames } from './fold';
 import type { MapLayout } from './layout';
 import { layOutMap } from './layout';
 import type { Scope } from './scope';
@@ -46,6 +46,7 @@ export class MapModel {
   readonly #troubled = new Set<string>();
   /** Says by ID whether a group is folded, if the user or a broken arrow has decided it. */
   readonly #folds = new Map<string, boolean>();
+  #showsEntrances = false;
   #ways = new Map<string, ShownConnection>();
   #last: { readonly key: string; readonly layout: MapLayout } | undefined;
 
@@ -109,6 +110,7 @@ export class MapModel {
     }
 
     const { boxes, arrows } = partAround(this.whole, new Set([id]));
+    this.#showsEntrances ||= boxes.some(({ kind }) => kind === 'entrance');
     const owners = new Set(this.connectionsOf(arrows).flatMap(({ service, leadsTo = [] }) => [service, ...leadsTo]));
 
     for (const { stack } of [...boxes, ...this.whole.boxes.filter(({ name }) => owners.has(name))]) {
@@ -152,7 +154,8 @@ export class MapModel {
 
     if (this.scope === 'problems') return () => false;
 
-    return (id) => this.#folds.get(id) ?? (isCrowded && !open.has(id));
+    const foldsEntrances = !this.#showsEntrances && !this.query.only;
+    return (id) => this.#folds.get(id) ?? (isEntranceFold(id) ? foldsEntrances : isCrowded && !open.has(id));
   }
 }
 

@@ -1,4 +1,4 @@
-// Sorts the stacks of dagre's inner graph from A to Z. Within a stack, dagre's order stays.
+// Sorts the stacks of dagre's inner graph from A to Z, after the outer proxies. Within a stack, dagre's order stays.
 import type { EdgeLabel, Graph, GraphLabel, NodeLabel } from '@dagrejs/dagre';
 import { groupBy } from '../../../formats/collections';
 import type { FoldedMap } from './fold';
@@ -6,10 +6,16 @@ import { sortNameOf } from './fold';
 import { isOutside } from './sizes';
 
 export function orderStacks(graph: Graph<GraphLabel, NodeLabel, EdgeLabel>, map: FoldedMap): void {
-  const names = new Map(map.boxes.filter((box) => !isOutside(box)).map((box) => [box.id, sortNameOf(box)]));
-  for (const box of map.boxes)
-    if (box.stack !== undefined) names.set(`frame ${box.stack}`, `${sortNameOf(box)} ${box.stack}`);
-  for (const { id, stack } of map.boxes) if (stack !== undefined) names.set(id, names.get(`frame ${stack}`) ?? '');
+  const entrances = new Set(map.boxes.filter(({ kind }) => kind === 'entrance').map(({ id }) => id));
+  const entered = new Set(map.arrows.filter(({ from }) => entrances.has(from)).map(({ to }) => to));
+  const outer = new Set(map.boxes.filter(({ id, kind }) => kind === 'proxy' && entered.has(id)).map(sortNameOf));
+
+  const names = new Map<string, string>();
+  for (const box of map.boxes.filter((other) => !isOutside(other))) {
+    const name = `${outer.has(sortNameOf(box)) ? 0 : 1} ${sortNameOf(box)} ${box.stack ?? ''}`;
+    names.set(box.id, name);
+    if (box.stack !== undefined) names.set(`frame ${box.stack}`, name);
+  }
 
   // A host stands beside its service.
   for (const { from, to } of map.arrows) {

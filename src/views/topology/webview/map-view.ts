@@ -169,7 +169,7 @@ export class MapView {
     else if (wasSound && hasFailure()) this.revealStart();
   }
 
-  /** Scrolls to the selection, or else to the problems, or else to the stack that the map opens on. */
+  /** Scrolls to the selection, or else to the problems, or else to the stack that the map opens on, or to a proxy. */
   revealStart(): void {
     if (!this.#arranged || this.stage.scroller.hidden) return;
 
@@ -177,7 +177,8 @@ export class MapView {
     const own = map.boxes.filter(({ stack, soleOf }) => (stack ?? soleOf ?? '') === this.#state.openStack);
     if (this.#selected !== undefined) this.stage.goTo(this.#selected, false);
     else if (troubleIn(map).size > 0) this.#revealTrouble(!this.#isScopeChosen);
-    else this.stage.reveal(own.map(({ id }) => id));
+    else if (own.length > 0) this.stage.reveal(own.map(({ id }) => id));
+    else this.stage.goTo(map.boxes.findLast(({ kind }) => kind === 'proxy')?.id, false);
   }
 
   /** If the problems lie too far apart for one screen, `mayNarrow` lets the map leave out the rest. */
