@@ -57,7 +57,9 @@ export default async function walk(workbench, step) {
     await workbench.openContainer('Swarmscope');
     await workbench.until(async () => /Found 14 stacks/.test(await workbench.welcome('Services')), 'the count');
 
-    const choices = await workbench.page.locator('.pane:has([aria-label^="Services"]) .welcome-view-content a').allInnerTexts();
+    const choices = await workbench.page
+      .locator('.pane:has([aria-label^="Services"]) .welcome-view-content a')
+      .allInnerTexts();
     assert.deepEqual(choices, ['Show Connections', 'Run All Stacks', 'Start with an Example', 'Create Service']);
   });
 
@@ -87,25 +89,28 @@ export default async function walk(workbench, step) {
     await workbench.runCommand('View: Close All Editors');
   });
 
-  await step("a file's preview shows its stack with its neighbours, and an edit brings its arrow into view", async () => {
-    await workbench.openFile('tickets.stack.yml');
-    await workbench.page.locator('.editor-actions [aria-label^="Preview Connections"]').click();
-    map = await workbench.webview('#map .box[data-name=tickets_cache]');
-    await onScreen('#map .box[data-name^=tickets_]');
-    const boxes = await map.locator('#map .box').evaluateAll((all) => all.map((box) => box.dataset.name));
-    assert.deepEqual(boxes, ['tickets.example.com', 'proxy_traefik', 'tickets_cache', 'tickets_web']);
-    await workbench.shot('file');
+  await step(
+    "a file's preview shows its stack with its neighbours, and an edit brings its arrow into view",
+    async () => {
+      await workbench.openFile('tickets.stack.yml');
+      await workbench.page.locator('.editor-actions [aria-label^="Preview Connections"]').click();
+      map = await workbench.webview('#map .box[data-name=tickets_cache]');
+      await onScreen('#map .box[data-name^=tickets_]');
+      const boxes = await map.locator('#map .box').evaluateAll((all) => all.map((box) => box.dataset.name));
+      assert.deepEqual(boxes, ['tickets.example.com', 'proxy_traefik', 'tickets_cache', 'tickets_web']);
+      await workbench.shot('file');
 
-    await map.getByRole('button', { name: 'Whole Project' }).click();
-    await map.locator('#map').evaluate((scroller) => scroller.scrollTo(0, 0));
-    await workbench.openFile('tickets.stack.yml');
-    await workbench.goTo(5, '    networks: [edge,'.length);
-    await workbench.press('Shift+End', 'Shift+ArrowLeft', 'Delete');
-    await onScreen('#map .arrow[data-status=fails][aria-label*="from tickets_web"]');
-    await workbench.shot('edited');
-    await workbench.runCommand('File: Revert File');
-    await workbench.runCommand('View: Close All Editors');
-  });
+      await map.getByRole('button', { name: 'Whole Project' }).click();
+      await map.locator('#map').evaluate((scroller) => scroller.scrollTo(0, 0));
+      await workbench.openFile('tickets.stack.yml');
+      await workbench.goTo(5, '    networks: [edge,'.length);
+      await workbench.press('Shift+End', 'Shift+ArrowLeft', 'Delete');
+      await onScreen('#map .arrow[data-status=fails][aria-label*="from tickets_web"]');
+      await workbench.shot('edited');
+      await workbench.runCommand('File: Revert File');
+      await workbench.runCommand('View: Close All Editors');
+    },
+  );
 
   await step("Run All Stacks says that an old Traefik fails on the swarm's version, and switches", async () => {
     for (const name of names.slice(0, -2)) fs.rmSync(at(`${name}.stack.yml`));

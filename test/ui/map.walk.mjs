@@ -118,6 +118,9 @@ async function readSmallMap(workbench, step) {
       way,
     );
 
+    assert.match(await frame.locator('#map-problems').innerText(), /shop_api → db:5432.*share no network/s);
+    await frame.locator('#map .box[data-red]', { hasText: '1/1 running' }).waitFor();
+
     const shapes = await frame
       .locator('#map .arrow path')
       .evaluateAll((icons) => icons.map((icon) => icon.getAttribute('d')));
@@ -196,7 +199,7 @@ async function followChanges(workbench, step) {
     await shots('60');
 
     const frame = await page();
-    const { height } = await frame.locator('#map .box[data-name=crm_db] text').boundingBox();
+    const { height } = await frame.locator('#map .box[data-name=crm_db] text').first().boundingBox();
     assert.ok(height >= 11, `the name is ${height} pixels high`);
     assert.equal(await frame.locator('#map .arrow[data-status=fails]').count(), 1);
 

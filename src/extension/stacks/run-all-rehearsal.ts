@@ -36,22 +36,25 @@ export async function rehearseStacks(
   const file = chosen[0]?.file;
   if (!file) return undefined;
 
-  return notifyProgress({ title: t('Trying the stacks on a copy'), cancellable: true, delay: 500 }, async (_, signal) => {
-    const inputs = {
-      sources: await Promise.all(chosen.map((stack) => sourceOf(documents, stack))),
-      project: commonProject(chosen),
-      projectDisk: projectDiskOf(file, signal),
-      unsaved: file.scheme === 'file' && vscode.workspace.isTrusted ? new Map() : undefined,
-      read: readingOnce(readerFor(file)),
-      host: timers,
-      signal,
-    };
+  return notifyProgress(
+    { title: t('Trying the stacks on a copy'), cancellable: true, delay: 500 },
+    async (_, signal) => {
+      const inputs = {
+        sources: await Promise.all(chosen.map((stack) => sourceOf(documents, stack))),
+        project: commonProject(chosen),
+        projectDisk: projectDiskOf(file, signal),
+        unsaved: file.scheme === 'file' && vscode.workspace.isTrusted ? new Map() : undefined,
+        read: readingOnce(readerFor(file)),
+        host: timers,
+        signal,
+      };
 
-    const planned = await trials.run('rehearse', inputs);
-    const isOther = swarmProfile !== undefined && swarmProfile !== planned.profile && !signal.aborted;
-    const here = isOther ? await trials.run('rehearse', { ...inputs, profile: swarmProfile }) : planned;
-    return signal.aborted ? undefined : { ...planned, differing: differingStacks(planned, here) };
-  });
+      const planned = await trials.run('rehearse', inputs);
+      const isOther = swarmProfile !== undefined && swarmProfile !== planned.profile && !signal.aborted;
+      const here = isOther ? await trials.run('rehearse', { ...inputs, profile: swarmProfile }) : planned;
+      return signal.aborted ? undefined : { ...planned, differing: differingStacks(planned, here) };
+    },
+  );
 }
 
 function differingStacks(one: Rehearsal, other: Rehearsal): string[] {

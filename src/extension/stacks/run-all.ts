@@ -220,7 +220,8 @@ async function deployAll(
     showProgress(app, ids, title, { undo: { text, run: undo } });
   } else {
     const lines = [t('Swarmscope has deployed {0} of {1} stacks.', deployed.length, total)];
-    if (failed.length > 0) lines.push(t('Run "Show Log" to see why these can’t run: {0}.', shortList(failed.map(({ stack }) => stack))));
+    if (failed.length > 0)
+      lines.push(t('Run "Show Log" to see why these can’t run: {0}.', shortList(failed.map(({ stack }) => stack))));
     notifyWithUndo(app.log, lines.join(' '), undo, failed.length > 0 ? 'error' : 'information');
   }
   return result;

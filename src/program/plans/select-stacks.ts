@@ -80,7 +80,8 @@ export async function readStacks(
     .map((other): Source => ({ ...targetOf(other), stack: other.name, isNeighbour: true }));
 
   // Without a swarm, the repository is all that there is to read.
-  const repository = project && !surroundings.cluster ? { ...project, files: await filesOfProject(project, projectDisk) } : undefined;
+  const repository =
+    project && !surroundings.cluster ? { ...project, files: await filesOfProject(project, projectDisk) } : undefined;
   const inputs = { repository, read: surroundings.outside.read, exists: existsSync, images: surroundings.images };
   const fillsUncommitted = isSearched && !surroundings.cluster;
 

@@ -39,7 +39,9 @@ async function lastingServices(assumes: boolean): Promise<string[]> {
   await assumeServices(client, services, (error) => expect.fail(String(error)));
   await swarm.pass(60_000);
 
-  const lasting = swarm.all('service').filter(({ ID }) => swarm.tasksOf(ID).every(({ Status }) => Status.State === 'running'));
+  const lasting = swarm
+    .all('service')
+    .filter(({ ID }) => swarm.tasksOf(ID).every(({ Status }) => Status.State === 'running'));
   return lasting.map(({ Spec }) => Spec.Name).sort();
 }
 

@@ -47,7 +47,11 @@ export async function assumeServices(
 }
 
 /** Lets the services of a stack start that a plan lets start, although their simulation fails. */
-export function withStandIns(config: ComposeConfig, stack: string, standIns: ReadonlyMap<string, Outcome>): ComposeConfig {
+export function withStandIns(
+  config: ComposeConfig,
+  stack: string,
+  standIns: ReadonlyMap<string, Outcome>,
+): ComposeConfig {
   const services = Object.entries(config.services).map(([name, service]) => {
     const outcome = standIns.get(scopedName(stack, name));
     return [name, outcome ? asStandIn(service, outcome) : service];
@@ -70,5 +74,10 @@ function asStandIn(service: ComposeService, outcome: Outcome): ComposeService {
   const healthy = { ...starting, healthcheck: { disable: true } };
   if (outcome.Kind === 'healthy') return healthy;
 
-  return { ...healthy, entrypoint: undefined, user: undefined, extras: { ...service.extras, [descriptionKey]: description } };
+  return {
+    ...healthy,
+    entrypoint: undefined,
+    user: undefined,
+    extras: { ...service.extras, [descriptionKey]: description },
+  };
 }

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../formats/collections';
 import type { PlanFailure } from '../../../trials/plan/plan';
 import type { UnreadStack } from '../../../trials/project/complete-stacks';
+import { engineWords } from '../../../views/model/forms/plain-words';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
 import type { MapProblem } from '../../../views/topology/protocol';
@@ -44,7 +45,7 @@ function failureProblems(failures: readonly PlanFailure[]): MapProblem[] {
 
 const refusalProblem = ({ stack, error }: UnreadStack): MapProblem => ({
   title: t('The stack {0} can’t be deployed', stack),
-  cause: error,
+  cause: engineWords(error),
   services: [],
   connections: [],
 });

@@ -38,7 +38,10 @@ async function addedServices(trial: TrialCluster, stacks: ReadonlySet<string>): 
   return specs
     .filter(({ Labels }) => !stacks.has(Labels?.[stackLabel] ?? ''))
     .map((spec) => {
-      const Networks = spec.TaskTemplate.Networks?.map((joined) => ({ ...joined, Target: names.get(joined.Target) ?? joined.Target }));
+      const Networks = spec.TaskTemplate.Networks?.map((joined) => ({
+        ...joined,
+        Target: names.get(joined.Target) ?? joined.Target,
+      }));
       return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };
     });
 }
@@ -63,5 +66,13 @@ function faultsOf({ connections, services, failures, refused }: Preview): Map<st
   ];
 
   const byStack = [...groupBy(faults, ({ stack }) => stack)];
-  return new Map(byStack.map(([stack, own]) => [stack, own.map(({ what }) => what).sort().join()]));
+  return new Map(
+    byStack.map(([stack, own]) => [
+      stack,
+      own
+        .map(({ what }) => what)
+        .sort()
+        .join(),
+    ]),
+  );
 }

@@ -54,7 +54,8 @@ export interface Preview extends StackConnections {
 /** Reads the stacks as `swarmscope connections` does. Throws if Docker would refuse the previewed stack. */
 export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   const { own, sources, project, projectDisk, unsaved, read, host, signal } = inputs;
-  const described = project?.cluster === undefined ? undefined : readCluster(decodeTextFile(await read(project.cluster)));
+  const described =
+    project?.cluster === undefined ? undefined : readCluster(decodeTextFile(await read(project.cluster)));
   const cluster = inputs.ignoresCluster ? undefined : described;
   const images = project?.images && decodeTextFile(await read(project.images));
   const profile = inputs.profile ?? (described?.engine === undefined ? defaultProfile : profileFor(described.engine));

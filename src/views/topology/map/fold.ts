@@ -96,7 +96,10 @@ function hostFolds(map: ConnectionMap, folds: Folds, say: Say): FoldedBox[] {
     };
 
     const hosts = map.boxes.filter((box) => box.kind === kind);
-    const sound = hosts.filter((box) => (isCrowded && leadsToProxy(box)) || arrowsOf(box).every(({ connections }) => connections.every(isOfFolded)));
+    const sound = hosts.filter(
+      (box) =>
+        (isCrowded && leadsToProxy(box)) || arrowsOf(box).every(({ connections }) => connections.every(isOfFolded)),
+    );
     return [...groupBy(sound, neighboursOf)].flatMap(([neighbours, members]) => {
       const name = say('addresses');
       return members.length > 2 ? { id: `${kind}s ${neighbours}`, kind, name, label: name, members } : [];

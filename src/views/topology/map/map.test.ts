@@ -188,7 +188,9 @@ describe('the parts of a map', () => {
     ]);
 
     const map = connectionMap(failing, servicesOf(15));
-    expect(staticMapSvg(map, layOutMap(map, room)).match(/data-name="\w+" data-red/g)).toEqual(['data-name="s0_v0" data-red']);
+    expect(staticMapSvg(map, layOutMap(map, room)).match(/data-name="\w+" data-red/g)).toEqual([
+      'data-name="s0_v0" data-red',
+    ]);
   });
 });
 

@@ -17,10 +17,11 @@ export function orderStacks(graph: Graph<GraphLabel, NodeLabel, EdgeLabel>, map:
     if (box.stack !== undefined) names.set(`frame ${box.stack}`, name);
   }
 
-  // A host stands beside its service.
+  // A host stands beside its service, but a proxy's servers outside the swarm come last.
+  const proxies = new Set(map.boxes.filter(({ kind }) => kind === 'proxy').map(({ id }) => id));
   for (const { from, to } of map.arrows) {
     if (!names.has(from)) names.set(from, names.get(to) ?? '');
-    if (!names.has(to)) names.set(to, names.get(from) ?? '');
+    if (!names.has(to)) names.set(to, proxies.has(from) ? '2' : (names.get(from) ?? ''));
   }
 
   // The points of an arrow belong to the frame that they lie in, or else to the arrow's end.

@@ -137,8 +137,15 @@ function indexServices(): void {
   const stateOf = (service?: ServiceItem) => `${service?.running}/${service?.desired} ${service?.sickness}`;
   const hasNews = services.some((service) => stateOf(service) !== stateOf(servicesByName.get(service.name)));
 
+  const isFirst = servicesByName.size === 0;
   servicesByName = new Map(services.map((service) => [service.name, service]));
-  if (hasNews) map.drawSoon();
+  if (!hasNews) return;
+
+  // The first states make the boxes larger.
+  if (isFirst) {
+    map.draw();
+    map.revealStart();
+  } else map.drawSoon();
 }
 
 function showDetails(next: Details | undefined): void {

@@ -20,6 +20,8 @@ export interface ProblemListOptions {
 }
 
 const mostRows = 50;
+/** A list with at most this many rows shows all their fixes at once. */
+const mostOpenRows = 2;
 
 /** Finds the problems on a map. A sick service that no problem names is one too. */
 export function problemRows(problems: readonly MapProblem[], map: FoldedMap<ShownConnection>): ProblemRow[] {
@@ -71,12 +73,12 @@ export class ProblemList {
     const focused = document.hasFocus() ? (document.activeElement as HTMLElement).dataset.problem : undefined;
     this.#section
       .querySelector('ul')
-      ?.replaceChildren(...rows.map((row) => this.#itemOf(row, row.key === chosen, rows.length === 1)));
+      ?.replaceChildren(...rows.map((row) => this.#itemOf(row, row.key === chosen, rows.length <= mostOpenRows)));
     for (const button of this.#section.querySelectorAll<HTMLElement>('.problem'))
       if (button.dataset.problem === focused) button.focus({ preventScroll: true });
   }
 
-  #itemOf(row: ProblemRow, isChosen: boolean, isAlone: boolean): HTMLElement {
+  #itemOf(row: ProblemRow, isChosen: boolean, isOpen: boolean): HTMLElement {
     const { key, title, cause, fix, ids } = row;
     const button = make('button', 'problem');
     button.dataset.problem = key;
@@ -86,7 +88,7 @@ export class ProblemList {
 
     const item = make('li');
     item.append(button);
-    if (!isChosen && !isAlone) return item;
+    if (!isChosen && !isOpen) return item;
 
     item.className = 'open';
     if (fix) item.append(make('p', '', fix));

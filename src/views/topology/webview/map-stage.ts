@@ -209,7 +209,7 @@ export class MapStage {
 
   #applyScale(): void {
     const style = this.scroller.querySelector('svg')?.style;
-    if (!style) return;
+    if (!style || this.scroller.hidden) return;
 
     const isFlat = this.#isFlat();
     this.scroller.parentElement?.classList.toggle('flat', isFlat);

@@ -294,7 +294,8 @@ export class MapView {
 
   #bringOntoMap(id: string): void {
     const { boxes, arrows } = this.#model.partIn(this.#model.scope);
-    if (![...boxes, ...arrows].some((item) => item.id === id)) this.#setScope('all');
+    const isInScope = this.#model.scope === 'all' || [...boxes, ...arrows].some((item) => item.id === id);
+    if (!isInScope) this.#setScope('all');
     this.#model.unfoldAround(id);
   }
 
