@@ -40,7 +40,7 @@ async function addedServices(trial: TrialCluster, stacks: ReadonlySet<string>): 
     .map((spec) => {
       const Networks = spec.TaskTemplate.Networks?.map((joined) => ({
         ...joined,
-        Target: names.get(joined.Target) ?? joined.Target,
+        Target: names.get(joined.Target ?? '') ?? joined.Target,
       }));
       return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };
     });
