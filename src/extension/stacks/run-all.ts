@@ -221,7 +221,12 @@ async function deployAll(
   } else {
     const lines = [t('Swarmscope has deployed {0} of {1} stacks.', deployed.length, total)];
     if (failed.length > 0)
-      lines.push(t('Run "Show Log" to see why these can’t run: {0}.', shortList(failed.map(({ stack }) => stack))));
+      lines.push(
+        t(
+          'These stacks can’t run: {0}. To see why, run "More…" and choose "Show Extension Log".',
+          shortList(failed.map(({ stack }) => stack)),
+        ),
+      );
     notifyWithUndo(app.log, lines.join(' '), undo, failed.length > 0 ? 'error' : 'information');
   }
   return result;

@@ -158,8 +158,10 @@ export class MapView {
     this.#state = state;
     model.openStack = state.openStack;
     if (services) model.update(this.#incoming, services);
-    if (isOtherStack && !(this.#isScopeChosen && model.scope === 'all'))
+    if (isOtherStack) {
+      this.#isScopeChosen = false;
       this.#setScope(state.openStack === undefined ? 'all' : 'stack');
+    }
 
     this.#bar.showState(state);
     this.draw();
