@@ -83,13 +83,13 @@ function mapActions(workbench) {
   return { page, run, deploy, counts, shots };
 }
 
-/** Returns the boxes' names with their places in the picture, from left to right. */
+/** Returns the boxes' names with their places in the picture, from the top down. */
 const placesIn = (frame) =>
   frame.locator('#map .box').evaluateAll((boxes) =>
     boxes
       .map((box) => [box.dataset.name, box.querySelector('rect')])
       .map(([name, { x, y }]) => ({ name, x: x.baseVal.value, y: y.baseVal.value }))
-      .sort((a, b) => a.x - b.x),
+      .sort((a, b) => a.y - b.y),
   );
 
 export default async function walk(workbench, step) {
@@ -135,7 +135,7 @@ async function readSmallMap(workbench, step) {
     await workbench.shot('service');
 
     await frame.locator('#map .box[data-name=shop_db]').click();
-    await workbench.press('ArrowLeft', 'Enter');
+    await workbench.press('ArrowUp', 'Enter');
     await frame.locator('#details', { hasText: /share no network.*shop_db is on shop_back.*db:5432/s }).waitFor();
     await workbench.press('Escape');
     await frame.locator('#map .arrow[data-status=fails]:focus').click();
