@@ -12,7 +12,7 @@ import type { Connection, ConnectionQuestion, TriedConnection } from './connecti
 import { connectionKey } from './connection';
 import type { CopyView } from './copy-view';
 import { fails, noTaskOutcome } from './outcomes';
-import { hasRouteLabels } from './roles';
+import { declaresRoutes, hasRouteLabels } from './roles';
 import { connectionLine, connectionTitle, openReason } from './words';
 
 /** The kinds of change, from the worst to the mildest. A change without a level is only listed. */
@@ -238,7 +238,7 @@ function hasMisplacedLabels({ kind, service, declaredIn }: TriedConnection, old:
   const hasLeft = old.service(service).Spec.Labels?.[name] !== undefined && spec.Labels?.[name] === undefined;
   const onContainers = spec.TaskTemplate.ContainerSpec?.Labels ?? {};
   // The router may have got another name on the way.
-  const isRenamed = !hasRouteLabels({ Spec: spec }) && hasRouteLabels({ Spec: { Labels: onContainers } });
+  const isRenamed = !declaresRoutes(spec.Labels) && declaresRoutes(onContainers);
   return hasLeft && (onContainers[name] !== undefined || isRenamed);
 }
 

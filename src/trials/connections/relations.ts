@@ -4,7 +4,7 @@ import { groupBy } from '../../formats/collections';
 import { decodeUtf8File } from '../../formats/text';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { SwarmNames } from './names';
-import { hasRouteLabels, isFileProxy, isTunnel, readsRouteLabels } from './roles';
+import { hasRouteLabels, isFileProxy, isTunnel, labelsOf, readsRouteLabels } from './roles';
 
 const word = /[\w.-]+/g;
 const urlHost = /(?<=:\/\/)[\w.-]+/g;
@@ -64,7 +64,7 @@ export class Relations {
 
   /** Returns the names of Traefik's routers, services and middlewares that a service defines or refers to. */
   #usedNames(service: Service): string[] {
-    const labels = Object.entries(service.Spec.Labels ?? {}).filter(([label]) => usingLabel.test(label));
+    const labels = Object.entries(labelsOf(service)).filter(([label]) => usingLabel.test(label));
     const inSettings = readsRouteLabels(service) ? this.#textOf(service).match(labelledName) : [];
     return [...definedNames(service), ...labels.flatMap(([, value]) => value.match(word) ?? []), ...(inSettings ?? [])];
   }
@@ -77,7 +77,7 @@ export class Relations {
     const text = this.#textOf(service);
     const words = [...new Set(text.match(word))];
     const distant = [...new Set(text.match(addressHost))].flatMap((host) => this.names.elsewhere(service, host));
-    const inLabels = Object.values(service.Spec.Labels ?? {}).flatMap((value) => value.match(urlHost) ?? []);
+    const inLabels = Object.values(labelsOf(service)).flatMap((value) => value.match(urlHost) ?? []);
     const servers = [
       ...words.flatMap((host) => this.names.meant(service, host)),
       ...distant,
@@ -144,12 +144,12 @@ function indexBy(services: readonly Service[], keysOf: (service: Service) => rea
   return (key: string): Service[] => groups.get(key)?.map(({ service }) => service) ?? [];
 }
 
-const definedNames = ({ Spec }: Service): string[] =>
-  Object.keys(Spec.Labels ?? {}).flatMap((label) => definingLabel.exec(label)?.[1] ?? []);
+const definedNames = (service: Service): string[] =>
+  Object.keys(labelsOf(service)).flatMap((label) => definingLabel.exec(label)?.[1] ?? []);
 
 /** Returns the hosts for which a service's labels ask for requests. Only Traefik's rules are read. */
 function routedHosts(service: Service): string[] {
-  const labels = Object.entries(service.Spec.Labels ?? {});
+  const labels = Object.entries(labelsOf(service));
   if (!labels.some(([label]) => traefikLabel.test(label))) return hasRouteLabels(service) ? [anyHost] : [];
 
   return labels

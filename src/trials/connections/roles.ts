@@ -1,5 +1,5 @@
 // Recognizes proxies and tunnels by their specs, where no copy can be asked yet.
-import type { Service, ServiceSpec } from '../../api';
+import type { Labels, Service } from '../../api';
 import { imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
 
 const routeLabel = /^(?:traefik\.|caddy(?:_\d+)?(?:\.|$)|com\.df\.)/i;
@@ -13,8 +13,14 @@ export const mayBeTraefik = (service: Pick<Service, 'Spec'>): boolean => softwar
 export const readsRouteLabels = (service: Service): boolean =>
   softwareOf(service).traits?.includes('reads-labels') ?? false;
 
-export const hasRouteLabels = ({ Spec }: { readonly Spec: Pick<ServiceSpec, 'Labels'> }): boolean =>
-  Object.keys(Spec.Labels ?? {}).some((label) => routeLabel.test(label));
+/** Returns the labels of a service and of its containers, because a proxy may read either. */
+export const labelsOf = ({ Spec }: Service): Labels => ({ ...Spec.TaskTemplate.ContainerSpec?.Labels, ...Spec.Labels });
+
+export const declaresRoutes = (labels: Labels = {}): boolean =>
+  Object.keys(labels).some((label) => routeLabel.test(label));
+
+export const hasRouteLabels = ({ Spec }: Service): boolean =>
+  declaresRoutes(Spec.Labels) || declaresRoutes(Spec.TaskTemplate.ContainerSpec?.Labels);
 
 export const isTunnel = (service: Service): boolean => softwareOf(service).role === 'tunnel';
 

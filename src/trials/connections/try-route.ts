@@ -184,6 +184,9 @@ function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: re
   return { ...fails('wrong-service', cause, fix), leadsTo: reached };
 }
 
+/** Captures the name of the network in a setting, and its part after the stack's name. */
+const networkSetting = /\.network=([^_]+_(.+))/i;
+
 /**
  * Returns true if the network that Traefik is told to use, such as `shop_edge`, would match under another stack name. A
  * plan for an empty swarm may only have guessed the stack's name.
@@ -191,10 +194,15 @@ function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: re
 function namesOtherStack(copy: CopyView, proxy: RunningTask, service: string): boolean {
   const own = copy.service(service);
   const settings = [...Object.entries(own.Spec.Labels ?? {}).map((label) => label.join('=')), ...proxy.container.argv];
-  const named = settings.flatMap((setting) => /\.network=[^_]+_(.+)/i.exec(setting)?.[1] ?? []);
   const shared = copy
     .networksOf(copy.service(proxy.service))
     .filter((network) => copy.networksOf(own).includes(network));
+  const networks = new Set(copy.networksOf(own).map(({ Spec }) => Spec.Name));
+  const named = settings.flatMap((setting) => {
+    const [, name = '', key] = networkSetting.exec(setting) ?? [];
+    return key === undefined || networks.has(name) ? [] : key;
+  });
+
   return (
     copy.earlier?.services.size === 0 &&
     shared.some(({ Spec }) => named.some((key) => Spec.Name === `${stackOf(own)}_${key}`))
