@@ -91,7 +91,7 @@ describe('the verdict of a plan', () => {
     const textOf = async (before: object) =>
       planText(await plan(web({ ...before, environment: { A: '1' } }), await swarmAfter(web(before))));
     expect(await textOf(slow)).toMatch(/is down for about 3\d.*Connections that are already open keep working/);
-    expect(await textOf({ image: 'nginx' })).toMatch(/is down for about [\d.]+s\n/);
+    expect(await textOf({ image: 'nginx' })).toMatch(/is down for about [\d.]+s\.\n/);
   });
 
   it('plan prints the verdict first, then outages, unchecked items and changes, within a size limit', async () => {
