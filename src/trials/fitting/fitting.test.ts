@@ -418,7 +418,7 @@ configs: {site: {file: a.conf}}
       `x-swarmscope: {ports: [3000], needs: [${needs}]}, ${check('"curl -f localhost:3000"')}`;
     expect((await plan(`${service(shop('db'))}  db: {image: redis}\n`)).settledAt).toBeGreaterThan(0);
     expect((await plan(service(shop('db')))).settledAt).toBeUndefined();
-    expect((await plan(service('x-swarmscope: {colour: red}'))).refusal).toContain('colour is not known');
+    expect((await plan(service('x-swarmscope: {colour: red}'))).doubts.join()).toContain('colour is not known');
   });
 });
 

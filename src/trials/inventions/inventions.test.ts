@@ -107,9 +107,9 @@ it('example values fit the units, numbers and declared names around their variab
 
 it.each([
   [{}, true],
-  [{ ROLE: 'worker' }, false],
+  [{ ROLE: 'manager' }, false],
 ])('with the variables %j, a constraint that no node meets is only a doubt: %s', async (env, isDoubt) => {
-  const constraints = ['node.role==manager', 'node.role==${ROLE}'];
+  const constraints = ['node.role==worker', 'node.role==${ROLE}'];
   const found = await plan({ image: 'nginx', deploy: { placement: { constraints } } }, env);
   expect([planSucceeds(found), found.notChecked?.some(({ code }) => code === 'stand-in')]).toEqual([isDoubt, isDoubt]);
 });
