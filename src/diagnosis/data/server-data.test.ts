@@ -3,7 +3,7 @@ import { dataPlaceOf } from './mounts';
 
 it.each([
   ['postgres:16', 'geocache_db', '/var/lib/postgresql/data', [], 'node'],
-  ['postgres:16', '/tmp/pg', '/var/lib/postgresql/data', [], 'node'],
+  ['postgres:16', '/var/cache/pg', '/var/lib/postgresql/data', [], 'node'],
   ['postgres:16', 'db', '/cache/pg', ['PGDATA=/cache/pg/data'], 'node'],
   ['elasticsearch:8.17.0', 'search_cache', '/usr/share/elasticsearch/data', [], 'node'],
   ['gitea/gitea', 'tmp', '/data', [], 'node'],

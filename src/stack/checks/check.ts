@@ -77,7 +77,7 @@ export interface CheckOptions {
   /** The known state of the target cluster. */
   readonly cluster?: ClusterView;
   readonly contents?: FileContents;
-  /** The target engine's version, such as `29` or `29.1`. Defaults to the newest engine among the cluster's nodes. */
+  /** The target engine's version, such as 29 or 29.1. Defaults to the newest engine among the cluster's nodes. */
   readonly engine?: string;
   readonly ignore?: readonly string[];
   /** Selects the notes to report. Leaving notes out saves time, because a finding's place needs the slow parser. */

@@ -42,7 +42,7 @@ export const filePages = {
     example: 'x-swarmscope:\n  ports: [3000]\n  startTime: 8s',
   },
   'misspelt-network': {
-    title: 'An external network is almost called like the proxy’s',
+    title: 'An external network has almost the same name as the proxy’s',
     what: 'Docker refuses the stack, because the network doesn’t exist. If it does exist, Traefik can’t reach the service.',
     rule: 'Traefik reaches a service only over a network that both have joined. The names have to match exactly.',
     mend: 'Give the network the name that Traefik’s stack uses.',
