@@ -83,7 +83,7 @@ it.each([
   ['{URL: "db://$SHOP_HOST"}', 'SHOP_HOST', 'URL'],
 ])('plan warns that an unset variable in %s would empty a running value', async (environment, variable, name) => {
   const lines = (await planOf(`image: "nginx:1", environment: ${environment}`)).split('\n');
-  expect(lines[1]).toContain(
+  expect(lines[4]).toContain(
     `${variable} isn’t set, so the deployment would clear these settings of the running stack: shop_db environment.${name}.`,
   );
   expect(output).not.toContain('hunter22');
