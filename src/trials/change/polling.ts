@@ -12,13 +12,13 @@ import type { TrialCluster } from '../copy/trial-cluster';
 
 /** The milliseconds without a change of any task, after which a loop is taken to wait for ever. */
 const patience = 2 * 60_000;
-/** A script that pauses longer than this costs little to follow, and may be about to end. */
+/** A script that starts no program for this long costs little to follow, and may be about to end. */
 const longPause = 15 * second;
 
+/** Returns true if a container's script still starts programs, long after its own start. */
 function polls(container: Container, now: Micros): boolean {
-  const processes = container.processes?.list() ?? [];
-  const pauses = processes.some(({ argv, started }) => argv[0] === 'sleep' && now - started >= longPause);
-  return !pauses && !container.shellServer && mainProcessOf(container).kind === 'program';
+  const isBusy = container.processes?.list().some(({ started }) => now - started < longPause) ?? false;
+  return isBusy && !container.shellServer && mainProcessOf(container).kind === 'program';
 }
 
 /**
