@@ -31,7 +31,7 @@ it("a folder's arrows lead from the outside through the proxy, and --stack leave
 
   const { boxes, arrows, connections: listed } = await jsonOf('--stack', 'blog');
   expect(boxes).toMatchObject([{ name: 'blog.example.test' }, { name: 'blog_site' }, { kind: 'proxy' }]);
-  expect(arrows).toMatchObject([{ connections: [0] }, { connections: [0], label: 'blog:80' }]);
+  expect(arrows).toMatchObject([{ connections: [0] }, { connections: [0], label: 'blog.example.test' }]);
   expect(listed).toMatchObject([{ status: 'works', place: expect.stringMatching(/stack\.yml:8$/) }]);
 
   expect((await jsonOf()).connections).toHaveLength(5);
