@@ -1,10 +1,9 @@
 // Says which of the doctor's findings are harm, and lets `--fail-on harm` turn them into errors.
 import type { Finding } from '../../diagnosis';
 import type { FindingCode } from '../../diagnosis/causes';
-import { causeCodesFor } from '../../diagnosis/causes';
 import { bySeverity } from '../../diagnosis/finding';
-import { scopedName } from '../../stack/convert/namespace';
 import type { Gate } from '../plan/objections';
+import { accepts } from '../plan/objections';
 import type { Report } from './report';
 
 const harmCodes: ReadonlySet<string> = new Set<FindingCode>([
@@ -22,23 +21,19 @@ export const isHarm = ({ code, severity }: Finding): boolean => severity !== 'no
 const subjectsOf = ({ affects, subject }: Finding): readonly string[] =>
   affects?.map(({ service }) => service) ?? [subject.name];
 
-/** True if `CODE[:SERVICE]` accepts a finding for one service. The stack's prefix may be left out. */
-function accepts(text: string, finding: Finding, service: string, stack: string | undefined): boolean {
-  const [code = '', name = service] = text.split(':');
-  const names = stack === undefined ? [name] : [name, scopedName(stack, name)];
-  if (!names.includes(service) && !names.includes(finding.subject.name)) return false;
-
-  const spellings = [code, ...causeCodesFor('doctor', code), ...causeCodesFor('check', code)];
-  return [finding.code, ...(finding.otherCodes ?? [])].some((own) => spellings.includes(own));
+/** An acceptance may also name the finding's subject, such as the proxy that breaks several routes. */
+function acceptsFinding(text: string, finding: Finding, service: string, stack: string | undefined): boolean {
+  const codes = [finding.code, ...(finding.otherCodes ?? [])];
+  return [service, finding.subject.name].some((name) => accepts(text, codes, name, stack));
 }
 
 /** Returns the report in which the harm that isn't accepted is an error, and the acceptances that match nothing. */
 export function withGate(report: Report, { failOn, accept }: Gate, stack: string | undefined) {
   const harms = report.findings.filter(isHarm);
   const isAccepted = (finding: Finding) =>
-    subjectsOf(finding).every((service) => accept.some((text) => accepts(text, finding, service, stack)));
+    subjectsOf(finding).every((service) => accept.some((text) => acceptsFinding(text, finding, service, stack)));
   const isUsed = (text: string) =>
-    harms.some((finding) => subjectsOf(finding).some((service) => accepts(text, finding, service, stack)));
+    harms.some((finding) => subjectsOf(finding).some((service) => acceptsFinding(text, finding, service, stack)));
 
   const blocking = failOn === 'failure' ? [] : harms.filter((finding) => !isAccepted(finding));
   const findings = report.findings.map(

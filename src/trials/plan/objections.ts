@@ -90,7 +90,7 @@ export function rulingsOn(plan: Plan, { failOn, accept }: Gate = defaultGate): R
     .sort((a, b) => rank(a) - rank(b))
     .map((raised) => {
       const isAccepted = subjectsOf(raised).every((service) =>
-        accept.some((text) => accepts(text, raised, service, plan)),
+        accept.some((text) => accepts(text, codesOf(raised), service, plan.stack)),
       );
       const { place = lineOfService(plan, raised.objection.service) } = raised.objection;
       const objection = { ...raised.objection, place };
@@ -109,7 +109,8 @@ export function gateMessages(plans: readonly Plan[], gate: Gate): string[] {
     if (blocking[0]?.objection.level !== 'failure') for (const { summary } of blocking) reasons.add(summary);
 
     for (const text of idle) {
-      const isUsed = (ruling: Ruling) => subjectsOf(ruling).some((service) => accepts(text, ruling, service, plan));
+      const isUsed = (ruling: Ruling) =>
+        subjectsOf(ruling).some((service) => accepts(text, codesOf(ruling), service, plan.stack));
       if (rulings.some(isUsed)) idle.delete(text);
     }
   }
@@ -123,13 +124,15 @@ export function gateMessages(plans: readonly Plan[], gate: Gate): string[] {
 /** An objection without services has one nameless subject, which only its bare code accepts. */
 const subjectsOf = ({ objection: { services } }: RaisedObjection) => (services.length > 0 ? services : ['']);
 
-/** True if `CODE[:SERVICE]` accepts an objection for one service. The stack's prefix may be left out. */
-function accepts(text: string, { objection, otherCodes = [] }: RaisedObjection, service: string, plan: Plan): boolean {
+const codesOf = ({ objection, otherCodes = [] }: RaisedObjection): string[] => [objection.code, ...otherCodes];
+
+/** True if `CODE[:SERVICE]` accepts a problem with these codes for one service. The stack's prefix may be left out. */
+export function accepts(text: string, codes: readonly string[], service: string, stack: string | undefined): boolean {
   const [code = '', name = service] = text.split(':');
-  if (name !== service && scopedName(plan.stack, name) !== service) return false;
+  if (name !== service && (stack === undefined || scopedName(stack, name) !== service)) return false;
 
   const spellings = [code, ...causeCodesFor('doctor', code), ...causeCodesFor('check', code)];
-  return spellings.some((spelling) => spelling === objection.code || otherCodes.includes(spelling));
+  return spellings.some((spelling) => codes.includes(spelling));
 }
 
 type Entry = Pick<Objection, 'message'> & Partial<Pick<Objection, 'service' | 'services' | 'place' | 'fix'>>;
