@@ -70,7 +70,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   // The registry's other fields follow from the configuration and the faults.
   'daemon/images/registry.ts Registry': [
     '#given',
-    '#pushed #mode catalogue #manifests #byDigest down assumes slowness failures',
+    '#pushed #mode catalogue #manifests #byDigest #recorded down assumes slowness failures',
   ],
   'daemon/volumes/volume-store.ts VolumeStore': ['#volumes', 'drivers clock random events disk marksAnonymous'],
   // Repeating events aren't stored because they restart with the health checks, and query events because they aren't
