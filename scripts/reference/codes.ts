@@ -93,6 +93,9 @@ const connectionsWith = (result: ConnectionPage['result']) =>
 
 export const connectionCodes = (): string[] => [
   'Swarmscope tests the [connections that your stacks declare](../network-troubles.md#declared-connections) on a copy of the swarm. A connection’s code, which `swarmscope connections` prints in square brackets, says why it [fails](#fails), is only [partly checked](#partly-checked) or is [not checked](#not-checked). This page lists each code under its usual result.',
+  '## Works',
+  'The connection reached the intended service. Most such connections have no code.',
+  ...connectionsWith('works'),
   '## Fails',
   'The connection didn’t reach the intended service. A failure may also have one of the [codes of network traces](lab.md).',
   ...connectionsWith('fails'),

@@ -123,6 +123,6 @@ describe('an untrusted journal', () => {
   });
 });
 
-it('the redaction of a journal yields after each entry, in both passes', () => {
-  expect([...leaveOutSecrets(['{}', '{"t":1}', '{"t":2}', '{"t":3}'])]).toHaveLength(6);
+it('the redaction of a journal yields after each entry, in all three passes', () => {
+  expect([...leaveOutSecrets(['{}', '{"t":1}', '{"t":2}', '{"t":3}'])]).toHaveLength(9);
 });
