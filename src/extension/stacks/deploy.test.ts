@@ -154,7 +154,15 @@ beforeAll(async () => {
   objects.services.values = () => running;
   const nodes = await client.nodes.list();
   objects.nodes.values = () => nodes;
-  const model = { simulated: true, connection: {}, objects, touch() {}, touchAll() {}, onDidChange: () => () => {} };
+  const model = {
+    simulated: true,
+    connection: {},
+    objects,
+    now: () => new Date().toISOString(),
+    touch() {},
+    touchAll() {},
+    onDidChange: () => () => {},
+  };
   const session = { client: () => client, clientForCommand: () => client, simulation: async () => simulation };
   app = {
     client,
