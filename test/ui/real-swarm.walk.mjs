@@ -93,7 +93,7 @@ export default async function walk(workbench, step) {
         await workbench.press('Enter');
         await hasTasks(count);
 
-        assert.match(await scale('0'), /goes down: its . tasks stop.*volume vault_data on swarm-1.*replicas: . → 0/s);
+        assert.match(await scale('0'), /replicas: . → 0.*goes down: its . tasks stop.*volume vault_data on swarm-1/s);
         await workbench.shot(`harmful-${theme}`);
         await workbench.press('Enter');
         await workbench.webview('a:has-text("Apply to")');
