@@ -102,7 +102,7 @@ export default async function walk(workbench, step) {
 
       await map.getByRole('button', { name: 'Whole Project' }).click();
       await map.locator('#map').evaluate((scroller) => scroller.scrollTo(0, 0));
-      await workbench.openFile('tickets.stack.yml');
+      await workbench.page.locator('.view-line', { hasText: 'nginx' }).click();
       await workbench.goTo(5, '    networks: [edge,'.length);
       await workbench.press('Shift+End', 'Shift+ArrowLeft', 'Delete');
       await onScreen('#map .arrow[data-status=fails][aria-label*="from tickets_web"]');

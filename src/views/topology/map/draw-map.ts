@@ -94,7 +94,8 @@ export function drawMap(scene: MapScene, pen: Pen): void {
     if (!place) continue;
 
     const kind = members ? say('folded', members.length) : say(box.kind);
-    const title = [kind, name, stateText(box, say)].filter(Boolean).join(', ');
+    // A button's name has to contain its visible text, in the same order.
+    const title = [kind, name, members?.length ?? stateText(box, say)].filter(Boolean).join(', ');
     const isRed = culprits.has(id) || Boolean(state?.sickness);
     const data = { id, name, red: isRed ? 'true' : undefined };
     pen.group({ kind: members ? 'box folded' : 'box', title, data }, () => drawBox(scene, pen, box, place, isRed));
