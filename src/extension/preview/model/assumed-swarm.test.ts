@@ -53,7 +53,7 @@ it("the simulated swarm gets a plan's folders, stand-ins and proxy, and the serv
 it('a rehearsal finds the stack whose old Traefik fails only on Docker 29', async () => {
   const inputs = inputsFor(
     stack.replace(
-      /  prometheus.*\n.*/,
+      / {2}prometheus.*\n.*/,
       `  traefik:
     image: traefik:v3.3
     command: [--providers.swarm, --entrypoints.web.address=:80]
