@@ -183,14 +183,14 @@ const isSpellingOf = (known: string, name: string): boolean =>
 
 function faultOfCall(call: MatcherCall, syntax: RuleSyntax, protocol: RuleProtocol): RuleFault | undefined {
   const { name, start, end } = call;
-  const [known, counts = []] =
-    Object.entries(matchers[protocol][syntax]).find(([own]) => isSpellingOf(own, name)) ?? [];
+  const all = matchers[protocol][syntax];
+  const known = Object.hasOwn(all, name) ? name : Object.keys(all).find((own) => isSpellingOf(own, name));
   if (known === undefined) {
     const nearest = closestSpelling(name, matcherNames(protocol, syntax));
     return { step: 'parsing', error: `unsupported function: ${name}`, start, end: start + name.length, nearest };
   }
 
-  const error = errorOfValues({ ...call, name: known }, counts);
+  const error = errorOfValues({ ...call, name: known }, all[known] ?? []);
   return error ? { step: 'adding', error, start, end } : undefined;
 }
 

@@ -48,6 +48,9 @@ export function traefikVariables(variables: readonly TraefikEntry[], release: st
 export const traefikLabelPrefix = 'traefik.';
 const decodedLabel = /^traefik\.(?:enable|http|tcp|(udp)|(swarm)\.|docker\.|tls\.stores\.default)/i;
 
+/** Returns true if some release of Traefik decodes a label. */
+export const isDecodedLabel = (label: string): boolean => decodedLabel.test(label);
+
 /** Returns the labels that Traefik decodes. It ignores others, such as `traefik.port` of version 1. */
 export function traefikLabels(labels: readonly TraefikEntry[], release: string | undefined): ListedEntry[] {
   return labels.flatMap(([label, value], index): ListedEntry[] => {

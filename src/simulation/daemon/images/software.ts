@@ -118,16 +118,21 @@ export function softwareByProgram(program: string): Software | undefined {
 /** Matches the images that are named after a proxy, and only work beside it. */
 const companionName = /auth|cert|bouncer|companion|\blog|error|exporter|traefik-(?:manager|dashboard|ui|kop)/;
 
+let proxiesAndTunnels: readonly Entry[] | undefined;
+
 /** Returns the proxy or tunnel that a part of an image's name suggests, as in `acme/edge-traefik`. */
 export function softwareInName(repository: string): Software | undefined {
   if (companionName.test(lastPartOf(repository))) return undefined;
 
   const words = `-${lastPartOf(repository).replace(/[^a-z]+/g, '-')}-`;
-  const fitting = [...entries.values()].flatMap((entry) => {
+  proxiesAndTunnels ??= [...entries.values()].filter((entry) => {
+    const role = entry.software?.names && softwareOfEntry(entry)?.role;
+    return role === 'proxy' || role === 'tunnel';
+  });
+  const fitting = proxiesAndTunnels.flatMap((entry) => {
     // A short name must be a whole word, or `newt` would match `newton`.
     const name = entry.software?.names?.find((known) => words.includes(known.length < 5 ? `-${known}-` : known));
-    const software = name === undefined ? undefined : softwareOfEntry(entry);
-    return name && (software?.role === 'proxy' || software?.role === 'tunnel') ? [{ name, software }] : [];
+    return name ? [{ name, software: softwareOfEntry(entry) }] : [];
   });
   return fitting.sort((a, b) => b.name.length - a.name.length)[0]?.software;
 }

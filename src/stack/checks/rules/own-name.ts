@@ -1,3 +1,4 @@
+import type { ComposeService } from '../../compose/types';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
 import type { ServiceText } from '../discovery/texts';
@@ -18,6 +19,12 @@ const kafkaClient = /\bkafka-[\w-]+|\bk(?:afka)?cat\b|\brpk\b/;
 const hostInAddress = /(?<![\w.-])[a-z][\w.-]*(?=:\d)|(?<=@|\/\/)[a-z][\w.-]*(?![\w.@:-])/gi;
 const hostSetting = /(?:host|addr|address|ip|bind)$/i;
 const flagWithValue = /--?([\w.-]+)[= ](?!-)(\S+)/g;
+
+/** Spares most services the search through their texts. */
+function mayHaveStartSetting({ environment = {}, entrypoint = [], command = [] }: ComposeService): boolean {
+  const words = [...Object.keys(environment), ...[...entrypoint, ...command].join(' ').split(/[\s=]+/)];
+  return words.some((word) => startSetting.test(word) || advertisedSetting.test(word));
+}
 
 /** Returns a text's settings, each with the offset of its value. A flag's name may be in the word before. */
 function settingsIn({ place, key, text, before }: ServiceText): (readonly [name: string, value: string, at: number])[] {
@@ -48,7 +55,7 @@ function neededHosts(text: ServiceText, test: string): { readonly host: string; 
 export function checkOwnNames(view: StackView, report: Report, names: StackNames): void {
   for (const [name, service] of view.services) {
     const test = gatingHealthTest(service);
-    if (!test) continue;
+    if (!test || !mayHaveStartSetting(service)) continue;
 
     const early = [service.hostname, ...(service.extra_hosts ?? [])].map((entry) => entry?.split(/[:=]/)[0]);
     const isLate = (host: string) =>

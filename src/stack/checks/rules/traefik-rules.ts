@@ -53,10 +53,10 @@ function checkRule(
     return 'step' in checked ? checked : undefined;
   };
 
-  const faults = syntaxes.map(faultIn);
+  const faults = syntaxes.every(faultIn) ? syntaxes.map(faultIn) : [];
   const fault = faults.find((one) => one?.nearest) ?? faults[0];
-  if (!fault || faults.includes(undefined)) {
-    if (!syntaxes.includes('v2')) checkPlaceholders(report, pair);
+  if (!fault) {
+    if (rule.includes('{') && !syntaxes.includes('v2')) checkPlaceholders(report, pair);
     return;
   }
 

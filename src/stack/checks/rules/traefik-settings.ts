@@ -3,6 +3,7 @@ import type { SettingFault } from '../../../formats/proxies/traefik/faults';
 import { traefikFaults } from '../../../formats/proxies/traefik/faults';
 import type { ListedEntry } from '../../../formats/proxies/traefik/sources';
 import {
+  isDecodedLabel,
   traefikFlags,
   traefikLabelPrefix,
   traefikLabels,
@@ -32,6 +33,7 @@ export function checkTraefikSettings(view: StackView, report: Report, setups: re
 
     const readers = readersOf(view, service, setups);
     for (const labels of labelSetsOf(view, name)) {
+      if (labels.length === 0) continue;
       if (labels.some(({ key, value }) => key === 'traefik.enable' && /^false$/i.test(value))) continue;
 
       checkLabels(report, labels, readers);
@@ -98,9 +100,11 @@ function checkLabels(report: Report, labels: readonly Pair[], { setups, isNear }
 /** Reports a slip in a label's first two words, for which Traefik skips the label without an error. */
 function checkIgnoredLabels(report: Report, labels: readonly Pair[]): void {
   for (const pair of labels) {
+    if (isDecodedLabel(pair.key)) continue;
+
     const words = pair.key.split('.');
     const [first = '', second = ''] = words;
-    if (second === '' || traefikLabels([[pair.key, '']], undefined).length > 0) continue;
+    if (second === '') continue;
 
     const isOfTraefik = first === 'traefik';
     // A prefix such as `traefik2` or `xtraefik` is no slip.
