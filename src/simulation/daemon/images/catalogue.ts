@@ -156,6 +156,7 @@ export class Catalogue {
   readonly #resolving = new Set<Description | ImageDefinition | ImageRecord>();
   /** The records by repository. */
   readonly #records = new Map<string, ImageRecord[]>();
+  #names: readonly string[] | undefined;
 
   constructor(added: readonly (Description | ImageDefinition)[] = []) {
     for (const entry of added) {
@@ -176,7 +177,8 @@ export class Catalogue {
   }
 
   get names(): readonly string[] {
-    return [...new Set([...describedNames, ...this.#added.keys()])];
+    this.#names ??= [...new Set([...describedNames, ...this.#added.keys()])];
+    return this.#names;
   }
 
   has(repository: string): boolean {
