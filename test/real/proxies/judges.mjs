@@ -96,14 +96,10 @@ async function judgeTraefik(slip, folder) {
   if (!program) throw new Error("micromamba couldn't fetch Traefik from conda-forge. See test/real/README.md.");
 
   const engine = engineWith(traefikSetup(slip, {}).labels);
+  // The engine listens first, or it could get the port that was found free for the API.
+  const enginePort = await listening(engine);
   const api = `127.0.0.1:${await freePort()}`;
-  const place = {
-    folder,
-    api,
-    web: '127.0.0.1:0',
-    server: '127.0.0.1:1',
-    engine: `tcp://127.0.0.1:${await listening(engine)}`,
-  };
+  const place = { folder, api, web: '127.0.0.1:0', server: '127.0.0.1:1', engine: `tcp://127.0.0.1:${enginePort}` };
   const { flags, variables, files } = traefikSetup(slip, place);
   for (const [file, text] of Object.entries(files)) fs.writeFileSync(file, text);
 
