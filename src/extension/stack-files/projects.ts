@@ -30,7 +30,8 @@ export function projectDiskOf(uri: vscode.Uri, signal?: AbortSignal): ProjectDis
     async stat(path) {
       try {
         const { type, size } = await fs.stat(fileBeside(uri, path));
-        return { kind: kindOf(type), size };
+        // Another extension may provide the file system, and only plain data can go to the trials' thread.
+        return { kind: kindOf(type), size: Number(size) };
       } catch {
         return undefined;
       }
