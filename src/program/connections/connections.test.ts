@@ -47,6 +47,13 @@ it.each(['text', 'json', 'mermaid'])('a refused stack gives the status 2, and hi
   expect(out + err).toContain('imagee');
 });
 
+it('a stack that the swarm refuses is reported with its file', async () => {
+  const web = 'services:\n  web: {image: nginx, ports: ["80:80"]}\n';
+  const { out } = await run(connections, folderWith({ 'a/stack.yml': web, 'b/stack.yml': web }));
+  expect(out).toMatch(/b.stack\.yml:1 +The stack b can't be deployed/);
+  expect(out).not.toContain("The stack a can't");
+});
+
 it("a variable's name can't forge a line", async () => {
   const { out } = await run(connections, shopFile(shop('back').replace('CACHE_URL', '"A\\n::error::\\e[2J_URL"')));
   expect(out).toContain('A\\n::error::\\u001b[2J_URL');

@@ -43,6 +43,16 @@ export class PlaceFinder {
     return lines;
   }
 
+  /** Returns the first line of each stack, for a problem that concerns all of it. */
+  stackLines(): Map<string, FileLine> {
+    const lines = new Map<string, FileLine>();
+    for (const { stack, loaded } of this.stacks) {
+      const [first] = loaded.sources;
+      if (first) lines.set(stack, { file: first.name, line: 1 });
+    }
+    return lines;
+  }
+
   /** Gives each problem of a plan its line, unless a finding of `check` has done so. */
   async withPlaces(plan: Plan): Promise<Plan> {
     const { connections = [], changes = [] } = plan.compared ?? {};
@@ -72,8 +82,7 @@ export class PlaceFinder {
       ...(plan.warnings ?? []).map((warning) => warning.services?.[0]),
       ...failing.map(({ fault }) => fault?.service),
     ]);
-    const [first] = this.stacks.find(({ stack }) => stack === plan.stack)?.loaded.sources ?? [];
-    const places = { stack: first && { file: first.name, line: 1 }, services, connections: declared };
+    const places = { stack: this.stackLines().get(plan.stack), services, connections: declared };
 
     return { ...plan, brokenConnections, connectionChanges, places };
   }

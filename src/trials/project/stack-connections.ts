@@ -29,6 +29,7 @@ export interface StackConnections {
   readonly failures: readonly PlanFailure[];
   /** The first lines of the services that wouldn't run, or that make connections fail. */
   readonly serviceLines?: ReadonlyMap<string, FileLine>;
+  readonly stackLines?: ReadonlyMap<string, FileLine>;
   /** The nodes of the simulated swarm. */
   readonly nodeCount?: number | undefined;
   readonly assumed: readonly string[];
@@ -68,11 +69,13 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
 
   const failures = plans.flatMap((plan) => plan.failures ?? []);
   const culprits = [...failures.map(({ service }) => service), ...tried.map(({ fault }) => fault?.service)];
+  const places = new PlaceFinder(stacks);
 
   return {
     connections,
     nodeCount,
-    serviceLines: new PlaceFinder(stacks).serviceLines(culprits),
+    serviceLines: places.serviceLines(culprits),
+    stackLines: places.stackLines(),
     services: [...services.values()],
     refused: plans.flatMap(refusalOf),
     failures,

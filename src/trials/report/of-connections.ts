@@ -28,7 +28,7 @@ export const refusalText = ({ stack }: UnreadStack): string =>
 
 export function reportOfConnections(found: StackConnections, options: ConnectionsReportOptions): Report {
   const { title, basis, skipped, isVerbose, shownPath } = options;
-  const { refused, failures, serviceLines } = found;
+  const { refused, failures, serviceLines, stackLines } = found;
   const connections = found.connections.toSorted((a, b) => a.service.localeCompare(b.service, 'en'));
 
   const placesOf = (place: FileLine | undefined) => (place ? [{ file: shownPath(place.file), line: place.line }] : []);
@@ -50,7 +50,11 @@ export function reportOfConnections(found: StackConnections, options: Connection
 
   const problems = [
     ...refused.map((stack) =>
-      asProblem('refusal', { message: `${refusalText(stack)}:`, evidence: stack.error.split('\n') }),
+      asProblem('refusal', {
+        message: `${refusalText(stack)}:`,
+        evidence: stack.error.split('\n'),
+        places: placesOf(stackLines?.get(stack.stack)),
+      }),
     ),
     ...failures.map(({ service, code, message, evidence, fix }) =>
       asProblem('failure', { code, message, evidence, fix, places: placesOf(serviceLines?.get(service)) }),
