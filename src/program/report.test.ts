@@ -1,4 +1,4 @@
-// What people read: the basis, one problem for each cause, and the counts.
+// Tests the report's basis, its one problem for each cause, and its counts.
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { plainPalette } from '../formats/palette';

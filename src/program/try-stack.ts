@@ -90,7 +90,7 @@ export async function readTrialStack(
   if (garbled) throw new Error(`${garbled.name}: ${utf16WithoutBomError}`);
 
   const documents = new Map(complete.loaded.sources.map(({ document }) => [document.text, document]));
-  // A checkout is meant to lack the files that Git ignores, so their absence is no mistake in the stack.
+  // A checkout is meant to lack the files that Git ignores, so their absence isn't a mistake in the stack.
   const read = (file: string) => (complete.ignoredFiles.includes(file) ? complete.read(file) : from.read(file));
   return {
     ...complete,

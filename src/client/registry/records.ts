@@ -1,4 +1,4 @@
-// What `swarmscope images` keeps of an image, and what it asks a registry.
+// The types of the records that `swarmscope images` keeps, and of its requests to a registry.
 
 export interface ImageRecord {
   /** The digest of the index or manifest that the image's name pointed to. */
@@ -19,7 +19,7 @@ export interface RegistryQuestion {
   readonly known: readonly ImageRecord[];
 }
 
-/** What a registry has said about the pulls that it still allows. */
+/** The number of pulls that a registry still allows. */
 export interface PullLimit {
   readonly registry: string;
   readonly remaining: number;

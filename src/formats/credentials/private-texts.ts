@@ -2,7 +2,7 @@
 import { isRecord } from '../collections';
 import { hiddenValue } from '.';
 
-/** What a simulated container printed, and the sentence that quotes it. */
+/** A simulated container's output, and the sentence that quotes it. */
 export interface QuotedOutput {
   readonly output: string;
   readonly sentence: string;

@@ -32,7 +32,7 @@ export interface StackSelection {
   readonly project: Project | undefined;
   /** The project, if the arguments mean all stacks of a folder. */
   readonly folder?: Project;
-  /** True if the stacks come from a search, so that nobody has said where their variables are. */
+  /** True if the stacks come from a search, so that the user hasn't named their variables' source. */
   readonly isSearched?: boolean;
 }
 

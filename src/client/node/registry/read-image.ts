@@ -72,7 +72,7 @@ function configDigestIn({ schemaVersion, config }: Fields): string {
   return digest;
 }
 
-/** Returns the digest of each platform. An attestation has the platform `unknown/unknown`, and is no image. */
+/** Returns the digest of each platform. An attestation has the platform `unknown/unknown`, and isn't an image. */
 function entriesOfIndex(manifests: readonly unknown[]): Map<string, string> {
   const entries = new Map<string, string>();
   for (const entry of manifests.filter(isRecord)) {

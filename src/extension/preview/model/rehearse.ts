@@ -16,7 +16,7 @@ export interface Rehearsal {
   readonly services: readonly ServiceSpec[];
   /** The services that fail only for an example value or a gap of the simulation, with the outcome that they got. */
   readonly standIns: ReadonlyMap<string, Outcome>;
-  /** What fails, by the stack that has to change. Equal texts stand for equal failures. */
+  /** The failures, by the stack that has to change. Equal texts stand for equal failures. */
   readonly faults: ReadonlyMap<string, string>;
 }
 

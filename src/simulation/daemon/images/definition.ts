@@ -190,7 +190,7 @@ export interface ImageDefinition {
   readonly software?: Software | undefined;
   /** The fields that the user's own description sets. */
   readonly described?: Partial<ImageDefinition>;
-  /** What the manager, a registry and a Dockerfile say about the image, the strongest first. */
+  /** The image's records from the manager, a registry and a Dockerfile, the strongest first. */
   readonly records?: readonly MatchedRecord[];
   /** For an image that is read from its Dockerfile, the image in its FROM, if that is known. */
   readonly parent?: ImageDefinition;

@@ -45,7 +45,7 @@ export interface Setup {
   /** The version as a number: 211 means 2.11. */
   readonly version: number;
   readonly table: TraefikVersion;
-  /** What this version makes of the static settings. The error is complete. */
+  /** This version's verdict on the static settings. The error is complete. */
   readonly refusal: Refusal;
   /** The rule syntax, or undefined if both are accepted. */
   readonly syntax: RuleSyntax | undefined;
