@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
+import { stripVTControlCharacters } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { plan } from '../plan';
 import { catchOutput } from '../testing/testbed';
@@ -92,7 +93,7 @@ describe('swarmscope check', () => {
     const printed = async (...args: string[]) => {
       out = '';
       await check([file, ...args]);
-      return out;
+      return stripVTControlCharacters(out);
     };
     const [piped, json] = [await printed(), await printed('--format', 'json')];
     const { isTTY } = process.stdout;
