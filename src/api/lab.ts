@@ -14,6 +14,9 @@ import type { SocketProxy } from './socket-proxy';
  */
 export const descriptionLabel = 'swarmscope.image';
 
+/** The container label that gives a simulation the part of a project's images file that concerns its image. */
+export const imagesLabel = 'swarmscope.images';
+
 /**
  * The placeholder for files whose contents the simulation doesn't have. Scripts and most settings read it as a comment.
  * A container whose main process is such a file runs a working server.

@@ -20,7 +20,7 @@ import { profileOf } from '../cluster/profile';
 import { userFilesFor } from '../cluster/user-files';
 import { throwUnlessComplete } from '../commands/change-texts';
 import { undoWrite } from '../commands/confirm-write';
-import { assumeFolders, assumeServices, withStandIns } from '../preview/model/assumed-swarm';
+import { asRehearsed, assumeFolders, assumeServices } from '../preview/model/assumed-swarm';
 import type { Rehearsal } from '../preview/model/rehearse';
 import type { StackDocuments } from '../stack-files/documents';
 import { simulationIdentity } from '../stack-files/variables';
@@ -149,9 +149,10 @@ async function deployAll(
   { names }: StackDocuments,
   plain: EngineClient,
   { stacks, unread }: ReadStacks,
-  { services, standIns }: Rehearsal,
+  rehearsal: Rehearsal,
   call: StackCall,
 ): Promise<RunAllResult> {
+  const { services, standIns } = rehearsal;
   const folders = vscode.workspace.workspaceFolders?.map(({ uri }) => uri.fsPath) ?? [];
   const client = userFilesFor(app, folders).withFiles(plain);
   const title = t('Deploying the stacks');
@@ -175,7 +176,7 @@ async function deployAll(
       try {
         const running = await servicesOfStack(client, stack);
         const change = await prepareDeployment(client, {
-          config: withStandIns(loaded.config, stack, standIns),
+          config: asRehearsed(loaded.config, stack, rehearsal),
           stack,
           read,
           running,

@@ -1,5 +1,5 @@
 import type { ServiceSpec } from '../../api';
-import { descriptionLabel } from '../../api';
+import { descriptionLabel, imagesLabel } from '../../api';
 import { hiddenValue } from '../../formats/credentials';
 import { interpolateService } from '../../simulation/swarm/controlapi/service-defaults';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
@@ -10,7 +10,7 @@ import type { NamesByID } from './predefined';
 import { networkOf } from './predefined';
 
 /** Labels that a deployment adds by itself. */
-const deploymentLabels: ReadonlySet<string> = new Set([stackLabel, imageLabel, descriptionLabel]);
+const deploymentLabels: ReadonlySet<string> = new Set([stackLabel, imageLabel, descriptionLabel, imagesLabel]);
 
 const without = (labels: ServiceSpec['Labels']) =>
   Object.fromEntries(Object.entries(labels ?? {}).filter(([name]) => !deploymentLabels.has(name)));

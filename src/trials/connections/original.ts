@@ -1,5 +1,6 @@
 // Chooses the services of a running swarm that a small copy needs, and verifies the copy's results against that swarm.
 import type { Service, ServiceSpec, Task, TaskSpec } from '../../api';
+import { imagesLabel } from '../../api';
 import type { Observation } from '../../diagnosis/observation';
 import { attachmentsOf, isRunning, isUpdating } from '../../diagnosis/observation';
 import { hasSpec, replicasOf } from '../../diagnosis/slots';
@@ -73,8 +74,8 @@ export class OriginalSwarm {
 
   /** Returns true if only a copy can show some of a service's connections: those in its files, or a proxy's routes. */
   #mayDeclareMore(service: Service): boolean {
-    const { Configs, Secrets, Mounts } = service.Spec.TaskTemplate.ContainerSpec ?? {};
-    const hasOtherFiles = Secrets?.length || Mounts?.some(({ Type }) => Type === 'bind');
+    const { Configs, Secrets, Mounts, Labels } = service.Spec.TaskTemplate.ContainerSpec ?? {};
+    const hasOtherFiles = Secrets?.length || Mounts?.some(({ Type }) => Type === 'bind') || Labels?.[imagesLabel];
     const hasFiles = Boolean(Configs?.length || (this.isSimulated && hasOtherFiles));
     return hasFiles || hasRouteLabels(service) || isFileProxy(service);
   }

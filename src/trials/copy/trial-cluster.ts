@@ -167,6 +167,11 @@ export class TrialCluster {
     );
   }
 
+  /** The text of the images file, with the records that the trial has added. */
+  get images(): string | undefined {
+    return this.#simulation.cluster.config.images;
+  }
+
   /** The cluster's clock as an API timestamp. */
   get timestamp(): string {
     return this.#simulation.cluster.sim.timestamp;

@@ -1,5 +1,5 @@
 import type { ContainerSpec } from '../../api';
-import { descriptionLabel } from '../../api';
+import { descriptionLabel, imagesLabel } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { ClusterState } from './cluster-state';
 import { t } from './l10n';
@@ -28,7 +28,7 @@ export class AssumedImages {
    * describes the image.
    */
   has({ Image = '', Labels }: ContainerSpec = {}): boolean {
-    return !Labels?.[descriptionLabel] && this.#assumed.get(Image) === true;
+    return !Labels?.[descriptionLabel] && !Labels?.[imagesLabel] && this.#assumed.get(Image) === true;
   }
 
   /** Looks up the images of changed services. */

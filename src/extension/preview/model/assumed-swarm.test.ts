@@ -2,9 +2,11 @@ import { expect, it, onTestFinished } from 'vitest';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { loadStack } from '../../../stack';
 import { deployStack } from '../../../stack/deploy/deploy';
+import { memoryDisk } from '../../../stack/project/testing/memory-disk';
+import { tryOnCopy } from '../../../trials/connections/try-on-copy';
 import { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { missingPrerequisites } from '../../../trials/fitting/prerequisites';
-import { assumeFolders, assumeServices, withStandIns } from './assumed-swarm';
+import { asRehearsed, assumeFolders, assumeServices } from './assumed-swarm';
 import { rehearse } from './rehearse';
 
 const inputsFor = (text: string) => ({
@@ -27,7 +29,7 @@ networks: {edge: {external: true}}`;
 async function lastingServices(assumes: boolean): Promise<string[]> {
   const inputs = inputsFor(stack);
   const { config } = loadStack({ files: [{ name: 'lab.yml', text: stack }], folder: '/p', env: {} });
-  const { services, standIns } = assumes ? await rehearse(inputs) : { services: [], standIns: new Map() };
+  const rehearsal = assumes ? await rehearse(inputs) : { services: [], standIns: new Map(), images: new Map() };
   const swarm = await TrialCluster.open({ host: nodeTimers });
   onTestFinished(() => swarm.close());
 
@@ -35,8 +37,8 @@ async function lastingServices(assumes: boolean): Promise<string[]> {
   for (const { add } of await missingPrerequisites(client, config, 'lab')) await add();
   if (assumes) await assumeFolders(client, config, () => false);
   const host = { read: inputs.read, out() {}, err() {} };
-  await deployStack(client, withStandIns(config, 'lab', standIns), { stack: 'lab', createsFolders: true }, host);
-  await assumeServices(client, services, (error) => expect.fail(String(error)));
+  await deployStack(client, asRehearsed(config, 'lab', rehearsal), { stack: 'lab', createsFolders: true }, host);
+  await assumeServices(client, rehearsal.services, (error) => expect.fail(String(error)));
   await swarm.pass(60_000);
 
   const lasting = swarm
@@ -66,4 +68,48 @@ it('a rehearsal finds the stack whose old Traefik fails only on Docker 29', asyn
 
   expect([...(await rehearse(inputs)).faults.keys()]).toEqual([]);
   expect([...(await rehearse({ ...inputs, profile: '29' })).faults.keys()]).toEqual(['lab']);
+});
+
+const ownImages = {
+  'lab.yml': `services:
+  gate: {image: 'acme/gate:1', build: gate}
+  api: {image: 'acme/api:1', build: api}
+  cache: {image: 'acme/cache:1'}
+  worker: {image: 'acme/worker:1', environment: {CACHE_URL: 'redis://cache:6379'}}`,
+  'gate/Dockerfile': 'FROM nginx:1.27\nCOPY site.conf /etc/nginx/conf.d/default.conf\n',
+  'gate/site.conf': 'server { listen 80; location / { proxy_pass http://api:4000; } }\n',
+  'api/Dockerfile': 'FROM node:22\nEXPOSE 4000\nCMD ["node", "server.js"]\n',
+  'images.yml': '- {name: acme/cache, like: "redis:7"}\n- {name: acme/unused, ports: [1]}\n',
+};
+
+it("the simulated swarm gets the facts of the project's images, which decide its connections", async () => {
+  const projectDisk = memoryDisk(ownImages);
+  const { read } = projectDisk;
+  const lists = { stacks: [], neighbours: [], leftOut: [], variables: [], ignore: [] };
+  const project = { ...lists, root: '/repo', images: '/repo/images.yml' };
+  const sources = [{ stack: 'lab', files: ['/repo/lab.yml'], env: {} }];
+  const rehearsal = await rehearse({ sources, project, projectDisk, read, host: nodeTimers });
+  const { config } = loadStack({ files: [{ name: 'lab.yml', text: ownImages['lab.yml'] }], folder: '/repo', env: {} });
+
+  async function workingConnections(images: typeof rehearsal.images) {
+    const swarm = await TrialCluster.open({ host: nodeTimers });
+    onTestFinished(() => swarm.close());
+    const { client } = swarm;
+    const deployed = asRehearsed(config, 'lab', { ...rehearsal, images });
+    await deployStack(client, deployed, { stack: 'lab' }, { read, out() {}, err() {} });
+    await swarm.pass(60_000);
+
+    const cluster = {
+      services: await client.services.list(),
+      tasks: swarm.all('task'),
+      networks: await client.networks.list(),
+    };
+    const tried = await tryOnCopy({ cluster, state: await client.lab.state(), host: nodeTimers });
+    const working = tried.filter(({ result, isPartial }) => result === 'works' && !isPartial);
+    return working.map(({ service, host }) => `${service} → ${host}`).sort();
+  }
+
+  expect(await workingConnections(rehearsal.images)).toEqual(['lab_gate → api', 'lab_worker → cache']);
+  expect(await workingConnections(new Map())).toEqual([]);
+  expect([...rehearsal.images.values()].join()).not.toContain('acme/unused');
 });

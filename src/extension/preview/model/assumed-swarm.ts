@@ -1,6 +1,6 @@
 // Makes the assumptions of a plan true on the simulated swarm, so that its services fare there as in the plan.
 import type { LabFiles, ServiceSpec } from '../../../api';
-import { assumedPathMark } from '../../../api';
+import { assumedPathMark, imagesLabel } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
 import { standIn } from '../../../simulation/daemon/agent/stand-in';
 import type { Outcome } from '../../../simulation/swarm/precedent';
@@ -8,6 +8,7 @@ import type { ComposeConfig, ComposeService } from '../../../stack/compose/types
 import { scopedName } from '../../../stack/convert/namespace';
 import { descriptionKey } from '../../../stack/deploy/describe';
 import { nonSystemFolders } from '../../../trials/fitting/fitting-cluster';
+import type { Rehearsal } from './rehearse';
 
 type Removal = () => Promise<unknown>;
 
@@ -46,13 +47,18 @@ export async function assumeServices(
   return ids;
 }
 
-/** Lets the services of a stack start that a plan lets start, although their simulation fails. */
-export function withStandIns(
+/**
+ * Gives a stack's services what a plan knows about their images. It also lets those start that a plan lets start,
+ * although their simulation fails.
+ */
+export function asRehearsed(
   config: ComposeConfig,
   stack: string,
-  standIns: ReadonlyMap<string, Outcome>,
+  { standIns, images }: Pick<Rehearsal, 'standIns' | 'images'>,
 ): ComposeConfig {
-  const services = Object.entries(config.services).map(([name, service]) => {
+  const services = Object.entries(config.services).map(([name, given]) => {
+    const known = images.get(given.image ?? '');
+    const service = known === undefined ? given : { ...given, labels: { ...given.labels, [imagesLabel]: known } };
     const outcome = standIns.get(scopedName(stack, name));
     return [name, outcome ? asStandIn(service, outcome) : service];
   });

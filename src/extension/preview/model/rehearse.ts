@@ -1,9 +1,10 @@
 // Runs the preview's trial for *Run All Stacks*, and lists what the trial had to assume.
 import type { ProfileName, ServiceSpec } from '../../../api';
 import { groupBy } from '../../../formats/collections';
+import { imagesTextsFor } from '../../../simulation/daemon/images/catalogue-file';
 import type { Outcome } from '../../../simulation/swarm/precedent';
 import { isFailure } from '../../../simulation/swarm/precedent';
-import { stackLabel } from '../../../stack/convert/namespace';
+import { imageLabel, stackLabel } from '../../../stack/convert/namespace';
 import { connectionKey } from '../../../trials/connections/connection';
 import type { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { culpritOf } from '../../../trials/map/connection-map';
@@ -16,15 +17,21 @@ export interface Rehearsal {
   readonly services: readonly ServiceSpec[];
   /** The services that fail only for an example value or a gap of the simulation, with the outcome that they got. */
   readonly standIns: ReadonlyMap<string, Outcome>;
+  /** The facts from the project's images file and its Dockerfiles, as a text for each image that has any. */
+  readonly images: ReadonlyMap<string, string>;
   /** The failures, by the stack that has to change. Equal texts stand for equal failures. */
   readonly faults: ReadonlyMap<string, string>;
 }
 
 export async function rehearse(inputs: PreviewInputs): Promise<Rehearsal> {
   const stacks = new Set(inputs.sources.map(({ stack }) => stack));
-  let assumed: Pick<Rehearsal, 'services' | 'standIns'> = { services: [], standIns: new Map() };
+  let assumed: Pick<Rehearsal, 'services' | 'standIns' | 'images'> = {
+    services: [],
+    standIns: new Map(),
+    images: new Map(),
+  };
   const afterTrial = async (trial: TrialCluster) => {
-    assumed = { services: await addedServices(trial, stacks), standIns: standInsOf(trial) };
+    assumed = { services: await addedServices(trial, stacks), standIns: standInsOf(trial), images: imagesOf(trial) };
   };
 
   const preview = await tryPreview({ ...inputs, ignoresCluster: true, afterTrial });
@@ -44,6 +51,11 @@ async function addedServices(trial: TrialCluster, stacks: ReadonlySet<string>): 
       }));
       return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };
     });
+}
+
+function imagesOf(trial: TrialCluster): Map<string, string> {
+  const names = trial.all('service').flatMap(({ Spec }) => Spec.Labels?.[imageLabel] ?? []);
+  return imagesTextsFor(trial.images ?? '', names);
 }
 
 function standInsOf(trial: TrialCluster): Map<string, Outcome> {

@@ -227,7 +227,7 @@ export class Container {
 
   /** The image's definition, extended by the image description that the container's labels may contain. */
   get definition(): ImageDefinition {
-    this.#definition ??= withLabelDescription(this.given.Labels, this.image.definition);
+    this.#definition ??= withLabelDescription(this.given, this.image.definition);
     return this.#definition;
   }
 

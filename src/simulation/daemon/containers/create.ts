@@ -58,7 +58,7 @@ export function makeContainer(request: CreateRequest, table: ContainerTable, con
   const noCommand = () => new DaemonError('invalid', `${oldWords ? 'N' : 'n'}o command specified`);
   if (!config.Image) throw noCommand();
   const image = context.images.get(config.Image);
-  const definition = withLabelDescription(config.Labels, image.definition);
+  const definition = withLabelDescription(config, image.definition);
   if (mergeArgv(config, definition).length === 0) throw noCommand();
   checkLogConfig(LogConfig, context.logDrivers, context.profile.formerLogOptions);
   const name = request.name?.replace(/^\//, '');

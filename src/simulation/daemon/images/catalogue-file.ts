@@ -1,8 +1,9 @@
 import { parseDocument, visit } from 'yaml';
-import { isRecord } from '../../../formats/collections';
+import { groupBy, isRecord } from '../../../formats/collections';
+import { isImageReference, parseReference } from '../../../formats/reference';
 import type { Description } from './description';
 import { CatalogueError, readDescription } from './description';
-import { splitImagesText } from './images-text';
+import { splitImagesText, withImageRecords } from './images-text';
 import type { ImageRecord } from './records';
 import { readImageRecord } from './records';
 
@@ -55,17 +56,47 @@ function readRecordList(json: string): ImageRecord[] {
   }
 }
 
-/**
- * Parses additions to the catalogue: a YAML list of images, or a mapping with `images` and `recorded`. Throws
- * CatalogueError.
- */
-export function parseCatalogue(text: string): readonly Description[] {
+function sectionsOf(text: string): { readonly images: unknown; readonly records: readonly ImageRecord[] } {
   const { file, recordLists } = splitImagesText(text);
   const value = parseYaml(file);
   const hasSections = isRecord(value) && ('images' in value || 'recorded' in value);
   const { images, recorded } = hasSections ? value : { images: value, recorded: undefined };
 
-  const records = [...readRecorded(recorded), ...recordLists.flatMap(readRecordList)];
+  return { images, records: [...readRecorded(recorded), ...recordLists.flatMap(readRecordList)] };
+}
+
+const repositoryOf = (image: string): string => (isImageReference(image) ? parseReference(image).repository : image);
+
+/** Cuts a valid images text into one text for each image that it concerns. Each also has the image's bases. */
+export function imagesTextsFor(text: string, wanted: readonly string[]): Map<string, string> {
+  const { images, records } = sectionsOf(text);
+  const entries = (images ?? []) as readonly { readonly name: string; readonly like?: string }[];
+  const entriesOf = groupBy(entries, ({ name }) => repositoryOf(name));
+  const recordsOf = groupBy(records, ({ name }) => repositoryOf(name));
+  const texts = new Map<string, string>();
+
+  for (const image of wanted) {
+    const repositories = new Set([repositoryOf(image)]);
+    for (const repository of repositories) {
+      for (const { like } of entriesOf.get(repository) ?? []) if (like) repositories.add(repositoryOf(like));
+      for (const { dockerfile } of recordsOf.get(repository) ?? [])
+        if (dockerfile?.base) repositories.add(repositoryOf(dockerfile.base));
+    }
+
+    const ownEntries = [...repositories].flatMap((repository) => entriesOf.get(repository) ?? []);
+    const ownRecords = [...repositories].flatMap((repository) => recordsOf.get(repository) ?? []);
+    if (ownEntries.length + ownRecords.length > 0)
+      texts.set(image, withImageRecords(JSON.stringify(ownEntries), ownRecords) ?? '');
+  }
+  return texts;
+}
+
+/**
+ * Parses additions to the catalogue: a YAML list of images, or a mapping with `images` and `recorded`. Throws
+ * CatalogueError.
+ */
+export function parseCatalogue(text: string): readonly Description[] {
+  const { images, records } = sectionsOf(text);
   return [
     ...readDescriptions(images),
     ...records.map((record) => ({ name: record.name, fields: {}, behaviour: {}, variants: {}, record })),

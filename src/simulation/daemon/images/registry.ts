@@ -88,7 +88,7 @@ function isMisspelt(repository: string, popular: readonly string[]): boolean {
 }
 
 /** Lets an unknown server answer on the ports that its image exposes. It still answers where its stack expects it. */
-function withRecordedPorts(image: ImageDefinition): ImageDefinition {
+export function withRecordedPorts(image: ImageDefinition): ImageDefinition {
   const exposed = image.records?.flatMap(({ config }) => readConfiguration(config).exposedPorts ?? []) ?? [];
   if (!image.behaviour.anyPort || image.behaviour.listens || exposed.length === 0) return image;
   return { ...image, behaviour: { ...image.behaviour, listens: tcpPortsIn(exposed) } };
