@@ -15,7 +15,7 @@ export type AssumptionKind =
   | 'neighbour'
   /** A path on the nodes, or an external config, that has the contents of a file in the repository. */
   | 'copy'
-  /** An ordinary Traefik in place of one that is missing or doesn't start. Its text belongs in every report. */
+  /** An ordinary Traefik (named so), or the harmlessness of a Traefik's unread folder. Every report has its text. */
   | 'proxy'
   | 'setting';
 

@@ -96,7 +96,12 @@ function noteOf(preview: Preview): string {
 
   const hasProblem = failures.length + refused.length > 0 || connections.some(({ result }) => result === 'fails');
   if (!hasProblem) lines.unshift(t('Nothing that Swarmscope could test fails.'));
-  if (assumptions.some(({ kind }) => kind === 'proxy')) lines.push(t('It assumes an ordinary Traefik for the routes.'));
+
+  const ofProxy = assumptions.filter(({ kind }) => kind === 'proxy').map(({ name }) => name);
+  const unread = ofProxy.filter((name) => name !== 'Traefik');
+  if (ofProxy.includes('Traefik')) lines.push(t('It assumes an ordinary Traefik for the routes.'));
+  if (unread.length > 0) lines.push(t('It assumes that the files in {0} override no labels.', shortList(unread)));
+
   if (examples.length > 0)
     lines.push(t('These variables aren’t set, so the preview uses example values: {0}.', shortList(examples)));
   if (needsImages(preview)) lines.push(t('Some connections are open, because the ports of their images are unknown.'));

@@ -129,3 +129,22 @@ it('the last map stays as old during an error or a slow trial, and an overtaken 
   expect(shown[1]?.note).toContain('line 3');
   expect(shown.every(({ connections }) => connections === working.connections)).toBe(true);
 });
+
+it("the map's note tells an assumed Traefik from the unread folder of the project's own", async () => {
+  const preview = await previewOf({ 'shop.yml': shop('back') });
+  const noteWith = (name: string) =>
+    new Promise<string | undefined>((resolve) => {
+      const assumed = { ...preview, assumptions: [{ kind: 'proxy', name, line: '' }] } as const;
+      const runs = new PreviewRuns(
+        async () => assumed,
+        ({ note }) => resolve(note),
+      );
+      onTestFinished(() => runs.dispose());
+      runs.touch();
+    });
+
+  expect(await noteWith('Traefik')).toMatch(/nothing\. It assumes an ordinary Traefik for the routes\.$/);
+  expect(await noteWith('/srv/edge')).toMatch(
+    /nothing\. It assumes that the files in \/srv\/edge override no labels\.$/,
+  );
+});
