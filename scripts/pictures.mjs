@@ -22,7 +22,7 @@ const lastGroup = '.editor-group-container >> nth=-1';
  */
 const frames = {
   example: { part: '.monaco-workbench' },
-  trees: { part: '.part.sidebar', wider: 330, window: { height: 600 } },
+  trees: { part: '.part.sidebar', window: { height: 600 } },
   'map-arrow': { part: lastGroup, window: { width: 2150, height: 800 } },
   dns: { part: '.part.panel', cut: { height: 216 } },
   terminal: { part: '.part.panel', higher: 20, window: { width: 1580 } },

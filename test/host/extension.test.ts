@@ -80,7 +80,7 @@ describe('the extension', function () {
     );
     await run('createNetwork', { name: 'collabnet', subnet: '10.0.3.0/24', encrypted: true });
     const shown = await until('collabnet', () => row('networks', 'collabnet'));
-    assert.match(shown.description, /overlay · 10\.0\.3\.0\/24 · encrypted/);
+    assert.match(shown.description, /^10\.0\.3\.0\/24 · encrypted/);
   });
 
   it("TALK-10: a DNSRR service has no VIP, and can't publish ports on the routing mesh", async () => {
@@ -122,18 +122,20 @@ describe('the extension', function () {
     assert.match(collabnet?.Addr ?? '', /^10\.0\.3\.\d+\/24$/);
     const shown = await until('5/5 with its tasks', () => {
       const found = row('services', 'wordpressapp');
-      const tasks = found?.children.filter((child) => child.label.startsWith('wordpressapp.'));
+      const tasks = found?.children.filter((child) => child.label.startsWith('Task '));
       return found?.description.startsWith('5/5') && tasks?.length === 5 && found;
     });
-    assert.match(shown.description, /nginx:latest|nginx/);
-    assert.match(shown.description, /\*:80->80\/tcp/);
+    assert.match(shown.tooltip, /nginx/);
+    assert.match(shown.description, /port 80/);
     assert.match(shown.tooltip, /VIP on ingress/);
     const attached = row('networks', 'collabnet')?.children.find((child) => child.label === 'wordpressapp');
-    assert.equal(attached?.description, `VIP ${collabnet?.Addr} · wordpressapp, tasks.wordpressapp`);
+    assert.equal(attached?.description, `VIP ${collabnet?.Addr?.split('/')[0]}`);
+    assert.match(attached?.tooltip ?? '', /wordpressapp, tasks\\?\.wordpressapp/);
     await until('the addresses of its tasks', () => {
       const found = row('networks', 'collabnet')?.children.find((child) => child.label === 'wordpressapp');
       return (
-        found?.children.length === 5 && found.children.every((child) => /^10\.0\.3\.\d+\/24/.test(child.description))
+        found?.children.length === 5 &&
+        found.children.every((child) => /^10\.0\.3\.\d+ · swarm/.test(child.description))
       );
     });
     await assert.rejects(
@@ -267,7 +269,7 @@ describe('the extension', function () {
     const shown = await until('the reason in the tree', () =>
       row('services', 'stuck')?.children.find((child) => /no suitable node/.test(child.description)),
     );
-    assert.match(shown.description, /^no suitable node.* · Pending/);
+    assert.match(shown.description, /^no suitable node/);
     await run('removeService', { service: 'stuck' });
   });
 

@@ -57,14 +57,14 @@ export default async function test(swarm, step, workbench) {
     await workbench.row('Services', /^web\s*2\/2/);
     const errors = () => swarm.docker('service', 'ps', '--no-trunc', '--format', '{{.Error}}', 'shop_payments');
     await workbench.until(async () => (await errors()).includes('non-zero exit (3)'), 'a crash');
-    await workbench.row('Services', /^payments\s*0\/1.*\b3\b/);
+    await workbench.row('Services', /^payments.*with 3\b.*0\/1/);
     await workbench.shot('sick');
   });
 
   await step('Show Logs shows the line that docker service logs prints', async () => {
     assert.match(await swarm.docker('service', 'logs', 'shop_payments'), /FATAL: DATABASE_URL is missing/);
     // From the second crash on, the stack's row stays the same. VS Code loses a click's row while it refreshes the parent.
-    await workbench.row('Services', /^shop\s*2\/3 · payments: exits with 3$/);
+    await workbench.row('Services', /^shop\s*2\/3 · 1 problem$/);
     await workbench.row('Services', /^payments.*[3-9] times/);
     await workbench.rowAction('Services', /^payments/, 'Show Logs');
     await workbench.outputShows(/FATAL:\sDATABASE_URL\sis\smissing/);
@@ -85,7 +85,7 @@ export default async function test(swarm, step, workbench) {
   await step('Roll Back Service undoes an update made with the docker CLI', async () => {
     const update = ['--update-parallelism', '0', '--rollback-parallelism', '0', '--image', 'acme/web:2'];
     await swarm.docker('service', 'update', '--quiet', ...update, 'shop_web');
-    await workbench.row('Services', /^web\s*3\/3.*acme\/web:2/);
+    await workbench.hoverShows('Services', /^web\s*3\/3/, 'acme/web:2');
     await workbench.rowMenu('Services', /^web\s*3\/3/, 'Roll Back Service');
     await workbench.dialog('Roll back the service shop_web?', 'Continue');
     await workbench.until(
@@ -103,7 +103,7 @@ export default async function test(swarm, step, workbench) {
       'shop_web',
     );
     assert.deepEqual(images.split('\n'), Array(3).fill('acme/web:1'));
-    await workbench.row('Services', /^web\s*3\/3.*acme\/web:1/);
+    await workbench.hoverShows('Services', /^web\s*3\/3/, 'acme/web:1');
   });
 
   await step('Deploy creates the same service spec as docker stack deploy', async () => {

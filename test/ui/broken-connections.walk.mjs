@@ -41,7 +41,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('a row says what its service cannot reach, and its hover has the fix', async () => {
-    const row = await workbench.row('Services', /^web\s*1\/1 · can't reach db/);
+    const row = await workbench.row('Services', /^web\s*can't reach db/);
     assert.equal(await row.locator('.codicon-warning').count(), 1);
     assert.equal(await (await workbench.row('Services', /^db/)).locator('.codicon-warning').count(), 0);
     assert.match((await workbench.tooltip('Services', /^api.*can't reach cache/)).text, /Fix:\sUse\sport\s6379/);
@@ -76,7 +76,7 @@ export default async function walk(workbench, step) {
   await step("Update Image corrects a typo, and typing a value finds a form's setting", async () => {
     await workbench.runCommand('Swarmscope: Update Image (Rolling Update)…', 'shop_web');
     await workbench.answer('Update image of shop_web', 'ngnix:1.27');
-    await workbench.row('Services', /^web\s*0\/1.*(paused|image)/);
+    await workbench.row('Services', /^web.*(paused|image).*0\/1/);
 
     await workbench.runCommand('Swarmscope: Update Image (Rolling Update)…', 'shop_web');
     await workbench.question('probably a typo');

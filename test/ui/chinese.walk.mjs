@@ -8,7 +8,7 @@ export default async function walk(workbench, step) {
   await step('the views and welcome texts are in Chinese', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('节点', 'swarm-1');
-    assert.match((await workbench.rowTexts('节点'))[0], /管理节点/);
+    assert.match((await workbench.rowTexts('节点'))[0], /领导者/);
     assert.match(await workbench.welcome('服务'), /还没有服务[\s\S]*创建服务/);
     await workbench.row('网络', 'ingress');
     await workbench.shot('empty');
@@ -59,7 +59,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('tooltips, task explanations and the DNS panel are in Chinese', async () => {
-    await workbench.rowAction('服务', /^web\.1/, '为何在此');
+    await workbench.rowAction('服务', /^任务 1/, '为何在此');
     const page = await workbench.webview('h1');
     await workbench.until(async () => /为什么|为何/.test(await page.locator('h1').innerText()), 'the explanation');
     await workbench.shot('why');

@@ -53,7 +53,7 @@ export default async function walk(workbench, step) {
     await topology.locator('[data-view=nodes][aria-pressed=true]').waitFor();
     await workbench.shot('drained');
     await lens('Update go-demo');
-    await workbench.row('Services', /^go-demo.*vfarcic\/go-demo:1\.1/);
+    await workbench.hoverShows('Services', /^go-demo(?!-db)/, 'vfarcic/go-demo:1.1');
     await workbench.shot('updated');
   });
 
@@ -79,7 +79,7 @@ export default async function walk(workbench, step) {
     await workbench.pick('Each lesson uses a new swarm', '1. Your first service');
     await workbench.page.getByText('Do It for Me').first().click();
     await workbench.page.getByText('Done', { exact: true }).first().waitFor();
-    await workbench.row('Services', /^web.*nginx/);
+    await workbench.row('Services', /^web\s*\d/);
     await workbench.shot('lesson');
   });
 

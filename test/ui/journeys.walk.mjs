@@ -114,8 +114,8 @@ async function operatorJourneys(workbench, step) {
         async () => `${(await labels()).slice(0, sick.length).sort()}` === `${sick}`,
         'the sick rows',
       );
-      await workbench.row('Services', /^monitoring_agent\s*0\/4/);
-      await workbench.row('Services', /^mail_db\s*0\/1/);
+      await workbench.row('Services', /^monitoring_agent.*0\/4/);
+      await workbench.row('Services', /^mail_db.*0\/1/);
       assert.match((await workbench.ownStatusItems()).join('|'), /^[^|]*REAL: swarm-1[^|]*READ ONLY\s*$/);
       assert.equal(await workbench.page.getByText('sick.sock').filter({ visible: true }).count(), 0);
       assert.equal(await workbench.tree('Stacks').count(), 0);
@@ -160,7 +160,7 @@ async function operatorJourneys(workbench, step) {
       });
       assert.equal(actions, 3);
       await request(socket, { method: 'POST', path: '/lab/clock/step', body: { milliseconds: 60_000 } });
-      await workbench.row('Services', /^shop_checkout\s*2\/2.*checkout:1\.4/);
+      await workbench.hoverShows('Services', /^shop_checkout\s*2\/2/, /Image:\s\S*checkout:1\.4/);
       assert.deepEqual(await labels(), before, 'no row has moved');
       await workbench.themeOfShots('light');
       await workbench.shot('rolled-back-light');

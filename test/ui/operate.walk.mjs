@@ -68,16 +68,16 @@ async function createServices(workbench, step) {
       );
   });
 
-  await step('Create Service accepts docker options, and the rows show addresses and DNS names', async () => {
+  await step('Create Service accepts docker options, and the hovers show addresses and DNS names', async () => {
     await makeNetwork(workbench, 'shop');
     await create(
       'web nginx --replicas 2 -e DB_PASSWORD=hunter2',
       "--replicas 2 --network shop --env 'DB_PASSWORD=(hidden)'",
     );
-    await workbench.row('Services', /^web\s*2\/2.*VIP\s10\./);
+    await workbench.hoverShows('Services', /^web\s*2\/2/, /VIP on shop:\s10\./);
     await create('util alpine --endpoint-mode dnsrr', 'sleep infinity');
     await workbench.expand('Networks', 'shop');
-    await workbench.row('Networks', /^util\s*DNS round robin · 10\..*util, tasks\.util/);
+    await workbench.hoverShows('Networks', /^util\s*DNS round robin/, /10\..*util,\stasks\.util/);
   });
 
   await step('a crashing service from a pasted command shows the cause, with a single notification', async () => {

@@ -138,7 +138,7 @@ export default async function walk(workbench, step) {
     await form.locator('#fields input').fill('1.4');
     await workbench.press('Enter');
     await workbench.notification('The stack mine is deployed');
-    await workbench.row('Services', /^shop\s*1\/1.*shop:1\.4/);
+    await workbench.hoverShows('Services', /^shop\s*1\/1/, 'shop:1.4');
     await workbench.shot('own');
   });
 }

@@ -134,7 +134,7 @@ async function compareEndpointModes(workbench, step) {
       await running(workbench, 'wordpressapp', 5);
       assert.ok(
         (await workbench.rowTexts('Services')).some(
-          (text) => text.startsWith('wordpressapp') && text.includes('*:80->80/tcp'),
+          (text) => text.startsWith('wordpressapp') && text.includes('port 80'),
         ),
       );
     },
@@ -255,12 +255,10 @@ async function scaleAndUpdate(workbench, step) {
     await workbench.rowMenu('Services', /^go-demo\s*5\//, 'Update Settings…');
     await changeSettings(workbench, { Image: 'vfarcic/go-demo:1.1', 'Update delay': '5s' });
     await workbench.pick('Press Enter to finish', 'Apply the changes');
+    await workbench.hoverShows('Services', /^go-demo(?!-db)/, 'vfarcic/go-demo:1.1');
     await workbench.shot('update-running');
     await workbench.until(
-      async () =>
-        (await workbench.rowTexts('Services')).some((text) =>
-          /^go-demo 5\/5 · (?!updating).*vfarcic\/go-demo:1\.1/.test(text),
-        ),
+      async () => (await workbench.rowTexts('Services')).some((text) => /^go-demo 5\/5(?! · updating)/.test(text)),
       'the new image on five tasks',
       120_000,
     );

@@ -125,7 +125,7 @@ async function manageAccess(workbench, step) {
   await step('Open Shell in Container on a task opens a working shell', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.expand('Services', /^web/);
-    await workbench.rowMenu('Services', /^web\.1/, 'Open Shell in Container');
+    await workbench.rowMenu('Services', /^Task 1/, 'Open Shell in Container');
     await workbench.terminalShows(/[$#] *$/);
     await workbench.terminalType('hostname');
     await workbench.terminalShows(/^[0-9a-f]{12}$/m);
@@ -179,7 +179,7 @@ async function useRealEngine(workbench, step) {
       await workbench.themeOfShots('dark');
       await workbench.shot('real-dark');
       await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
-      await rowLike(workbench, 'Services', /^web \d\/\d/);
+      await rowLike(workbench, 'Services', /^web .*\d\/\d/);
       await workbench.shot('simulation-again');
     });
 

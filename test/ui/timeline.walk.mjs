@@ -51,7 +51,7 @@ export default async function walk(workbench, step) {
 
   await step('Show in Timeline jumps to a moment of a task, and filters the timeline to that task', async () => {
     await (await workbench.row('Services', /^web/)).click();
-    await workbench.rowMenu('Services', 'web.1', 'Show in Timeline');
+    await workbench.rowMenu('Services', /^Task 1/, 'Show in Timeline');
     await workbench.question('Choose an event in the history of web.1');
     await workbench.shot('history');
     await workbench.quickRow('web.1: Starting').click();
@@ -59,7 +59,7 @@ export default async function walk(workbench, step) {
     const page = await panel();
     await page.locator('#only', { hasText: 'web.1' }).waitFor();
     assert.equal(await page.locator('tr', { hasText: 'web.2' }).count(), 0);
-    await workbench.row('Services', /web.1.*Starting/);
+    await workbench.row('Services', /^Task 1.*Starting/);
     await workbench.runCommand('Swarmscope: Show Topology');
     await workbench.activeTab('Topology · PAST');
     await workbench.shot('topology');

@@ -89,7 +89,7 @@ async function inspectRows(workbench, step) {
     const kinds = [
       ['Nodes', 'swarm-1', /Role[\s\S]*manager, leader/],
       ['Services', /^db/, /Image[\s\S]*mongo/],
-      ['Services', /^db\.1/, /State[\s\S]*Running/],
+      ['Services', /^Task 1/, /State[\s\S]*Running/],
       ['Networks', /^backend/, /Subnet[\s\S]*10\.0\.1\.0\/24/],
       ['Networks', /^db/, /Image[\s\S]*mongo/],
     ];
@@ -105,7 +105,7 @@ async function inspectRows(workbench, step) {
     const service = await workbench.menuOf('Services', /^web/);
     console.log(`    service: ${service.join(', ')}`);
     assert.ok(service.includes('Scale Service…') && !service.includes('Roll Back Service'));
-    const task = await workbench.menuOf('Services', /^db\.1/);
+    const task = await workbench.menuOf('Services', /^Task 1/);
     console.log(`    task: ${task.join(', ')}`);
     assert.ok(task.some((entry) => entry.startsWith('Why Here')) && task.some((entry) => entry.startsWith('Ask DNS')));
     const node = await workbench.menuOf('Nodes', 'swarm-2');
@@ -126,9 +126,9 @@ async function inspectRows(workbench, step) {
       settings: { 'Placement constraints': 'node.labels.disk==ssd' },
     });
     await workbench.expand('Services', /^picky/);
-    await rowLike(workbench, 'Services', /^picky\.1 no suitable node/);
+    await rowLike(workbench, 'Services', /^Task 1 no suitable node/);
     await workbench.shot('pending');
-    await workbench.rowAction('Services', /^picky\.1/, 'Why Here, Why Pending?');
+    await workbench.rowAction('Services', /^Task 1.*no suitable node/, 'Why Here, Why Pending?');
     const page = await workbench.webview('h1, h2');
     const text = await workbench.until(async () => {
       const shown = await page.locator('body').innerText();
@@ -162,10 +162,10 @@ async function undoChanges(workbench, step) {
   await step('Roll Back Service reverts an image update', async () => {
     await workbench.rowMenu('Services', /^other/, 'Update Image (Rolling Update)…');
     await workbench.answer('Image of the tasks', 'nginx:1.27');
-    await rowLike(workbench, 'Services', /^other 1\/1 · .*nginx:1\.27/);
+    await workbench.hoverShows('Services', /^other\s*1\/1/, 'nginx:1.27');
     assert.ok((await workbench.menuOf('Services', /^other/)).includes('Roll Back Service'));
     await workbench.rowMenu('Services', /^other/, 'Roll Back Service');
-    await rowLike(workbench, 'Services', /^other 1\/1 · .*nginx:latest/);
+    await workbench.hoverShows('Services', /^other\s*1\/1/, 'nginx:latest');
     await workbench.shot('rolled-back');
   });
 }

@@ -410,6 +410,24 @@ export class Workbench {
     }, `the hover of ${text}`);
   }
 
+  /** Waits until a row's hover has a text. The hover has the facts that don't fit into the row, such as the image. */
+  async hoverShows(view, row, text) {
+    await this.until(
+      async () => pattern(text).test((await this.tooltip(view, row)).text),
+      `${text} in the hover of ${row}`,
+    );
+    await this.page.mouse.move(1, 1);
+  }
+
+  /** Returns the texts of the side bar's rows that end in an ellipsis, because they are too long. */
+  cutOffRows() {
+    return this.page
+      .locator('.sidebar .monaco-list-row .monaco-icon-label-container')
+      .evaluateAll((labels) =>
+        labels.filter((label) => label.scrollWidth > label.clientWidth).map((label) => label.textContent),
+      );
+  }
+
   /** Clicks a link of the hover that `tooltip` has opened. */
   async hoverLink(text) {
     await this.page.locator('.monaco-hover:visible a', { hasText: exactly(text) }).click();

@@ -176,7 +176,7 @@ describe.each(Object.entries(outages))('the views of a real swarm with %s', (_, 
     await begin();
     await pass(130);
     for (const [first] of trees()) expect(first).toMatchObject({ label: cause, description: '2 min old · Diagnose' });
-    expect(labels()).toEqual(expect.arrayContaining(['swarm-3', 'web', 'web.1', 'ingress', 'key']));
+    expect(labels()).toEqual(expect.arrayContaining(['swarm-3', 'web', 'Task 1', 'ingress', 'key']));
     expect(statusText(model, 'prod')).toContain(`${cause} · 2 min old`);
     for (const text of [banner(), outageNote(model)]) expect(text).toMatch(/The data is 2 min old/);
     expect(banner()).not.toContain('rpc error');

@@ -68,20 +68,18 @@ describe('the cluster model on a simulated cluster', () => {
     const { session, client, model } = open();
     await model.start();
     expect(texts(new NodeRows(model))).toEqual([
-      'swarm-1: 0 tasks · manager, leader',
+      'swarm-1: 0 tasks · leader',
       'swarm-2: 0 tasks · worker',
       'swarm-3: 0 tasks · worker',
     ]);
     await client.networks.create(networkRequest({ name: 'collabnet', subnet: '10.0.3.0/24', encrypted: true }));
-    await until(() => texts(new NetworkRows(model)).includes('collabnet: overlay · 10.0.3.0/24 · encrypted'));
+    await until(() => texts(new NetworkRows(model)).includes('collabnet: 10.0.3.0/24 · encrypted'));
     const spec = applyForm(emptyService('web'), { image: 'nginx', replicas: 3, publish: '80:80' });
     const { ID } = await client.services.create({
       ...spec,
       TaskTemplate: { ...spec.TaskTemplate, Networks: [{ Target: 'collabnet' }] },
     });
-    await expect
-      .poll(() => texts(new ServiceRows(model)))
-      .toEqual(['web: 3/3 · *:80->80/tcp · VIP 10.0.3.2 · nginx:latest']);
+    await expect.poll(() => texts(new ServiceRows(model))).toEqual(['web: 3/3 · port 80']);
     const service = await client.services.inspect(ID);
     await client.services.update(ID, service.Version.Index, withReplicaCount(service.Spec, 5));
     await until(() => texts(new ServiceRows(model)).some((text) => text.startsWith('web: 5/5')));
@@ -92,7 +90,7 @@ describe('the cluster model on a simulated cluster', () => {
     const networks = new NetworkRows(model);
     const collabnet = networks.roots().find((row) => row.label === 'collabnet')!;
     const [attached] = networks.children(collabnet);
-    expect(attached?.description).toMatch(/^VIP 10\.0\.3\.\d+\/24 · web, tasks\.web$/);
+    expect(attached?.description).toMatch(/^VIP 10\.0\.3\.\d+$/);
     expect(networks.children(attached!)).toHaveLength(5);
     model.stop();
     await session.close();

@@ -6,11 +6,11 @@ import type { App } from '../app';
 import { DnsPanel } from './panel';
 
 /**
- * Parses the argument of the DNS command: a tree row with a container ID or a service name, or the query for a
- * connection between services.
+ * Parses the argument of the DNS command: the query for a connection between services, or a tree row with such a query,
+ * a container ID or a service name.
  */
 function readTarget(value: unknown): OpenTarget {
-  const { containerID, serviceName, connection } = isRecord(value) ? value : {};
+  const { containerID, serviceName, dnsQuestion, connection = dnsQuestion } = isRecord(value) ? value : {};
   const { from, name, port } = isRecord(connection) ? connection : {};
   return {
     container: typeof containerID === 'string' ? containerID : undefined,

@@ -6,6 +6,9 @@ import { faultIcon, faultSince, faultText } from './model/fault-text';
 /** The time within which changes are batched into one read of the fault list, in milliseconds. */
 const READ_DELAY = 60;
 
+/** The faults whose details tell them apart. The details of the others only explain, so the hover has them. */
+const kindsWithPlace = new Set<LabFault['kind']>(['cut', 'partition', 'packet loss']);
+
 /** The tree of active faults, which is visible while there are any. Each row can be healed. */
 export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disposable {
   readonly #app: App;
@@ -37,11 +40,11 @@ export class FaultList implements vscode.TreeDataProvider<LabFault>, vscode.Disp
     const { label, detail } = this.text(fault);
     const item = new vscode.TreeItem(label);
     item.id = fault.id;
-    item.description = [detail, faultSince(fault)].filter(Boolean).join(' · ');
+    item.description = kindsWithPlace.has(fault.kind) ? detail : '';
     item.iconPath = new vscode.ThemeIcon(faultIcon(fault.kind), new vscode.ThemeColor('testing.iconFailed'));
     item.contextValue = ` fault ${fault.kind.replaceAll(' ', '-')} `;
-    item.accessibilityInformation = { label: `${label} ${item.description}` };
-    item.tooltip = `${label}\n${item.description}`;
+    item.accessibilityInformation = { label: `${label} ${detail}` };
+    item.tooltip = [label, detail, faultSince(fault)].filter(Boolean).join('\n');
     return item;
   }
 

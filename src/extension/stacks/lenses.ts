@@ -5,7 +5,7 @@ import { deployedService } from '../../stack/language';
 import { isGlobal } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import { joinDescription } from '../../views/model/rows/rows';
-import { replicasOf, serviceProblemText } from '../../views/model/rows/service-rows';
+import { hasCompleted, replicasOf, serviceProblemText } from '../../views/model/rows/service-rows';
 import { stackCount } from '../../views/model/rows/stack-rows';
 import { outageText } from '../../views/model/status';
 import type { App } from '../app';
@@ -110,7 +110,9 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
       const call = [{ webview: 'stack', row }];
       const state = new vscode.CodeLens(range, {
         title: joinDescription(
-          t('running {0}', replicasOf(this.app.model, service)),
+          hasCompleted(this.app.model, service)
+            ? t('completed')
+            : t('running {0}', replicasOf(this.app.model, service)),
           outageText(this.app.model) ?? serviceProblemText(this.app.model, service),
         ),
         command: 'swarmscope.showLogs',

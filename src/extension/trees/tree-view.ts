@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { brokenHover } from '../../views/connections/broken';
 import { t } from '../../views/model/l10n';
 import { commandLink } from '../../views/model/markdown';
 import { OutageRows, outageNote, outageRowID } from '../../views/model/rows/outage-rows';
@@ -35,11 +34,8 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   readonly #disposables: vscode.Disposable[];
   #ageTimer: ReturnType<typeof setTimeout> | undefined;
   #refreshTimer: ReturnType<typeof setTimeout> | undefined;
-  /**
-   * The rows whose hovers contain an outage notice or broken connections, with that text. VS Code caches a hover until
-   * its row is refreshed.
-   */
-  readonly #notedHovers = new Map<TreeElement, string>();
+  /** The texts of the hovers that were shown. VS Code caches a hover until its row is refreshed. */
+  readonly #hovers = new Map<TreeElement, string>();
   #refreshed = 0;
   #note = '';
   /** True if VS Code has fetched the rows of the last refresh. */
@@ -112,8 +108,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     const { kind, object } = element.row;
     const sickness = kind === 'service' && object ? await this.#sickness(object.id) : '';
     const note = outageNote(this.#app.model);
-    const passing = this.#passingText(element);
-    if (passing) this.#notedHovers.set(element, passing);
+    this.#hovers.set(element, this.#hoverFacts(element));
     const hover = new vscode.MarkdownString(note + sickness + this.rows.tooltip(element));
     if (sickness) hover.isTrusted = { enabledCommands: [remedyCommand] };
     item.tooltip = hover.value ? hover : undefined;
@@ -121,10 +116,8 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   }
 
   /** Returns the parts of a row's hover that can change while the row stays the same. */
-  #passingText({ row }: TreeElement): string {
-    const { model } = this.#app;
-    const service = model.objects.services.get(row.object?.id ?? '');
-    return outageNote(model) + brokenHover(service ? model.health.brokenConnectionsOf(service) : [], !model.simulated);
+  #hoverFacts(element: TreeElement): string {
+    return outageNote(this.#app.model) + this.rows.tooltip(element);
   }
 
   async #sickness(id: string): Promise<string> {
@@ -170,9 +163,9 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     this.#refreshed = Date.now();
     this.showNote(this.#note);
     const changed = this.rows.refresh();
-    for (const [element, note] of this.#notedHovers) {
-      if (note === this.#passingText(element)) continue;
-      this.#notedHovers.delete(element);
+    for (const [element, facts] of this.#hovers) {
+      if (facts === this.#hoverFacts(element)) continue;
+      this.#hovers.delete(element);
       if (changed !== 'all' && this.rows.get(element.row.id) === element) changed.push(element);
     }
     this.#isFetched = changed.length === 0;

@@ -26,7 +26,7 @@ const patiently = { timeout: 20_000 };
 it.each([false, true])('a row names a broken connection until it is repaired (real: %s)', async (isReal) => {
   const { deploy, row, model, connections, requests } = await openLiveSwarm(isReal);
   expect(await deploy(parted)).toEqual(withDb('fails'));
-  expect(row('s_web').description).toMatch(/^1\/1 · can't reach db ·/);
+  expect(row('s_web').description).toBe("can't reach db");
   expect([row('s_web').icon.name, row('s_db').icon.name]).toEqual(['warning', 'layers']);
   expect(serviceTooltip(model, row('s_web').object!.id)).toMatch(/Fix: Put both/);
   expect(declaredNames(connections.of('s_web'))).toEqual(['db', 'api', 'db:5432', 'api:80']);

@@ -2,12 +2,12 @@ import type { LabFault } from '../../api';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { withTimeout } from '../../diagnosis/requests';
-import { groupBy } from '../../formats/collections';
 import { formatMessage } from '../../formats/message';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';
 import { age } from '../model/age';
 import type { ClusterModel } from '../model/cluster-model';
+import type { ConnectionResults } from '../model/health';
 import { t } from '../model/l10n';
 import type { TimeTravel } from '../timeline/time-travel';
 import { isBroken, servicesOn } from './broken';
@@ -356,7 +356,7 @@ export class LiveConnections {
     const isNews = state.status !== old.status || state.tried !== old.tried || state.note !== old.note;
     if (isNews) this.#state = state;
 
-    if (model.health.setBrokenConnections(this.#brokenByService())) model.redraw();
+    if (model.health.setConnections(this.#resultsForRows())) model.redraw();
     if (isNews) for (const listener of [...this.#listeners]) listener();
   }
 
@@ -384,17 +384,16 @@ export class LiveConnections {
     return { status: 'current', tried, note: origin };
   }
 
-  /** A row can't mark a result as outdated, so it loses a failure when the moment or a service on its way changes. */
-  #brokenByService(): Map<string, TriedConnection[]> {
+  /** Returns the results of the displayed moment. Each one holds until a service on its way changes. */
+  #resultsForRows(): ConnectionResults | undefined {
     const results = this.#results;
-    if (!results || results.moment !== this.#moment) return new Map();
+    if (!results || results.moment !== this.#moment) return undefined;
 
     const isUnchanged = (name: string) => {
       const tried = results.services.get(name);
       return tried?.Version.Index === this.#options.model.objects.services.get(tried?.ID ?? '')?.Version.Index;
     };
-    const broken = results.tried.filter((one) => isBroken(one) && servicesOn(one).every(isUnchanged));
-    return groupBy(broken, ({ service }) => service);
+    return { tried: results.tried, isCurrent: (connection) => servicesOn(connection).every(isUnchanged) };
   }
 }
 

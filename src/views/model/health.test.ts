@@ -43,10 +43,10 @@ const ending = (id: string) =>
   followServices(client, model, [id], { sickTimeout: 0, report: () => void client.lab.step({ milliseconds: 11_000 }) });
 
 it.each([
-  ['loop', crash, /^0\/1 · exits with 1, \d times or more/],
-  ['slow', { ...crash, restartDelay: '35s' }, /^0\/1 · exits with 1, 2 times(?! or)/],
-  ['agent', { ...crash, global: true }, /^0\/3 · exits with 1/],
-  ['large', { reserveMemory: '900g' }, /^0\/1 · no node has 900/],
+  ['loop', crash, /^exits with 1, \d times or more · 0\/1$/],
+  ['slow', { ...crash, restartDelay: '35s' }, /^exits with 1, 2 times · 0\/1$/],
+  ['agent', { ...crash, global: true }, /^exits with 1.* · 0\/3$/],
+  ['large', { reserveMemory: '900g' }, /^no node has 900.* · 0\/1$/],
   ['nowhere', { global: true, constraints: 'node.labels.a==b' }, /^0\/0 · no node meets/],
 ])(
   'the row of the unhealthy service "%s" shows the cause, and waiting for it ends in failure',
@@ -63,7 +63,7 @@ it.each([
 it("a paused update's hover shows the log and the next step, and a corrected service is healthy again", async () => {
   const id = await create('web', { endpointMode: 'dnsrr', replicas: '2', updateDelay: '10s' });
   await update(id, crash);
-  await shows('web', /^1\/2 · update paused/);
+  await shows('web', /^update paused · 1\/2/);
   expect((await ending(id)).text).toMatch(/^web: service update paused: update paused due to/);
   expect(await sicknessText(model, client, id)).toMatch(
     /Next step.*docker service rollback web.*no database, password=\(hidden\)/s,

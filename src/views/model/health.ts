@@ -4,6 +4,7 @@ import { stateOf } from '../../diagnosis';
 import { runsNow } from '../../diagnosis/observation';
 import { shortfallOf } from '../../diagnosis/room';
 import { isLive } from '../../diagnosis/slots';
+import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import type { TriedConnection } from '../../trials/connections/connection';
 import type { ClusterState } from './cluster-state';
@@ -52,12 +53,20 @@ function tasksOfTroubledSlots(tasks: readonly Task[]): Task[] {
   return tasks.filter((task) => slots.has(slotOf(task)));
 }
 
+/** The results of the last trial of the connections. */
+export interface ConnectionResults {
+  readonly tried: readonly TriedConnection[];
+  /** Returns false if a service on the connection's way has changed since the trial. */
+  isCurrent(connection: TriedConnection): boolean;
+}
+
 /** Caches the states of the cluster's services. Only changed or unsettled services are diagnosed again. */
 export class Health {
   readonly #states = new Map<string, ServiceState>();
   readonly #due = new Set<string>();
   readonly #unsettled = new Set<string>();
-  #broken: ReadonlyMap<string, readonly TriedConnection[]> = new Map();
+  #results: ConnectionResults | undefined;
+  #connections: ReadonlyMap<string, readonly TriedConnection[]> = new Map();
   #timer: ReturnType<typeof setTimeout> | undefined;
   /**
    * A cache of the resources that pending tasks lack, by service, node and reservation. Any change in the cluster
@@ -82,17 +91,29 @@ export class Health {
     return this.#states.get(id)?.findings.find(({ severity }) => severity !== 'note');
   }
 
-  /** Returns the broken connections that a service declares. */
-  brokenConnectionsOf({ Spec }: Service): readonly TriedConnection[] {
-    return this.#broken.get(Spec.Name) ?? [];
+  /** Returns the connections that a service declares. Their results may be outdated. */
+  connectionsOf({ Spec }: Service): readonly TriedConnection[] {
+    return this.#connections.get(Spec.Name) ?? [];
   }
 
-  /** Stores the broken connections by service name. Returns true if they differ from the stored ones. */
-  setBrokenConnections(broken: ReadonlyMap<string, readonly TriedConnection[]>): boolean {
-    const before = [...this.#broken.values()].flat();
-    const after = [...broken.values()].flat();
-    this.#broken = broken;
-    return after.length !== before.length || after.some((connection, index) => connection !== before[index]);
+  isCurrent(connection: TriedConnection): boolean {
+    return this.#results?.isCurrent(connection) ?? false;
+  }
+
+  /** Returns the broken connections that a service declares, without those whose result is outdated. */
+  brokenConnectionsOf(service: Service): readonly TriedConnection[] {
+    return this.connectionsOf(service).filter((one) => one.result === 'fails' && this.isCurrent(one));
+  }
+
+  /** Stores the results of a trial, or forgets them. Returns true if a row may have changed. */
+  setConnections(results: ConnectionResults | undefined): boolean {
+    const before = this.#results?.tried;
+    this.#results = results;
+    if (results?.tried === before) return false;
+
+    const hadConnections = this.#connections.size > 0;
+    this.#connections = groupBy(results?.tried ?? [], ({ service }) => service);
+    return hadConnections || this.#connections.size > 0;
   }
 
   get sick(): number {

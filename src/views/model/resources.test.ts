@@ -73,7 +73,7 @@ it.each([
   async (cpus, memory, on, text) => {
     const task = reserve('', cpus, memory, 'pending', on);
     await model.refresh();
-    expect(taskRow(model, task, { under: '', detail: '' }).description.split(' · ')[0]).toBe(text);
+    expect(taskRow(model, task, { under: '' }).description.split(' · ')[0]).toBe(text);
   },
 );
 

@@ -60,18 +60,18 @@ it('the flat list and the pickers show each service once, unhealthy ones first',
 it('replica counts include only running tasks on ready nodes', () => {
   const [flat, grouped] = [newTree({ isFlat: true }), newTree()];
   expect(service('monitoring_cadvisor').ServiceStatus?.RunningTasks).toBe(5);
-  expect(rowOf(flat, 'monitoring_cadvisor').description).toMatch(/^4\/4 /);
-  expect(rowOf(flat, 'monitoring_agent').description).toMatch(/^0\/4 /);
-  expect(rowOf(grouped, 'monitoring').description).toMatch(/^13\/17 · agent: /);
+  expect(rowOf(flat, 'monitoring_cadvisor').description).toMatch(/^4\/4\b/);
+  expect(rowOf(flat, 'monitoring_agent').description).toMatch(/ · 0\/4$/);
+  expect(rowOf(grouped, 'monitoring').description).toMatch(/^13\/17 · 1 problem$/);
+  expect(grouped.tooltip(rowOf(grouped, 'monitoring'))).toContain('agent: ');
   expect(rowOf(grouped, 'monitoring').icon.color).not.toBe(rowOf(grouped, 'auth').icon.color);
 });
 
-it("a service's row shows the count, problem, ports, address, and the image without its registry", () => {
+it("a failing service's row starts with its problem, and its hover has the ports, the address and the image", () => {
   const tree = newTree({ isFlat: true });
-  expect(rowOf(tree, 'mail_smtp').description).toMatch(
-    /^0\/2 · [a-z][^·]+ · \*:2525->80\/tcp · VIP [\d.]+ · mail\/smtp:1.4$/,
-  );
-  expect(rowOf(tree, 'shop_worker').description).toBe('3/3 · DNS round robin · shop/worker:1.4');
+  expect(rowOf(tree, 'mail_smtp').description).toMatch(/^[a-z][^·]+ · 0\/2$/);
+  expect(tree.tooltip(rowOf(tree, 'mail_smtp'))).toMatch(/mail\/smtp:1.4.*2525->80\/tcp.*VIP on/s);
+  expect(rowOf(tree, 'shop_worker').description).toBe('3/3');
 });
 
 it("the tree's filter finds services by name, image, port and address", () => {

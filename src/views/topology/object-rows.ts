@@ -21,7 +21,7 @@ export function treeRowForKey(model: ClusterModel, keys: Keys, key: number): Row
     }
     case 'task': {
       const task = model.objects.tasks.get(thing.id);
-      return task && taskRow(model, task, { under: 'topology', detail: '' });
+      return task && taskRow(model, task, { under: 'topology' });
     }
     case 'container': {
       const container = model.objects.containers.get(thing.id);

@@ -22,7 +22,7 @@ export function taskContainers(model: ClusterModel, row: Row): Row[] {
         ...(node && { node }),
       },
       label: containerID.slice(0, 12),
-      description: joinDescription(t('container'), node && t('on {0}', node)),
+      description: t('container'),
       icon: { name: 'package', color: colors.good },
       context: ' container running ',
       folding: 'none',

@@ -43,6 +43,9 @@ export const usersText = (users: Users | undefined): string =>
       )
     : t('no service uses it');
 
+const briefUsersText = (users: Users | undefined): string =>
+  users && users.size > 1 ? t('used by {0} services', users.size) : usersText(users);
+
 const icons = { secret: 'key', config: 'file-code', volume: 'database' };
 
 /** The tree of secrets, configs and volumes, each with the services that use it. */
@@ -62,12 +65,7 @@ export class DataRows implements RowSource {
         id: type,
         kind: 'group',
         label: labels[type],
-        description:
-          failure ??
-          joinDescription(
-            count,
-            type === 'volume' && t('volumes that services use, or that are stored on {0}', this.model.nodeName),
-          ),
+        description: failure ?? joinDescription(count),
         icon: failure ? { name: 'warning', color: colors.warn } : { name: icons[type] },
         context: ` ${type}s `,
         folding: 'unfolded',
@@ -83,6 +81,7 @@ export class DataRows implements RowSource {
         ([service, paths]): Row => ({
           ...serviceRow(this.model, service),
           id: `${id}/service:${service.ID}`,
+          dnsQuestion: undefined,
           description: joinDescription(...paths),
           folding: 'none',
         }),
@@ -90,8 +89,10 @@ export class DataRows implements RowSource {
       .sort((a, b) => byName(a.label, b.label));
   }
 
-  tooltip({ kind, label, description, object }: Row): string {
-    if (kind === 'service') return serviceTooltip(this.model, object?.id ?? '');
+  tooltip({ id: rowID, kind, label, description, object }: Row): string {
+    if (kind === 'service') return `${serviceTooltip(this.model, object?.id ?? '')}\n\n${escapeMarkdown(description)}`;
+    if (rowID === 'volume' && !this.model.data.failures.volume)
+      return escapeMarkdown(t('volumes that services use, or that are stored on {0}', this.model.nodeName));
     if (!isDataType(kind)) return escapeMarkdown(description);
     const { id, created, driver } = this.model.data.named(kind).find(({ name }) => name === label) ?? {};
     const note =
@@ -107,7 +108,7 @@ export class DataRows implements RowSource {
         [t('Driver'), driver],
         [t('Since'), created && formatDateTime(created)],
       ],
-      joinDescription(description, note),
+      joinDescription(usersText(this.#users(kind).get(label)), !object && t('not on {0}', this.model.nodeName), note),
     );
   }
 
@@ -127,7 +128,7 @@ export class DataRows implements RowSource {
         kind: type,
         ...(object && { object }),
         label: name,
-        description: joinDescription(usersText(users.get(name)), !object && t('not on {0}', this.model.nodeName)),
+        description: briefUsersText(users.get(name)),
         icon: { name: icons[type], color: users.has(name) ? colors.good : colors.off },
         context: object ? ` ${type} ` : ' elsewhere ',
         folding: users.has(name) ? 'folded' : 'none',

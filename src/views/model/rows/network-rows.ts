@@ -11,6 +11,9 @@ import { serviceRow, serviceTooltip } from './service-rows';
 import { isEndedOrStopping } from './task-group';
 import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
 
+/** Matches the network's ID at the start of a member's row ID. */
+const networkInRowID = /^network:([^/]+)\//;
+
 /** The tree of networks, with attached services and their VIPs, and containers and their addresses. */
 export class NetworkRows implements RowSource {
   readonly #model: ClusterModel;
@@ -46,11 +49,11 @@ export class NetworkRows implements RowSource {
   }
 
   tooltip(row: Row): string {
-    // Repeat the addresses and names in the tooltip, since a narrow view truncates them.
-    const member = escapeMarkdown(t('Addresses and names on this network: {0}', row.description));
-    if (row.kind === 'task') return `${taskTooltip(this.#model, row.object?.id ?? '')}\n\n${member}`;
-    if (row.kind === 'service') return `${serviceTooltip(this.#model, row.object?.id ?? '')}\n\n${member}`;
-    if (row.kind === 'container' && !row.id.includes('/task:')) return member;
+    if (row.kind === 'task') return `${taskTooltip(this.#model, row.object?.id ?? '')}\n\n${this.#memberText(row)}`;
+    if (row.kind === 'service')
+      return `${serviceTooltip(this.#model, row.object?.id ?? '')}\n\n${this.#memberText(row)}`;
+    if (row.kind === 'container' && !row.id.includes('/task:')) return this.#memberText(row);
+
     const network = this.#model.objects.networks.get(row.object?.id ?? '');
     if (row.kind !== 'network' || !network) return '';
     return factsMarkdown(network.Name, [
@@ -67,6 +70,47 @@ export class NetworkRows implements RowSource {
     ]);
   }
 
+  /** Returns the network that a member's row is listed under. */
+  #networkAbove({ id }: Row): NetworkResource | undefined {
+    return this.#model.objects.networks.get(networkInRowID.exec(id)?.[1] ?? '');
+  }
+
+  /** Lists a member's addresses and DNS names on the network above it, as Markdown. */
+  #memberText(row: Row): string {
+    const network = this.#networkAbove(row);
+    const facts = network && this.#addressesAndNames(row, network);
+    return facts ? escapeMarkdown(t('Addresses and names on this network: {0}', facts)) : '';
+  }
+
+  #addressesAndNames({ object, description }: Row, network: NetworkResource): string {
+    const { services, tasks } = this.#model.objects;
+    const id = object?.id ?? '';
+
+    const service = services.get(id);
+    if (service) {
+      const running = this.#attachedTasks(service, network.Id).filter(({ Status }) => Status.State === 'running');
+      const addresses = running.flatMap((task) => addressOf(task, network.Id) ?? []).sort(byName);
+      const isRoundRobin = service.Spec.EndpointSpec?.Mode === 'dnsrr';
+      return joinDescription(
+        description,
+        isRoundRobin && shortList(addresses),
+        dnsNamesText(network, namesOf(service, network)),
+      );
+    }
+
+    const task = tasks.get(id);
+    if (task) {
+      const names = [`${object?.name}.${task.ID}`, object?.containerID?.slice(0, 12) ?? ''];
+      return joinDescription(
+        addressOf(task, network.Id),
+        task.Status.State === 'running' && dnsNamesText(network, names),
+      );
+    }
+
+    const endpoint = this.#endpoints(network).find((candidate) => candidate.id === id);
+    return joinDescription(endpoint?.address, dnsNamesText(network, endpoint?.names ?? []));
+  }
+
   #network(network: NetworkResource): Row {
     const local = network.Scope !== 'swarm';
     const services = this.#attached(network);
@@ -76,14 +120,7 @@ export class NetworkRows implements RowSource {
       kind: 'network',
       object: { type: 'network', id: network.Id, name: network.Name },
       label: network.Name,
-      description: joinDescription(
-        network.Driver,
-        subnetOf(network),
-        isEncrypted(network) && t('encrypted'),
-        network.Ingress && t('routing mesh'),
-        network.Internal && t('internal'),
-        network.Attachable && t('attachable'),
-      ),
+      description: joinDescription(subnetOf(network) || network.Driver, traitOf(network)),
       icon: {
         name: network.Ingress ? 'globe' : isEncrypted(network) ? 'lock' : local ? 'plug' : 'type-hierarchy',
         color: local ? colors.off : services.length > 0 ? colors.good : colors.off,
@@ -126,22 +163,11 @@ export class NetworkRows implements RowSource {
       return {
         ...row,
         id: `${parent.id}/${row.id}`,
-        description: joinDescription(
-          vip ? t('VIP {0}', vip) : this.#withoutVip(service, there, network),
-          dnsNamesText(network, namesOf(service, network)),
-        ),
+        dnsQuestion: undefined,
+        description: vip ? t('VIP {0}', withoutPrefixLength(vip)) : withoutVipText(service),
         folding: there.length > 0 ? 'folded' : 'none',
       };
     });
-  }
-
-  #withoutVip({ Spec }: Service, tasks: readonly Task[], { Id }: NetworkResource): string {
-    if (Spec.EndpointSpec?.Mode !== 'dnsrr') return t('no address yet');
-    const running = tasks.filter(({ Status }) => Status.State === 'running');
-    return joinDescription(
-      t('DNS round robin'),
-      shortList(running.map((task) => addressOf(task, Id)!.split('/')[0]!).sort(byName), 3),
-    );
   }
 
   #attachedTasks(service: Service, network: string): Task[] {
@@ -150,19 +176,19 @@ export class NetworkRows implements RowSource {
   }
 
   #tasks(row: Row): Row[] {
-    const network = /^network:([^/]+)\//.exec(row.id)?.[1] ?? '';
+    const network = this.#networkAbove(row);
     const service = this.#model.objects.services.get(row.object?.id ?? '');
-    if (!service) return [];
-    return sortTasks(this.#model, this.#attachedTasks(service, network)).map((task) => {
-      const made = taskRow(this.#model, task, { under: row.id, detail: '' });
-      const { State, ContainerStatus } = task.Status;
-      const names = [`${made.object?.name}.${task.ID}`, ContainerStatus?.ContainerID?.slice(0, 12) ?? ''];
-      const answers =
-        State === 'running' ? dnsNamesText(this.#model.objects.networks.get(network), names) : capitalized(State);
-      return {
-        ...made,
-        description: joinDescription(addressOf(task, network), nodeName(this.#model, task.NodeID), answers),
-      };
+    if (!network || !service) return [];
+
+    return sortTasks(this.#model, this.#attachedTasks(service, network.Id)).map((task) => {
+      const made = taskRow(this.#model, task, { under: row.id, parent: 'service' });
+      const { State } = task.Status;
+      const description = joinDescription(
+        addressOf(task, network.Id),
+        State !== 'running' && capitalized(State),
+        task.Slot ? nodeName(this.#model, task.NodeID) : undefined,
+      );
+      return { ...made, description };
     });
   }
 
@@ -190,12 +216,12 @@ export class NetworkRows implements RowSource {
 
   /** Returns the rows of the connected node's standalone containers on a network. */
   #containers(parent: Row, network: NetworkResource): Row[] {
-    return this.#endpoints(network).map(({ id, name, address, names }) => ({
+    return this.#endpoints(network).map(({ id, name, address }) => ({
       id: `${parent.id}/container:${id}`,
       kind: 'container',
       object: { type: 'container', id, name, containerID: id, node: this.#model.nodeName },
       label: name,
-      description: joinDescription(address, t('on {0}', this.#model.nodeName), dnsNamesText(network, names)),
+      description: joinDescription(address, this.#model.nodeName),
       icon: { name: 'package', color: colors.good },
       context: ' container running ',
       folding: 'none',
@@ -216,7 +242,20 @@ function dnsNamesText(network: NetworkResource | undefined, names: readonly stri
 }
 
 function addressOf(task: Task, network: string): string | undefined {
-  return task.NetworksAttachments?.find((attachment) => attachment.Network.ID === network)?.Addresses?.[0];
+  const address = task.NetworksAttachments?.find((attachment) => attachment.Network.ID === network)?.Addresses?.[0];
+  return address && withoutPrefixLength(address);
+}
+
+const withoutPrefixLength = (address: string): string => address.split('/')[0] ?? address;
+
+const withoutVipText = ({ Spec }: Service): string =>
+  Spec.EndpointSpec?.Mode === 'dnsrr' ? t('DNS round robin') : t('no address yet');
+
+/** Returns the one trait that sets a network apart most. The hover lists all of them. */
+function traitOf(network: NetworkResource): string | undefined {
+  if (network.Ingress) return t('routing mesh');
+  if (isEncrypted(network)) return t('encrypted');
+  return network.Internal ? t('internal') : undefined;
 }
 
 export function isEncrypted(network: NetworkResource): boolean {

@@ -38,9 +38,7 @@ export class NodeRows implements RowSource {
     const rows = sortByService(
       this.#model,
       tasks.filter((task) => isEndedOrStopping(task) === past),
-    ).map((task) =>
-      taskRow(this.#model, task, { under: row.id, detail: shortImage(task.Spec.ContainerSpec?.Image ?? '') }),
-    );
+    ).map((task) => taskRow(this.#model, task, { under: row.id, parent: 'node' }));
     if (past) return rows;
     const alone = this.#containers(name)
       .map((container) => containerRow(row.id, container, name))
@@ -87,7 +85,7 @@ export class NodeRows implements RowSource {
         Availability !== 'active' && capitalized(Availability),
         node.ManagerStatus?.Reachability === 'unreachable' && node.Status.State === 'ready' && t('unreachable'),
         live === 1 ? t('1 task') : t('{0} tasks', live),
-        roleOf(node),
+        node.ManagerStatus?.Leader ? t('leader') : roleOf(node),
       ),
       icon: nodeIcon(node),
       context: ` node ${Role} ${Availability} ${node.Status.State} ${leader}`,

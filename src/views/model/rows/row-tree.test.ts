@@ -42,24 +42,24 @@ beforeEach(async () => {
 const labels = (rows: { row: { label: string } }[]) => rows.map((element) => element.row.label);
 
 describe('the tree views', () => {
-  it('the Services tree shows replicas, ports, VIP and image, then live tasks and a collapsed history', () => {
+  it('the Services tree shows replicas and ports, then live tasks and a collapsed history', () => {
     const tree = new RowTree(new ServiceRows(model));
     const [api, web] = tree.children();
     expect(api?.row.label).toBe('api');
-    expect(web?.row.description).toBe('2/2 · *:8080->80/tcp · VIP 10.0.1.2 · nginx:latest');
+    expect(web?.row.description).toBe('2/2 · port 8080');
     const below = tree.children(web);
-    expect(labels(below)).toEqual(['web.1', 'web.2', 'History']);
-    expect(below[0]?.row.description).toBe('Running · swarm-1 · just now');
+    expect(labels(below)).toEqual(['Task 1', 'Task 2', 'History']);
+    expect(below[0]?.row.description).toBe('swarm-1 · Running');
     expect(below[2]?.row.folding).toBe('folded');
     const [failed] = tree.children(below[2]);
-    expect(failed?.row.description).toContain('Failed · task: non-zero exit (1) · swarm-2 · just now');
+    expect(failed?.row.description).toBe('non-zero exit (1) · swarm-2 · just now');
     expect(failed?.row.icon).toEqual({ name: 'error', color: 'testing.iconFailed' });
   });
 
   it("the Nodes tree shows each node's role and tasks", () => {
     const tree = new RowTree(new NodeRows(model));
     const nodes = tree.children();
-    expect(nodes.map((element) => element.row.description)).toEqual(['1 task · manager, leader', '2 tasks · worker']);
+    expect(nodes.map((element) => element.row.description)).toEqual(['1 task · leader', '2 tasks · worker']);
     expect(nodes[0]?.row.context).toBe(' node manager active ready leader ');
     expect(labels(tree.children(nodes[1]))).toEqual(['api.1', 'web.2', 'History']);
   });
@@ -69,7 +69,7 @@ describe('the tree views', () => {
     cluster.change(cluster.nodes, 'id-swarm-2', { Status: { State: 'down', Addr: '' } });
     await model.refresh();
     const texts = new NodeRows(model).roots().map((row) => row.description);
-    expect(texts).toEqual(['Drain · 1 task · manager, leader', 'Down · 2 tasks · worker']);
+    expect(texts).toEqual(['Drain · 1 task · leader', 'Down · 2 tasks · worker']);
   });
 
   it("a service's running count excludes tasks on a node that is down", async () => {
@@ -78,7 +78,7 @@ describe('the tree views', () => {
       ServiceStatus: { RunningTasks: 3, DesiredTasks: 2, CompletedTasks: 0 },
     });
     await model.refresh();
-    expect(new ServiceRows(model).roots()[1]?.description).toMatch(/^1\/2 · /);
+    expect(new ServiceRows(model).roots()[1]?.description).toMatch(/\b1\/2\b/);
   });
 
   it("a task's row starts with why it is pending, and says old or new version during an update", async () => {
@@ -94,22 +94,25 @@ describe('the tree views', () => {
     await model.refresh();
     const rows = new ServiceRows(model);
     const texts = rows.children(rows.roots()[1]!).map((row) => row.description);
-    expect(texts[0]).toMatch(/^Running · old version/);
-    expect(texts[2]).toMatch(/^Running · new version/);
-    expect(texts[3]).toMatch(/^no suitable node · Pending/);
+    expect(texts[0]).toMatch(/^swarm-1 · old version$/);
+    expect(texts[2]).toMatch(/^swarm-1 · new version$/);
+    expect(texts[3]).toMatch(/^no suitable node$/);
   });
 
   it('the Networks tree shows subnet, encryption, VIPs and task addresses, and groups local networks', () => {
     const tree = new RowTree(new NetworkRows(model));
     const [front, local] = tree.children();
-    expect(front?.row.description).toBe('overlay · 10.0.1.0/24 · encrypted');
+    expect(front?.row.description).toBe('10.0.1.0/24 · encrypted');
     expect(local?.row.label).toBe('Only on swarm-1');
     expect(labels(tree.children(local))).toEqual(['bridge']);
     const [web] = tree.children(front);
-    expect(web?.row.description).toBe('VIP 10.0.1.2/24 · web, tasks.web');
-    expect(tree.children(web).map((element) => element.row.description)).toEqual([
-      '10.0.1.3/24 · swarm-1 · web.1.id-web.1.0',
-    ]);
+    expect(web?.row.description).toBe('VIP 10.0.1.2');
+    const tasks = tree.children(web);
+    expect(tasks.map((element) => element.row.description)).toEqual(['10.0.1.3 · swarm-1']);
+
+    const hovers = [web!, ...tasks].map((element) => tree.tooltip(element).replaceAll('\\', ''));
+    expect(hovers[0]).toContain('VIP 10.0.1.2 · web, tasks.web');
+    expect(hovers[1]).toContain('10.0.1.3 · web.1.id-web.1.0');
   });
 
   it('a changed task refreshes only its own row', async () => {
@@ -118,12 +121,11 @@ describe('the tree views', () => {
     const [first] = tree.children(web);
     expect(tree.refresh()).toEqual([]);
     cluster.change(cluster.tasks, first!.row.object!.id, {
-      UpdatedAt: '2025-12-31T23:00:00.000000000Z',
-      Status: { State: 'running', Timestamp: '2025-12-31T23:00:00.000000000Z' },
+      Status: { State: 'running', Timestamp: '2026-01-01T00:00:00.000000000Z', Err: 'slow disk' },
     });
     await model.refresh();
     expect(tree.refresh()).toEqual([first]);
-    expect(first?.row.description).toContain('1 h');
+    expect(first?.row.description).toContain('slow disk');
   });
 
   it("a new task refreshes its service's row, and the existing rows remain the same objects", async () => {
@@ -134,7 +136,7 @@ describe('the tree views', () => {
     await model.refresh();
     expect(tree.refresh()).toEqual([web]);
     const after = tree.children(web);
-    expect(labels(after)).toEqual(['web.1', 'web.2', 'web.3', 'History']);
+    expect(labels(after)).toEqual(['Task 1', 'Task 2', 'Task 3', 'History']);
     expect(after[0]).toBe(before[0]);
     expect(tree.get(api!.row.id)).toBe(api);
   });

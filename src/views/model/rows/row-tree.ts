@@ -15,6 +15,11 @@ export class TreeElement {
     return this.row.object?.containerID;
   }
 
+  /** Returns the query for the connection that the row names. */
+  get dnsQuestion(): Row['dnsQuestion'] {
+    return this.row.dnsQuestion;
+  }
+
   /** Returns a service's name, for views that look it up. */
   get serviceName(): string | undefined {
     return this.row.object?.type === 'service' ? this.row.object.name : undefined;

@@ -1,4 +1,5 @@
 /** The rows of the trees, as plain data. Rows are compared, so they hold texts instead of API objects. */
+import type { ConnectionQuestion, TriedConnection } from '../../../trials/connections/connection';
 
 export type DataType = 'secret' | 'config' | 'volume';
 export type ObjectType = 'node' | 'service' | 'task' | 'network' | 'container' | DataType;
@@ -23,9 +24,14 @@ export interface RowIcon {
 export interface Row {
   /** An ID that is stable for the object's life. Selection and expansion depend on it. */
   readonly id: string;
-  readonly kind: ObjectType | 'history' | 'group' | 'fact';
-  readonly object?: RowObject;
+  readonly kind: ObjectType | 'history' | 'group' | 'fact' | 'connection' | 'connections';
+  readonly object?: RowObject | undefined;
+  /** The connection that the row stands for. */
+  readonly connection?: TriedConnection;
+  /** The query that Ask DNS sends from this row, if the row names a connection. */
+  readonly dnsQuestion?: ConnectionQuestion | undefined;
   readonly label: string;
+  /** The side bar has room for about 35 characters with the label. The main fact comes first, and the hover has the rest. */
   readonly description: string;
   readonly icon: RowIcon;
   /** The row's space-separated tags, which menus match as `viewItem`. */

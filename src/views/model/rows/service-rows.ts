@@ -1,6 +1,7 @@
 import type { Service } from '../../../api';
 import type { ServiceState } from '../../../diagnosis';
 import { withoutExitCount } from '../../../diagnosis/failures';
+import { shortList } from '../../../diagnosis/finding';
 import { isUpdating } from '../../../diagnosis/observation';
 import { formatMessage } from '../../../formats/message';
 import { brokenHover, brokenRowText } from '../../connections/broken';
@@ -9,14 +10,15 @@ import type { ClusterModel } from '../cluster-model';
 import { formatPorts, portColumn } from '../forms/ports';
 import { t } from '../l10n';
 import { factsMarkdown } from '../markdown';
+import { connectionRows, connectionTooltip, firstQuestion, foldedConnectionRows } from './connection-rows';
 import { taskContainers } from './container-rows';
-import { historyRow, shortImage } from './node-rows';
+import { historyRow } from './node-rows';
 import type { Row, RowIcon, RowSource } from './rows';
 import { byName, colors, joinDescription } from './rows';
 import { isEndedOrStopping } from './task-group';
-import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
+import { sortTasks, taskRow, taskTooltip } from './task-rows';
 
-/** A flat list of services, each with its tasks. Ended tasks are collapsed. */
+/** A flat list of services, each with its connections and its tasks. Ended tasks are collapsed. */
 export class ServiceRows implements RowSource {
   readonly #model: ClusterModel;
 
@@ -33,17 +35,25 @@ export class ServiceRows implements RowSource {
 
   children(row: Row): Row[] {
     if (row.kind === 'task') return taskContainers(this.#model, row);
+
+    const service = this.#model.objects.services.get(row.object?.id ?? '');
+    if (!service) return [];
+    if (row.kind === 'connections') return foldedConnectionRows(this.#model, row, service);
+
     const past = row.kind === 'history';
-    const tasks = this.#model.objects.tasksOfService(row.object?.id ?? '');
+    const tasks = this.#model.objects.tasksOfService(service.ID);
     const rows = sortTasks(
       this.#model,
       tasks.filter((task) => isEndedOrStopping(task) === past),
-    ).map((task) => taskRow(this.#model, task, { under: row.id, detail: nodeName(this.#model, task.NodeID) }));
-    const old = past ? 0 : tasks.filter(isEndedOrStopping).length;
-    return old > 0 ? [...rows, historyRow(row, old)] : rows;
+    ).map((task) => taskRow(this.#model, task, { under: row.id, parent: 'service' }));
+    if (past) return rows;
+
+    const old = tasks.filter(isEndedOrStopping).length;
+    return [...connectionRows(this.#model, row, service), ...rows, ...(old > 0 ? [historyRow(row, old)] : [])];
   }
 
   tooltip(row: Row): string {
+    if (row.connection) return connectionTooltip(this.#model, row.connection);
     if (row.kind === 'task') return taskTooltip(this.#model, row.object?.id ?? '');
     return row.kind === 'service' ? serviceTooltip(this.#model, row.object?.id ?? '') : '';
   }
@@ -84,10 +94,20 @@ export function serviceTaskCounts(
   return health.stateOf(ID) ?? { running: RunningTasks, completed: CompletedTasks, wanted: DesiredTasks };
 }
 
-/** Formats a service's replicas as `2/3` or `0/1 (1 completed)`. */
-export function replicasOf(model: ClusterModel, service: Service): string {
+/** Returns true if all tasks of a service have completed their work. */
+export function hasCompleted(model: ClusterModel, service: Service): boolean {
   const { running, completed, wanted } = serviceTaskCounts(model, service);
-  return completed > 0 ? t('{0}/{1} ({2} completed)', running, wanted, completed) : `${running}/${wanted}`;
+  return completed > 0 && completed >= wanted && running === 0;
+}
+
+/** Formats a service's replicas as `2/3`, `1/2 (1 completed)` or `completed`. A completed task isn't missing. */
+export function replicasOf(model: ClusterModel, service: Service): string {
+  if (hasCompleted(model, service)) return t('completed');
+
+  const { running, completed, wanted } = serviceTaskCounts(model, service);
+  if (completed === 0) return `${running}/${wanted}`;
+
+  return t('{0}/{1} ({2} completed)', running, Math.max(running, wanted - completed), completed);
 }
 
 /** Formats a service's ports: ingress ports first, then host ports. */
@@ -97,35 +117,50 @@ export function portsOf({ Endpoint, Spec }: Service): string {
   return [portColumn(ports), formatPorts(onHosts)].filter(Boolean).join(', ');
 }
 
-/**
- * Returns a service's row. A narrow view truncates the description, so the count and the problem (or `note`) come
- * first.
- */
+/** Returns a service's row. `note` takes the place of the ports. */
 export function serviceRow(model: ClusterModel, service: Service, note?: string): Row {
   const mode = modeOf(service);
+  const broken = model.health.brokenConnectionsOf(service);
+  const children = model.objects.countOfService(service.ID).all + model.health.connectionsOf(service).length;
   const words = [
     'service',
     mode.replace(' ', '-'),
     service.PreviousSpec && 'previous',
     service.UpdateStatus?.State === 'paused' && 'paused',
+    broken.length > 0 && 'broken',
   ];
+
   return {
     id: `service:${service.ID}`,
     kind: 'service',
     object: { type: 'service', id: service.ID, name: service.Spec.Name },
     label: service.Spec.Name,
-    description: joinDescription(
-      replicasOf(model, service),
-      serviceTroubleText(model, service) || note,
-      portsOf(service),
-      endpointText(model, service),
-      shortImage(service.Spec.TaskTemplate.ContainerSpec?.Image ?? ''),
-      mode !== 'replicated' && mode,
-    ),
+    dnsQuestion: firstQuestion(broken),
+    description: serviceDescription(model, service, note),
     icon: serviceIcon(model, service),
     context: ` ${words.filter(Boolean).join(' ')} `,
-    folding: model.objects.countOfService(service.ID).all > 0 ? 'folded' : 'none',
+    folding: children > 0 ? 'folded' : 'none',
   };
+}
+
+/** A failure comes first, and the count follows it only if tasks are missing. Other rows start with the count. */
+function serviceDescription(model: ClusterModel, service: Service, note: string | undefined): string {
+  const replicas = replicasOf(model, service);
+  const trouble = serviceTroubleText(model, service);
+  const fails =
+    model.health.stateOf(service.ID)?.kind === 'sick' || model.health.brokenConnectionsOf(service).length > 0;
+  if (!fails) return joinDescription(replicas, trouble || note || publishedPortsText(service));
+
+  const { running, completed, wanted } = serviceTaskCounts(model, service);
+  return joinDescription(trouble, running + completed < wanted && replicas);
+}
+
+function publishedPortsText({ Endpoint, Spec }: Service): string | undefined {
+  const ports = Endpoint.Ports ?? Spec.EndpointSpec?.Ports ?? [];
+  const published = new Set(ports.flatMap(({ PublishedPort }) => (PublishedPort ? String(PublishedPort) : [])));
+  if (published.size === 0) return undefined;
+
+  return published.size === 1 ? t('port {0}', shortList(published)) : t('ports {0}', shortList(published, 3));
 }
 
 /** Summarizes a service's problem or update. A normal start has no text, since the count and icon show it. */
@@ -142,15 +177,6 @@ export function serviceTroubleText(model: ClusterModel, service: Service, isBrie
     serviceProblemText(model, service, isBrief),
     brokenRowText(model.health.brokenConnectionsOf(service)),
   );
-}
-
-/** Describes what a service's name resolves to. Skips the ingress network, which has no DNS. */
-function endpointText({ objects }: ClusterModel, { Spec, Endpoint }: Service): string | undefined {
-  if (Spec.EndpointSpec?.Mode === 'dnsrr') return t('DNS round robin');
-  const own = (Endpoint.VirtualIPs ?? []).filter(
-    ({ NetworkID, Addr }) => Addr && !objects.networks.get(NetworkID)?.Ingress,
-  );
-  return own.length > 0 ? t('VIP {0}', own.map(({ Addr }) => Addr?.split('/')[0]).join(', ')) : undefined;
 }
 
 function updateWord(state: string): string {

@@ -35,8 +35,9 @@ it("the stack rows list each stack's services by short name, and omit services w
   const roots = rows.roots();
   expect(roots.map(({ label, description, context }) => [label, description, context])).toEqual([
     ['blog', '3/3', ' stack '],
-    ['shop', '3/3 · shop.yml', ' stack file '],
+    ['shop', '3/3', ' stack file '],
   ]);
+  expect(rows.tooltip(roots[1]!)).toContain('shop.yml');
   const services = rows.children(roots[1]!);
   expect(services.map(({ label, object }) => [label, object?.name])).toEqual([
     ['db', 'shop_db'],

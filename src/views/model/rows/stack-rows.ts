@@ -7,6 +7,7 @@ import type { Row, RowIcon, RowSource } from './rows';
 import { byName, colors, joinDescription } from './rows';
 import {
   byServiceName,
+  hasCompleted,
   needsAttention,
   ServiceRows,
   serviceIcon,
@@ -54,7 +55,7 @@ export class StackRows implements RowSource {
           id: `${PREFIX}${name}`,
           kind: 'group',
           label: name,
-          description: joinDescription(stackCount(model, services), this.#sickText(name, services), file),
+          description: joinDescription(stackCount(model, services), problemCount(model, services)),
           icon: stackIcon(model, services),
           context: ` stack ${file === undefined ? '' : 'file '}`,
           folding: isUnfolded ? 'unfolded' : 'folded',
@@ -109,6 +110,8 @@ export class StackRows implements RowSource {
  * counted as running, and completed tasks aren't counted as desired.
  */
 export function stackCount(model: ClusterModel, services: readonly Service[]): string {
+  if (services.every((service) => hasCompleted(model, service))) return t('completed');
+
   const sum = { running: 0, wanted: 0 };
   for (const service of services) {
     const { running, completed, wanted } = serviceTaskCounts(model, service);
@@ -119,6 +122,14 @@ export function stackCount(model: ClusterModel, services: readonly Service[]): s
     sum.wanted += open;
   }
   return `${sum.running}/${sum.wanted}`;
+}
+
+/** Counts a stack's services that have a problem. Their own rows and the stack's hover say which. */
+function problemCount(model: ClusterModel, services: readonly Service[]): string | undefined {
+  const { length } = services.filter((service) => needsAttention(model, service));
+  if (length === 0) return undefined;
+
+  return length === 1 ? t('1 problem') : t('{0} problems', length);
 }
 
 /** A stack has the colour of its worst service. */

@@ -53,20 +53,20 @@ export function sortTasks(model: ClusterModel, tasks: readonly Task[]): Task[] {
 export interface TaskRowOptions {
   /** A prefix for the row's ID, so that a task can appear in several places of a tree. */
   readonly under: string;
-  /**
-   * The row's extra text: the node in the service tree, the image in the node tree, the address in the network tree.
-   */
-  readonly detail: string;
+  /** The kind of the row above. The task's row doesn't repeat that row's name. */
+  readonly parent?: 'service' | 'node';
 }
 
 export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions): Row {
-  const { State, Err } = task.Status;
-  const service = model.objects.services.get(task.ServiceID ?? '')?.Spec.Name ?? '';
+  const { State } = task.Status;
   const over = isEndedOrStopping(task);
-  const pendingWhy = over ? undefined : Err || model.waits.of(task);
   const containerID = State === 'running' ? task.Status.ContainerStatus?.ContainerID : undefined;
-  const isRestarting = State === 'ready' && !over && model.health.of(task.ServiceID ?? '') !== undefined;
-  const parted = State === 'running' && over ? t('desired {0}', capitalized(task.DesiredState)) : undefined;
+
+  const problem = problemText(model, task);
+  const node = nodeName(model, task.NodeID);
+  const label = options.parent === 'service' ? labelInService(task, node) : fullLabel(model, task);
+  const showsNode = options.parent !== 'node' && label !== node;
+
   return {
     id: `${options.under}/task:${task.ID}`,
     kind: 'task',
@@ -76,26 +76,51 @@ export function taskRow(model: ClusterModel, task: Task, options: TaskRowOptions
       name: taskName(model, task),
       ...(containerID && { containerID, node: nodeName(model, task.NodeID) }),
     },
-    // A global task's full name ends in its node's ID, so the description shows the node instead.
-    label: task.Slot ? `${service}.${task.Slot}` : service || task.ID.slice(0, 12),
-    // Show why a task is pending first, since that is more useful than its state.
+    label,
     description: joinDescription(
-      model.health.shortfallOf(task),
-      pendingWhy,
-      isRestarting ? t('waiting to restart') : capitalized(State),
-      parted,
-      over && Err,
-      !over && versionText(model, task),
-      options.detail,
-      age(stateSince(task), model.now()),
+      problem,
+      showsNode && node,
+      !problem && stateText(model, task),
+      over && age(stateSince(task), model.now()),
     ),
     icon:
-      pendingWhy && (State === 'pending' || State === 'new')
-        ? { name: 'warning', color: colors.warn }
-        : stateIcons[State],
+      problem && (State === 'pending' || State === 'new') ? { name: 'warning', color: colors.warn } : stateIcons[State],
     context: ` task ${over ? 'past' : 'live'} ${State} ${containerID ? 'container ' : ''}`,
     folding: containerID ? 'folded' : 'none',
   };
+}
+
+/** A global task has no slot, so its node names it. */
+function labelInService({ Slot, ID }: Task, node: string): string {
+  return Slot ? t('Task {0}', Slot) : node || ID.slice(0, 12);
+}
+
+/** Omits the node's ID from a global task's name. */
+function fullLabel(model: ClusterModel, task: Task): string {
+  const service = model.objects.services.get(task.ServiceID ?? '')?.Spec.Name ?? '';
+  return task.Slot ? `${service}.${task.Slot}` : service || task.ID.slice(0, 12);
+}
+
+/** The engine starts the error of a container that has exited with this word. */
+const errorPrefix = /^task: /;
+
+/** Says why a task waits, or why it has failed. */
+function problemText(model: ClusterModel, task: Task): string | undefined {
+  const { Err } = task.Status;
+  if (isEndedOrStopping(task)) return Err?.replace(errorPrefix, '');
+
+  return model.health.shortfallOf(task) || Err || model.waits.of(task);
+}
+
+function stateText(model: ClusterModel, task: Task): string {
+  const { State } = task.Status;
+  if (isEndedOrStopping(task))
+    return joinDescription(capitalized(State), State === 'running' && t('desired {0}', capitalized(task.DesiredState)));
+  if (State === 'ready' && model.health.of(task.ServiceID ?? '')) return t('waiting to restart');
+
+  // The icon shows that a task runs, so its version takes that place.
+  const version = versionText(model, task);
+  return State === 'running' && version ? version : joinDescription(capitalized(State), version);
 }
 
 /** Labels a task as the new or old version while its service is being updated. */
@@ -129,7 +154,7 @@ export function taskTooltip(model: ClusterModel, id: string): string {
     [t('Desired state'), capitalized(task.DesiredState)],
     [t('Since'), formatDateTime(stateSince(task))],
     [t('Message'), Status.Message],
-    [t('Error'), Status.Err],
+    [t('Error'), Status.Err || (isEndedOrStopping(task) ? undefined : model.waits.of(task))],
     [t('Best node'), model.health.shortfallOf(task)],
     [t('Exit code'), isTerminal(Status.State) ? String(Status.ContainerStatus?.ExitCode ?? 0) : undefined],
     [t('Node'), nodeName(model, task.NodeID)],
