@@ -50,7 +50,7 @@ function sections(entries: readonly [string, Page | ShortPage][], tool?: Tool): 
 }
 
 export const checkCodes = (): string[] => [
-  '`swarmscope check` and the editor report these mistakes in [stack files](../stack-files.md). Each message ends with its code. The examples on this page are excerpts, and most of them belong inside a service.',
+  '`swarmscope check` and the editor report these mistakes in [stack files](../check.md). Each message ends with its code. The examples on this page are excerpts, and most of them belong inside a service.',
   'To hide a finding, write the comment `# swarmscope-ignore-line CODE` on its line, or `# swarmscope-ignore CODE` for its whole file. You can’t hide a mistake that keeps Docker from reading the file.',
   '## Findings',
   ...sections(Object.entries(checkPages), 'check'),
@@ -59,6 +59,7 @@ export const checkCodes = (): string[] => [
 export const doctorCodes = (): string[] => [
   '[`swarmscope doctor`](../doctor.md) and the editor’s *Diagnosis* tab report these problems of a running swarm. This page has the usual fix for each. Prefer the fix in your own report, because it takes the state of your swarm into account.',
   'A diagnosis also notes risks in the settings of running services, which have the [codes of `check`](check.md). [Limits](../limits.md) has the thresholds of the findings.',
+  'Two conditions hold for every suggested command. One that replaces the tasks of a service with local data must keep them on the node that has the data, and adds a constraint if that node is known. One that restarts a manager’s engine must leave the other managers, if there are any, their quorum.',
   '## Findings',
   ...sections(Object.entries(doctorPages), 'doctor'),
 ];
@@ -75,16 +76,16 @@ const objectionsOf = (level: Level) =>
 export const planCodes = (): string[] => [
   '[`swarmscope plan`](../plan.md) calls each reason against a deployment an objection. An objection is a [failure](#failures), [harm](#harm) or a [doubt](#doubts). If you intend its effect, accept it with `--accept CODE` or `--accept CODE:SERVICE`. A plan also makes [remarks](#remarks), and gives the results of [connections](connections.md).',
   '## Failures',
-  'A failure means that the deployment wouldn’t work, and gives the exit status 1. When a task or an update would fail, the objection has a [code of `doctor`](doctor.md) or a [code of `check`](check.md).',
+  'A failure means that the deployment wouldn’t work, and gives the exit status 1. When a task or an update would fail, the objection has a [code of `doctor`](doctor.md) or a [code of `check`](check.md). An error of `check` is a failure if it keeps a new task from running.',
   ...objectionsOf('failure'),
   '## Harm',
-  'Harm means that the deployment would break something, even if all its tasks run. It gives the exit status 1 with `--fail-on harm` or `--fail-on doubt`. A new error in the stack files is harm too, and keeps its [code of `check`](check.md).',
+  'Harm means that the deployment would break something, even if all its tasks run. It gives the exit status 1 with `--fail-on harm` or `--fail-on doubt`. Errors in the files and broken connections count only if the deployment introduces them. Such an error keeps its [code of `check`](check.md).',
   ...objectionsOf('harm'),
   '## Doubts',
-  'A doubt is a specific part of the change that the plan couldn’t check. It gives the exit status 1 only with `--fail-on doubt`, or its short form `--strict`.',
+  'A doubt is a specific part of the change that the plan couldn’t check. It gives the exit status 1 only with `--fail-on doubt`, or its short form `--strict`. A setting raises no doubt if a task already runs with it.',
   ...objectionsOf('doubt'),
   '## Remarks',
-  'These warnings and assumptions never change the exit status. `--format json` shows their codes.',
+  'These warnings and assumptions never change the exit status. `--format json` shows their codes. The same holds for a host name or a log server that matches no service, but may exist outside the swarm. With `--fail-on doubt`, a specific doubt about the same change still fails the plan.',
   ...sections(Object.entries(remarkPages)),
 ];
 
@@ -92,7 +93,7 @@ const connectionsWith = (result: ConnectionPage['result']) =>
   sections(Object.entries(connectionPages).filter(([, page]) => page.result === result));
 
 export const connectionCodes = (): string[] => [
-  'Swarmscope tests the [connections that your stacks declare](../network-troubles.md#declared-connections) on a copy of the swarm. A connection’s code, which `swarmscope connections` prints in square brackets, says why it [fails](#fails), is only [partly checked](#partly-checked) or is [not checked](#not-checked). This page lists each code under its usual result.',
+  'Swarmscope tests the [connections that your stacks declare](../connections.md) on a copy of the swarm. A connection’s code, which `swarmscope connections` prints in square brackets, says why it [fails](#fails), is only [partly checked](#partly-checked) or is [not checked](#not-checked). This page lists each code under its usual result.',
   '## Works',
   'The connection reached the intended service. Most such connections have no code.',
   ...connectionsWith('works'),

@@ -14,18 +14,27 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     result: 'fails',
     title: 'The client and the server share no network',
     what: 'A service’s name resolves only on the networks that the service is attached to. The client is on none of them.',
+    details: [
+      'A bare value such as `DB=db` may not be a host name at all, so that connection is "not checked" instead.',
+    ],
     fix: 'Attach both services to the same network.',
   },
   'unknown-name': {
     result: 'fails',
     title: 'No service has the host name',
     what: 'The name doesn’t belong to any service or alias. The connection is "not checked" if a standalone container or a host outside the swarm may have that name.',
+    details: [
+      'So a mistyped name in a variable may be "not checked" instead of failing. If a proxy crashes because it can’t resolve several servers, only the connection to the first one fails.',
+    ],
     fix: 'Correct the host name, or give it to a service as a network alias.',
   },
   'login-refused': {
     result: 'fails',
     title: 'The server refuses the client’s login',
     what: 'In the last minute, a running task of the client has repeatedly logged that the server refuses its user or password.',
+    details: [
+      'A line that names no host counts only if the client declares one server of that kind: PostgreSQL, MySQL, MariaDB, Redis, MongoDB or RabbitMQ.',
+    ],
     fix: 'Give the client the user and the password that the server has. A database keeps those of its first start, even if its variables change.',
   },
   'stale-alias': {
@@ -38,12 +47,16 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     result: 'fails',
     title: 'A service can’t reach a host outside the swarm',
     what: 'The service names an outside host, but all its networks are internal, so it has no gateway.',
+    details: ['For a host outside the swarm, Swarmscope tests nothing else.'],
     fix: 'Attach the service to a network that isn’t internal.',
   },
   'port-not-served': {
     result: 'fails',
     title: 'The server listens on another port',
     what: 'The connection reaches the server’s container, but the server doesn’t listen on that port.',
+    details: [
+      'A log line such as "Listening on port 3000" contradicts a port only if the task’s whole log was read, and neither the service’s settings nor its image name that port.',
+    ],
     fix: 'Use the port that the server listens on inside its container. In `8080:80`, that is port 80.',
   },
   'loopback-only': {
@@ -110,6 +123,9 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     result: 'partly checked',
     title: 'A proxy’s setting isn’t simulated',
     what: 'Nothing failed, but Swarmscope doesn’t simulate a setting that may affect the request. In JSON, `unknownSettings` names such settings.',
+    details: [
+      'A line that Swarmscope doesn’t know for your version of nginx, HAProxy or Caddy makes all routes of that proxy partly checked, because it may keep the real program from starting.',
+    ],
     fix: testYourself,
   },
   'other-protocol': {
@@ -140,6 +156,9 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     result: 'partly checked',
     title: 'No request was sent through a proxy',
     what: 'Swarmscope couldn’t make up a request for the route, for example because the route isn’t for HTTP. It tested only that the proxy reaches the server.',
+    details: [
+      'This applies to Traefik’s TCP routers and `ClientIP` rules, nginx’s `grpc_pass` and Caddy’s `php_fastcgi`.',
+    ],
     fix: testYourself,
   },
   'stand-in': {

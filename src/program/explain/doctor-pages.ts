@@ -15,12 +15,16 @@ function sameAs(code: keyof typeof labPages, remark = ''): ShortPage {
 }
 
 const needsProbe = '`doctor` finds this only with `--probe`.';
+const probesTwice = 'The probe then also tests a temporary unencrypted network, to tell ESP from port 4789.';
 
 /** The pages of the findings of `doctor`. */
 export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'crash-loop': {
     title: 'A service keeps crashing',
     what: 'The process of a service has exited with an error several times.',
+    details: [
+      '`doctor --wait` tolerates crashes for its `--grace-period`. The default is only ten seconds for a service that can’t be waiting for another: it uses no network from outside its stack, and either it is the stack’s only service, or its update is paused and no other service has a new task.',
+    ],
     example: causeOf('crash-loop', service, 1, 3).message,
     fix: 'Read the error with `docker service logs SERVICE`, and correct its cause. Exit code 137 often means that the task exceeded its memory limit.',
   },
@@ -45,12 +49,18 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'exit-loop': {
     title: 'A service keeps exiting without an error',
     what: 'The tasks of a service exit with code 0, and the swarm keeps replacing them. Either the command finishes, or the image’s own health check stops the container. The finding says so if the tasks might be doing periodic work.',
+    details: [
+      'A service’s spec doesn’t show the image’s own `HEALTHCHECK`, and a server often exits with 0 when Docker stops it. So a task that stayed in the state "starting" until it exited is usually `unhealthy`. If an earlier version kept running, or the service publishes a port, the finding is `exit-loop` or `tasks-missing`.',
+      'A task looks periodic if its restart delay is above five seconds, if it runs for at least ten seconds, or if its command has a time limit. That is no problem if it exited by itself: `doctor` has seen it running, it exited at once or at its time limit, or its restart delay is at least a minute. Otherwise the finding says that the cause is unclear.',
+      'Use the label `swarmscope.one-shot=true` if the work normally ends before the image’s health check first passes.',
+    ],
     example: causeOf('exit-loop', service).message,
     fix: 'Give a server a command that stays in the foreground. Give periodic work a longer restart delay, and give work that runs once the restart condition `on-failure`. The label `swarmscope.one-shot=true` tells Swarmscope that the tasks are meant to exit.',
   },
   unhealthy: {
     title: 'A health check fails',
     what: 'The engine stops a container when its health check fails several times in a row. The service’s name resolves only to healthy tasks.',
+    details: ['The report has the check’s own output only for a container on the manager.'],
     example: causeOf('unhealthy', service).message,
     fix: 'Read the output of the health check with `docker inspect CONTAINER` on the task’s node. Correct the check, or raise its `start_period` if the application starts slowly.',
   },
@@ -69,6 +79,9 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'bind-path-missing': {
     title: 'A node lacks the path of a bind mount',
     what: 'A service mounts a file or folder of its node, but the node doesn’t have that path. A swarm neither creates nor copies it.',
+    details: [
+      '`doctor` suggests `mkdir` for a data folder only if the service has never started, or if it is new and its tasks can’t move. It first explains where existing data may be.',
+    ],
     example: causeOf('bind-path-missing', node, service, '/srv/shop').message,
     fix: 'Copy the file or folder to the node, or constrain the service to the nodes that have it. For a file that the service only reads, use a config, which Docker sends to each node that needs it.',
   },
@@ -87,6 +100,9 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'no-suitable-node': {
     title: 'A task fits on no node',
     what: 'A task stays pending because no available node meets all its requirements, such as constraints, reservations and host ports. The finding names the requirement that isn’t met.',
+    details: [
+      '`doctor` suggests removing a constraint, or allowing more replicas on a node, only if that neither separates a task from its data nor lets two tasks write the same files.',
+    ],
     example: causeOf('no-suitable-node', service, 1, verbatim('no node has enough memory')).message,
     fix: 'Relax that requirement, change a node so that it meets it, or add a suitable node.',
   },
@@ -111,6 +127,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'data-left-behind': {
     title: 'A task moves away from its data',
     what: 'The task history shows that a service has moved to another node. Its local volume or folder stayed on the old node, so the new task doesn’t have that data.',
+    details: ['`doctor` sees the move only while the old task is still in the history.'],
     example: causeOf('data-left-behind', 'shop_db', 'shop_data', 'node-1', node).message,
     fix: 'Constrain the service to the old node, or copy the data to the new node. First save any data that the service has written on the new node.',
   },
@@ -123,6 +140,9 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'broken-connection': {
     title: 'A declared connection fails',
     what: 'A host name in a service’s settings, a route of a proxy or a published port doesn’t work on a copy of the swarm.',
+    details: [
+      'In a log, a refused connection or an unknown name doesn’t count during the server’s first minute. If a client still complains then, `doctor --wait` keeps waiting.',
+    ],
     example: causeOf('broken-connection', verbatim('shop_web → db:5432'), verbatim('They share no network.')).message,
     fix: 'Follow the fix in the finding. Usually you have to correct a name or a port, or attach both services to the same network.',
   },
@@ -135,6 +155,10 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'update-paused': {
     title: 'An update is paused',
     what: 'A new task failed during an update or a rollback, so the swarm stopped replacing tasks. The service may now run a mix of two versions.',
+    details: [
+      '`doctor` suggests resuming the update only if all updated replicas run steadily. It suggests a rollback if a task of the previous version ran successfully. If the failed tasks have pushed that version out of the history, it suggests the rollback with a caution, provided that the service was at least 30 seconds old at its update.',
+      'For `doctor --wait`, a paused or rolled back update is only a warning if it is more than an hour old, or if a later deployment has created a service or replaced tasks.',
+    ],
     example: causeOf('update-paused', service).message,
     fix: 'Correct the cause of the failure, and update the service again. If the previous version worked, you can return to it with `docker service rollback SERVICE`.',
   },
@@ -177,6 +201,9 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'quorum-lost': {
     title: 'Too few managers reach each other',
     what: 'The managers can elect a leader only while more than half of them reach each other. This majority is called the quorum.',
+    details: [
+      '`doctor` suggests `--force-new-cluster` only if the manager reports that the swarm has no leader, or that at least half of the managers are unreachable. A timeout isn’t enough.',
+    ],
     example: causeOf('quorum-lost').message,
     fix: 'Bring managers back until more than half of them reach each other on port 2377/tcp. Only if they are gone for good, back up `/var/lib/docker/swarm` on a remaining manager, and run `docker swarm init --force-new-cluster` there.',
   },
@@ -207,6 +234,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'certificate-expiry': {
     title: 'The root certificate expires',
     what: 'The swarm’s root certificate expires soon, or has expired. Nodes renew their own certificates, but not the root certificate.',
+    details: ['`doctor` suggests the rotation only while all nodes are ready.'],
     example: causeOf('certificate-expiry', '2040-01-31', false).message,
     fix: 'Run `docker swarm ca --rotate` while all nodes are up. This also changes the join tokens.',
   },
@@ -231,12 +259,18 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
   'probe-leftovers': {
     title: 'A probe didn’t clean up',
     what: 'The swarm has a service or a network with the label `swarmscope.probe`. Either a probe is still running, or it was killed before it could remove them.',
+    details: [
+      'The tasks of a killed probe exit by themselves after three minutes. Only then does `doctor` suggest removing the objects.',
+    ],
     example: causeOf('probe-leftovers', 'swarmscope-probe').message,
     fix: 'If no probe is running, remove the objects with `docker service rm` and `docker network rm`.',
   },
   'wait-timeout': {
     title: 'The wait ended before a service was ready',
     what: '`doctor --wait` reached its time limit while a service was still starting or updating.',
+    details: [
+      'If the timeout expires before `--min-uptime` is reached, the wait still succeeds if each task has run on a ready node for five seconds.',
+    ],
     example: causeOf('wait-timeout', service, verbatim('1 of 3 tasks run')).message,
     fix: 'Look at the tasks with `docker service ps SERVICE`. If the service only needs more time, raise `--timeout`.',
   },
@@ -268,7 +302,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
 
   'gossip-blocked': sameAs('gossip-port-closed'),
   'vxlan-blocked': sameAs('data-port-closed', needsProbe),
-  'esp-blocked': sameAs('esp-blocked', needsProbe),
+  'esp-blocked': sameAs('esp-blocked', `${needsProbe} ${probesTwice}`),
   'mtu-too-large': sameAs('large-packets', needsProbe),
   'no-ipvs': sameAs('no-ipvs', needsProbe),
   'subnet-overlap': sameAs(

@@ -5,12 +5,15 @@ import { english } from '../../formats/message';
 export interface ShortPage {
   readonly title: string;
   readonly what: string;
+  /** Further paragraphs, about special cases and the evidence that decides. */
+  readonly details?: readonly string[];
   /** A message that Swarmscope prints for this cause. */
   readonly example?: Message;
   readonly fix: string;
 }
 
 /** Returns the paragraphs that say what a code means. */
-export function meaningOf({ what, example }: ShortPage): string[] {
-  return example ? [what, `Example: ${english(example)}`] : [what];
+export function meaningOf({ what, example, details = [] }: ShortPage): string[] {
+  const examples = example ? [`Example: ${english(example)}`] : [];
+  return [what, ...examples, ...details];
 }

@@ -6,6 +6,8 @@ export interface ObjectionPage {
   /** The end of a plan's first line, after "but". The default is the title in lower case. */
   readonly clause?: string;
   readonly what: string;
+  /** Further paragraphs, about special cases and the evidence that decides. */
+  readonly details?: readonly string[];
   readonly fix: string;
 }
 
@@ -87,18 +89,23 @@ export const objectionPages = {
     level: 'doubt',
     title: 'An application gets untested settings',
     what: 'The change sets a new command, user, health check, limit or similar setting. No running task shows that the application works with it.',
+    details: ['A limit counts if it is lower, and a health check also if it only gives the application less time.'],
     fix: watchTasks,
   },
   'removed-settings': {
     level: 'doubt',
     title: 'An application loses a setting',
     what: 'The change removes a variable, a file or a mount that the application may need.',
+    details: ['A secret or a mount also counts if it is no longer at its former path.'],
     fix: 'Make sure that the application no longer uses it.',
   },
   'node-settings': {
     level: 'doubt',
     title: 'New settings depend on the node',
     what: 'The service needs a path, a driver or a kernel setting on its node. No running task shows that each possible node has it.',
+    details: [
+      'This covers sysctls, ulimits, capabilities, log drivers, volume drivers and the source of a bind mount.',
+    ],
     fix: 'Check the nodes that the message names, or constrain the service to the nodes that you have prepared.',
   },
   program: {
@@ -111,12 +118,16 @@ export const objectionPages = {
     level: 'doubt',
     title: 'A failure depends on an example value',
     what: 'The plan made up a file, a folder or a value that it didn’t have. A task fails with this example, or Docker refuses it. The deployment may work with the real one.',
+    details: [
+      'A failure rests on an example if its error mentions the example, or if the failing process reads it. If Docker refuses an example value, the whole deployment is "not checked".',
+    ],
     fix: 'Provide the real file or variable, or plan against the running swarm with `--context`.',
   },
   'missing-program': {
     level: 'doubt',
     title: 'An image may lack an executable',
     what: 'A task calls an executable that the simulated image doesn’t have. The real image may have it.',
+    details: ['For example, the task may install it, or Swarmscope’s description of the image may be incomplete.'],
     fix: 'If the real image has the executable, list it under `tools` in a description of the image, and pass that file to `--images`.',
   },
   'health-check': {
@@ -135,6 +146,10 @@ export const objectionPages = {
     level: 'doubt',
     title: 'The service is already failing',
     what: 'Tasks of the service fail or keep exiting in your swarm, and the plan can’t tell whether the change removes the cause.',
+    details: [
+      'If you revert the service to its previous settings, the plan doesn’t assume that the failure affects those too.',
+      'If a node has rejected a task within the last hour for a missing bind path, or for a missing image without a digest, the plan assumes that it still lacks them. That holds even if the service now runs elsewhere.',
+    ],
     fix: 'Read the cause with `docker service logs SERVICE`. If the tasks are meant to exit, add the label `swarmscope.one-shot=true`.',
   },
   history: {
@@ -165,6 +180,9 @@ export const objectionPages = {
     level: 'doubt',
     title: 'Two tasks may write the same files',
     what: 'Two tasks could use one volume or folder at the same time. That can corrupt the files of a database.',
+    details: [
+      'This happens when a service that writes to a local volume is updated with `start-first`, or gets another replica.',
+    ],
     fix: 'Update with `order: stop-first`, and set `max_replicas_per_node` to 1.',
   },
   'first-start-password': {

@@ -47,6 +47,7 @@ export const remarkPages = {
   'registry-auth': {
     title: 'The nodes don’t get your registry login',
     what: 'You are logged in to the image’s registry, but a deployment doesn’t pass your login to the nodes by default.',
+    details: ['Without the login, the service of a private image also loses its digest, so its tasks are replaced.'],
     fix: 'If the image is private, deploy with `--with-registry-auth`.',
   },
   'stale-proxy': {
