@@ -80,4 +80,4 @@ export const remarkPages = {
     what: 'A snapshot leaves out values that may be credentials, so the plan can’t tell whether they change.',
     fix: useSwarm,
   },
-} satisfies Record<string, Pick<ObjectionPage, 'title' | 'what' | 'fix'>>;
+} satisfies Record<string, Pick<ObjectionPage, 'title' | 'what' | 'details' | 'fix'>>;
