@@ -15,7 +15,6 @@ import { registerNetworkDb } from './networkdb';
 import { registerRollout } from './rollout';
 import { registerScenarios } from './scenarios';
 import { registerSharing } from './sharing';
-import { registerSnippets } from './snippets';
 import { registerStackFiles } from './stack-files';
 import { registerStacks } from './stacks';
 import { registerStatusBar } from './status-bar';
@@ -46,7 +45,6 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   registerFaults(shared);
   registerNetworkDb(shared);
   registerHttp(shared);
-  registerSnippets(context, documents);
   registerStacks(shared, documents);
   registerExamples(shared, documents);
   registerScenarios(shared);

@@ -1,11 +1,14 @@
 import * as vscode from 'vscode';
 import shellSnippets from '../../../media/snippets/shell.json';
+import type { StackView } from '../../stack/checks/stack-view';
+import { behindTraefik } from '../../stack/language/server-snippets';
 import { stackSnippets } from '../../stack/language/snippets';
 import { t } from '../../views/model/l10n';
 import { lessonLanguage } from '../manifest/lesson-language';
 import { usesDocker } from '../scripts/context';
 import { rangeOf, say } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
+import type { TraefikStacks } from '../stack-files/traefik';
 
 function snippetItem(label: string, description: string, body: string, range: vscode.Range): vscode.CompletionItem {
   const item = new vscode.CompletionItem(label, vscode.CompletionItemKind.Snippet);
@@ -15,15 +18,21 @@ function snippetItem(label: string, description: string, body: string, range: vs
   return item;
 }
 
-function inStackFile(document: vscode.TextDocument, position: vscode.Position, isStack: boolean) {
-  const found = stackSnippets(document.getText(), document.offsetAt(position), isStack);
-  return found.map(({ prefix, detail, body, range, declaration, isIndented }) => {
+function inStackFile(
+  document: vscode.TextDocument,
+  position: vscode.Position,
+  isStack: boolean,
+  others: readonly StackView[],
+) {
+  const found = stackSnippets(document.getText(), document.offsetAt(position), isStack, others);
+  return found.map(({ prefix, detail, body, range, declarations, isIndented }) => {
     const item = snippetItem(prefix, say(detail), body, rangeOf(document, range));
     item.keepWhitespace = isIndented;
     // Rank the `swarm-stack` snippet above the Compose keys. It is offered only in a file without services.
     if (prefix === 'swarm-stack') Object.assign(item, { sortText: '!', preselect: true });
-    if (declaration)
-      item.additionalTextEdits = [vscode.TextEdit.insert(document.positionAt(declaration.offset), declaration.text)];
+    item.additionalTextEdits = declarations.map(({ offset, text }) =>
+      vscode.TextEdit.insert(document.positionAt(offset), text),
+    );
     return item;
   });
 }
@@ -46,13 +55,24 @@ function inScript(document: vscode.TextDocument, position: vscode.Position) {
  * Registers the snippets' completion. With a `prefix` in the manifest, they would appear everywhere in every YAML file
  * and script.
  */
-export function registerSnippets(context: vscode.ExtensionContext, documents: StackDocuments): void {
+export function registerSnippets(
+  context: vscode.ExtensionContext,
+  documents: StackDocuments,
+  traefikStacks: TraefikStacks,
+): void {
   context.subscriptions.push(
     vscode.languages.registerCompletionItemProvider(
       ['yaml', 'dockercompose'],
       {
-        provideCompletionItems: (document, position) =>
-          inStackFile(document, position, documents.isStackDocument(document)),
+        async provideCompletionItems(document, position) {
+          const isStack = documents.isStackDocument(document);
+          const alone = inStackFile(document, position, isStack, []);
+          // Only the snippet for a service behind Traefik needs the project, so other YAML files start no search.
+          if (!alone.some(({ label }) => label === behindTraefik)) return alone;
+
+          const others = await traefikStacks.beside(document);
+          return others.length > 0 ? inStackFile(document, position, isStack, others) : alone;
+        },
       },
       '-',
     ),

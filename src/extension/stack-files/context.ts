@@ -22,8 +22,7 @@ export async function dotEnvBeside(
 
 /** Returns the folder against which the file's relative paths resolve. */
 export function folderOf(document: vscode.TextDocument): string {
-  const { scheme, fsPath, path: name } = document.uri;
-  return path.dirname(scheme === 'file' ? fsPath : name);
+  return path.dirname(pathOfUri(document.uri));
 }
 
 /** Returns the active cluster if it is already open, a swarm, and current. Viewing a file never starts one. */

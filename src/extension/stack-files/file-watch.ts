@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { placeOf } from '../stacks/files';
 
 /** Calls back when one of some files is edited, saved, created or deleted, or when its unsaved edits are dropped. */
 export class FileWatch implements vscode.Disposable {
@@ -17,7 +18,7 @@ export class FileWatch implements vscode.Disposable {
   /** Watches a file, which needn't exist yet. */
   add(file: vscode.Uri): void {
     this.#files.add(file.toString());
-    const folder = vscode.Uri.joinPath(file, '..');
+    const folder = vscode.Uri.joinPath(placeOf(file), '..');
     if (this.#isDisposed || this.#folders.has(folder.toString())) return;
     this.#folders.add(folder.toString());
     const watcher = vscode.workspace.createFileSystemWatcher(new vscode.RelativePattern(folder, '*'));

@@ -2,9 +2,11 @@ import * as vscode from 'vscode';
 import type { App } from '../app';
 import { registerReadImages } from '../images';
 import { registerPreview } from '../preview';
+import { registerSnippets } from '../snippets';
 import { StackDiagnostics } from './diagnostics';
 import { StackDocuments } from './documents';
 import { StackLanguage } from './language';
+import { OtherStacks } from './other-stacks';
 import { registerPages } from './pages';
 import { checkProjectFiles } from './project-diagnostics';
 import { StackProjects } from './projects';
@@ -26,9 +28,11 @@ export function registerStackFiles(app: App): StackDocuments {
   );
   const variables = new StackVariables(app);
   const documents = new StackDocuments(names, variables, projects, () => app.model.objects.services.values());
-  const traefikStacks = new TraefikStacks(documents);
+  const otherStacks = new OtherStacks(documents);
+  const traefikStacks = new TraefikStacks(otherStacks);
   const diagnostics = new StackDiagnostics(app, documents, traefikStacks);
   registerPages(context);
+  registerSnippets(context, documents, traefikStacks);
   registerPreview(app, documents, diagnostics);
   registerReadImages(app, documents);
   context.subscriptions.push(
@@ -38,8 +42,8 @@ export function registerStackFiles(app: App): StackDocuments {
     names,
     variables,
     documents,
-    traefikStacks,
-    new StackLanguage(app, documents, traefikStacks),
+    otherStacks,
+    new StackLanguage(app, documents, otherStacks, traefikStacks),
     vscode.languages.registerCodeActionsProvider(
       [{ language: 'yaml' }, { language: 'dockercompose' }],
       new StackQuickFixes(diagnostics),

@@ -2,10 +2,13 @@ import * as vscode from 'vscode';
 import type { LiveCluster, Occurrence, OutlineEntry, Proposal, StackSymbols } from '../../stack/language';
 import {
   complete,
+  completeImage,
   completeTraefikLabel,
+  expectsHost,
   hints,
   hover,
   imageAt,
+  imageCursorAt,
   imageKeys,
   outline,
   rename,
@@ -25,6 +28,7 @@ import { eachSecond } from '../ui/each-second';
 import { activeClusterView } from './context';
 import { rangeOf, say } from './diagnostics';
 import type { StackDocuments } from './documents';
+import type { OtherStacks } from './other-stacks';
 import type { TraefikStacks } from './traefik';
 import { locationOfName } from './traefik';
 
@@ -40,7 +44,10 @@ const itemKinds: Readonly<Record<Proposal['kind'], vscode.CompletionItemKind>> =
   node: vscode.CompletionItemKind.Module,
   label: vscode.CompletionItemKind.Property,
   key: vscode.CompletionItemKind.Property,
+  image: vscode.CompletionItemKind.Value,
 };
+
+const mentionsImage = /image/;
 
 export class StackLanguage
   implements
@@ -61,6 +68,7 @@ export class StackLanguage
   constructor(
     private readonly app: App,
     private readonly documents: StackDocuments,
+    private readonly otherStacks: OtherStacks,
     private readonly traefikStacks: TraefikStacks,
   ) {
     const { languages } = vscode;
@@ -71,7 +79,7 @@ export class StackLanguage
       { dispose: app.model.onDidChange(({ clock }) => clock && redraw()) },
       documents.names.onDidChange(() => this.#hintsChanged.fire()),
       languages.registerHoverProvider(selector, this),
-      languages.registerCompletionItemProvider(selector, this, '[', '/', '@', '=', '.', ','),
+      languages.registerCompletionItemProvider(selector, this, '[', '/', '@', '=', '.', ',', ' '),
       languages.registerDefinitionProvider(selector, this),
       languages.registerReferenceProvider(selector, this),
       languages.registerDocumentHighlightProvider(selector, this),
@@ -107,19 +115,22 @@ export class StackLanguage
   async provideCompletionItems(
     document: vscode.TextDocument,
     position: vscode.Position,
+    _: vscode.CancellationToken,
+    { triggerCharacter }: vscode.CompletionContext,
   ): Promise<vscode.CompletionItem[]> {
+    const place = [document.getText(), document.offsetAt(position)] as const;
+    const isImage = imageCursorAt(...place) !== undefined;
+    // Most spaces indent a line, and must open no list.
+    if (triggerCharacter === ' ' && !isImage && !expectsHost(...place)) return [];
     if (!this.documents.isStackDocument(document)) return [];
+
     const read = await this.documents.readable(document);
     if (!read) return [];
     const symbols = read.symbols(this.documents.names.of(document.uri));
-    const found = complete(
-      document.getText(),
-      document.offsetAt(position),
-      symbols,
-      await this.#clusterWithData(symbols),
-    );
+    const found = isImage
+      ? completeImage(...place, symbols.view, await this.otherStacks.beside(document, mentionsImage))
+      : complete(...place, symbols, await this.#clusterWithData(symbols));
     // Omit the format's keys if a YAML extension already completes them.
-    const place = [document.getText(), document.offsetAt(position)] as const;
     const keys = hasExtension('redhat.vscode-yaml', 'docker.docker') ? [] : stackKeys(...place);
     const project = traefikLabelAt(...place) && (await this.traefikStacks.projectOf(document, symbols.view));
     const labels = project ? completeTraefikLabel(...place, symbols.view, project) : [];

@@ -6,7 +6,7 @@ import { projectOfFile, stacksWithFiles } from '../../stack/project/project';
 import type { Project, ProjectStack } from '../../stack/project/types';
 import { projectFileNames } from '../../stack/project/types';
 import type { StackOrigin } from '../stacks/files';
-import { fileBeside, pathOfUri, readerFor } from '../stacks/files';
+import { fileBeside, pathOfUri, placeOf, readerFor } from '../stacks/files';
 
 export const projectFilePattern = `**/{${projectFileNames.join(',')}}`;
 
@@ -36,7 +36,7 @@ export function projectDiskOf(uri: vscode.Uri, signal?: AbortSignal): ProjectDis
         return undefined;
       }
     },
-    realPath: async (path) => (uri.scheme === 'file' ? nativePath(disk.resolve(shownPath(path))) : path),
+    realPath: async (path) => (placeOf(uri).scheme === 'file' ? nativePath(disk.resolve(shownPath(path))) : path),
   };
 }
 

@@ -7,7 +7,7 @@ import type { App } from '../app';
 import type { VariableSource } from '../stacks/answers';
 import { readAnswers, rememberAnswers } from '../stacks/answers';
 import type { StackSource } from '../stacks/files';
-import { fileBeside, originOf, pathOfUri, readerFor } from '../stacks/files';
+import { fileBeside, originOf, pathOfUri, placeOf, readerFor } from '../stacks/files';
 import { FileWatch } from './file-watch';
 
 type Environment = Readonly<Record<string, string>>;
@@ -60,7 +60,7 @@ export class StackVariables implements vscode.Disposable {
 
   async of(stack: StackSource, swarm = currentSwarm(this.app)): Promise<Variables> {
     const { sources, variables } = await readAnswers(this.app.context);
-    const dotEnv = vscode.Uri.joinPath(originOf(stack).files[0], '..', '.env').toString();
+    const dotEnv = vscode.Uri.joinPath(placeOf(originOf(stack).files[0]), '..', '.env').toString();
     const isSimulated = swarm.name === undefined;
     const source = sources[keyOf(stack, swarm)] ?? (isSimulated ? { file: dotEnv, values: variables } : { values: {} });
 

@@ -27,9 +27,25 @@ export const originOf = (source: StackSource): StackOrigin =>
 
 export const baseName = (file: vscode.Uri): string => path.posix.basename(file.path);
 
-/** Returns the URI of a path on the file system of a stack file. */
-export const fileBeside = (file: vscode.Uri, name: string): vscode.Uri =>
-  file.scheme === 'file' ? vscode.Uri.file(name) : file.with({ path: name });
+/**
+ * Returns the place of a file on its file system. A new file without a folder counts as lying in the workspace's first
+ * folder, so that it belongs to that project.
+ */
+export function placeOf(file: vscode.Uri): vscode.Uri {
+  if (file.scheme !== 'untitled') return file;
+
+  const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file('/');
+  return file.path.startsWith('/') ? folder.with({ path: file.path }) : vscode.Uri.joinPath(folder, file.path);
+}
+
+/** Returns the URI of a path on the file system of a stack file, or that of the new file which has this place. */
+export function fileBeside(file: vscode.Uri, name: string): vscode.Uri {
+  const unsaved = vscode.workspace.textDocuments.find(({ isUntitled, uri }) => isUntitled && pathOfUri(uri) === name);
+  if (unsaved) return unsaved.uri;
+
+  const place = placeOf(file);
+  return place.scheme === 'file' ? vscode.Uri.file(name) : place.with({ path: name });
+}
 
 /**
  * Returns a reader for the files beside a stack file, which prefers unsaved editor text. Its errors have Node's codes.
@@ -38,7 +54,7 @@ export function readerFor(file: vscode.Uri): (path: string) => Promise<Uint8Arra
   return async (name) => {
     const uri = fileBeside(file, name);
     const open = vscode.workspace.textDocuments.find((document) => document.uri.toString() === uri.toString());
-    if (open?.isDirty) return new TextEncoder().encode(open.getText());
+    if (open?.isDirty || open?.isUntitled) return new TextEncoder().encode(open.getText());
     try {
       return await vscode.workspace.fs.readFile(uri);
     } catch (error) {
@@ -55,7 +71,10 @@ const codes: Readonly<Record<string, string>> = {
   FileIsADirectory: 'EISDIR',
 };
 
-export const pathOfUri = (file: vscode.Uri): string => (file.scheme === 'file' ? file.fsPath : file.path);
+export function pathOfUri(file: vscode.Uri): string {
+  const place = placeOf(file);
+  return place.scheme === 'file' ? place.fsPath : place.path;
+}
 
 /** Reads a stack's files as `docker stack deploy` does in this environment. */
 export function loadFile(

@@ -7,6 +7,7 @@ import type { App } from '../app';
 import { isExample } from '../examples/files';
 import type { StackDocuments } from '../stack-files/documents';
 import { currentSwarm } from '../stack-files/variables';
+import { eachSecond } from '../ui/each-second';
 import { showError } from '../ui/errors';
 import { notifyWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
@@ -74,6 +75,10 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     if (has !== had) void vscode.commands.executeCommand('setContext', 'swarmscope.stacks', has);
     had = has;
   };
+  const updateKeySoon = eachSecond(() => updateStackFileKey(documents, vscode.window.activeTextEditor));
+  const noticeEdit = ({ document }: { readonly document: vscode.TextDocument }) => {
+    if (document === vscode.window.activeTextEditor?.document) updateKeySoon();
+  };
   context.subscriptions.push(
     plans,
     differences,
@@ -104,7 +109,9 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     ),
     new vscode.Disposable(app.model.onDidChange(({ services }) => services.size > 0 && updateStacksKey())),
     vscode.window.onDidChangeActiveTextEditor((editor) => updateStackFileKey(documents, editor)),
-    vscode.workspace.onDidSaveTextDocument(() => updateStackFileKey(documents, vscode.window.activeTextEditor)),
+    vscode.workspace.onDidChangeTextDocument(noticeEdit),
+    // The editor opens a document again when its language changes.
+    vscode.workspace.onDidOpenTextDocument((document) => noticeEdit({ document })),
   );
   updateStackFileKey(documents, vscode.window.activeTextEditor);
 }

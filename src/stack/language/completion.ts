@@ -11,7 +11,7 @@ import type { StackSymbols, SymbolKind } from './symbols';
 /** A completion item: a name or key that is valid at the cursor. */
 export interface Proposal {
   readonly label: string;
-  readonly kind: SymbolKind | 'node' | 'label' | 'key';
+  readonly kind: SymbolKind | 'node' | 'label' | 'key' | 'image';
   readonly detail: Message;
   readonly range: TextRange;
   /** The text to insert, if it differs from the label. */
@@ -42,8 +42,18 @@ export function complete(text: string, offset: number, symbols: StackSymbols, cl
   if (place === 'deploy.placement.constraints' && cursor.isItem) return whole(constraints(cluster?.nodes ?? []));
   if (place === 'deploy.placement.preferences.spread') return whole(labels(cluster?.nodes ?? []));
   const host = hostTyped(cursor, rest);
-  if (host === undefined) return [];
-  return ranged(hosts(symbols, service), { start: offset - host.length, end: offset });
+  if (!host) return [];
+
+  // `DB_HOST` most likely means the service `db`.
+  const isMeant = ({ label }: Name) => host.variable.toLowerCase().includes(label.toLowerCase().replaceAll('-', '_'));
+  const ranked = hosts(symbols, service).sort((a, b) => Number(isMeant(b)) - Number(isMeant(a)));
+  return ranged(ranked, { start: offset - host.typed.length, end: offset });
+}
+
+/** Returns true if a host name is expected at an offset. */
+export function expectsHost(text: string, offset: number): boolean {
+  const cursor = cursorAt(text, offset);
+  return cursor?.keys[0] === 'services' && hostTyped(cursor, cursor.keys.slice(2)) !== undefined;
 }
 
 const ranged = (names: readonly Name[], range: TextRange) => names.map((name) => ({ ...name, range }));
@@ -94,7 +104,9 @@ function hosts({ view }: StackSymbols, service: string): Name[] {
       detail: say('resolves to the addresses of all tasks'),
     };
     if (name === service) return view.replicasOf(other) === 1 ? [] : [all];
-    const byName: Name = { label: name, kind: 'service', detail: say('on the network {0}', shared.join(', ')) };
+    const list = shared.join(', ');
+    const detail = shared.length === 1 ? say('on the network {0}', list) : say('on the networks {0}', list);
+    const byName: Name = { label: name, kind: 'service', detail };
     return view.replicasOf(other) === 1 ? [byName] : [byName, all];
   });
 }
@@ -102,20 +114,29 @@ function hosts({ view }: StackSymbols, service: string): Name[] {
 const hostKey =
   /(host|hosts|hostname|addr|addrs|address|addresses|servers?|ur[li]s?|endpoints?|brokers?|seeds|upstream|peers)$/i;
 
-/** Returns the partly typed host name, or undefined if no host is expected at the cursor. */
-function hostTyped({ keys, typed, isKey, isItem }: Cursor, rest: readonly string[]): string | undefined {
-  if (isKey || !['environment', 'command', 'entrypoint', 'healthcheck', 'labels'].includes(rest[0] ?? ''))
-    return undefined;
-  const host = /[\w.-]*$/.exec(typed)![0];
-  const before = typed.slice(0, typed.length - host.length);
-  if (/:\/\/([^/\s]*[@,])?$/.test(before)) return host;
-  if (rest[0] !== 'environment') return /(^|\s)--?[\w-]*host[= ]$/i.test(before) ? host : undefined;
-  const name = isItem
-    ? /^([\w.-]+)=([^=]*,)?$/.exec(before)?.[1]
-    : /^(.*,)?\s*$/.test(before)
-      ? keys.at(-1)
-      : undefined;
-  return name !== undefined && hostKey.test(name) ? host : undefined;
+const hostPlaces = ['environment', 'command', 'entrypoint', 'healthcheck', 'labels'];
+const startOfUrl = /:\/\/([^/\s]*[@,])?$/;
+const hostFlag = /(^|\s)--?[\w-]*host[= ]$/i;
+const variableOfItem = /^([\w.-]+)=([^=]*,)?$/;
+const variableInFlowMap = /^\{(?:.*,)?\s*([\w.-]+):\s+["']?$/;
+const startOfListedValue = /^(.*,)?\s*$/;
+
+/** Returns the partly typed host name with its variable, or undefined if no host is expected at the cursor. */
+function hostTyped(cursor: Cursor, [place = '']: readonly string[]): { typed: string; variable: string } | undefined {
+  if (cursor.isKey || cursor.touchesColon || !hostPlaces.includes(place)) return undefined;
+
+  const typed = /[\w.-]*$/.exec(cursor.typed)![0];
+  const before = cursor.typed.slice(0, cursor.typed.length - typed.length);
+  if (startOfUrl.test(before)) return { typed, variable: '' };
+  if (place !== 'environment') return hostFlag.test(before) ? { typed, variable: '' } : undefined;
+
+  const variable = variableBefore(cursor, before);
+  return variable !== undefined && hostKey.test(variable) ? { typed, variable } : undefined;
+}
+
+function variableBefore({ keys, isItem }: Cursor, before: string): string | undefined {
+  if (isItem) return variableOfItem.exec(before)?.[1];
+  return variableInFlowMap.exec(before)?.[1] ?? (startOfListedValue.test(before) ? keys.at(-1) : undefined);
 }
 
 function constraints(nodes: readonly Node[]): Name[] {

@@ -9,6 +9,8 @@ export interface Cursor {
   /** True if a key is expected rather than a value. `typed` is then the key's beginning. */
   readonly isKey: boolean;
   readonly isItem: boolean;
+  /** True directly after a key's colon, where a value needs a space first. */
+  readonly touchesColon: boolean;
 }
 
 const key = /^(?:"([^"]*)"|'([^']*)'|([^\s#'"[\]{},:][^#:]*?))\s*:(?:\s+|$)/;
@@ -36,6 +38,7 @@ export function cursorAt(text: string, offset: number): Cursor | undefined {
     start: lineStart + column + quote,
     isKey: !own && flow === 0 && dashes === 0,
     isItem: flow > 0 || (dashes > 0 && !own),
+    touchesColon: own?.[0].endsWith(':') ?? false,
   };
 }
 

@@ -1,44 +1,78 @@
+import { groupBy } from '../../formats/collections';
 import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
+import type { StackView } from '../checks/stack-view';
+import type { ComposeService } from '../compose/types';
 import type { Path } from '../yaml/values';
 import type { LiveCluster } from './facts';
 import { addressUse, capacityOf, deployedService, taskCountsByNode } from './facts';
 import type { StackSymbols } from './symbols';
 
 export interface Hint {
+  /** The end of a line. */
   readonly offset: number;
   readonly text: Message;
 }
 
-/** Returns inlay hints for the addresses that networks need, and for the nodes on which replicas run or fit. */
+const maxNamedNodes = 4;
+const restOfLine = /.*/y;
+
+/**
+ * Returns inlay hints for the addresses that networks need, and for the nodes on which replicas run or fit. A hint has
+ * the form of a comment at the end of its line, so that nobody takes it for a value.
+ */
 export function hints({ view }: StackSymbols, cluster?: LiveCluster): Hint[] {
-  const found: Hint[] = [];
-  const add = (path: Path, text: Message) => {
-    const { end } = view.has(path) ? endOf(path) : { end: undefined };
-    if (end !== undefined) found.push({ offset: end, text });
+  const found: (Hint & { readonly subject: string })[] = [];
+  const add = (subject: string, path: Path, text: Message | undefined) => {
+    if (text) found.push({ subject, offset: endOfLine(view, path), text });
   };
-  const endOf = (path: Path) => {
-    const { key, value } = view.sourceOf(path).document.locate(path);
-    // Place the hint after the key of a mapping, or after the value of a scalar.
-    return typeof view.at(path) === 'object' && key ? { end: key.end + 1 } : value;
-  };
-  for (const name of Object.keys(view.config.networks)) {
-    const use = view.config.networks[name]?.external ? undefined : addressUse(view, name, cluster);
-    if (use && use.needs > 0) add(['networks', name], say('needs {0} of {1} addresses', use.needs, use.has));
+
+  for (const [name, { external }] of Object.entries(view.config.networks)) {
+    const path = ['networks', name];
+    if (!external && view.has(path)) add(name, path, addressHint(view, name, cluster));
   }
   for (const [name, service] of view.services) {
     const path = ['services', name, 'deploy', 'replicas'];
-    if (!view.has(path)) continue;
-    const live = deployedService(view, name, cluster);
-    const places = live && cluster ? taskCountsByNode(cluster.tasksOf(live.ID), cluster) : [];
-    if (places.length > 0 && places.length <= 4) {
-      add(path, say('on {0}', places.map(([node, count]) => (count > 1 ? `${node} (${count})` : node)).join(', ')));
-    } else if (places.length > 0) add(path, say('on {0} nodes', places.length));
-    else {
-      const room = capacityOf(service, cluster);
-      const fitting = room?.filter(({ tasks }) => tasks > 0).length;
-      if (room) add(path, say('fits on {0} of {1} nodes', fitting ?? 0, room.length));
-    }
+    if (view.has(path)) add(name, path, runningHint(view, name, cluster) ?? roomHint(service, cluster));
   }
-  return found.sort((a, b) => a.offset - b.offset);
+
+  // In flow style, or through an anchor, several objects share a line.
+  const lines = [...groupBy(found, ({ offset }) => offset)].sort(([a], [b]) => a - b);
+  return lines.map(([offset, own]) => {
+    const texts = own.map(({ subject, text }) => (own.length > 1 ? say('{0} {1}', subject, [text]) : text));
+    return { offset, text: say('# {0}', texts) };
+  });
+}
+
+function endOfLine(view: StackView, path: Path): number {
+  restOfLine.lastIndex = view.keyRange(path).start;
+  restOfLine.exec(view.sourceOf(path).document.text);
+  return restOfLine.lastIndex;
+}
+
+function addressHint(view: StackView, network: string, cluster: LiveCluster | undefined): Message | undefined {
+  const use = addressUse(view, network, cluster);
+  if (!use || use.needs === 0) return undefined;
+
+  return use.needs > use.has
+    ? say('needs {0} addresses, but has only {1}', use.needs, use.has)
+    : say('needs {0} of {1} addresses', use.needs, use.has);
+}
+
+function runningHint(view: StackView, service: string, cluster: LiveCluster | undefined): Message | undefined {
+  const live = deployedService(view, service, cluster);
+  const places = live && cluster ? taskCountsByNode(cluster.tasksOf(live.ID), cluster) : [];
+  if (places.length === 0) return undefined;
+  if (places.length > maxNamedNodes) return say('runs on {0} nodes', places.length);
+
+  return say('runs on {0}', places.map(([node, count]) => (count > 1 ? `${node} (${count})` : node)).join(', '));
+}
+
+function roomHint(service: ComposeService, cluster: LiveCluster | undefined): Message | undefined {
+  const room = capacityOf(service, cluster);
+  if (!room) return undefined;
+
+  const fitting = room.filter(({ tasks }) => tasks > 0).length;
+  if (fitting === 0) return say('fits on no node');
+  return room.length === 1 ? say('fits on the only node') : say('fits on {0} of {1} nodes', fitting, room.length);
 }

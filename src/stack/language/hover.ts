@@ -3,7 +3,7 @@ import type { Message, TextRange } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import { scopedName } from '../convert/namespace';
 import { cursorAt } from './cursor';
-import type { LiveCluster } from './facts';
+import type { AddressUse, LiveCluster } from './facts';
 import { addressUse, capacityOf, deployedNetwork, deployedService, subnetsOf, taskCountsByNode } from './facts';
 import { aboutImage, imageKey, imageNotes } from './image-notes';
 import { keyNote } from './key-notes';
@@ -82,28 +82,18 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
     const names = [name, ...aliases, `tasks.${name}`].join(', ');
     const others = view.services.filter(([other, it]) => other !== name && view.networksOf(it).includes(network));
     lines.push(
-      others.length > 0
-        ? say(
-            'On the network {0}, the names {1} resolve from these services: {2}',
-            network,
-            names,
-            others.map(([other]) => other).join(', '),
-          )
-        : say(
-            'On the network {0}, this service has the names {1}, but no other service is on this network',
-            network,
-            names,
-          ),
+      namesOnNetwork(
+        network,
+        names,
+        others.map(([other]) => other),
+      ),
     );
     const id = deployedNetwork(view, network, cluster)?.Id;
     const address = live?.Endpoint.VirtualIPs?.find((virtualIP) => virtualIP.NetworkID === id)?.Addr;
     if (address) lines.push(say('Virtual IP on {0}: {1}', network, address.replace(/\/.*/, '')));
   }
-  lines.push(
-    isRoundRobin
-      ? say('The name resolves to the addresses of all tasks, in changing order.')
-      : say('The name resolves to one virtual IP that balances connections across the tasks.'),
-  );
+  const hasOneTask = view.replicasOf(service) === 1;
+  lines.push(whatTheNameMeans(isRoundRobin, hasOneTask));
   const places = live && cluster && taskCountsByNode(cluster.tasksOf(live.ID), cluster);
   if (places) {
     const where = places.map(([node, count]) => (count > 1 ? `${node} (${count})` : node)).join(', ');
@@ -111,7 +101,12 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
   } else {
     const room = capacityOf(service, cluster);
     const fitting = room?.filter(({ tasks }) => tasks > 0).map(({ hostname }) => hostname);
-    if (fitting?.length) lines.push(say('Tasks would run on {0}', shortList(fitting)));
+    if (fitting?.length)
+      lines.push(
+        hasOneTask
+          ? say('The task fits on {0}', shortList(fitting))
+          : say('Tasks would run on {0}', shortList(fitting)),
+      );
     else if (room)
       lines.push(
         say('No node of this swarm can run this service'),
@@ -119,6 +114,50 @@ function describeService(symbols: StackSymbols, { name }: Occurrence, cluster?: 
       );
   }
   return { title: fullName(symbols, name), lines };
+}
+
+function namesOnNetwork(network: string, names: string, others: readonly string[]): Message {
+  if (others.length === 0)
+    return say(
+      'On the network {0}, this service has the names {1}. No other service of this stack is there.',
+      network,
+      names,
+    );
+
+  return others.length === 1
+    ? say('On the network {0}, the names {1} resolve from the service {2}', network, names, shortList(others))
+    : say('On the network {0}, the names {1} resolve from these services: {2}', network, names, shortList(others));
+}
+
+function whatTheNameMeans(isRoundRobin: boolean, hasOneTask: boolean): Message {
+  if (hasOneTask)
+    return isRoundRobin
+      ? say('The name resolves to the address of the task.')
+      : say('The name resolves to a virtual IP that leads to the task.');
+
+  return isRoundRobin
+    ? say('The name resolves to the addresses of all tasks, in changing order.')
+    : say('The name resolves to one virtual IP that balances connections across the tasks.');
+}
+
+function aboutMembers(members: readonly string[], use: AddressUse | undefined, isExternal: boolean): Message[] {
+  const [only, another] = members;
+  if (only === undefined)
+    return [
+      isExternal
+        ? say('No service of this stack joins this network.')
+        : say('No service joins this network, so the swarm doesn’t create it.'),
+    ];
+
+  if (another === undefined) {
+    const alone = say('{0} is this stack’s only service on this network', only);
+    return use ? [alone, say('It needs {0} of the network’s {1} addresses', use.needs, use.has)] : [alone];
+  }
+
+  const together = say('{0} can reach each other by name on this network', shortList(members));
+  return use
+    ? [together, say('These services need {0} of the network’s {1} addresses', use.needs, use.has)]
+    : [together];
 }
 
 function describeNetwork(symbols: StackSymbols, { name }: Occurrence, cluster?: LiveCluster): Description {
@@ -129,17 +168,10 @@ function describeNetwork(symbols: StackSymbols, { name }: Occurrence, cluster?: 
   const use = addressUse(view, name, cluster);
   if (subnets) lines.push(say('Subnet {0}', subnets));
   else if (!network?.external) lines.push(say('The swarm gives this network the next free /24 of its address pool.'));
-  if (use) {
-    lines.push(say('These services need {0} of the network’s {1} addresses', use.needs, use.has));
-  }
   const members = view.services
     .filter(([, service]) => view.networksOf(service).includes(name))
     .map(([member]) => member);
-  lines.push(
-    members.length > 0
-      ? say('{0} can reach each other by name on this network', shortList(members))
-      : say('No service joins this network, so the swarm doesn’t create it.'),
-  );
+  lines.push(...aboutMembers(members, use, Boolean(network?.external)));
   if (network?.external)
     lines.push(say('Create this external resource before you deploy the stack. It stays when you remove the stack.'));
   return { title: view.networkName(name) ?? name, lines };

@@ -330,9 +330,9 @@ it('inlay hints show the fitting nodes after "replicas", and the used addresses 
     english(hint),
   ]);
   expect(found).toEqual([
-    ['replicas: 3', 'fits on 2 of 3 nodes'],
-    ['front:', 'needs 7 of 253 addresses'],
-    ['back:', 'needs 11 of 13 addresses'],
+    ['replicas: 3', '# fits on 2 of 3 nodes'],
+    ['front:', '# needs 7 of 253 addresses'],
+    ['back:', '# needs 11 of 13 addresses'],
   ]);
 });
 

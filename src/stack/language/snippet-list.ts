@@ -1,22 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: snippets use this syntax for placeholders
-import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
-
-type Section = 'services' | 'networks' | 'secrets' | 'configs';
-
-export type FileNames = (section: Section) => readonly string[];
-
-export interface StackSnippet {
-  readonly prefix: string;
-  readonly detail: Message;
-  /** The path of keys under which the snippet belongs. `*` matches any service name. */
-  readonly under: readonly string[];
-  readonly lines: readonly string[];
-  /** True if the snippet doesn't work for a service with an ingress port. */
-  readonly avoidsIngress?: true;
-  /** The object that the snippet uses if the file declares none of that kind. */
-  readonly uses?: { readonly section: Section; readonly name: string };
-}
+import type { FileNames, StackSnippet } from './snippet-fields';
+import { choiceField, externalObject, unusedNameField } from './snippet-fields';
 
 const service = ['services', '*'];
 const deploy = [...service, 'deploy'];
@@ -24,20 +9,6 @@ const deploy = [...service, 'deploy'];
 /** Returns the snippets for a file. They offer the file's names as choices, and declare only unused names. */
 export function snippetList(names: FileNames): StackSnippet[] {
   return [...serviceSnippets(names), ...objectSnippets(names), ...serviceKeySnippets(names), ...deploySnippets()];
-}
-
-/** Returns a snippet's first placeholder. Its default is `wanted`, with a number appended if that name is taken. */
-function unusedNameField(names: FileNames, section: Section, wanted: string): string {
-  const taken = new Set(names(section));
-  let name = wanted;
-  for (let number = 2; taken.has(name); number++) name = `${wanted}${number}`;
-  return `\${1:${name}}`;
-}
-
-/** Returns a placeholder that offers the names in a section, or the text `otherwise` if the section is empty. */
-function choiceField(names: FileNames, field: number, section: Section, otherwise: string): string {
-  const own = names(section).map((name) => name.replace(/[,|\\]/g, '\\$&'));
-  return own.length > 0 ? `\${${field}|${own.join(',')}|}` : otherwise;
 }
 
 /** Returns the snippets for a whole stack file and for whole services. */
@@ -151,14 +122,14 @@ function serviceKeySnippets(names: FileNames): StackSnippet[] {
       detail: say('Gives the service a secret, as a file under /run/secrets'),
       under: [...service, 'secrets'],
       lines: [`- source: ${choiceField(names, 1, 'secrets', 'db_password')}`, '  mode: ${2:0400}'],
-      uses: { section: 'secrets', name: 'db_password' },
+      declares: names('secrets').length > 0 ? [] : [externalObject('secrets', 'db_password')],
     },
     {
       prefix: 'swarm-use-config',
       detail: say('Gives the service a config, as a file at the path that you choose'),
       under: [...service, 'configs'],
       lines: [`- source: ${choiceField(names, 1, 'configs', 'site')}`, '  target: ${2:/etc/nginx/conf.d/site.conf}'],
-      uses: { section: 'configs', name: 'site' },
+      declares: names('configs').length > 0 ? [] : [externalObject('configs', 'site')],
     },
     {
       prefix: 'swarm-healthcheck',

@@ -2,39 +2,28 @@ import { expect, it } from 'vitest';
 import { checkStacks, english } from '../checks';
 import { loadStack } from '../compose/load';
 import { snippetList } from './snippet-list';
-import type { PlacedSnippet } from './snippets';
 import { stackSnippets } from './snippets';
+import { inserted } from './testing/inserted';
 
 /** Returns the snippets offered in a text in which `^` marks the cursor. */
 const offered = (marked: string, isStack = true) =>
   stackSnippets(marked.replace('^', ''), marked.indexOf('^'), isStack);
 const prefixes = (marked: string, isStack = true) => offered(marked, isStack).map(({ prefix }) => prefix.slice(6));
 
-/** Returns the file after the user has accepted all of a snippet's defaults. */
-function inserted(marked: string, { body, range, declaration, isIndented }: PlacedSnippet): string {
-  const text = marked.replace('^', '');
-  const indent = isIndented ? '' : / *$/.exec(text.slice(0, range.start))![0];
-  const filled = body
-    .replace(/\$\{\d+\|([^,|]+)[^|]*\|\}|\$\{\d+:([^}]*)\}/g, '$1$2')
-    .replace('$0', '')
-    .replaceAll('\t', '  ')
-    .replaceAll('\n', `\n${indent}`);
-  const edits = [{ ...range, text: filled }];
-  if (declaration) edits.push({ start: declaration.offset, end: declaration.offset, text: declaration.text });
-  edits.sort((a, b) => b.start - a.start);
-  return edits.reduce((whole, edit) => whole.slice(0, edit.start) + edit.text + whole.slice(edit.end), text);
-}
-
 const web = 'services:\n  web:\n    image: nginx:alpine\n';
 const declared = 'networks: {front: {}, back: {}}\nsecrets:\n  key: {external: true}\n  token: {external: true}\n';
 const inDeploy = ['dnsrr', 'update', 'resources', 'placement'];
 const inService = ['use-network', 'use-secret', 'use-config', 'healthcheck'];
+const servers = ['traefik', 'behind-traefik', 'postgres', 'redis', 'migration'];
 const places: [string, string[]][] = [
-  ['swarm-^', ['stack', 'service', 'global', 'network', 'secrets', 'configs']],
+  ['swarm-^', ['stack', 'service', 'global', 'network', 'secrets', 'configs', ...servers]],
   [`${web}sw^\n`, ['network', 'secrets', 'configs']],
   [`${web}^\n${declared}`, ['configs']],
-  [`${web}  swarm-^\n`, ['service', 'global']],
-  [`${web}  swarm-^\n${declared}`.replaceAll('\n', '\r\n'), ['service', 'global']],
+  [`${web}  swarm-^\n`, ['service', 'global', ...servers]],
+  [`${web}  swarm-^\n${declared}`.replaceAll('\n', '\r\n'), ['service', 'global', ...servers]],
+  [`volumes: {}\n${web}  ^`, ['service', 'global', ...servers]],
+  [`${web}  ^\nvolumes: # data\n\n    # old\n    db_data:\n`, ['service', 'global', ...servers]],
+  [`x-none: &none {}\n${web}  ^\nvolumes: *none\n`, ['service', 'global', ...servers.toSpliced(2, 1)]],
   [`${web}    swarm-^`, [...inService, ...inDeploy]],
   [`${web}    swarm-^\n    deploy: {replicas: 2}\n${declared}`, inService],
   [`${web}    secrets:\n      ^\nsecrets:\n`, ['use-secret']],
@@ -49,6 +38,9 @@ const places: [string, string[]][] = [
   [`${web}  swarm-^\n    user: me\n`, []],
 ];
 
+/** These files have no database that the migration could reach. */
+const missingDatabase = 'No service on the networks of "migrate" has the name "db".';
+
 it.each(places)(
   'the right snippets are offered at the cursor in %j, and each yields a file that passes check',
   (marked, expected) => {
@@ -62,14 +54,14 @@ it.each(places)(
           found.map(({ message }) => english(message)),
           text,
         )
-        .toEqual([]);
+        .toEqual(snippet.prefix === 'swarm-migration' ? [missingDatabase] : []);
     }
   },
 );
 
 it('the cursor positions in these tests cover every snippet', () => {
   const all = snippetList(() => []).map(({ prefix }) => prefix.slice(6));
-  expect(new Set(places.flatMap(([, names]) => names))).toEqual(new Set(all));
+  expect(new Set(places.flatMap(([, names]) => names))).toEqual(new Set([...all, ...servers]));
 });
 
 it("snippets offer the file's own networks and secrets as choices", () => {

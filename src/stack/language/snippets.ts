@@ -1,7 +1,13 @@
 import { load } from 'js-yaml';
 import type { Message, TextRange } from '../checks/diagnostic';
+import { StackView } from '../checks/stack-view';
+import { loadStack } from '../compose/load';
 import { cursorAt } from './cursor';
-import type { FileNames, StackSnippet } from './snippet-list';
+import { serverSnippets } from './server-snippets';
+import type { Insertion } from './snippet-declarations';
+import { declare, indentStepOf } from './snippet-declarations';
+import type { FileNames, StackSnippet } from './snippet-fields';
+import { literal } from './snippet-fields';
 import { snippetList } from './snippet-list';
 
 export interface PlacedSnippet {
@@ -10,8 +16,8 @@ export interface PlacedSnippet {
   /** The text in the editor's snippet syntax. A tab is one level of indentation. */
   readonly body: string;
   readonly range: TextRange;
-  /** An edit that declares the object that the snippet uses, if the file has none. */
-  readonly declaration?: { readonly offset: number; readonly text: string };
+  /** The edits that declare the objects that the snippet uses. */
+  readonly declarations: readonly Insertion[];
   /** True if the body is already fully indented. */
   readonly isIndented?: true;
 }
@@ -27,8 +33,14 @@ const mapping = (value: unknown): Mapping => (typeof value === 'object' && value
 /**
  * Returns the snippets that can be inserted at an offset. A file that isn't a stack yet must be empty or a Compose
  * file, and gets them only after "sw" is typed. An empty file always gets the whole-stack snippet.
+ * `others` are the project's other stacks, which may have its Traefik.
  */
-export function stackSnippets(text: string, offset: number, isStack: boolean): PlacedSnippet[] {
+export function stackSnippets(
+  text: string,
+  offset: number,
+  isStack: boolean,
+  others: readonly StackView[] = [],
+): PlacedSnippet[] {
   const cursor = cursorAt(text, offset);
   const isWanted = (isStack ? /^[\w-]*$/ : /^sw[\w-]*$/).test(cursor?.typed ?? '');
   if (!cursor?.isKey || !(isWanted || text.trim() === '')) return [];
@@ -40,23 +52,48 @@ export function stackSnippets(text: string, offset: number, isStack: boolean): P
   const names: FileNames = (section) => Object.keys(mapping(file[section])).filter((key) => key !== cursorKey);
   const { ports } = mapping(mapping(file.services)[cursor.keys[1] ?? '']);
   const hasIngress = Array.isArray(ports) && ports.some((port) => mapping(port).mode !== 'host');
-  return snippetList(names).flatMap((snippet): PlacedSnippet[] => {
+
+  const takesService = isWanted && (place.length === 0 ? !('services' in file) : place.join() === 'services');
+  const servers = takesService
+    ? serverSnippets(names, viewOf(text.slice(0, cursor.start) + text.slice(offset)), others)
+    : [];
+
+  return [...snippetList(names), ...servers].flatMap((snippet): PlacedSnippet[] => {
     if ((snippet.avoidsIngress && hasIngress) || (!isWanted && snippet.under.length > 0)) return [];
     const lines = linesAt(place, snippet);
     const keys = lines?.flatMap((line) => /^(\w+):/.exec(line)?.[1] ?? []);
     if (!lines || keys?.some((key) => key in here)) return [];
-    const { prefix, detail, uses } = snippet;
-    const placed = { prefix, detail, body: lines.join('\n'), range: { start: cursor.start, end: offset } };
-    if (!uses || names(uses.section).length > 0) return [placed];
-    const declaration = declare(text, offset, uses, uses.section in file);
-    if (declaration?.offset !== offset) return declaration ? [{ ...placed, declaration }] : [];
-    // If the file ends at the cursor, append the declaration to the snippet's body, since a second edit there would
+
+    const { prefix, detail, declares = [] } = snippet;
+    const declarations = declare(text, offset, declares, file);
+    if (!declarations) return [];
+
+    const placed = {
+      prefix,
+      detail,
+      body: lines.join('\n'),
+      range: { start: cursor.start, end: offset },
+      declarations,
+    };
+    const last = declarations.at(-1);
+    if (last?.offset !== offset) return [placed];
+
+    // If the file ends at the cursor, append the new sections to the snippet's body, since a second edit there would
     // move the cursor.
     const before = text.slice(text.lastIndexOf('\n', cursor.start - 1) + 1, cursor.start);
-    const level = /^( +)[^\s#]/m.exec(text)?.[1] ?? '  ';
-    const body = lines.join(`\n${before}`).replaceAll('\t', level);
-    return [{ ...placed, body: `${body}$0${declaration.text}`, isIndented: true }];
+    const body = lines.join(`\n${before}`).replaceAll('\t', indentStepOf(text));
+    return [
+      { ...placed, body: `${body}$0${literal(last.text)}`, declarations: declarations.slice(0, -1), isIndented: true },
+    ];
   });
+}
+
+/** Reads the file without a stack name, because a snippet must not depend on a guessed one. */
+function viewOf(text: string): StackView {
+  return new StackView(
+    loadStack({ files: [{ name: 'edited file', text }], folder: '/', env: {}, keepUnset: true }),
+    undefined,
+  );
 }
 
 /** Parses YAML, or returns undefined if it is invalid, as when no key is allowed at the cursor. */
@@ -77,25 +114,4 @@ function linesAt(place: readonly string[], { under, lines }: StackSnippet): read
   const [missing, ...more] = under.slice(place.length);
   if (missing === undefined) return lines;
   return missing === '*' || more.length > 0 ? undefined : [`${missing}:`, ...lines.map((line) => `\t${line}`)];
-}
-
-/**
- * Returns the edit that declares an object in its section. A new section goes below `services`, which contains the
- * cursor.
- */
-function declare(
-  text: string,
-  cursor: number,
-  { section, name }: NonNullable<StackSnippet['uses']>,
-  hasSection: boolean,
-) {
-  const entry = `\n  ${name}:\n    external: true`;
-  if (hasSection) {
-    const found = new RegExp(`^${section}: *$`, 'm').exec(text);
-    return found ? { offset: found.index + found[0].length, text: entry } : undefined;
-  }
-  // Matches the rest of the cursor's line, and all lines up to the last indented one before the next section.
-  const [rest] = /^.*(?:(?:\r?\n(?:#.*)?)*\r?\n .*)*(?:\r?\n)?/.exec(text.slice(cursor))!;
-  const offset = cursor + rest.length;
-  return { offset, text: `${rest.endsWith('\n') ? '' : '\n'}\n${section}:${entry}\n` };
 }

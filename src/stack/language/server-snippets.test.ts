@@ -1,0 +1,106 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files use this syntax for variables
+import { expect, it } from 'vitest';
+import type { ProfileName } from '../../api';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { objectionsTo } from '../../trials/plan/objections';
+import { planStacks } from '../../trials/plan/plan';
+import { connectionsOfStacks } from '../../trials/project/stack-connections';
+import { checkStacks, english } from '../checks';
+import { StackView } from '../checks/stack-view';
+import { loadStack } from '../compose/load';
+import { stackSnippets } from './snippets';
+import { inserted } from './testing/inserted';
+
+const loaded = (text: string) =>
+  loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {}, keepUnset: true });
+
+/** Inserts snippets one after the other, each as the first service. */
+function withSnippets(start: string, names: readonly string[], others: readonly StackView[] = []): string {
+  return names.reduce((text, name) => {
+    const marked = text === '' ? 'swarm-^' : text.replace('services:\n', 'services:\n  swarm-^\n');
+    const offered = stackSnippets(marked.replace('^', ''), marked.indexOf('^'), text !== '', others);
+    return inserted(marked, offered.find(({ prefix }) => prefix === `swarm-${name}`)!);
+  }, start);
+}
+
+const optionsOf = (stacks: Readonly<Record<string, string>>, profile: ProfileName = '29') =>
+  Object.entries(stacks).map(([stack, text]) => ({
+    stack,
+    loaded: loaded(text),
+    profile,
+    host: nodeTimers,
+    read: async () => new Uint8Array(),
+  }));
+
+async function routesOf(...stacks: Parameters<typeof optionsOf>) {
+  const { connections } = await connectionsOfStacks(optionsOf(...stacks));
+  return connections
+    .filter(({ kind }) => kind === 'route')
+    .map(({ result, isPartial }) => (isPartial ? 'partly' : result));
+}
+
+const all = ['traefik', 'behind-traefik', 'postgres', 'redis', 'migration'];
+
+it.each([[all], [all.toReversed()], [[...all, 'behind-traefik', 'postgres']]])(
+  'check finds nothing in the snippets %j',
+  (names) => {
+    const text = withSnippets('', names);
+    const found = checkStacks([{ stack: loaded(text) }]).map(({ message }) => english(message));
+    expect(found, text).toEqual([]);
+  },
+);
+
+it.each(['28', '29'] as const)('the five snippets deploy on Docker %s, and the route works', async (profile) => {
+  const shop = withSnippets('', all);
+  const [plan] = await planStacks(optionsOf({ shop }, profile));
+
+  expect(objectionsTo(plan!)).toEqual([]);
+  expect(plan?.settledAt).toBeGreaterThan(0);
+  expect(await routesOf({ shop }, profile)).toEqual(['works']);
+});
+
+it('the plan runs the migration, which fails as another user', async () => {
+  const shop = withSnippets('', ['postgres', 'migration']).replace('PGUSER: app', 'PGUSER: other');
+  const [plan] = await planStacks(optionsOf({ shop }));
+  expect(JSON.stringify(objectionsTo(plan!))).toContain('shop_migrate');
+});
+
+const edge = (image: string, flag: string, networks: string) => `services:
+  gate:
+    image: ${image}
+    command: [${flag}, --providers.docker.exposedbydefault=false, --entrypoints.web.address=:80]
+    ports: ['80:80']
+    volumes: [/var/run/docker.sock:/var/run/docker.sock]
+    networks: [${networks}]
+    deploy: {placement: {constraints: [node.role == manager]}}
+networks: {inner: {internal: true}, front: {}, public: {name: outer}}
+`;
+
+it.each([
+  [edge('traefik:v3.6', '--providers.swarm', 'inner, front, public'), 'traefik.swarm.network=outer'],
+  [edge('traefik:v2.11', '--providers.docker.swarmmode', 'front'), 'traefik.docker.network=edge_front'],
+])('a service joins the Traefik of another stack (%#)', async (text, label) => {
+  const shop = withSnippets('', ['behind-traefik'], [new StackView(loaded(text), 'edge')]);
+  expect(shop).toContain(label);
+  expect(await routesOf({ edge: text, shop })).toEqual(['works']);
+});
+
+it('a service joins only Traefik’s network if no label can name it', async () => {
+  const shop = withSnippets(edge('traefik:v3.6', '--providers.swarm', 'front'), ['behind-traefik']);
+  expect(loaded(shop).config.services.app?.networks).toEqual({ front: null });
+  expect(await routesOf({ shop })).toEqual(['works']);
+});
+
+it.each([
+  '[POSTGRES_USER=shop, "POSTGRES_PASSWORD=${PASSWORD}", POSTGRES_DB=orders]',
+  '{POSTGRES_USER: shop, POSTGRES_PASSWORD: "${PASSWORD}", POSTGRES_DB: orders}',
+])('the migration logs in like the file’s PostgreSQL with %s', (environment) => {
+  const start = `services:\n  store: {image: postgres:16, networks: [back], environment: ${environment}}\nnetworks: {back: {}}\n`;
+  const text = withSnippets(start, ['migration']);
+
+  expect(text).toContain(
+    'PGHOST: store\n      PGUSER: shop\n      PGDATABASE: orders\n      PGPASSWORD: "${PASSWORD}"',
+  );
+  expect(text).toContain('\n    networks: [back]');
+  expect(text).not.toContain('secrets');
+});
