@@ -316,7 +316,9 @@ async function queryRealSwarm(workbench, step) {
           await frame.locator('#age', { hasText: /Answered \d+ s ago/ }).waitFor();
           await workbench.until(async () => (await button.isDisabled()) === (access === 'Read only'), 'the button');
           await workbench.shot('expected');
-          assert.ok(await button.evaluate((one) => one.scrollHeight <= one.clientHeight && one.scrollWidth <= one.clientWidth));
+          assert.ok(
+            await button.evaluate((one) => one.scrollHeight <= one.clientHeight && one.scrollWidth <= one.clientWidth),
+          );
         }
         await button.click();
         await workbench.dialog('Send a DNS query on the real swarm', 'Ask the Real Swarm');

@@ -15,6 +15,8 @@ export interface MapConnection extends Omit<TriedConnection, 'cause' | 'fix'> {
 export interface ServiceState {
   readonly running: number;
   readonly desired: number;
+  /** True if the service's tasks have completed their work, so that none is missing. */
+  readonly isCompleted?: boolean;
   /** A short reason why the service doesn't run. */
   readonly sickness?: string | undefined;
 }

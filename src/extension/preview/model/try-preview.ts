@@ -1,7 +1,7 @@
 // The preview's trial. It runs in the trials' thread, which also parses the files.
 
 import type { ProfileName } from '../../../api';
-import { defaultProfile, profileFor, profiles } from '../../../api';
+import { defaultProfile, isTerminal, profileFor, profiles } from '../../../api';
 import { disk, nativePath } from '../../../client/user-files/node/disk';
 import { decodeTextFile } from '../../../formats/text';
 import type { Files } from '../../../simulation/unix/files';
@@ -106,15 +106,20 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   };
 }
 
+/** The desired states of tasks that are meant to run. A job's task is meant to complete. */
+const activeStates = new Set(['ready', 'running', 'complete']);
+
 function serviceStates(trial: TrialCluster): Map<string, ServiceState> {
   const states = new Map<string, ServiceState>();
 
   for (const { ID, Spec } of trial.all('service')) {
-    const wanted = trial
-      .tasksOf(ID)
-      .filter(({ DesiredState }) => DesiredState === 'running' || DesiredState === 'ready');
+    const tasks = trial.tasksOf(ID);
+    const wanted = tasks.filter(
+      ({ DesiredState, Status }) => activeStates.has(DesiredState) && !isTerminal(Status.State),
+    );
+    const isCompleted = wanted.length === 0 && tasks.some(({ Status }) => Status.State === 'complete');
     const running = wanted.filter(({ Status }) => Status.State === 'running').length;
-    states.set(Spec.Name, { running, desired: Spec.Mode?.Replicated?.Replicas ?? wanted.length });
+    states.set(Spec.Name, { running, desired: Spec.Mode?.Replicated?.Replicas ?? wanted.length, isCompleted });
   }
   return states;
 }

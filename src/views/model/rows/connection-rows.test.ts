@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { client, postgres, whoami } from '../../../trials/connections/testing/stacks';
 import { openLiveSwarm } from '../../connections/testing/live-swarm';
+import { serviceHealthFields } from '../../topology/model/feed';
 import type { Row } from './rows';
 import { ServiceRows } from './service-rows';
 import { StackRows } from './stack-rows';
@@ -79,4 +80,7 @@ it('a finished job reads "completed", and a failed one still shows its missing t
   await deploy({ ...finished, failed: exiting(1, once) });
   await expect.poll(() => row('s_failed').description).toMatch(/with 1.* · 0\/1$/);
   expect(texts(new StackRows(model, () => undefined).roots())).toEqual(['s: 0/1 · 1 problem']);
+
+  const boxes = ['s_job', 's_failed'].map((name) => serviceHealthFields(model, row(name).object!.id));
+  expect(boxes.map(({ isCompleted }) => isCompleted)).toEqual([true, false]);
 });

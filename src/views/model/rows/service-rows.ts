@@ -86,19 +86,19 @@ export const sickFirst = (model: ClusterModel): Service[] =>
  * Counts a service's tasks on ready nodes. The engine's own counts are only a fallback: they include dead nodes' tasks,
  * and don't count a node as desired while its task awaits a restart.
  */
-export function serviceTaskCounts(
-  { health }: ClusterModel,
-  { ID, ServiceStatus }: Service,
-): Pick<ServiceState, 'running' | 'completed' | 'wanted'> {
+export function serviceTaskCounts({ health }: ClusterModel, { ID, ServiceStatus }: Service): TaskCounts {
   const { RunningTasks = 0, CompletedTasks = 0, DesiredTasks = 0 } = ServiceStatus ?? {};
   return health.stateOf(ID) ?? { running: RunningTasks, completed: CompletedTasks, wanted: DesiredTasks };
 }
 
+type TaskCounts = Pick<ServiceState, 'running' | 'completed' | 'wanted'>;
+
+export const isAllCompleted = ({ running, completed, wanted }: TaskCounts): boolean =>
+  completed > 0 && completed >= wanted && running === 0;
+
 /** Returns true if all tasks of a service have completed their work. */
-export function hasCompleted(model: ClusterModel, service: Service): boolean {
-  const { running, completed, wanted } = serviceTaskCounts(model, service);
-  return completed > 0 && completed >= wanted && running === 0;
-}
+export const hasCompleted = (model: ClusterModel, service: Service): boolean =>
+  isAllCompleted(serviceTaskCounts(model, service));
 
 /** Formats a service's replicas as `2/3`, `1/2 (1 completed)` or `completed`. A completed task isn't missing. */
 export function replicasOf(model: ClusterModel, service: Service): string {

@@ -109,6 +109,7 @@ function stateText({ state }: FoldedBox, say: Say): string {
 
   const replicas = `${state.running}/${state.desired}`;
   if (state.sickness) return `${replicas} · ${state.sickness}`;
+  if (state.isCompleted) return say('completed');
 
   return state.running > 0 ? say('replicasRunning', replicas) : replicas;
 }

@@ -20,6 +20,7 @@ export function mapStrings(): Record<string, string> {
     arrowLabel: t('Connection from {0} to {1}, at {2}: {3}', '{0}', '{1}', '{2}', '{3}'),
     fold: t('Fold the stack {0}', '{0}'),
     folded: t('Folded group of {0}', '{0}'),
+    completed: t('completed'),
     replicasRunning: t('{0} running', '{0}'),
     engineVersion: t('Docker {0}', '{0}'),
     problems: t('Problems'),

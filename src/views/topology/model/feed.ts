@@ -7,6 +7,7 @@ import { t } from '../../model/l10n';
 import { nodeReservations } from '../../model/resources';
 import { isEncrypted, subnetOf } from '../../model/rows/network-rows';
 import { hostname, shortImage } from '../../model/rows/node-rows';
+import { isAllCompleted } from '../../model/rows/service-rows';
 import type { ObjectType } from '../../model/rows/rows';
 import { modeOf } from '../../model/rows/service-rows';
 import type { ToPage } from '../protocol';
@@ -21,10 +22,11 @@ import { Slots, visibilityOf } from './slots';
 export function serviceHealthFields(
   { health }: ClusterModel,
   service: string,
-): Pick<ServiceItem, 'running' | 'desired' | 'sickness' | 'isLooping'> {
-  const { kind, running = 0, wanted = 0, looping = 0, reason } = health.stateOf(service) ?? {};
+): Pick<ServiceItem, 'running' | 'desired' | 'sickness' | 'isLooping' | 'isCompleted'> {
+  const { kind, running = 0, completed = 0, wanted = 0, looping = 0, reason } = health.stateOf(service) ?? {};
   const sickness = kind === 'sick' && reason ? formatMessage(reason, t) : '';
-  return { running, desired: wanted, sickness, isLooping: kind !== 'well' && looping > 0 };
+  const isCompleted = isAllCompleted({ running, completed, wanted });
+  return { running, desired: wanted, sickness, isLooping: kind !== 'well' && looping > 0, isCompleted };
 }
 
 type Kind = 'nodes' | 'services' | 'networks' | 'tasks';

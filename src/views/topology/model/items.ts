@@ -40,6 +40,8 @@ export interface ServiceItem {
   readonly sickness: string;
   /** True if one of the service's running tasks belongs to a crash loop. */
   readonly isLooping?: boolean;
+  /** True if the service's tasks have completed their work. */
+  readonly isCompleted?: boolean;
   /** The index of the colour scheme, which a stack's services share. The workspace stores it. */
   readonly colorScheme: number;
   readonly running: number;

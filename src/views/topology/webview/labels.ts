@@ -1,12 +1,15 @@
 /** Labels for the diagram's objects, used in tooltips, the focus marker and the tables. */
 
 import { say } from '../../webview/dom';
-import type { NodeItem, TaskItem } from '../model/items';
+import type { NodeItem, ServiceItem, TaskItem } from '../model/items';
 import { addressText } from '../model/items';
 import type { TaskSet } from '../model/task-set';
 import type { TopologyGraph } from '../model/topology-graph';
 import { nodeTrouble, reservationTexts } from '../picture/draw-lanes';
 import { stateText } from '../picture/draw-tasks';
+
+export const replicasText = ({ running, desired, isCompleted }: ServiceItem): string =>
+  isCompleted ? say('completed') : `${running}/${desired}`;
 
 export function roleText(node: NodeItem): string {
   return node.leader ? say('leader') : say(node.role);
@@ -69,14 +72,9 @@ export function describeDiagramObject(
     const ports = service.ports.map(({ published, target }) => `${published}:${target}`);
     return {
       name: service.name,
-      facts: [
-        `${service.running}/${service.desired}`,
-        service.sickness,
-        service.mode,
-        service.image,
-        ...ports,
-        service.update,
-      ].filter(Boolean),
+      facts: [replicasText(service), service.sickness, service.mode, service.image, ...ports, service.update].filter(
+        Boolean,
+      ),
     };
   }
   const network = graph.networks.get(key);

@@ -134,7 +134,8 @@ let openDetails = false;
 
 function indexServices(): void {
   const services = [...graph.services.values()].filter(({ key }) => !graph.isContainer(key));
-  const stateOf = (service?: ServiceItem) => `${service?.running}/${service?.desired} ${service?.sickness}`;
+  const stateOf = (service?: ServiceItem) =>
+    `${service?.running}/${service?.desired} ${service?.sickness} ${service?.isCompleted}`;
   const hasNews = services.some((service) => stateOf(service) !== stateOf(servicesByName.get(service.name)));
 
   const isFirst = servicesByName.size === 0;

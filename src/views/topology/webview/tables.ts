@@ -8,7 +8,7 @@ import type { SearchMatcher } from '../model/query';
 import type { TopologyGraph } from '../model/topology-graph';
 import { stateText } from '../picture/draw-tasks';
 import type { ShownConnection } from '../protocol';
-import { nodeStateText, reservedText, roleText, taskAddressTexts, taskSetText } from './labels';
+import { nodeStateText, replicasText, reservedText, roleText, taskAddressTexts, taskSetText } from './labels';
 
 const pageSize = 100;
 
@@ -155,9 +155,7 @@ export class Tables {
       meantServices.slice(0, 1_000).map((service) => [
         { text: service.name, key: service.key },
         {
-          text: [`${service.running}/${service.desired}`, service.sickness || service.update]
-            .filter(Boolean)
-            .join(' · '),
+          text: [replicasText(service), service.sickness || service.update].filter(Boolean).join(' · '),
         },
         { text: service.image },
         {
