@@ -2,6 +2,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { connections } from '../../program/simulations';
 import { folderWith, run } from '../../program/testing/run';
+import { loweredApiOf } from './api-limit';
 
 const stack = `services:
   proxy:
@@ -33,3 +34,7 @@ it.each([
     expect(result.status, result.out + result.err).toBe(status);
   },
 );
+
+it.each(['1.44', '1.2', ''])('takes the oldest API %j of engine 29.1 for no lowered one', (minApiVersion) => {
+  expect(loweredApiOf({ engine: '29.1.3', minApiVersion })).toBeUndefined();
+});

@@ -165,6 +165,10 @@ describe('changes of a service that has data', () => {
     environment: { POSTGRES_PASSWORD_FILE: '/run/secrets/password' },
     secrets: [{ source, target: 'password' }],
   });
+  const misplaced = { ...pinned, volumes: ['outside:/var/lib/postgresql'] };
+  const onNfs = { ...postgres, volumes: ['nfs:/var/lib/postgresql/data'] };
+  const once = { image: 'alpine', command: 'true', volumes: ['data:/data'] };
+  const onceOn = (node: number) => ({ deploy: { ...on(node).deploy, restart_policy: { condition: 'none' } } });
   const password = ['first-start-password'];
   const table: [name: string, objections: string[], before: object, after: object][] = [
     ['wakes-anywhere', ['harm'], { ...files, ...on(undefined, 0) }, files],
@@ -183,6 +187,10 @@ describe('changes of a service that has data', () => {
     ['second-replica', [], files, { ...files, ...on(undefined, 2) }],
     ['second-database', ['harm'], database, { ...database, ...on(undefined, 2) }],
     ['volume-above-the-data', ['harm'], pinned, { ...pinned, volumes: ['data:/var/lib/postgresql'] }],
+    ['volume-still-above-the-data', ['harm'], misplaced, { ...misplaced, hostname: 'new' }],
+    ['two-databases-on-nfs', ['shared-data'], onNfs, { ...onNfs, ...on(undefined, 2) }],
+    ['two-applications-on-nfs', [], app('nfs:/data'), { ...app('nfs:/data'), ...on(undefined, 2) }],
+    ['finished-work-moves', [], { ...once, ...onceOn(2) }, { ...once, ...onceOn(3) }],
     ['unchanged-without-volume', [], postgres, postgres],
     ['same-password', [], pinned, { ...pinned, labels: { a: 'b' } }],
     ['postgres-password', password, ...withPassword('postgres:17', 'POSTGRES_PASSWORD', database.volumes[0]!)],
@@ -219,4 +227,9 @@ it('doctor warns of database replicas with separate data, unless their spec sets
   expect(found.map(({ severity, message }) => `${severity} ${english(message)}`)).toEqual([
     expect.stringMatching(/^warning The service s_split .* swarm-\d, swarm-\d/),
   ]);
+});
+
+it('no data stays behind without a swarm', async () => {
+  const { leftData } = await planStack({ stack: 's', loaded: load({ db: postgres }), host, read });
+  expect(leftData).toEqual([]);
 });

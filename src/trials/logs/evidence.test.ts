@@ -5,9 +5,6 @@ import { english } from '../../formats/message';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import '../../imitations/guests/install';
 import { connectionsIn, fullReport, readForReport } from '../doctor/examine';
-import { reportText } from '../doctor/formats';
-import { withGate } from '../doctor/harm';
-import { waitForStack } from '../doctor/wait';
 import { logReader } from './read';
 
 const Labels = { 'com.docker.stack.namespace': 'shop' };
@@ -91,51 +88,4 @@ it.each([
     readLogs: async (requests) => new Map(requests.map(({ id }) => [id, log])),
   });
   expect(tried).toMatchObject([outcome]);
-});
-
-describe('the wait', () => {
-  async function wait(services: Readonly<Record<string, ServiceOptions>>) {
-    const swarm = await swarmWith(services, 0);
-    let now = 0;
-    const crashes: string[] = [];
-    const sleep = (milliseconds: number) => {
-      now += milliseconds;
-      return swarm.pass(milliseconds / 1_000);
-    };
-    const report = await waitForStack(swarm.client, 'shop', {
-      timeout: 300_000,
-      clock: { now: () => now, sleep },
-      crash: ({ evidence }) => crashes.push(`${now < 10_000 ? 'early' : 'late'} ${evidence.map(english)}`),
-      host,
-    });
-    return { report, crashes };
-  }
-
-  it('reports harm as a warning, which only the gate turns into an error', async () => {
-    const { report } = await wait({ cache, worker: worker(forever(wrongPassword)) });
-    const gated = (...accept: string[]) => withGate(report, { failOn: 'harm', accept }, 'shop');
-
-    expect(reportText(report)).toMatch(
-      /^The tasks of shop are steady .* doesn't work as it should.*warning: worker.*exit status 0/s,
-    );
-    expect(reportText(gated().report)).toMatch(/^error: worker/m);
-    expect(reportText(gated().report)).not.toContain('exit status 0');
-    expect(gated('login-refused:worker').report.findings).toMatchObject([{ severity: 'warning' }]);
-    expect(gated('broken-connection:cache')).toMatchObject({
-      report: { findings: [{ severity: 'error' }] },
-      idle: ['broken-connection:cache'],
-    });
-  });
-
-  it.each([
-    ['for i in $(seq 9); do echo connect ECONNREFUSED cache:6379; sleep 5; done; sleep 1d', /^The stack shop is well/],
-    [forever('connect ECONNREFUSED cache:6379'), /cache refuses its connections/],
-  ])("goes on while a client waits for a server's start: %s", async (script, text) => {
-    expect(reportText((await wait({ cache, worker: worker(script) })).report)).toMatch(text);
-  });
-
-  it('passes on a crash once, long before its grace period ends', async () => {
-    const { crashes } = await wait({ cache, worker: worker('echo FATAL: no table; exit 1') });
-    expect(crashes).toEqual(['early Log: FATAL: no table']);
-  });
 });

@@ -52,3 +52,15 @@ it('takes only a plain success for the end of a complaint', () => {
   expect(reportsSuccess('not connected to redis', ['redis'])).toBe(false);
   expect(reportsSuccess('Connected to postgres', ['redis'])).toBe(false);
 });
+
+it.each([
+  ['connect ECONNREFUSED DB:5432', 5432],
+  ['connection to server at "db", port 5433 failed: Connection refused', 5433],
+  ['getaddrinfo ENOTFOUND db', undefined],
+])('reads the port that %s complains about', (line, port) => {
+  expect(complaintIn(line)?.addresses).toContainEqual({ host: 'db', port });
+});
+
+it("takes a client's question about its server for no listener", () => {
+  expect(listenerIn('Connection refused. Is it running on port 5432')).toBeUndefined();
+});

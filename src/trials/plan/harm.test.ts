@@ -43,22 +43,3 @@ it.each([
     .map(({ message }) => /\S+lbswarm/.exec(message)?.[0]);
   expect(advice).toEqual([advised]);
 });
-
-it.each([
-  ['polls for ever', 'until wget -q http://db; do sleep 1; done', true],
-  ['pauses once for a long time', 'sleep 400; true', false],
-  ['polls for a minute', 'for i in $$(seq 60); do sleep 1; done', false],
-])('a trial with a job that %s ends within ten minutes', async (_, script, isOpen) => {
-  let elapsed = 0;
-  const job = { image: 'alpine', command: ['sh', '-c', script], deploy: { mode: 'replicated-job' } };
-  const plan = await planStack({
-    ...stackOptions({ job }),
-    afterTrial: async (trial) => {
-      elapsed = trial.now;
-    },
-  });
-
-  expect(objectionsTo(plan).map(({ code }) => code)).toEqual(isOpen ? ['job'] : []);
-  expect(elapsed).toBeGreaterThan(60_000);
-  expect(elapsed).toBeLessThan(10 * 60_000);
-});

@@ -41,3 +41,18 @@ it('removes a record, and takes a damaged one for none', () => {
   expect(recordsIn(text.replace('digest: a', 'digest: [a]')).size).toBe(0);
   expect(() => withRecords('- [', shop)).toThrow(/not valid YAML/);
 });
+
+it.each([
+  'recorded:\n',
+  'recorded: {web: ~}',
+  'recorded: {web: {digest: a, platform: b, config: {}}}',
+  'recorded: {web: {digest: a, platform: b, platforms: []}}',
+])('finds no record in %j', (text) => {
+  expect(recordsIn(text).size).toBe(0);
+});
+
+it('writes short lists in one line', () => {
+  const config = { Cmd: ['node', 'app.js'], ExposedPorts: { '80/tcp': {} }, Env: ['A=1'] };
+  const text = withRecords('', new Map([['web', { ...record('a'), config }]]));
+  expect(text).toMatch(/Cmd: \[node, app.js\]\n +ExposedPorts: \{80\/tcp: \{\}\}\n +Env:\n +- A=1/);
+});

@@ -1,0 +1,137 @@
+import { describe, expect, it } from 'vitest';
+import '../../imitations/guests/install';
+import { hiddenValue } from '../../formats/credentials';
+import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
+import type { Services } from './testing/stacks';
+import { client, nginx, openSwarm, postgres, routedSite, traefik, traefikWith } from './testing/stacks';
+import { tryAll, whenListening } from './try-all';
+
+useShellLibrary();
+
+type Server = Services[string];
+
+const images = `recorded:
+  acme/web:1: {config: {ExposedPorts: {8080/tcp: {}}}}
+  acme/bare:1: {config: {}}`;
+
+/** Returns the result of the first connection that the service `app` declares. */
+async function resultIn(services: Services): Promise<string> {
+  const { trial, deploy } = await openSwarm('28', images);
+  await deploy(services);
+
+  const [tried] = await tryAll(await whenListening(trial), ({ Spec }) => Spec.Name === 's_app');
+  return [tried?.isPartial ? 'partly' : tried?.result, tried?.code, tried?.nextStep].filter(Boolean).join(' ');
+}
+
+const reaching = (server: Server, port?: number) =>
+  resultIn({ server, app: client({ DB_HOST: port ? `server:${port}` : 'server' }) });
+
+/** The copy doesn't know what a named volume holds. */
+const unread = (target: string) => ({ volumes: [{ type: 'volume', source: 'v', target }] });
+const redis = (command: string, more = {}) => ({ image: 'redis:7', command: `redis-server ${command}`, ...more });
+const mosquitto = {
+  image: 'eclipse-mosquitto:2',
+  command: 'mosquitto -c /own.conf',
+  files: { '/own.conf': 'persistence true' },
+};
+const mysql = (more: object) => ({ image: 'mysql:8.4', environment: { MYSQL_ROOT_PASSWORD: 'x' }, ...more });
+const mysqlWith = (line: string) => mysql({ files: { '/etc/mysql/conf.d/my.cnf': `[mysqld]\n${line}\n` } });
+const checking = (port: number) => ({ healthcheck: { test: ['NONE', `http://localhost:${port}`] } });
+
+describe('the port of a known server', () => {
+  it.each<[string, string, Server, number?]>([
+    ['a file that names its usual port', 'works', mysqlWith('port = 3306'), 3306],
+    ['a file that includes others', 'partly', mysqlWith('!includedir /etc/more'), 3306],
+    ['a file that names the asked port', 'works', mysqlWith('port = 3307'), 3307],
+    ['an unread folder of settings', 'partly', mysql(unread('/etc/mysql/conf.d')), 3306],
+    ["a file in place of the image's own, without an address", 'partly', mosquitto, 1883],
+    [
+      'an unread folder that its command names',
+      'partly',
+      postgres({ command: '-c config_file=/own/db.conf', ...unread('/own') }),
+      5432,
+    ],
+    ['a hidden flag', 'partly', redis(`--port ${hiddenValue}`), 6379],
+    [
+      'a flag for loopback',
+      'fails loopback-only',
+      { image: 'memcached:1.6', command: 'memcached -l 127.0.0.1' },
+      11_211,
+    ],
+    ['a flag for loopback, and a client without a port', 'fails loopback-only', redis('--bind 127.0.0.1')],
+    ['an unread folder that only holds data', 'works', redis('', unread('/data')), 6379],
+    [
+      'another program, which gets an unread folder',
+      'partly',
+      { image: 'node:22', command: 'npm start --prefix /own', ...unread('/own') },
+      81,
+    ],
+    [
+      'an unread folder that its settings include',
+      'partly',
+      nginx('listen 80; include /own/*.conf;', unread('/own')),
+      81,
+    ],
+    ['its own settings', 'fails port-not-served', nginx('listen 80; # listen 81\n'), 81],
+  ])('with %s: %s', async (_, result, server, port) => {
+    expect(await reaching(server, port)).toBe(result);
+  });
+
+  it('is not tried for UDP', async () => {
+    expect(await resultIn({ server: redis(''), app: client({ LOG_URL: 'udp://server:514' }) })).toBe('partly');
+  });
+});
+
+describe('the port 80 of an own image', () => {
+  it.each<[string, string, Server]>([
+    ['a health check on that port', 'partly read-images', { image: 'acme/other', ...checking(80) }],
+    ['a health check on another port', 'partly other-port', { image: 'acme/other', ...checking(81) }],
+    ['a record without ports', 'partly', { image: 'acme/bare:1' }],
+    ['the record of another tag', 'partly unknown-port read-images', { image: 'acme/web:2' }],
+    [
+      'the record of another tag, and the port in an argument',
+      'partly read-images',
+      { image: 'acme/web:2', command: 'serve 80' },
+    ],
+    ['another exposed port', 'partly other-port', { image: 'acme/web:1' }],
+    ['a hidden variable for its port', 'partly', { image: 'acme/web:1', environment: { HTTP_PORT: hiddenValue } }],
+    [
+      'a port in brackets that hides nothing',
+      'partly other-port',
+      { image: 'acme/web:1', environment: { REPORT: '(all)' } },
+    ],
+  ])('with %s: %s', async (_, result, server) => {
+    expect(await reaching(server, 80)).toBe(result);
+  });
+
+  it("is no doubt of its own if another tag's record exposes it", async () => {
+    expect(await reaching({ image: 'acme/web:2' }, 8080)).toBe('partly read-images');
+  });
+});
+
+it.each([
+  ['in one word', ['--configFile=/own/static.yml']],
+  ['in two words', ['--configFile', '/own/static.yml']],
+])("a Traefik's route is open if a flag names an unread file of settings %s", async (_, flags) => {
+  const volumes = [...traefik().volumes, ...unread('/own').volumes];
+  expect(await resultIn({ proxy: traefikWith(flags, { volumes }), app: routedSite('app') })).toBe(
+    'partly unknown-setting',
+  );
+});
+
+describe("a password that differs from the server's", () => {
+  const login = (DB_USER: string) => client({ DB_HOST: 'server', DB_USER, DB_PASSWORD: 'plum-jam' });
+  const environment = { MYSQL_ROOT_PASSWORD: 'x', MYSQL_USER: 'shop', MYSQL_PASSWORD: 'fig-roll' };
+
+  it('fails a connection whose port works', async () => {
+    expect(await resultIn({ server: mysql({ environment }), app: login('shop') })).toBe('fails other-password');
+  });
+
+  it("fails even if the server once had it, unless the server's data is kept", async () => {
+    const { trial, deploy } = await openSwarm();
+    for (const POSTGRES_PASSWORD of ['plum-jam', 'fig-roll'])
+      await deploy({ server: postgres({ environment: { POSTGRES_PASSWORD } }), app: login('postgres') });
+
+    expect(await tryAll(await whenListening(trial), () => true)).toMatchObject([{ code: 'other-password' }]);
+  });
+});

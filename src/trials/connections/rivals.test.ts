@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest';
+import '../../imitations/guests/install';
+import { english } from '../../formats/message';
+import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
+import type { Services } from './testing/stacks';
+import { client, openSwarm, routedSite, traefik, whoami } from './testing/stacks';
+import { compareAroundChange } from './try-all';
+
+useShellLibrary();
+
+const shared = <Fields>(service: Fields) => ({ ...service, networks: ['shared'] });
+const proxy = shared(traefik());
+
+/** Stacks by their names. */
+type Stacks = Readonly<Record<string, Services>>;
+
+async function change(before: Stacks, after: Stacks, Attachable = false) {
+  const { trial, deploy } = await openSwarm();
+  await trial.client.networks.create({ Name: 'shared', Driver: 'overlay', Attachable });
+
+  for (const [stack, services] of Object.entries(before)) await deploy(services, stack);
+  const compare = await compareAroundChange(trial);
+  for (const [stack, services] of Object.entries(after)) await deploy(services, stack);
+
+  const { connections, changes } = await compare();
+  const of = (name: string) => connections.find(({ service, kind }) => service === name && kind !== 'port');
+  return { of, changes: changes.map(({ service, kind }) => `${service} ${kind}`) };
+}
+
+describe('a route with a raised priority', () => {
+  const site = (name: string, priority?: number) =>
+    shared(routedSite(name, { rule: 'Host(`web.test`)', ...(priority && { priority }) }));
+  const own = { proxy, web: site('web', 100) };
+  const outbidding = { main: site('main', 200) };
+
+  it('is a standby for a higher one of its own stack', async () => {
+    expect((await change({ s: own }, { s: { ...own, ...outbidding } })).of('s_web')).toMatchObject({
+      result: 'works',
+      code: 'standby',
+    });
+  });
+
+  it("stays a standby for another stack's higher one that was there before", async () => {
+    const { of } = await change({ s: own, o: outbidding }, {});
+    expect(of('s_web')).toMatchObject({ result: 'works', code: 'standby' });
+  });
+
+  it("fails if another stack outbids it, and advises Traefik's priorities", async () => {
+    const taken = (await change({ s: own }, { o: outbidding })).of('s_web');
+    expect(taken?.code).toBe('wrong-service');
+    expect(taken?.fix && english(taken.fix)).toContain('a higher priority');
+  });
+});
+
+it('a route fails if another stack takes one of its two host names', async () => {
+  const web = shared(routedSite('web', { rule: 'Host(`a.test`) || Host(`b.test`)' }));
+  const blog = shared(routedSite('blog', { rule: 'Host(`b.test`)', priority: 500 }));
+  expect((await change({}, { s: { proxy, web }, o: { blog } })).of('s_web')).toMatchObject({
+    result: 'fails',
+    code: 'wrong-service',
+  });
+});
+
+describe("a route's labels", () => {
+  const web = shared(routedSite('web'));
+  const changesTo = async (more: object) =>
+    (await change({ s: { proxy, web } }, { s: { proxy, web: { ...web, ...more } } })).changes;
+
+  it('are lost if they move to the containers under another name', async () => {
+    expect(await changesTo({ deploy: {}, labels: routedSite('renamed').deploy.labels })).toEqual(['s_web lost']);
+  });
+
+  it("aren't lost if the containers only get them too, while the route can't be tried", async () => {
+    const deploy = { ...web.deploy, replicas: 0 };
+    expect(await changesTo({ deploy, labels: web.deploy.labels })).not.toContain('s_web lost');
+  });
+});
+
+describe("a route on another network than the proxy's", () => {
+  const site = { ...routedSite('web'), networks: ['back'] };
+
+  it('fails, unless a standalone proxy may be on that network', async () => {
+    const resultWith = async (Attachable: boolean) =>
+      (await change({ o: { proxy: traefik() } }, { s: { web: Attachable ? shared(site) : site } }, Attachable)).of(
+        's_web',
+      )?.result;
+    expect([await resultWith(false), await resultWith(true)]).toEqual(['fails', 'not checked']);
+  });
+});
+
+describe("a name that only another stack's service has, on another network", () => {
+  const o = { api: whoami() };
+  const calling = (more = {}) => ({ app: client({ API_URL: 'http://api' }, more) });
+
+  it('fails for a client that has only the networks of its own stack', async () => {
+    expect((await change({ o }, { s: calling() })).of('s_app')).toMatchObject({
+      code: 'no-shared-network',
+      leadsTo: ['o_api'],
+    });
+  });
+
+  it('is open for a client on a network that others may join', async () => {
+    expect((await change({ o }, { s: calling({ networks: ['shared'] }) })).of('s_app')?.result).toBe('not checked');
+  });
+
+  it('is open by its full name too, if a standalone container may have that name', async () => {
+    const app = client({ API_URL: 'http://o_api' }, { networks: ['shared'] });
+    expect((await change({ o }, { s: { app } }, true)).of('s_app')?.result).toBe('not checked');
+    expect((await change({ o }, { s: { app } })).of('s_app')?.result).toBe('fails');
+  });
+
+  it("fails if it is the client's own service, whoever may join", async () => {
+    expect((await change({}, { s: { ...calling({ networks: ['shared'] }), ...o } }, true)).of('s_app')?.result).toBe(
+      'fails',
+    );
+  });
+});

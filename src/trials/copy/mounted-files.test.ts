@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import type { Files } from '../../simulation/unix/files';
+import { stackOptions } from '../change/testing/swarm';
+import { mountedFiles, mountLimits, oversizedMounts } from './mounted-files';
+
+const { config } = stackOptions({ web: { image: 'nginx', volumes: ['/srv/site:/site'] } }).loaded;
+
+/** Returns a disk whose folder /srv/site has `count` files of this size. */
+const diskWith = (count: number, size: number) =>
+  ({
+    stat: (path: string) => (path === '/srv/site' ? { kind: 'folder' } : { kind: 'file', size, mode: 0o644 }),
+    list: () => Array.from({ length: count }, (_, index) => `page${index}`),
+    read: () => 'text',
+  }) as unknown as Files;
+
+it('reads a small mounted folder', () => {
+  expect(mountedFiles(config, diskWith(1, 4)).get('/srv/site')).toEqual({
+    '/srv/site': true,
+    '/srv/site/page0': 'text',
+  });
+  expect(oversizedMounts(config, diskWith(1, 4))).toEqual([]);
+});
+
+it.each([
+  ['files', diskWith(mountLimits.files + 1, 4)],
+  ['bytes', diskWith(2, mountLimits.bytes)],
+])('skips a mounted folder with too many %s, and names it', (_, disk) => {
+  expect(mountedFiles(config, disk).size).toBe(0);
+  expect(oversizedMounts(config, disk)).toEqual(['/srv/site']);
+});

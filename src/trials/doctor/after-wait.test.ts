@@ -1,0 +1,110 @@
+import { describe, expect, it } from 'vitest';
+import type { TransportRequest } from '../../client/transport';
+import type { ServiceOptions } from '../../diagnosis/testing/swarm';
+import { intercepted, testSwarm } from '../../diagnosis/testing/swarm';
+import { english } from '../../formats/message';
+import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
+import '../../imitations/guests/install';
+import { gate } from '../report/testing/plans';
+import { reportText } from './formats';
+import { withGate } from './harm';
+import { waitForStack } from './wait';
+
+const Labels = { 'com.docker.stack.namespace': 'shop' };
+const cache = { container: { Image: 'redis:7' } };
+const forever = (line: string) => `while :; do echo '${line}'; sleep 5; done`;
+const worker = (script: string): ServiceOptions => ({ script, container: { Env: ['REDIS_URL=redis://cache:6379'] } });
+const refused = 'connect ECONNREFUSED cache:6379';
+
+interface Limits {
+  readonly timeout?: number;
+  readonly forbids?: (request: TransportRequest) => boolean;
+}
+
+/** Starts the stack `shop`, and waits for it on the swarm's clock. */
+async function wait(services: Readonly<Record<string, ServiceOptions>>, { timeout = 300_000, forbids }: Limits = {}) {
+  const swarm = await testSwarm({ nodes: 1 });
+  await swarm.network('net');
+  for (const [name, options] of Object.entries(services))
+    await swarm.create(name, { network: 'net', Labels, ...options });
+
+  let now = 0;
+  const sleep = (milliseconds: number) => {
+    now += milliseconds;
+    return swarm.pass(milliseconds / 1_000);
+  };
+  const client = intercepted(swarm.client, (request) => {
+    if (forbids?.(request)) throw new Error('forbidden');
+  });
+
+  const crashes: string[] = [];
+  let examinations = 0;
+  const report = await waitForStack(client, 'shop', {
+    timeout,
+    clock: { now: () => now, sleep },
+    crash: ({ evidence }) => crashes.push(`${now < 10_000 ? 'early' : 'late'} ${evidence.map(english)}`),
+    progress: (look) => {
+      if ('text' in look && look.text.startsWith('Examining')) examinations++;
+    },
+    host,
+  });
+  return { report, text: reportText(report), crashes, examinations, took: now };
+}
+
+describe('a wait whose tasks are steady', () => {
+  it('reports harm as a warning, which only the gate turns into an error', async () => {
+    const { report, text, examinations } = await wait({ cache, worker: worker(forever('WRONGPASS invalid password')) });
+    const gated = (...accept: string[]) => withGate(report, gate('harm', ...accept), 'shop');
+
+    expect(examinations).toBe(1);
+    expect(text).toMatch(/^The tasks of shop are steady .* doesn't work as it should.*warning: worker.*exit status 0/s);
+    expect(reportText(gated().report)).toMatch(/^error: worker/m);
+    expect(reportText(gated().report)).not.toContain('exit status 0');
+    expect(gated('login-refused:worker').report.findings).toMatchObject([{ severity: 'warning' }]);
+    expect(gated('broken-connection:cache')).toMatchObject({
+      report: { findings: [{ severity: 'error' }] },
+      idle: ['broken-connection:cache'],
+    });
+  });
+
+  it.each([
+    [`for i in $(seq 9); do echo ${refused}; sleep 5; done; sleep 1d`, /^The stack shop is well/],
+    [forever(refused), /cache refuses its connections/],
+  ])("goes on while a client waits for a server's start: %s", async (script, text) => {
+    expect((await wait({ cache, worker: worker(script) })).text).toMatch(text);
+  });
+
+  it("doesn't wait for a server's start beyond its timeout", async () => {
+    const { text, took } = await wait({ cache, worker: worker(forever(refused)) }, { timeout: 40_000 });
+    expect(took).toBeLessThan(40_000);
+    expect(text).toContain('cache may still be starting');
+  });
+
+  it('doesn\'t say "well" if the rest of the swarm can\'t be read', async () => {
+    const { text } = await wait({ cache }, { forbids: ({ path }) => path.includes('/networks') });
+    expect(text).toMatch(/^The tasks of shop are steady .* but the rest couldn't be examined/);
+  });
+});
+
+describe('a wait that meets a crash', () => {
+  const crashing = worker('echo FATAL: no table; exit 1');
+
+  it('passes it on once, long before its grace period ends, and examines nothing else', async () => {
+    const { crashes, examinations, text } = await wait({
+      cache,
+      worker: crashing,
+      other: { script: 'sleep 1d', container: { Env: ['URL=http://cache:81'] } },
+    });
+    expect(crashes).toEqual(['early Log: FATAL: no table']);
+    expect(examinations).toBe(0);
+    expect(text).not.toContain('cache:81');
+  });
+
+  it('leaves it to the report if that follows at once', async () => {
+    const once = { ...crashing, task: { RestartPolicy: { Condition: 'none' } } } as const;
+    expect(await wait({ worker: once })).toMatchObject({
+      crashes: [],
+      text: expect.stringContaining('FATAL: no table'),
+    });
+  });
+});

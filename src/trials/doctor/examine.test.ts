@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import '../../imitations/guests/install';
+import { english, say } from '../../formats/message';
+import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
+import { client, nginx, openSwarm, routedSite, traefik, whoami } from '../connections/testing/stacks';
+import { connectionsIn, readForReport } from './examine';
+import { reportOf } from './report';
+
+const shared = <Fields>(service: Fields) => ({ ...service, networks: ['shared'] });
+
+it("a stack answers for the routes of its proxy, and for other proxies' ways to its services", async () => {
+  const { trial, deploy } = await openSwarm();
+  await trial.client.networks.create({ Name: 'shared', Driver: 'overlay' });
+  const passing = (to: string) =>
+    shared(nginx(`listen 80; resolver 127.0.0.11; set $to http://${to}; location / { proxy_pass $to; }`));
+
+  await deploy({ proxy: shared(traefik({ ports: [] })), app: shared(whoami()) }, 'gate');
+  await deploy({ api: shared(whoami()) }, 'shop');
+  await deploy(
+    {
+      site: shared(routedSite('site')),
+      front: passing('shop_api'),
+      typo: passing('shop_apj'),
+      caller: shared(client({ A_URL: 'http://gate_app', B_URL: 'http://shop_api' })),
+    },
+    'other',
+  );
+
+  const cluster = await readForReport(trial.client);
+  const declarers = async (stack: string) =>
+    (await connectionsIn({ cluster, stack, host })).tried.map(({ service }) => service).sort();
+  expect(await declarers('gate')).toEqual(['other_site']);
+  expect(await declarers('shop')).toEqual(['other_front', 'other_typo']);
+});
+
+it("reads the manager's images and plain containers for a report", async () => {
+  const { trial, deploy } = await openSwarm();
+  await deploy({ web: whoami({ deploy: { mode: 'global' } }) });
+  expect(await readForReport(trial.client)).toMatchObject({ images: { length: 1 }, onManager: { containers: [] } });
+});
+
+it("says why the connections weren't checked", () => {
+  const { unchecked } = reportOf({ now: 0 }, undefined, { tried: [], failure: say('No copy.') });
+  expect(unchecked.map(english)).toContain('No copy.');
+});

@@ -1,0 +1,153 @@
+import { describe, expect, it } from 'vitest';
+import type { ServiceSpec } from '../../api';
+import type { Finding } from '../../diagnosis';
+import { aboutService } from '../../diagnosis/finding';
+import { english, say } from '../../formats/message';
+import type { TriedConnection } from '../connections/connection';
+import { connectionKey } from '../connections/connection';
+import { managerWith, serviceOf } from '../manager/testing/facts';
+import { broken, gate } from '../report/testing/plans';
+import { withExamination } from './after-wait';
+import { withBrokenConnections, withoutConnectionRisks } from './broken';
+import { reportText } from './formats';
+import { withGate } from './harm';
+import { withRivals } from './repair-scope';
+import type { Report } from './report';
+import { reportOf } from './report';
+import type { Risk } from './risks';
+
+const finding = (code: Finding['code'], name: string, severity: Finding['severity'] = 'warning'): Finding => ({
+  code,
+  severity,
+  subject: aboutService(serviceOf(name)),
+  services: [name],
+  message: say('{0} has a problem.', name),
+  evidence: [],
+  fix: say('Solve it.'),
+});
+
+describe('broken connections', () => {
+  const services = ['shop_web', 'shop_db', 'gate'].map((name) => serviceOf(name));
+  const found = (tried: readonly TriedConnection[], known: readonly Finding[] = [], quotes = new Map()) =>
+    withBrokenConnections(known, { tried, quotes }, { now: 0, services });
+  const fault = { kind: 'old-client', service: 'gate' } as const;
+  const question = { from: 'shop_web', name: 'db' };
+
+  it('belong to their client, or to the service at fault if there are several', () => {
+    const one = broken('shop_web', 'db', { fault, question });
+    expect(found([one])).toMatchObject([{ subject: { name: 'shop_web' }, question }]);
+    expect(found([one, { ...one, service: 'shop_db' }])).toMatchObject([{ subject: { name: 'gate' } }]);
+    expect(found([{ ...one, service: 'container' }])).toMatchObject([
+      { subject: { kind: 'swarm', name: 'container' }, question: undefined },
+    ]);
+  });
+
+  it.each([
+    [2, /^Affects: shop_web → db:1 \(URL\); shop_web → db:2 \(URL\)$/],
+    [12, /db:10 \(URL\); and 2 more$/],
+  ])('are listed in one finding: %i', (length, line) => {
+    const [own] = found(Array.from({ length }, (_, index) => broken('shop_web', 'db', { port: index + 1 })));
+    expect(own && english(own.message)).toBe(`${length} connections fail. db is deaf.`);
+    expect(own?.evidence.map(english)[0]).toMatch(line);
+  });
+
+  it('add no finding if the server has no task, which has its own', () => {
+    expect(found([broken('shop_web', 'shop_db', { code: 'no-task' })])).toEqual([]);
+  });
+
+  it("aren't blamed on the copy if a log shows them", () => {
+    const one = broken('shop_web', 'db');
+    const [crash] = found(
+      [one],
+      [finding('crash-loop', 'shop_web', 'error')],
+      new Map([[connectionKey(one), say('Log')]]),
+    );
+    expect(crash?.evidence.map(english)).toEqual([expect.stringMatching(/^A connection fails: shop_web/)]);
+  });
+
+  it("replace check's finding about the service at fault, but only if they fail", () => {
+    const risks = [
+      { code: 'old-client', name: 'gate' },
+      { code: 'old-client', name: 'other' },
+    ] as Risk[];
+    const one = broken('shop_web', 'db', { fault });
+    expect(withoutConnectionRisks(risks, [one])).toEqual(risks.slice(1));
+    expect(withoutConnectionRisks(risks, [{ ...one, result: 'not checked' }])).toEqual(risks);
+  });
+});
+
+describe('the report of a wait with steady tasks', () => {
+  const basis = say('The status rests on the tasks.');
+  const steady: Report = {
+    headline: say('It is well.'),
+    steady: { stack: 'shop', took: '30s', basis },
+    findings: [],
+    unchecked: [basis],
+  };
+  const examined = (harms: Finding[], isComplete = true, findings: Finding[] = []) =>
+    withExamination({ ...steady, findings }, { harms, unchecked: [], isComplete, isSettling: false });
+  const harm = finding('old-task', 'shop_web');
+
+  it('says "well" only after a whole examination without harm', () => {
+    expect(reportText(examined([]))).toMatch(/^It is well/);
+    expect(reportText(examined([harm]))).toMatch(/^The tasks of shop are steady after 30s, but the stack doesn't work/);
+    expect(reportText(examined([], false))).toMatch(/but the rest couldn't be examined/);
+  });
+
+  it('has each harm once, as a warning', () => {
+    const { findings } = examined([{ ...harm, severity: 'error' }], true, [harm, finding('old-task', 'shop_db')]);
+    expect(findings.map(({ severity, subject }) => `${severity} ${subject.name}`).sort()).toEqual([
+      'warning shop_db',
+      'warning shop_web',
+    ]);
+  });
+
+  it.each([
+    ['error', gate('harm'), harm],
+    ['warning', gate('failure'), harm],
+    ['warning', gate('harm', 'old-task:web'), harm],
+    ['warning', gate('harm'), finding('crash-loop', 'shop_web')],
+    ['note', gate('harm'), finding('old-task', 'shop_web', 'note')],
+  ])('has the severity "%s" after the gate %j', (severity, own, found) => {
+    const { report } = withGate({ ...steady, findings: [found], unchecked: [basis, say('Other')] }, own, 'shop');
+    expect(report.findings).toMatchObject([{ severity }]);
+    expect(report.unchecked).toEqual(severity === 'error' ? [say('Other')] : [basis, say('Other')]);
+  });
+
+  it('prints the command of a fix on a line of its own', () => {
+    expect(reportText({ ...steady, findings: [{ ...harm, command: 'docker stop a' }] })).toContain(
+      'Solve it.\n    docker stop a\n',
+    );
+  });
+});
+
+it("names the unread proxies that concern a stack's services", () => {
+  const apart = { TaskTemplate: { Networks: [] } };
+  const services = [
+    serviceOf('shop_web'),
+    serviceOf('shop_own', {}, apart),
+    serviceOf('near'),
+    serviceOf('far', {}, apart),
+  ];
+  const unread = ['container', 'shop_own', 'near', 'far'].map((owner) => ({ owner, why: say('unread {0}', owner) }));
+
+  const { unchecked } = reportOf({ now: 0, services, onManager: managerWith({ unread }) }, 'shop');
+  expect(unchecked.map(english).filter((line) => line.startsWith('unread'))).toEqual([
+    'unread container',
+    'unread shop_own',
+    'unread near',
+  ]);
+});
+
+it('tries a fix beside the services that take room on a node', () => {
+  const port = (PublishMode: 'host' | 'ingress'): Partial<ServiceSpec> => ({
+    EndpointSpec: { Ports: [{ TargetPort: 80, PublishMode }] },
+  });
+  const services = [
+    serviceOf('db'),
+    serviceOf('hog', {}, { TaskTemplate: { Resources: { Reservations: { MemoryBytes: 1 } } } }),
+    serviceOf('gate', {}, port('host')),
+    serviceOf('web', {}, port('ingress')),
+  ];
+  expect(withRivals(services, 'db').map(({ ID }) => ID)).toEqual(['db', 'hog', 'gate']);
+});

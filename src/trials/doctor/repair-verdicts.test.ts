@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import type { Node } from '../../api';
+import type { Finding, Observation } from '../../diagnosis';
+import { readObservation } from '../../diagnosis';
+import { theSwarm } from '../../diagnosis/finding';
+import type { RepairStep } from '../../diagnosis/repair';
+import type { ServiceOptions } from '../../diagnosis/testing/swarm';
+import { testSwarm } from '../../diagnosis/testing/swarm';
+import { english, say } from '../../formats/message';
+import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
+import { leaderProfile, withTriedRepairs } from './try-repairs';
+
+async function swarmWith(app: ServiceOptions): Promise<Observation> {
+  const swarm = await testSwarm({ nodes: 1 });
+  await swarm.create('app', { script: 'sleep 1d', ...app });
+  await swarm.pass(30);
+  return readObservation(swarm.client);
+}
+
+/** Returns the command that is left after the step was tried, or else the fix. */
+async function verdictOn(cluster: Observation, step: RepairStep): Promise<string | undefined> {
+  const fix = say('Repair it.');
+  const repair = { service: 'app', step, advice: fix };
+  const finding: Finding = {
+    code: 'crash-loop',
+    severity: 'error',
+    subject: theSwarm,
+    message: fix,
+    evidence: [],
+    fix,
+    command: 'kept',
+    repair,
+  };
+
+  const [tried] = await withTriedRepairs({ cluster, host, findings: [finding] });
+  return tried && (tried.command ?? english(tried.fix));
+}
+
+const restart = { kind: 'update', edit: { isForced: true } } as const;
+const needsLabel = { task: { Placement: { Constraints: ['node.labels.disk==ssd'] } } };
+
+it("keeps a node's new label only if the service then finds its node", async () => {
+  const cluster = await swarmWith(needsLabel);
+  const label = (disk: string) =>
+    verdictOn(cluster, { kind: 'node', nodeID: cluster.nodes?.[0]?.ID ?? '', change: { Labels: { disk } } });
+
+  expect(await label('ssd')).toBe('kept');
+  expect(await label('hdd')).toContain('Something is in the way');
+});
+
+it('withdraws a fix after which a global service runs nowhere', async () => {
+  expect(await verdictOn(await swarmWith({ ...needsLabel, Mode: { Global: {} } }), restart)).toContain('in the way');
+});
+
+it('keeps a fix for a service that is scaled to 0, for a job, and with an image that the copy lacks', async () => {
+  expect(await verdictOn(await swarmWith({ replicas: 0 }), restart)).toBe('kept');
+  expect(await verdictOn(await swarmWith({ Mode: { ReplicatedJob: {} } }), restart)).toBe('kept');
+  expect(await verdictOn(await swarmWith({}), { kind: 'update', edit: { image: 'acme/private:2' } })).toBe('kept');
+});
+
+it('takes a missing folder to stay missing, unless the fix is the restart after its creation', async () => {
+  const cluster = await swarmWith({ container: { Mounts: [{ Type: 'bind', Source: '/srv/shop', Target: '/data' }] } });
+
+  expect(await verdictOn(cluster, restart)).toBe('kept');
+  expect(await verdictOn(cluster, { kind: 'update', edit: { memoryLimit: 1024 ** 3 } })).toContain('in the way');
+});
+
+it("suggests no command if the swarm can't be copied", async () => {
+  const cluster = await swarmWith({});
+  for (const unread of ['services', 'nodes', 'tasks'])
+    expect(await verdictOn({ ...cluster, [unread]: undefined }, restart)).toMatch(
+      /^Repair it\. Swarmscope couldn't try this/,
+    );
+});
+
+it("copies a swarm with its leader's version of Docker", () => {
+  const leader = (EngineVersion: string) =>
+    ({ ManagerStatus: { Leader: true }, Description: { Engine: { EngineVersion } } }) as Node;
+  expect(['28.5.2', '29.1.3'].map((version) => leaderProfile({ nodes: [leader(version)] }))).toEqual(['28', '29']);
+});

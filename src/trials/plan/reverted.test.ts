@@ -1,0 +1,83 @@
+import { expect, it } from 'vitest';
+import type { Service } from '../../api';
+import { english } from '../../formats/message';
+import { compareStack } from '../../stack/compare/compare-stack';
+import { imageLabel } from '../../stack/convert/namespace';
+import { wantedSpec } from '../../stack/convert/wanted-spec';
+import { stackOptions, swarmAfter } from '../change/testing/swarm';
+import { planWith } from '../report/testing/plans';
+import { planStack } from './plan';
+import { revertedChanges } from './reverted';
+
+const optionsOf = (web: object) => stackOptions({ web: { image: 'acme/web:1', ...web } });
+
+function specOf(web: object, deployedImage?: string) {
+  const spec = wantedSpec('web', optionsOf(web).loaded.config, 'shop');
+  return deployedImage ? { ...spec, Labels: { ...spec.Labels, [imageLabel]: deployedImage } } : spec;
+}
+
+/** Returns what the deployment of `files` would revert. A change by hand leaves the label of the deployed image. */
+function reverted(previous: object | undefined, running: object, files: object, deployedImage?: string): string {
+  const service = {
+    ID: 'a',
+    Spec: specOf(running, deployedImage),
+    PreviousSpec: previous && specOf(previous),
+  } as Service;
+  const cluster = { services: [service] };
+  const options = optionsOf(files);
+  const fields = compareStack(cluster, options.loaded.config, 'shop')[0]?.fields ?? [];
+
+  const plan = planWith({ services: [{ service: 'shop_web', change: 'replace', fields }] });
+  return revertedChanges(plan, cluster, options)
+    .map(({ message }) => english(message))
+    .join();
+}
+
+const user = (name: string) => ({ user: name });
+const variable = (value: string) => ({ environment: { MODE: value } });
+const constraint = (node: string) => ({ deploy: { placement: { constraints: [`node.hostname==${node}`] } } });
+
+it('is sure about an image that someone set by hand, and names it once', () => {
+  expect(reverted({}, { image: 'acme/web:fix' }, {}, 'acme/web:1')).toBe(
+    'The deployment reverts a change that someone made to shop_web by hand: image: acme/web:fix → acme/web:1',
+  );
+});
+
+it.each<[string, object, object, object]>([
+  ['user: root → app', user('app'), user('root'), user('app')],
+  ['user: root → app', user('app'), user('root'), { ...user('app'), hostname: 'app' }],
+  ['ports: removed 81:81', { ports: ['80:80'] }, { ports: ['81:81'] }, {}],
+  ['node.hostname==b', constraint('a'), constraint('b'), {}],
+])('suspects the latest update if the files undo it: %s', (text, previous, running, files) => {
+  const message = reverted(previous, running, files);
+  expect(message).toContain('which someone may have made by hand');
+  expect(message).toContain(text);
+  expect(message).not.toContain('hostname:');
+});
+
+it.each<[string, object | undefined, object, object]>([
+  ['a new image', {}, {}, { image: 'acme/web:2' }],
+  ['a third value', user('app'), user('root'), user('other')],
+  ['the removal of a variable that both versions have', variable('a'), variable('b'), {}],
+  ['a service that was never updated', undefined, user('root'), user('app')],
+  ['the return from a deployment', user('app'), { ...user('root'), image: 'acme/web:2' }, user('app')],
+])('suspects nothing in %s', (_, previous, running, files) => {
+  expect(reverted(previous, running, files)).toBe('');
+});
+
+it('gives the values of three fields, and only the names of the others', () => {
+  const environment = { A: '1', B: '2', C: '3', D: '4' };
+  expect(reverted({}, { environment }, {})).toMatch(/environment\.C: removed \S+; environment\.D$/);
+});
+
+it("puts a reverted change into a plan's warnings, with its fix", async () => {
+  const web = (name: string) => ({ web: { image: 'acme/web:1', user: name } });
+  const { warnings } = await planStack({
+    ...stackOptions(web('1000')),
+    cluster: await swarmAfter(web('1000'), web('0')),
+  });
+  expect(warnings?.[0]).toMatchObject({
+    code: 'reverted-change',
+    fix: expect.stringContaining('write it into the stack file'),
+  });
+});

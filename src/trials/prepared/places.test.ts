@@ -1,0 +1,92 @@
+import { expect, it } from 'vitest';
+import { say } from '../../formats/message';
+import { inFile, inVariable } from '../../formats/place';
+import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
+import { loadStack } from '../../stack/compose/load';
+import { memoryDisk } from '../../stack/project/testing/memory-disk';
+import type { TriedConnection } from '../connections/connection';
+import type { Plan } from '../plan/plan';
+import { broken, connection, failing, failure, line, planWith, withConnections } from '../report/testing/plans';
+import { PlaceFinder } from './places';
+import { planAndCheck } from './plan-and-check';
+
+const shop = `services:
+  web:
+    image: nginx
+    environment:
+      URL: http://db
+      CACHE: http://cache
+    volumes:
+      - ./site.conf:/site.conf
+`;
+const read = async () => new TextEncoder().encode('# The site\nproxy_pass http://db;\n');
+const filesOf = (stack: string, name: string, text: string) => ({
+  stack,
+  read,
+  loaded: loadStack({ files: [{ name, text }], folder: '/repo', env: {} }),
+});
+
+const stacks = [
+  filesOf('shop', 'stack.yml', shop),
+  filesOf('gate', 'gate.yml', '\nservices:\n  proxy: {image: traefik}'),
+];
+const finder = new PlaceFinder(stacks, (path) => `shown/${path.split('/').at(-1)}`);
+const placed = (more: Partial<Plan>) => finder.withPlaces(planWith(more));
+
+const toDb = broken('shop_web', 'db');
+const toCache = broken('shop_web', 'cache', { declaredIn: inVariable('CACHE') });
+const inSite = (number?: number) => ({ kind: 'upstream', declaredIn: inFile('/site.conf', number) }) as const;
+const siteLine = { file: 'shown/site.conf', line: 2 };
+
+it('points each broken connection to its own declaration, if the files have it', async () => {
+  const upstream = broken('shop_web', 'db', { ...inSite(2), port: 80, cause: say('Other') });
+  const { brokenConnections } = await placed(withConnections(toDb, toCache, upstream, broken('other_web', 'db')));
+  expect(brokenConnections?.map(({ place }) => place)).toEqual([line(5), line(6), siteLine, undefined]);
+});
+
+it("finds a stack's start, and the service at fault in another stack", async () => {
+  const fault = { kind: 'settings', service: 'gate_proxy' } as const;
+  const { places } = await placed({ ...withConnections({ ...toDb, fault }), ...failing(failure('unknown')) });
+
+  expect(places?.stack).toEqual(line(1));
+  expect([...(places?.services ?? [])]).toEqual([
+    ['shop_web', line(2)],
+    ['gate_proxy', { file: 'gate.yml', line: 3 }],
+  ]);
+});
+
+it('points a changed connection to its declaration, unless that has vanished', async () => {
+  const change = (kind: 'lost' | 'vanished', own: TriedConnection) =>
+    ({ kind, code: 'lost-server', service: own.service, host: own.host, connection: own }) as const;
+  const changes = [
+    change('lost', broken('other_web', 'db')),
+    change('lost', toDb),
+    change('lost', toCache),
+    change('vanished', toDb),
+  ];
+
+  const { connectionChanges } = await placed({
+    compared: { connections: [], services: [], changes: changes.map((one) => ({ ...one, message: say('') })) },
+    connectionChanges: changes.map((one) => ({ ...one, message: '' })),
+  });
+  expect(connectionChanges?.map(({ place }) => place)).toEqual([undefined, line(5), line(6), undefined]);
+});
+
+it('links the lines of mounted files that a plan mentions, and nothing else', async () => {
+  const unlinked = withConnections(
+    toDb,
+    connection('shop_web', 'db', inSite()),
+    connection('other_web', 'db', inSite(2)),
+  );
+  const plan = planWith({ ...unlinked, ...failing(failure('shop_web', 'wrong in /site.conf:2 and /etc/own.conf:4')) });
+  expect(await finder.mountedLines(plan)).toEqual([{ service: 'shop_web', mention: '/site.conf:2', place: siteLine }]);
+});
+
+it("gives the editor's plan its places, and the facts of the repository's Dockerfiles", async () => {
+  const files = filesOf('shop', 'stack.yml', 'services: {api: {image: acme/api, build: .}}');
+  const disk = memoryDisk({ Dockerfile: 'FROM node:22-alpine\nHEALTHCHECK CMD curl localhost' });
+  const { doubts, places } = await planAndCheck({ ...files, host }, [], { disk });
+
+  expect(doubts.join()).toContain('no step of Dockerfile installs it');
+  expect(places).toMatchObject({ stack: line(1), mounted: [] });
+});

@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest';
+import { english } from '../../formats/message';
+import type { FieldChange } from '../../stack/compare/compare-stack';
+import type { Plan } from '../plan/plan';
+import { changesOf, fieldText, rolloutLines, waitingEntries } from './changes';
+import { newTask, oldTask, planWith, rollout, service } from './testing/plans';
+
+it.each<[string, FieldChange]>([
+  ['joins back', { path: ['networks', 'back'], new: null }],
+  ['leaves default', { path: ['networks', 'default'], old: null }],
+  ['networks.back: added x', { path: ['networks', 'back'], new: 'x' }],
+  ['networks.back: removed x', { path: ['networks', 'back'], old: 'x' }],
+  ['networks.back.aliases: added (empty)', { path: ['networks', 'back', 'aliases'], new: null }],
+  ['environment.DEBUG: added (empty)', { path: ['environment', 'DEBUG'], new: null }],
+  ['environment.DEBUG: removed (empty)', { path: ['environment', 'DEBUG'], old: null }],
+  ['deploy.replicas: 2 → 3', { path: ['deploy', 'replicas'], old: 2, new: 3 }],
+  ['user: (empty) → app', { path: ['user'], old: null, new: 'app' }],
+  ['user: app → (empty)', { path: ['user'], old: 'app', new: null }],
+  ['user: changed hidden', { path: ['user'], old: 'hidden', new: 'hidden' }],
+  ['user: changed (empty)', { path: ['user'], old: null, new: null }],
+  ['dns (another order, or a value that no stack file can set)', { path: ['dns'] }],
+])('words a changed field as "%s"', (text, change) => {
+  expect(english(fieldText(change))).toBe(text);
+});
+
+describe("a plan's changes", () => {
+  const changes = (more: Partial<Plan>) => changesOf(planWith(more), english);
+
+  it('are unknown if the plan was not tried', () => {
+    expect(changes({ isUntried: true })).toEqual({ rows: [], note: 'The changes are unknown.' });
+  });
+
+  it('have one row for each object, and no note', () => {
+    const found = changes({
+      objects: [
+        { kind: 'service', name: 'web', change: 'create' },
+        { kind: 'network', name: 'web', change: 'create' },
+        { kind: 'service', name: 'old', change: 'remove' },
+      ],
+    });
+    expect(found?.rows.map(({ kind, name }) => `${kind} ${name}`)).toEqual([
+      'network web',
+      'service old',
+      'service web',
+    ]);
+    expect(found?.note).toBeUndefined();
+  });
+
+  it('name the unchanged services', () => {
+    expect(changes({ services: [service('db', 'none')] })?.note).toBe('Nothing changes. Unchanged: db');
+    expect(changes({ services: [service('db', 'none'), service('web')] })?.note).toBe('Unchanged: db');
+  });
+
+  it('say why tasks are replaced without a changed field', () => {
+    const services = [{ ...service('job', 'replace'), reason: 'a job runs again' }];
+    expect(changes({ services })?.rows[0]?.effect).toBe('its tasks are replaced: a job runs again');
+  });
+});
+
+const waiting = (slot: number, name = 'web') => ({
+  service: name,
+  slot,
+  state: 'pending',
+  message: 'full',
+  remedies: [],
+});
+
+it('lists the waiting tasks of a service once', () => {
+  const entries = waitingEntries([waiting(1), waiting(2), waiting(3), waiting(1, 'db')]);
+  expect(entries.map(({ message }) => message)).toEqual(['web.1 and 2 more  pending: full', 'db.1  pending: full']);
+});
+
+describe("a rollout's lines", () => {
+  it('follow each slot, and count the tasks that ran before', () => {
+    expect(
+      rolloutLines(rollout('web', [1, 0, 1], oldTask(1_000), newTask(3_100), newTask(undefined, 2)), planWith()),
+    ).toEqual([
+      'web  (1 running before, minimum 0)',
+      '  1    shop:1 on swarm-1 until 1s, then shop:2 on swarm-2 from 3.1s',
+      '  2    never runs',
+    ]);
+  });
+
+  it.each([
+    ['keeps restarting', waiting(1)],
+    ['after 3 tasks that ended', waiting(2)],
+    ['after 3 tasks that ended', waiting(1, 'db')],
+  ])('sum up a slot with many tasks as "%s"', (text, task) => {
+    const tasks = [1_000, 2_000, 3_000, 4_000].map((at) => newTask(at));
+    expect(rolloutLines(rollout('web', [0, 0, 1], ...tasks), planWith({ pending: [task] }))[1]).toContain(text);
+  });
+
+  it('count the slots after the twentieth', () => {
+    const tasks = Array.from({ length: 23 }, (_, slot) => newTask(1_000, slot));
+    expect(rolloutLines(rollout('web', [0, 0, 23], ...tasks), planWith()).slice(21)).toEqual(['  and 3 more']);
+  });
+
+  it.each([
+    ['paused', ['web', '  update: paused']],
+    ['completed', ['web']],
+  ] as const)('name the state of an update only if it is unusual: %s', (state, lines) => {
+    const updates = [{ at: 0, state, message: '' }];
+    expect(rolloutLines({ ...rollout('web', [0, 0, 0]), updates }, planWith())).toEqual(lines);
+  });
+});

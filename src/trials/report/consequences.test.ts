@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest';
+import { english } from '../../formats/message';
+import type { Plan } from '../plan/plan';
+import { consequencesOf } from './consequences';
+import { reportOfPlan } from './of-plan';
+import {
+  briefOutage,
+  broken,
+  doubt,
+  failing,
+  failure,
+  flaw,
+  leftData,
+  newTask,
+  planWith,
+  quorum,
+  rollout,
+  service,
+  withConnections,
+} from './testing/plans';
+
+function consequences(more: Partial<Plan>, deletion?: string): string[] {
+  const plan = planWith(more);
+  return consequencesOf(plan, reportOfPlan(plan, { deletion }), english).map(({ mood, text, others }) =>
+    [`${mood}:`, text, others].filter(Boolean).join(' '),
+  );
+}
+
+const allIsWell = 'good: No service goes down. No data stays behind on a node.';
+const uncopied = doubt('uncopied', 'a plugin');
+
+describe('the reassurance', () => {
+  it('is all that a harmless change gets', () => {
+    expect(consequences({ notChecked: [doubt('programs', 'the programs', 'standing')] })).toEqual([allIsWell]);
+  });
+
+  it('leaves out the services if one goes down for a moment', () => {
+    expect(consequences({ rollouts: [briefOutage('web')] })).toEqual([
+      'warn: web is down for about 3s.',
+      'good: No data stays behind on a node.',
+    ]);
+  });
+
+  it('leaves out the data if some is no longer used', () => {
+    expect(consequences({ unusedData: [leftData()] })).toEqual([
+      'warn: Data that is no longer used: the volume data',
+      'good: No service goes down.',
+    ]);
+  });
+
+  it('speaks only of services after a deletion', () => {
+    expect(consequences({}, 'The secret is lost.')).toEqual([
+      'bad: The secret is lost.',
+      'good: No service goes down.',
+    ]);
+  });
+
+  it('is missing after harm, and if the copy lacks a part of the swarm', () => {
+    expect(consequences({ leftData: [leftData()] })).toEqual(['bad: Data stays behind: the volume data']);
+    expect(consequences({ notChecked: [uncopied] })).toEqual(['neutral: Not checked: a plugin']);
+    expect(consequences({ notChecked: [uncopied] }, 'The secret is lost.').join()).not.toContain('good');
+  });
+});
+
+describe('many cases of one kind', () => {
+  it('share a line that names the other services', () => {
+    const expected = ['bad: a crashes. … and 2 more for these services: b, c'];
+    expect(consequences(failing(failure('a'), failure('b'), failure('c')))).toEqual(expected);
+    expect(consequences(failing(failure('a', 'log'), failure('b', 'log'), failure('c', 'log')))).toEqual(expected);
+  });
+
+  it('are only counted within one service', () => {
+    expect(consequences({ leftData: [leftData(), leftData()] })).toEqual([
+      'bad: Data stays behind: the volume data … and 1 more',
+    ]);
+  });
+
+  it('are one case if the message names them all', () => {
+    const taken = { ...failure('a'), code: 'wrong-service', message: 'a takes from b.', services: ['a', 'b'] } as const;
+    expect(consequences(failing(taken))).toEqual(['bad: a takes from b.']);
+  });
+
+  it('hide no other kind of harm', () => {
+    const flaws = [flaw('bad-image', { isNew: true }), flaw('no-image', { isNew: true })];
+    expect(consequences({ flaws })).toHaveLength(2);
+  });
+});
+
+it('puts a reverted change before the counts, and what fails already last', () => {
+  const found = consequences({
+    ...withConnections(broken('web', 'db', { before: 'fails' })),
+    warnings: [{ code: 'reverted-change', message: 'A hotfix is reverted.' }],
+    services: [{ ...service('job', 'replace'), reason: 'it runs again' }],
+    rollouts: [rollout('web', [1, 1, 2], newTask(1)), { ...rollout('job', [0, 0, 1]), isJob: true }],
+  });
+  expect(found).toEqual([
+    'warn: A hotfix is reverted.',
+    'warn: job: it runs again',
+    'neutral: web: the number of running tasks changes from 1 to 2.',
+    expect.stringMatching(/^warn: Already failing: web → db/),
+  ]);
+});
+
+it('names a change of the managers once', () => {
+  expect(consequences(quorum(0))[0]).toBe('warn: managers: 3 → 2. The swarm loses its quorum if one manager fails.');
+  expect(consequences(quorum(-1))).toEqual(['bad: The swarm loses its quorum.']);
+});

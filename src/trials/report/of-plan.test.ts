@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import { english } from '../../formats/message';
+import type { Plan } from '../plan/plan';
+import type { PlanReportOptions } from './of-plan';
+import { reportOfPlan } from './of-plan';
+import { openQuestionSummary, openQuestions } from './open-questions';
+import {
+  connection,
+  doubt,
+  failing,
+  failure,
+  gate,
+  leftData,
+  newTask,
+  planWith,
+  rollout,
+  withConnections,
+} from './testing/plans';
+import { reportText } from './text';
+
+const report = (more: Partial<Plan>, options?: PlanReportOptions) => reportOfPlan(planWith(more), options);
+const rollouts = [rollout('web', [0, 0, 1], newTask(2_000))];
+
+it('says when the services are ready, only if tasks start and none fails', () => {
+  expect(report({ rollouts }).counts).toEqual(['All services would be ready after 2s.']);
+  expect(report({}).counts).toEqual([]);
+  expect(report({ rollouts, ...failing(failure('web')) }).counts).toEqual([]);
+});
+
+it('has the steps and every affected service only when it is verbose', () => {
+  const plan = { rollouts, ...failing(...[...'abcdefghij'].map((name) => failure(name, 'log'))) };
+  expect(report(plan)).toMatchObject({ steps: [], problems: [{ affects: { length: 6 } }] });
+  expect(report(plan, { isVerbose: true })).toMatchObject({
+    steps: { length: 2 },
+    problems: [{ affects: { length: 9 } }],
+  });
+});
+
+it('lists no warning that is a problem already', () => {
+  const warnings = (['reverted-change', 'emptied-value', 'held-port'] as const).map((code) => ({
+    code,
+    message: code,
+  }));
+  expect(report({ warnings }).sections).toMatchObject([{ title: 'Warnings', entries: [{ code: 'held-port' }] }]);
+});
+
+it.each<[string, Partial<Plan>]>([
+  ['Docker refuses the examples.', { isUntried: true, refusal: 'no' }],
+  ['Docker would still refuse the stack.', { refusal: 'no' }],
+  ['All services would be ready after 2s.', {}],
+  ['These tasks would not run:', { settledAt: undefined }],
+])('says "%s" about examples for missing inputs, and lists no changes', (text, tried) => {
+  const found = report({ refusal: 'TAG is missing', withExamples: planWith(tried) });
+  expect(reportText(found)).toContain(`With examples in place of the missing inputs:\n  ${text}`);
+  expect(found.changes).toBeUndefined();
+});
+
+describe('the advice to accept a problem', () => {
+  const harmful = { leftData: [leftData()], notChecked: [doubt('job', '')] };
+
+  it('names the worst problem that still stops the deployment', () => {
+    expect(report(harmful, { gate: gate('doubt') }).advice.join()).toMatch(/--accept data-left-behind:db$/);
+    expect(report(harmful, { gate: gate('doubt', 'data-left-behind') }).advice.join()).toMatch(/--accept job:web$/);
+  });
+
+  it.each<[string, Partial<Plan>, string[]]>([
+    ['is refused', { refusal: 'no' }, []],
+    ['fails', failing(failure('web')), []],
+    ['may go on', {}, ['data-left-behind']],
+  ])('is missing if the deployment %s', (_, more, accepted) => {
+    expect(report({ ...harmful, ...more }, { gate: gate('harm', ...accepted) }).advice).toEqual([]);
+  });
+});
+
+describe('the open questions', () => {
+  const summary = (...notChecked: ReturnType<typeof doubt>[]) =>
+    openQuestionSummary([planWith({ notChecked })], gate('harm'), english).map(({ message }) => message);
+
+  it('have the doubts that are no problems', () => {
+    const plans = [planWith({ notChecked: [doubt('job', 'The job may fail.')] })];
+    expect(openQuestions(plans, gate('harm'), english)).toMatchObject([{ code: 'job' }]);
+    expect(openQuestions(plans, gate('doubt'), english)).toEqual([]);
+    expect(openQuestions(plans, gate('doubt', 'job'), english)).toEqual([]);
+  });
+
+  it('have the partly checked connections, and none that works', () => {
+    const plan = planWith(withConnections(connection('web', 'db'), connection('web', 'api', { isPartial: true })));
+    expect(openQuestions([plan], gate('harm'), english)).toEqual([{ message: expect.stringMatching(/^web → api/) }]);
+  });
+
+  it('take one line for each kind in a summary, without those of every plan', () => {
+    expect(summary(doubt('job', 'A'), doubt('job', 'B'), doubt('programs', 'C', 'standing'))).toEqual([
+      'A (and 1 more of this kind)',
+    ]);
+  });
+
+  it('are counted after the third kind', () => {
+    const kinds = (['job', 'name', 'history', 'program', 'host-port'] as const).map((code) => doubt(code, code));
+    expect(summary(...kinds)).toEqual(['job', 'name', 'history', 'and 2 more, which --verbose lists']);
+  });
+});

@@ -1,0 +1,197 @@
+import { describe, expect, it } from 'vitest';
+import { english } from '../../formats/message';
+import type { TriedConnection } from '../connections/connection';
+import { defaultGate } from '../plan/objections';
+import type { Plan } from '../plan/plan';
+import { problemsOf } from './problems';
+import {
+  broken,
+  connection,
+  doubt,
+  failing,
+  failure,
+  flaw,
+  gate,
+  lastingOutage,
+  leftData,
+  line,
+  linesOf,
+  planWith,
+  quorum,
+  withConnections,
+} from './testing/plans';
+
+const problems = (more: Partial<Plan>, own = defaultGate) =>
+  problemsOf([planWith(more)], { gate: own, words: english, maxAffected: 2 });
+
+it('ranks every kind of problem, and marks the mild ones', () => {
+  const found = problems({
+    ...withConnections(broken('web', 'mail', { before: 'fails' }), broken('web', 'db')),
+    ...failing(failure('api')),
+    ...quorum(-1),
+    flaws: [flaw('bad-image'), flaw('no-image', { isNew: true })],
+    warnings: [
+      { code: 'reverted-change', message: '' },
+      { code: 'emptied-value', message: '' },
+      { code: 'other-port', message: '' },
+      { code: 'no-digest', message: '' },
+    ],
+    rollouts: [lastingOutage('cache')],
+    leftData: [leftData()],
+  });
+  expect(found.map(({ kind, mood }) => `${mood} ${kind}`)).toEqual([
+    'bad quorum',
+    'bad failure',
+    'bad data',
+    'bad outage',
+    'bad value',
+    'bad connection',
+    'bad harm',
+    'bad harm',
+    'warn revert',
+    'warn error',
+    'warn old-connection',
+  ]);
+});
+
+describe('the gate', () => {
+  const unsure = { notChecked: [doubt('job', 'The job may fail.')] };
+
+  it('decides whether a doubt is a problem', () => {
+    expect(problems(unsure)).toEqual([]);
+    expect(problems(unsure, gate('doubt'))).toMatchObject([{ mood: 'bad', gate: { isAccepted: false } }]);
+    expect(problems(unsure, gate('doubt', 'job'))).toMatchObject([{ mood: 'warn', gate: { isAccepted: true } }]);
+  });
+
+  it('need not stop data that may stay behind for it to be a problem', () => {
+    const found = problems({ leftData: [leftData({ level: 'doubt' })] });
+    expect(found).toMatchObject([{ kind: 'data', mood: 'warn', gate: undefined }]);
+  });
+
+  it('puts what it accepts last, and apart from the same cause elsewhere', () => {
+    const plan = { ...failing(failure('a', 'log'), failure('b', 'log')), leftData: [leftData()] };
+    expect(problems(plan, gate('harm', 'crash-loop:a')).map(({ services, mood }) => `${mood} ${services}`)).toEqual([
+      'bad b',
+      'bad db',
+      'warn a',
+    ]);
+  });
+
+  it.each([
+    ['bad-image', []],
+    ['bad-image:a,bad-image:b', ['a', 'b']],
+    ['bad-image', ['a', 'b', 'c', 'd']],
+  ])('offers --accept %s for the services %j', (acceptance, services) => {
+    const [found] = problems({ flaws: [flaw('bad-image', { isNew: true, services })] }, gate('harm'));
+    expect(found?.gate?.acceptance).toBe(acceptance);
+  });
+});
+
+describe('failing services', () => {
+  it('are one problem only with the same evidence', () => {
+    const found = problems({
+      ...failing(failure('a', 'log'), failure('b', 'log'), failure('c', 'other log'), failure('d'), failure('e')),
+      ...linesOf({ a: 3, b: 9 }),
+    });
+    expect(found.map(({ services }) => services.join())).toEqual(['a,b', 'c', 'd', 'e']);
+    expect(found[0]).toMatchObject({ evidence: ['log'], places: [line(3)], affects: [{ places: [line(9)] }] });
+  });
+
+  it('have their outage in their own message, and in no other', () => {
+    const found = problems({ ...failing(failure('db')), leftData: [leftData()], rollouts: [lastingOutage('db')] });
+    expect(found.map(({ message }) => message)).toEqual([
+      'db crashes. db goes down, and doesn’t come back.',
+      leftData().message,
+    ]);
+  });
+
+  it('are counted above the limit, unless that saves no line', () => {
+    const listed = (names: string) => problems(failing(...[...names].map((name) => failure(name, 'log'))))[0]?.affects;
+    expect(listed('abcd')?.at(-1)?.message).toBe('d crashes.');
+    expect(listed('abcde')?.at(-1)?.message).toBe('… and 2 more for these services: d, e');
+  });
+});
+
+describe('a refusal', () => {
+  const refused = { refusal: 'invalid port\n\n', ...linesOf({}) };
+
+  it("quotes Docker, points to the stack's start, and can't be accepted", () => {
+    expect(problems(refused)).toMatchObject([
+      {
+        kind: 'refusal',
+        message: 'Docker would refuse the stack shop.',
+        evidence: ['invalid port'],
+        places: [line(1)],
+        gate: undefined,
+      },
+    ]);
+    expect(problems({ refusal: 'no', stack: '' })).toMatchObject([{ message: 'Docker would refuse the change.' }]);
+  });
+
+  it('takes the only error of check for its cause', () => {
+    expect(problems({ ...refused, flaws: [flaw('name', { isNew: true })] })).toMatchObject([
+      { places: [line(7)], affects: [{ code: 'name' }] },
+    ]);
+  });
+
+  it('takes only the errors in the files themselves, if there are several', () => {
+    expect(problems({ ...refused, flaws: [flaw('name'), flaw('bad-value')] })).toMatchObject([
+      { affects: [{ code: 'bad-value' }] },
+      { kind: 'error', code: 'name' },
+    ]);
+  });
+});
+
+describe('broken connections', () => {
+  const problemsAmong = (...connections: TriedConnection[]) =>
+    problems({ ...withConnections(...connections), ...linesOf({ web: 10, api: 20, db: 30 }, connections) });
+  const fault = { kind: 'settings', service: 'db' } as const;
+
+  it('with one cause are one problem, at the service that has to change', () => {
+    const found = problemsAmong(
+      broken('web', 'db', { fault }),
+      broken('api', 'db', { fault }),
+      connection('web', 'api'),
+    );
+    expect(found).toMatchObject([
+      {
+        message: '2 connections fail: db is deaf.',
+        fix: 'Wake it.',
+        places: [line(30)],
+        affects: [
+          { message: 'web → db (URL)', places: [line(11)] },
+          { message: 'api → db (URL)', places: [line(21)] },
+        ],
+      },
+    ]);
+  });
+
+  it('with different causes stay apart', () => {
+    expect(problemsAmong(broken('web', 'db'), broken('web', 'api')).map(({ message }) => message)).toEqual([
+      'web → db (URL): db is deaf.',
+      'web → api (URL): api is deaf.',
+    ]);
+  });
+
+  it('that fail already stay apart from new ones', () => {
+    const found = problemsAmong(broken('web', 'db', { before: 'fails' }), broken('api', 'db'));
+    expect(found.map(({ message }) => message)).toEqual([
+      'api → db (URL): db is deaf.',
+      'Already failing: web → db (URL): db is deaf.',
+    ]);
+  });
+
+  it.each([
+    ['another service', fault, [line(30)]],
+    ['the client', { ...fault, service: 'web' }, []],
+    ['the networks of both', { ...fault, kind: 'networks' }, []],
+  ] as const)('get a second place only for a fault elsewhere: %s', (_, own, places) => {
+    expect(problemsAmong(broken('web', 'db', { fault: own }))[0]?.places).toEqual(places);
+  });
+
+  it("keep their own line and level, also without the connections' results", () => {
+    const [own] = withConnections(broken('web', 'db')).brokenConnections ?? [];
+    const brokenConnections = own && [{ ...own, place: line(4), level: 'failure' } as const];
+    expect(problems({ brokenConnections })).toMatchObject([{ kind: 'failure', places: [line(4)] }]);
+  });
+});
