@@ -108,6 +108,7 @@ export const commands = {
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
   showConnections: { title: ['Show Connections', '显示连接'], icon: 'map' },
   previewConnections: { title: ['Preview Connections', '预览连接'], icon: 'open-preview' },
+  repairConnection: { title: ['Repair Connection…', '修复连接…'], icon: 'wrench', palette: false },
   readImages: {
     title: ['Read Images from Their Registries', '从镜像仓库读取镜像信息'],
     icon: 'cloud-download',

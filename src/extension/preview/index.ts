@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { registerRepair } from '../repair';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import { readCall } from '../stacks/call';
@@ -12,7 +13,7 @@ import { countStacks, isEmptySimulation } from './found-stacks';
 import type { PreviewSubject } from './panel';
 import { PreviewPanel } from './panel';
 
-/** Registers *Preview Connections* and *Show Connections*. A preview needs no swarm. */
+/** Registers *Preview Connections*, *Show Connections* and their repairs. A preview needs no swarm. */
 export function registerPreview(app: App, documents: StackDocuments, checks: StackDiagnostics): void {
   let open: PreviewPanel | undefined;
 
@@ -63,6 +64,7 @@ export function registerPreview(app: App, documents: StackDocuments, checks: Sta
     else await vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
   };
 
+  registerRepair(app, documents);
   app.context.subscriptions.push(
     vscode.commands.registerCommand('swarmscope.previewConnections', preview),
     vscode.commands.registerCommand('swarmscope.showConnections', () =>

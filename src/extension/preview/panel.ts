@@ -1,25 +1,28 @@
 import * as vscode from 'vscode';
+import type { TriedConnection } from '../../trials/connections/connection';
 import type { DeclaredConnection } from '../../trials/project/stack-connections';
+import { RepairOffers } from '../../views/connections/repair-offers';
 import { t } from '../../views/model/l10n';
 import { topologyHtml } from '../../views/topology/html';
 import { MapHost } from '../../views/topology/map/map-host';
 import { readFromPage } from '../../views/topology/protocol';
 import type { App } from '../app';
-import { timers } from '../cluster/simulation';
+import type { FileOffer } from '../repair/file-offer';
+import { fileOffer } from '../repair/file-offer';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import { FileWatch } from '../stack-files/file-watch';
-import { projectDiskOf } from '../stack-files/projects';
-import { readingOnce } from '../stacks/deployment';
-import { baseName, fileBeside, readerFor } from '../stacks/files';
+import { baseName, fileBeside } from '../stacks/files';
 import { openLine } from '../stacks/open-place';
-import { trials } from '../thread/trials';
+import { backgroundTrials, trials } from '../thread/trials';
 import { savePicture } from '../topology/save';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
+import { previewInputs } from './inputs';
 import { PreviewRuns } from './model/preview-runs';
-import type { Preview } from './model/try-preview';
+import type { Preview, PreviewInputs } from './model/try-preview';
+import { RepairActions } from './repair-actions';
 import type { StacksAround } from './stacks-around';
 import { stacksAround } from './stacks-around';
 import { ConnectionUnderlines } from './underlines';
@@ -39,7 +42,8 @@ export interface PreviewSubject {
 export class PreviewPanel implements vscode.Disposable {
   readonly #map: MapHost;
   readonly #runs: PreviewRuns;
-  readonly #watch = new FileWatch(() => this.#runs.touch());
+  readonly #repairs: RepairOffers<FileOffer>;
+  readonly #watch = new FileWatch(() => this.#touch());
   readonly #subscriptions: vscode.Disposable[];
   #search: Promise<StacksAround> | undefined;
   #stacks: StacksAround['stacks'] = [];
@@ -52,7 +56,11 @@ export class PreviewPanel implements vscode.Disposable {
     private subject: PreviewSubject,
   ) {
     const underlines = new ConnectionUnderlines(checks);
-    this.#map = new MapHost((message) => void tab.webview.postMessage(message));
+    this.#repairs = new RepairOffers(
+      (connection, signal) => this.#findRepair(connection, signal),
+      (error) => app.log.warn(String(error)),
+    );
+    this.#map = new MapHost((message) => void tab.webview.postMessage(message), this.#repairs);
     this.#runs = new PreviewRuns(
       (signal) => this.#try(signal),
       (content, current) => {
@@ -75,6 +83,7 @@ export class PreviewPanel implements vscode.Disposable {
       this.#map,
       this.#watch,
       underlines,
+      new RepairActions(underlines, this.#repairs, checks).register(),
       yaml,
       { dispose: () => clearInterval(keepAlive) },
       ...projectEvents.map((on) => on(() => this.#searchAgain())),
@@ -113,31 +122,36 @@ export class PreviewPanel implements vscode.Disposable {
 
   #searchAgain(): void {
     this.#search = undefined;
+    this.#touch();
+  }
+
+  #touch(): void {
+    this.#repairs.reset();
     this.#runs.touch();
   }
 
   async #try(signal: AbortSignal): Promise<Preview> {
-    const { file, stack, isProject } = this.subject;
-    this.#search ??= stacksAround(this.documents, file, stack);
-    const { own, stacks, sources, project } = await this.#search;
-    this.#stacks = stacks;
-    signal.throwIfAborted();
-
-    const preview = await trials.run('tryPreview', {
-      own: isProject ? undefined : own.stack,
-      sources,
-      project,
-      projectDisk: projectDiskOf(file, signal),
-      unsaved: file.scheme === 'file' && vscode.workspace.isTrusted ? unsavedTexts() : undefined,
-      read: readingOnce((path) => {
-        this.#watch.add(fileBeside(file, path));
-        return readerFor(file)(path);
-      }),
-      host: timers,
-      signal,
-    });
+    const { file } = this.subject;
+    const preview = await trials.run('tryPreview', await this.#inputs(signal));
     for (const path of preview.mounted) this.#watch.add(fileBeside(file, path));
     return preview;
+  }
+
+  async #inputs(signal: AbortSignal): Promise<PreviewInputs> {
+    const { file, stack, isProject } = this.subject;
+    this.#search ??= stacksAround(this.documents, file, stack);
+    const around = await this.#search;
+    this.#stacks = around.stacks;
+    signal.throwIfAborted();
+
+    const inputs = previewInputs(around, file, signal, (path) => this.#watch.add(fileBeside(file, path)));
+    return isProject ? { ...inputs, own: undefined } : inputs;
+  }
+
+  /** The search has the background thread, so that the preview never waits for it. */
+  async #findRepair(connection: TriedConnection, signal: AbortSignal): Promise<FileOffer | undefined> {
+    const { repair } = await backgroundTrials.run('repairInFiles', await this.#inputs(signal), connection);
+    return repair && fileOffer(repair, this.subject.file);
   }
 
   async #receive(raw: unknown): Promise<void> {
@@ -147,6 +161,7 @@ export class PreviewPanel implements vscode.Disposable {
     else if (message?.kind === 'declaration') await this.#open(this.#map.connection(message.id));
     else if (message?.kind === 'mapAction' && message.action === 'readImages')
       await vscode.commands.executeCommand('swarmscope.readImages', this.subject.file);
+    else if (message) await this.#map.answerRepair(message);
   }
 
   async #open(connection: DeclaredConnection | undefined): Promise<void> {
@@ -156,9 +171,4 @@ export class PreviewPanel implements vscode.Disposable {
     if (!declaration) throw new Error(t('No stack file of this project has the service {0}.', service));
     await openLine(fileBeside(this.subject.file, declaration.file), declaration);
   }
-}
-
-function unsavedTexts(): Map<string, string> {
-  const edited = vscode.workspace.textDocuments.filter(({ isDirty, uri }) => isDirty && uri.scheme === 'file');
-  return new Map(edited.map((document) => [document.uri.fsPath, document.getText()]));
 }

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { groupBy } from '../../formats/collections';
 import { scopedName } from '../../stack/convert/namespace';
 import { connectionLine } from '../../trials/connections/words';
+import type { Declaration } from '../../trials/project/declaration';
 import type { DeclaredConnection } from '../../trials/project/stack-connections';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
 import { say } from '../stack-files/diagnostics';
@@ -9,7 +10,7 @@ import type { ChosenStack } from '../stacks/choose-stack';
 import { fileBeside, pathOfUri } from '../stacks/files';
 import { rangeOfPart } from '../stacks/open-place';
 import type { CheckUnderline, Underline } from './model/underlined';
-import { underlinesFor } from './model/underlined';
+import { isSameProblem, underlinesFor } from './model/underlined';
 
 /** Underlines the preview's broken connections. It follows `check`, whose findings may come earlier or later. */
 export class ConnectionUnderlines implements vscode.Disposable {
@@ -26,6 +27,22 @@ export class ConnectionUnderlines implements vscode.Disposable {
     this.#connections = connections;
     this.#stacks = stacks;
     this.#draw();
+  }
+
+  /** Returns the connections that are declared in a range, or whose problem `check` underlines there. */
+  connectionsAt(file: vscode.Uri, range: vscode.Range): DeclaredConnection[] {
+    const isThere = (place: Declaration | undefined) =>
+      place !== undefined &&
+      fileBeside(file, place.file).toString() === file.toString() &&
+      rangeOfPart(place).intersection(range) !== undefined;
+    const checked = this.#stacks.flatMap(({ stack, files }) =>
+      files.some((own) => own.toString() === file.toString()) ? this.#checkedIn(stack, file) : [],
+    );
+    const there = checked.filter(({ place }) => isThere(place));
+
+    return this.#connections.filter(
+      (one) => one.mayBeRepaired && (isThere(one.declaration) || there.some((other) => isSameProblem(other, one))),
+    );
   }
 
   dispose(): void {

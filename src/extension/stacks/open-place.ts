@@ -43,7 +43,7 @@ export async function openLine(file: vscode.Uri, part: LinePart | undefined): Pr
 
 const numberIn = (value: unknown) => (Number.isInteger(value) && Number(value) > 0 ? Number(value) : undefined);
 
-function readConnection(value: unknown): Connection | undefined {
+export function readConnection(value: unknown): Connection | undefined {
   if (!isRecord(value)) return undefined;
 
   const { service, host } = value;
@@ -76,9 +76,12 @@ async function openDeclaration(app: App, documents: StackDocuments, connection: 
   await openLine(uri, inSpec(connection, spec.getText()));
 }
 
+export const filesOfRunningStack = (documents: StackDocuments, stack: string): Promise<StackOrigin | undefined> =>
+  chooseStack(documents, { stack, isProgram: true }).catch(() => inWorkspace(stack));
+
 /** Throws if the stack's files are unreadable. */
 async function inStackFiles(documents: StackDocuments, stack: string, connection: Connection) {
-  const chosen = await chooseStack(documents, { stack, isProgram: true }).catch(() => inWorkspace(stack));
+  const chosen = await filesOfRunningStack(documents, stack);
   if (!chosen) return undefined;
 
   const { env } = await documents.variables.of(chosen);

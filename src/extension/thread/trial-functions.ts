@@ -11,8 +11,9 @@ import { forecastRequests } from '../../trials/forecast/forecast-requests';
 import { planAndCheck } from '../../trials/prepared/plan-and-check';
 import { recordImages } from '../../trials/recording/record-images';
 import { runTest } from '../../trials/scenario/run-scenario';
-import { tryLiveConnections } from '../../views/connections/live-trial';
+import { tryLiveConnections, tryLiveRepair } from '../../views/connections/live-trial';
 import { rehearse } from '../preview/model/rehearse';
+import { repairInFiles } from '../preview/model/repair-files';
 import { tryPreview } from '../preview/model/try-preview';
 import { layOutPlan } from '../stacks/model/plan-layout';
 
@@ -28,9 +29,11 @@ export const trialFunctions = {
   projectOfFolder,
   recordImages,
   rehearse,
+  repairInFiles,
   runTest,
   tryChaos,
   tryLiveConnections,
+  tryLiveRepair,
   tryPreview,
   tryUpdate,
   whatIf,

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { RepairOffers } from '../../views/connections/repair-offers';
 import { t } from '../../views/model/l10n';
 import { TreeElement } from '../../views/model/rows/row-tree';
 import { viewTitleMarks } from '../../views/model/status';
@@ -8,6 +9,7 @@ import type { Action, FromPage, ToPage, View } from '../../views/topology/protoc
 import { readFromPage } from '../../views/topology/protocol';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
+import { repairFinderOf } from '../repair';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
@@ -40,6 +42,7 @@ export class TopologyPanel implements vscode.Disposable {
       this.#isShown = resolve;
     });
     const { workspaceState, extensionUri } = app.context;
+    const findRepair = repairFinderOf(app);
     this.#host = new TopologyHost(app, {
       get visible() {
         return panel.visible;
@@ -50,6 +53,7 @@ export class TopologyPanel implements vscode.Disposable {
       get mapOffer() {
         return mapOfferOf(app);
       },
+      repairs: findRepair && new RepairOffers(findRepair, (error) => app.log.warn(String(error))),
       colorSchemes: workspaceState.get(colorSchemesKey),
       saveColorSchemes: (colorSchemes) => void workspaceState.update(colorSchemesKey, colorSchemes),
     });

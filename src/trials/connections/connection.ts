@@ -56,8 +56,11 @@ export interface Fault {
 /** A step that would decide an open result. */
 export type NextStep = 'read-images';
 
-/** `unsettled` and `untried` mark results that the editor still waits for. No report prints them. */
-export type OutcomeCode = ConnectionCode | Trouble['kind'] | 'unsettled' | 'untried';
+/**
+ * `unsettled` and `untried` mark results that the editor still waits for, and `misplaced-labels` a route that only its
+ * maps have. No report prints them.
+ */
+export type OutcomeCode = ConnectionCode | Trouble['kind'] | 'unsettled' | 'untried' | 'misplaced-labels';
 
 export interface Outcome {
   readonly result: Result;
@@ -72,6 +75,8 @@ export interface Outcome {
   readonly isPartial?: boolean | undefined;
   /** True if no source confirms the server's port, whatever else is unknown. */
   readonly hasOpenPort?: boolean | undefined;
+  /** The ports that the server seems to have instead of the connection's. */
+  readonly servedPorts?: readonly number[] | undefined;
   /** The services that the connection reaches, or is meant to reach. */
   readonly leadsTo?: readonly string[] | undefined;
   /** The proxy that has the route. */
@@ -89,6 +94,8 @@ export interface Outcome {
 export interface TriedConnection extends Connection, Outcome {
   /** The result before a change. Absent if the connection is new, or if there was no change. */
   readonly before?: Result | undefined;
+  /** True if the editor has an idea for a repair, which no copy has tried yet. */
+  readonly mayBeRepaired?: boolean | undefined;
 }
 
 /**

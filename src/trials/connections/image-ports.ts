@@ -14,9 +14,14 @@ import type { RunningTask } from './copy-view';
 import { openPort, partly, works } from './outcomes';
 import { hasHiddenPort, hasUnreadSettings, hintedPorts } from './ports';
 
-const otherPort = (cause: Message, service: string, port: number | string): Outcome => ({
+const otherPort = (cause: Message, service: string, ports: readonly number[]): Outcome => ({
   ...partly('other-port', cause),
-  fix: say('Use port {0}, or make sure that {1} listens on the port of the connection.', port, service),
+  fix: say(
+    'Use port {0}, or make sure that {1} listens on the port of the connection.',
+    shortList(ports.map(String)),
+    service,
+  ),
+  servedPorts: ports,
   hasOpenPort: true,
 });
 
@@ -25,7 +30,7 @@ export function judgePortByImage(target: RunningTask, port: number): Outcome {
   const { variable, checked } = hintedPorts(container);
   if (variable !== undefined && variable !== port) {
     const cause = say('The connection uses port {0}, but {1} has PORT={2}.', port, service, variable);
-    return otherPort(cause, service, variable);
+    return otherPort(cause, service, [variable]);
   }
 
   const exposed = exposedPortsOf(container);
@@ -34,7 +39,7 @@ export function judgePortByImage(target: RunningTask, port: number): Outcome {
   if (variable === undefined && checked.length > 0 && !checked.includes(port)) {
     const ports = checked.join(', ');
     const cause = say('The connection uses port {0}, but the health check of {1} uses {2}.', port, service, ports);
-    return otherPort(cause, service, ports);
+    return otherPort(cause, service, checked);
   }
 
   const open = { ...openPort, nextStep: mayBeInRegistry(container) ? 'read-images' : undefined } as const;
@@ -62,7 +67,7 @@ function judgeExposed({ service, container }: RunningTask, port: number, exposed
 
   // EXPOSE can be stale, so another port is only a doubt.
   if (mentionsPort(container, port)) return openPort;
-  return otherPort(mismatch(service, port, exposed), service, shortList(exposed.value.map(String)));
+  return otherPort(mismatch(service, port, exposed), service, exposed.value);
 }
 
 const mismatch = (service: string, port: number, { value, source }: Fact<readonly number[]>) =>

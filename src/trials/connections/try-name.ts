@@ -130,11 +130,12 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
   const others = isStarting(container, copy.trial.clock * 1_000) ? [] : portsInsteadOf(container, port);
   if (others.length === 0)
     return notChecked(say("Swarmscope doesn't know whether {0} listens on port {1}.", service, port));
-  return fails(
+  const refusal = fails(
     'port-not-served',
     say('{0} refuses connections on port {1}. It listens on {2}.', service, port, shortList(others.map(String))),
     say('Use port {0}, or let {1} listen on {2}.', others[0]!, service, port),
   );
+  return { ...refusal, servedPorts: others };
 }
 
 const hasAlias = (spec: ServiceSpec | undefined, host: string): boolean =>

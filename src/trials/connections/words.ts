@@ -121,7 +121,7 @@ export const connectionCodes = ({
 /** Converts a connection for JSON output. `words` formats its messages. */
 export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {
   // A route's ID quotes its proxy's settings, which may hold a token.
-  const { cause, fix, routeID: _, ...rest } = connection;
+  const { cause, fix, routeID: _, servedPorts: __, ...rest } = connection;
   return {
     ...rest,
     declaredAt: placeText(connection.declaredIn),

@@ -15,6 +15,7 @@ import type { RunTrial } from './live-trial';
 import type { TriedSwarm } from './removed-servers';
 import { withRemovedServers } from './removed-servers';
 import { SwarmFacts } from './swarm-facts';
+import type { TrialInput } from './trial-input';
 import { TrialInputReader } from './trial-input';
 
 export interface ConnectionsState {
@@ -133,6 +134,11 @@ export class LiveConnections {
   /** Returns the connections that a service declares. */
   of(serviceName: string): readonly TriedConnection[] {
     return this.#state.tried.filter(({ service }) => service === serviceName);
+  }
+
+  /** Reads the displayed swarm for another trial, such as that of a repair. */
+  readInput(): Promise<TrialInput> {
+    return this.#reader.read(this.#facts.services);
   }
 
   /** Resolves when the results include all changes before this call, or when no trial is possible. Never rejects. */

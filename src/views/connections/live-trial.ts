@@ -12,6 +12,11 @@ import { SwarmNames } from '../../trials/connections/names';
 import { notChecked } from '../../trials/connections/outcomes';
 import { connectionsIn } from '../../trials/doctor/examine';
 import type { Connections } from '../../trials/doctor/report';
+import { withRepairHints } from '../../trials/repair/hints';
+import type { SwarmRepair } from '../../trials/repair/in-swarm';
+import { repairInSwarm } from '../../trials/repair/in-swarm';
+import { misplacedRoutes } from '../../trials/repair/misplaced-routes';
+import { SwarmSpecs } from '../../trials/repair/swarm-specs';
 import { servicesOn, unsettledCode } from './broken';
 import { minOutlined, outlineOf } from './outline';
 import type { SwarmLists, TrialInput } from './trial-input';
@@ -65,15 +70,26 @@ export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Pr
     return withdrawn(connection, say('The service {0} is still starting or updating.', waiting), unsettledCode);
   };
 
-  const tried = result.tried.map((connection) => {
+  const swarm = new SwarmSpecs(cluster.services, cluster.networks);
+  const misplaced = result.failure ? [] : misplacedRoutes(swarm, result.tried);
+  const tried = [...result.tried, ...misplaced].map((connection) => {
     if (connection.result === 'works') return confirmSuccess(connection);
     return connection.result === 'fails' ? confirmFailure(connection) : connection;
   });
 
-  await sendInParts(trial, tried);
+  await sendInParts(trial, withRepairHints(swarm, tried));
 
   const surelyUsed = new Set(declared.filter(({ detail }) => !detail?.isDoubtful).map(connectionKey));
   return { failure: result.failure, surelyUsed };
+}
+
+export async function tryLiveRepair(
+  input: TrialInput & { readonly connection: TriedConnection; readonly signal: AbortSignal },
+  host: HostTimers,
+): Promise<SwarmRepair | undefined> {
+  const { connection, onManager, signal } = input;
+  const { state: _, ...lists } = await receiveLists(input);
+  return repairInSwarm({ cluster: { ...lists, onManager }, host, signal }, connection);
 }
 
 async function sendInParts(trial: LiveTrial, tried: readonly TriedConnection[]): Promise<void> {

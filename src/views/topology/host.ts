@@ -1,6 +1,7 @@
 import { EngineApiError } from '../../client/transport';
 import { stackOf } from '../../diagnosis/observation';
 import type { TriedConnection } from '../../trials/connections/connection';
+import type { RepairOffers } from '../connections/repair-offers';
 import { outageTexts } from '../model/connection';
 import { t } from '../model/l10n';
 import { menuContext } from '../model/rows/menu-row';
@@ -50,6 +51,7 @@ export interface TopologyEnvironment {
   /** Opens the line that declares a connection. The website has no files. */
   openDeclaration?(connection: TriedConnection): PromiseLike<unknown>;
   readonly mapOffer?: MapOffer | undefined;
+  readonly repairs?: RepairOffers | undefined;
 }
 
 /**
@@ -63,7 +65,7 @@ export class TopologyHost {
   readonly #colorSchemes: ColorSchemes;
   readonly #feed: Feed;
   readonly #containers: ContainerFeed;
-  readonly #map = new MapHost((message) => this.#environment.post(message));
+  readonly #map: MapHost;
   readonly #stop: () => void;
   readonly #stopMap: () => void;
   /** True once it is known whether the topology opens with the map. */
@@ -85,6 +87,7 @@ export class TopologyHost {
   constructor(context: ViewContext, environment: TopologyEnvironment) {
     this.#context = context;
     this.#environment = environment;
+    this.#map = new MapHost((message) => environment.post(message), environment.repairs);
     const { model } = context;
     this.#colorSchemes = new ColorSchemes(environment.colorSchemes);
     this.#feed = new Feed(model, this.#keys, this.#colorSchemes);
@@ -160,6 +163,10 @@ export class TopologyHost {
         if (connection) await this.#environment.openDeclaration?.(connection);
         break;
       }
+      case 'findRepair':
+      case 'repair':
+        await this.#map.answerRepair(message);
+        break;
       case 'mapAction':
         await this.#environment.mapOffer?.run();
         break;

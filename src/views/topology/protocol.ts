@@ -71,6 +71,12 @@ export interface ShownConnection extends MapConnection {
   readonly fix?: string | undefined;
 }
 
+/** A repair that has worked on a copy. */
+export interface ShownRepair {
+  readonly title: string;
+  readonly note: string;
+}
+
 /** One cause in the list beside a map, with translated texts. */
 export interface MapProblem {
   readonly title: string;
@@ -97,6 +103,8 @@ export interface MapState {
   readonly openStack?: string | undefined;
   /** True if the host can't open the line that declares a connection. */
   readonly hasNoFiles?: boolean | undefined;
+  /** True if the host answers `findRepair`. */
+  readonly hasRepairs?: boolean | undefined;
 }
 
 export type ToPage =
@@ -121,6 +129,8 @@ export type ToPage =
       readonly services?: readonly MapService[];
       readonly problems?: readonly MapProblem[];
     }
+  /** Answers `findRepair`. */
+  | { readonly kind: 'repair'; readonly id: number; readonly repair?: ShownRepair | undefined }
   /** Switches the view. A default applies only until the user has done something in the webview. */
   | { readonly kind: 'view'; readonly view: View; readonly isDefault?: boolean }
   | {
@@ -157,6 +167,8 @@ export type FromPage =
   | { readonly kind: 'run'; readonly key: number; readonly action: string }
   /** Opens the line that declares a connection. */
   | { readonly kind: 'declaration'; readonly id: number }
+  /** Asks for a connection's repair, or applies it. */
+  | { readonly kind: 'findRepair' | 'repair'; readonly id: number }
   | { readonly kind: 'mapAction'; readonly action: string }
   | { readonly kind: 'empty' }
   | { readonly kind: 'diagnose' }
@@ -195,6 +207,8 @@ export function readFromPage(message: unknown): FromPage | undefined {
     case 'run':
       return isKey(key) && isText(action, 100) ? { kind, key, action } : undefined;
     case 'declaration':
+    case 'findRepair':
+    case 'repair':
       return isKey(id) ? { kind, id } : undefined;
     case 'mapAction':
       return isText(action, 100) ? { kind, action } : undefined;

@@ -12,6 +12,12 @@ import { OwnImages } from '../../../stack/images/own-images';
 import type { ProjectDisk } from '../../../stack/project/disk';
 import { inDeploymentOrder } from '../../../stack/project/together';
 import type { Project } from '../../../stack/project/types';
+import { scopedName } from '../../../stack/convert/namespace';
+import type { CompleteStack } from '../../../trials/fitting/complete-stack';
+import { declarationOf } from '../../../trials/project/declaration';
+import { withRepairHints } from '../../../trials/repair/hints';
+import { misplacedRoutes } from '../../../trials/repair/misplaced-routes';
+import { SwarmSpecs } from '../../../trials/repair/swarm-specs';
 import type { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { completeStack } from '../../../trials/fitting/complete-stack';
 import type { ServiceState } from '../../../trials/map/connection-map';
@@ -51,8 +57,19 @@ export interface Preview extends StackConnections {
   readonly mounted: readonly string[];
 }
 
+type ReadStack = CompleteStack & { readonly stack: string };
+
+/** A preview, with what a search for repairs needs. Only the preview leaves the trials' thread. */
+export interface PreviewTrial {
+  readonly preview: Preview;
+  readonly stacks: readonly ReadStack[];
+  readonly swarm: SwarmSpecs;
+}
+
+export const tryPreview = async (inputs: PreviewInputs): Promise<Preview> => (await runPreview(inputs)).preview;
+
 /** Reads the stacks as `swarmscope connections` does. Throws if Docker would refuse the previewed stack. */
-export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
+export async function runPreview(inputs: PreviewInputs): Promise<PreviewTrial> {
   const { own, sources, project, projectDisk, unsaved, read, host, signal } = inputs;
   const described =
     project?.cluster === undefined ? undefined : readCluster(decodeTextFile(await read(project.cluster)));
@@ -79,8 +96,10 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   if (refusal !== undefined) throw new Error(shownRefusal(refusal));
 
   let states = new Map<string, ServiceState>();
+  let swarm = new SwarmSpecs([], []);
   const afterTrial: PlanOptions['afterTrial'] = async (trial, plans) => {
     states = serviceStates(trial);
+    swarm = specsOf(trial);
     await inputs.afterTrial?.(trial, plans);
   };
 
@@ -94,8 +113,9 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
   if (refused) throw new Error(refused.error);
 
   const examples = new Set(stacks.flatMap((stack) => stack.examples.variables));
-  return {
+  const preview = {
     ...found,
+    connections: withRepairHints(swarm, [...found.connections, ...(await declaredMisplaced(swarm, found, stacks))]),
     own,
     profile,
     engine: cluster?.engine ?? profiles[profile].engineVersion,
@@ -104,6 +124,22 @@ export async function tryPreview(inputs: PreviewInputs): Promise<Preview> {
     examples: [...examples],
     mounted: [...mounted],
   };
+  return { preview, stacks, swarm };
+}
+
+function specsOf(trial: TrialCluster): SwarmSpecs {
+  const networks = trial.all('network').map(({ ID, Spec }) => ({ Id: ID, Name: Spec.Name, Labels: Spec.Labels }));
+  return new SwarmSpecs(trial.all('service'), networks);
+}
+
+function declaredMisplaced(swarm: SwarmSpecs, { connections }: StackConnections, stacks: readonly ReadStack[]) {
+  const routes = misplacedRoutes(swarm, connections).map(async (route) => {
+    const owner = stacks.find(({ stack, loaded }) =>
+      Object.keys(loaded.config.services).some((key) => scopedName(stack, key) === route.service),
+    );
+    return { ...route, declaration: owner && (await declarationOf(route, owner)) };
+  });
+  return Promise.all(routes);
 }
 
 /** The desired states of tasks that are meant to run. A job's task is meant to complete. */

@@ -42,5 +42,5 @@ const mayExplain = ({ severity, host }: Diagnostic): boolean => severity === 'er
 const overlaps = (a: Declaration, b: Declaration): boolean =>
   a.file === b.file && a.line === b.line && a.start < b.end && b.start < a.end;
 
-const isSameProblem = ({ finding, service }: CheckUnderline, connection: DeclaredConnection): boolean =>
+export const isSameProblem = ({ finding, service }: CheckUnderline, connection: DeclaredConnection): boolean =>
   service === connection.service && reportsConnection(finding, { ...connection, codes: connectionCodes(connection) });

@@ -1,13 +1,10 @@
 import type { ComposeService } from '../../compose/types';
-import type { Path } from '../../yaml/values';
-import { isList } from '../../yaml/values';
 import { changePartTo } from '../change-to';
-import type { Fix, Severity, TextEdit } from '../diagnostic';
+import type { Fix, Severity } from '../diagnostic';
 import { say } from '../diagnostic';
-import { entryBefore, itemBefore, replacementEdits } from '../edits';
+import { joinNetworkEdits, networksSource } from '../join-network';
 import type { Details, Report } from '../report';
 import type { StackView } from '../stack-view';
-import { entriesAt } from '../stack-view';
 import { checkIdle } from './idle';
 import { checkLogin } from './logins';
 import { checkMembers } from './members';
@@ -124,6 +121,7 @@ class ServiceCheck {
     const fixes = theirs.map((network) => ({
       title: say('Add "{1}" to the network "{0}"', network, this.name),
       edits: joinNetworkEdits(this.view, this.name, network),
+      file: networksSource(this.view, this.name).name,
     }));
     const own = this.#networks.join(', ');
     const bothPublish = this.service.ports?.length && this.view.config.services[target.service]?.ports?.length;
@@ -271,20 +269,3 @@ type ReportArguments = [
   Parameters<Report['add']>[4],
   Details?,
 ];
-
-/**
- * Returns edits that add a network to a service. A service that listed no networks also stays on the default network.
- */
-function joinNetworkEdits(view: StackView, name: string, network: string): TextEdit[] {
-  const path: Path = ['services', name, 'networks'];
-  const { document } = view.sourceOf(path);
-  const value = view.at(path);
-  const [first] = Object.keys(value ?? {});
-  if (first !== undefined)
-    return isList(value)
-      ? itemBefore(document, [...path, 0], network)
-      : entryBefore(document, [...path, first], `${network}: {}`);
-  const list = `[default, ${network}]`;
-  if (value !== undefined) return replacementEdits(document, path, list);
-  return entryBefore(document, ['services', name, entriesAt(view, ['services', name])[0]![0]], `networks: ${list}`);
-}

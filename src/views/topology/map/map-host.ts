@@ -4,8 +4,9 @@ import { formatMessage } from '../../../formats/message';
 import type { TriedConnection } from '../../../trials/connections/connection';
 import { connectionData, openReason } from '../../../trials/connections/words';
 import type { MapService } from '../../../trials/map/connection-map';
+import type { RepairOffers } from '../../connections/repair-offers';
 import { t } from '../../model/l10n';
-import type { MapProblem, MapState, ShownConnection, ToPage } from '../protocol';
+import type { FromPage, MapProblem, MapState, ShownConnection, ToPage } from '../protocol';
 import { pageStrings } from '../strings';
 import { connectionProblems } from './problems';
 
@@ -26,7 +27,10 @@ export class MapHost {
   #firstID = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(post: (message: ToPage) => void) {
+  constructor(
+    post: (message: ToPage) => void,
+    private readonly repairs?: Pick<RepairOffers, 'of' | 'reset'>,
+  ) {
     this.#post = post;
   }
 
@@ -37,9 +41,11 @@ export class MapHost {
   }
 
   /** Shows a map. The same `connections` array is sent only once. */
-  show(content: MapContent): void {
+  show(given: MapContent): void {
     const earlier = this.#content;
+    const content = this.repairs ? { ...given, hasRepairs: true } : given;
     this.#content = content;
+    if (earlier?.connections !== content.connections || content.isOld) this.repairs?.reset();
 
     if (earlier?.connections !== content.connections) {
       this.#firstID += earlier?.connections.length ?? 0;
@@ -54,9 +60,20 @@ export class MapHost {
     return this.#content?.connections[id - this.#firstID];
   }
 
+  /** Searches for a connection's repair, or applies it. Ignores other messages. */
+  async answerRepair(message: FromPage): Promise<void> {
+    if (message.kind !== 'findRepair' && message.kind !== 'repair') return;
+
+    const connection = this.connection(message.id);
+    const offer = connection && !this.#content?.isOld ? await this.repairs?.of(connection) : undefined;
+    if (message.kind === 'repair') await offer?.apply();
+    else this.#post({ kind: 'repair', id: message.id, repair: offer && { title: offer.title, note: offer.note } });
+  }
+
   /** Stops sending, and forgets the map. */
   dispose(): void {
     clearTimeout(this.#timer);
+    this.repairs?.reset();
     this.#firstID += this.#content?.connections.length ?? 0;
     this.#content = undefined;
   }

@@ -321,6 +321,9 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       map.show(data.state, data.services, data.problems);
       updateTablesSoon();
       break;
+    case 'repair':
+      map.showRepair(data.id, data.repair);
+      break;
     case 'view':
       if (data.isDefault && isViewChosen) break;
       isViewChosen ||= !data.isDefault;

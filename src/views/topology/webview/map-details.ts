@@ -5,8 +5,11 @@ import type { Arrow, ArrowStatus, Box, ConnectionMap } from '../../../trials/map
 import { addressText, arrowStatuses, statusOf } from '../../../trials/map/connection-map';
 import { make, say } from '../../webview/dom';
 import type { ShownConnection } from '../protocol';
+import type { MapRepairs } from './map-repairs';
 
 const mostItems = 50;
+/** Each repair costs a few trials, so only the first connections of an arrow get one. */
+const mostRepairs = 3;
 
 export const worstFirst = <T>(items: readonly T[], statusOfItem: (item: T) => ArrowStatus): T[] =>
   items.toSorted((a, b) => arrowStatuses.indexOf(statusOfItem(b)) - arrowStatuses.indexOf(statusOfItem(a)));
@@ -27,14 +30,21 @@ function link(text: string, data: Record<string, string>): HTMLElement {
 const restOf = ({ length }: readonly unknown[]): HTMLElement[] =>
   length > mostItems ? [make('p', '', say('moreConnections', length - mostItems))] : [];
 
-export function connectionDetails(connections: readonly ShownConnection[], hasFiles: boolean): HTMLElement[] {
+export function connectionDetails(
+  connections: readonly ShownConnection[],
+  hasFiles: boolean,
+  repairs: MapRepairs,
+): HTMLElement[] {
   const sections = worstFirst(connections, statusOf)
     .slice(0, mostItems)
-    .map((connection) => {
+    .map((connection, index) => {
       const section = make('section', 'connection');
       if (connections.length > 1) section.append(make('h3', '', connection.title));
 
-      section.append(statusBadge(statusOf(connection)), factsOf(connection, hasFiles));
+      section.append(statusBadge(statusOf(connection)));
+      if (connection.mayBeRepaired && index < mostRepairs) section.append(repairs.placeFor(connection.id));
+
+      section.append(factsOf(connection, hasFiles));
       return section;
     });
 

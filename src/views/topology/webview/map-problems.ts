@@ -11,22 +11,31 @@ export interface ProblemRow extends MapProblem {
   readonly key: string;
   /** The problem's arrows and boxes. The first one has its details. */
   readonly ids: readonly string[];
+  /** The ID of the connection whose repair the row offers. */
+  readonly repairable: number | undefined;
 }
 
 export interface ProblemListOptions {
   readonly choose: (row: ProblemRow | undefined) => void;
   readonly showDetails: (id: string) => void;
   readonly showAll: () => void;
+  readonly repairPlace: (id: number) => HTMLElement;
 }
 
 const mostRows = 50;
 /** A list with at most this many rows shows all their fixes at once. */
 const mostOpenRows = 2;
+/** The first rows offer their repairs unasked. Another row does when it is chosen. */
+const mostRepairRows = 5;
+
+/** Returns true for a connection that doesn't surely fail, but looks like a slip, such as a misspelt name. */
+export const isSuspect = ({ result, mayBeRepaired }: ShownConnection): boolean =>
+  result !== 'fails' && mayBeRepaired === true;
 
 /** Finds the problems on a map. A sick service that no problem names is one too. */
 export function problemRows(problems: readonly MapProblem[], map: FoldedMap<ShownConnection>): ProblemRow[] {
   const trouble = troubleIn(map);
-  const broken = map.arrows.filter(({ id }) => trouble.has(id));
+  const broken = map.arrows.filter(({ id, connections }) => trouble.has(id) || connections.some(isSuspect));
   const explained = new Set(problems.flatMap(({ services, connections }) => (connections.length > 0 ? [] : services)));
   const sick = map.boxes.flatMap(({ name, state }): MapProblem | [] => {
     if (!state?.sickness || explained.has(name)) return [];
@@ -38,7 +47,10 @@ export function problemRows(problems: readonly MapProblem[], map: FoldedMap<Show
     const own = new Set(problem.connections);
     const arrows = broken.filter(({ connections }) => connections.some(({ id }) => own.has(id)));
     const ids = [...arrows.map(({ id }) => id), ...problem.services.map(serviceBoxID), ...endsOf(arrows)];
-    return { ...problem, key: `${problem.title} ${ids[0]}`, ids };
+    const repairable = arrows
+      .flatMap(({ connections }) => connections)
+      .find((one) => own.has(one.id) && one.mayBeRepaired);
+    return { ...problem, key: `${problem.title} ${ids[0]}`, ids, repairable: repairable?.id };
   });
 }
 
@@ -54,6 +66,11 @@ export class ProblemList {
     this.#section.addEventListener('keydown', ({ key }) => {
       if (key === 'Escape') options.choose(undefined);
     });
+  }
+
+  /** Makes the next `show` draw the rows anew. */
+  forget(): void {
+    this.#shown = '';
   }
 
   /** `elsewhere` counts the problems outside the displayed part of the map. */
@@ -73,13 +90,17 @@ export class ProblemList {
     const focused = document.hasFocus() ? (document.activeElement as HTMLElement).dataset.problem : undefined;
     this.#section
       .querySelector('ul')
-      ?.replaceChildren(...rows.map((row) => this.#itemOf(row, row.key === chosen, rows.length <= mostOpenRows)));
+      ?.replaceChildren(
+        ...rows.map((row, index) =>
+          this.#itemOf(row, row.key === chosen, rows.length <= mostOpenRows, index < mostRepairRows),
+        ),
+      );
     for (const button of this.#section.querySelectorAll<HTMLElement>('.problem'))
       if (button.dataset.problem === focused) button.focus({ preventScroll: true });
   }
 
-  #itemOf(row: ProblemRow, isChosen: boolean, isOpen: boolean): HTMLElement {
-    const { key, title, cause, fix, ids } = row;
+  #itemOf(row: ProblemRow, isChosen: boolean, isOpen: boolean, isEarly: boolean): HTMLElement {
+    const { key, title, cause, fix, ids, repairable } = row;
     const button = make('button', 'problem');
     button.dataset.problem = key;
     button.setAttribute('aria-pressed', String(isChosen));
@@ -88,6 +109,7 @@ export class ProblemList {
 
     const item = make('li');
     item.append(button);
+    if (repairable !== undefined && (isChosen || isEarly)) item.append(this.#options.repairPlace(repairable));
     if (!isChosen && !isOpen) return item;
 
     item.className = 'open';

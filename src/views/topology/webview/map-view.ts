@@ -16,13 +16,14 @@ import { partAround } from '../map/search';
 import type { Measure } from '../map/sizes';
 import { isOutside } from '../map/sizes';
 import type { Pen } from '../picture/pen';
-import type { FromPage, MapProblem, MapState, ShownConnection } from '../protocol';
+import type { FromPage, MapProblem, MapState, ShownConnection, ShownRepair } from '../protocol';
 import { pngOf } from './canvas-pen';
 import type { DetailsPane } from './details';
 import { MapBar } from './map-bar';
 import { boxDetails, connectionDetails, worstFirst } from './map-details';
 import type { ProblemRow } from './map-problems';
-import { ProblemList, problemRows } from './map-problems';
+import { isSuspect, ProblemList, problemRows } from './map-problems';
+import { MapRepairs } from './map-repairs';
 import { MapStage } from './map-stage';
 import { readTheme } from './theme';
 
@@ -40,6 +41,8 @@ export interface MapViewOptions {
 const drawDelay = 150;
 /** New results often follow within this many milliseconds, so the map would only flicker if it faded at once. */
 const fadeDelay = 600;
+/** The most open connections for which a map tries a repair unasked. */
+const mostSuspects = 3;
 
 export class MapView {
   readonly #options: MapViewOptions;
@@ -65,7 +68,9 @@ export class MapView {
     (action) => this.#options.send({ kind: 'mapAction', action }),
     (scope) => this.#chooseScope(scope),
   );
+  readonly #repairs = new MapRepairs((message) => this.#options.send(message));
   readonly #list = new ProblemList({
+    repairPlace: (id) => this.#repairs.placeFor(id),
     choose: (row) => this.#chooseProblem(row),
     showDetails: (id) => this.select(id, true),
     showAll: () => {
@@ -142,9 +147,20 @@ export class MapView {
   show(state: MapState, services?: readonly MapService[], problems?: readonly MapProblem[]): void {
     clearTimeout(this.#fadeTimer);
     this.#problems = problems ?? this.#problems;
+    const hasRepairs = state.hasRepairs === true && !state.isOld;
+    if (services || hasRepairs !== this.#repairs.isOffering) {
+      this.#repairs.reset(hasRepairs);
+      this.#list.forget();
+    }
+
     if (state.isOld && !this.#state.isOld && !services)
       this.#fadeTimer = window.setTimeout(() => this.#apply(state), fadeDelay);
     else this.#apply(state, services);
+  }
+
+  showRepair(id: number, repair: ShownRepair | undefined): void {
+    this.#repairs.receive(id, repair);
+    if (repair && this.#model.connections.some((one) => one.id === id && isSuspect(one))) this.draw();
   }
 
   #apply(state: MapState, services?: readonly MapService[]): void {
@@ -230,7 +246,7 @@ export class MapView {
 
   #showProblems(): void {
     const model = this.#model;
-    const rows = problemRows(this.#problems, model.withStates());
+    const rows = problemRows([...this.#problems, ...this.#repairableSuspects()], model.withStates());
     const { boxes, arrows } = model.partIn(model.scope);
     const shown = new Set([...boxes, ...arrows].map(({ id }) => id));
     const isShown = ({ ids, connections }: ProblemRow) =>
@@ -240,6 +256,20 @@ export class MapView {
     this.#chosenProblem = own.find(({ key }) => key === this.#chosenProblem?.key);
     this.#list.show(own, rows.length - own.length, this.#chosenProblem?.key);
     this.#bar.showScopes(model, this.#offeredScopes(rows));
+  }
+
+  /** An open connection becomes a problem once a copy has shown that a repair settles it. */
+  #repairableSuspects(): MapProblem[] {
+    const model = this.#model;
+    const suspects = model.connections.filter(isSuspect);
+    if (suspects.length === 0) return [];
+
+    const shown = model.connectionsOf(model.partIn(model.scope).arrows).filter(isSuspect);
+    for (const { id } of shown.slice(0, mostSuspects)) this.#repairs.ask(id);
+
+    return suspects
+      .filter(({ id }) => this.#repairs.has(id))
+      .map(({ id, title, cause = '', service }) => ({ title, cause, services: [service], connections: [id] }));
   }
 
   /** A small map needs no scopes. */
@@ -398,7 +428,7 @@ export class MapView {
     if (arrow) {
       const nameOf = (id: string) => [...whole.boxes, ...boxes].find((end) => end.id === id)?.name;
       pane.showHeading(say('connection'), `${nameOf(arrow.from)} → ${nameOf(arrow.to)}`);
-      pane.showMapPart(connectionDetails(this.#model.connectionsOf([arrow]), !this.#state.hasNoFiles));
+      pane.showMapPart(connectionDetails(this.#model.connectionsOf([arrow]), !this.#state.hasNoFiles, this.#repairs));
     } else if (box) {
       if (!this.#hasHostDetails) pane.showHeading(say(box.kind), box.name);
       pane.showMapPart(boxDetails(whole, box));

@@ -1,0 +1,75 @@
+// Finds the characters that a correction replaces, in the settings of a spec or in the source text of a file.
+import { placeName } from '../../formats/place';
+import type { TextEdit } from '../../stack/checks/diagnostic';
+import type { Correction } from './steps';
+
+/** A variable, a label, a word of a command or a line of a file. */
+export interface Setting {
+  /** Only variables and labels have a name. */
+  readonly name?: string | undefined;
+  readonly text: string;
+}
+
+/** The offsets of the edits count from the start of the setting's text. */
+export interface CorrectedSetting<S> {
+  readonly setting: S;
+  readonly edits: readonly TextEdit[];
+}
+
+const specialCharacter = /[^\w]/g;
+const literal = (text: string): string => text.replace(specialCharacter, '\\$&');
+const wordStart = '(?<![\\w.-])';
+const wordEnd = '(?![\\w.-])';
+const portName = /port/i;
+
+/** Returns the edits of the surest way to make a correction. `settings` has all settings of its place's kind. */
+export function correctSettings<S extends Setting>(step: Correction, settings: readonly S[]): CorrectedSetting<S>[] {
+  const own = settings.filter(({ name }) => name === undefined || name === placeName(step.place));
+  const ways = step.kind === 'name' ? nameWays(step, own) : portWays(step, own, settings);
+
+  return ways.find((found) => found.length > 0) ?? [];
+}
+
+/** In `postgres://db:secret@db`, only the last word is the host. */
+function nameWays<S extends Setting>({ from, to }: Correction, own: readonly S[]) {
+  const starts = ['(?<=@(?:tasks\\.)?)', '(?<=//(?:tasks\\.)?)', `(?:${wordStart}|(?<=tasks\\.))`];
+  return starts.map((start) => replaced(own, `${start}${literal(from)}${wordEnd}(?!://|=)`, to));
+}
+
+function portWays<S extends Setting>({ host = '', from, to, place }: Correction, own: readonly S[], all: readonly S[]) {
+  const number = `(?<![\\w.])${from}(?![\\w.])`;
+  // The port of DB_HOST is in DB_PORT.
+  const siblings = all.filter(({ name = '' }) => portName.test(name) && name[0] === placeName(place)[0]);
+  const likeness = ({ name = '' }: S) => [...name].findIndex((letter, at) => letter !== placeName(place)[at]);
+  const nearest = replaced(siblings, number, to).sort((a, b) => likeness(b.setting) - likeness(a.setting));
+
+  return [
+    replaced(own, `(?<=${wordStart}${literal(host)}:)${from}(?!\\w)`, to),
+    replaced(own, number, to),
+    nearest.slice(0, 1),
+    // A URL without a port has the port of its scheme.
+    replaced(own, `(?<=(?://|@)${literal(host)})(?![\\w.:-])`, `:${to}`),
+  ];
+}
+
+function replaced<S extends Setting>(settings: readonly S[], pattern: string, text: string): CorrectedSetting<S>[] {
+  const wanted = new RegExp(pattern, 'gi');
+
+  return settings.flatMap((setting) => {
+    const matches = [...setting.text.matchAll(wanted)];
+    const edits = matches.map(({ 0: old, index }) => ({ start: index, end: index + old.length, text }));
+    return edits.length > 0 ? { setting, edits } : [];
+  });
+}
+
+/** The edits must not overlap. Those at the same offset keep their order. */
+export function withEdits(text: string, edits: readonly TextEdit[]): string {
+  let result = '';
+  let rest = 0;
+
+  for (const edit of edits.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
+    result += text.slice(rest, edit.start) + edit.text;
+    rest = edit.end;
+  }
+  return result + text.slice(rest);
+}

@@ -1,0 +1,109 @@
+// Tries proposed steps on copies, until a connection works and nothing else has got worse.
+import { groupBy } from '../../formats/collections';
+import { placeName } from '../../formats/place';
+import { bareName } from '../../stack/checks/discovery/names';
+import type { TriedConnection } from '../connections/connection';
+import { connectionKey } from '../connections/connection';
+import { needsRepair, proposeSteps } from './propose';
+import type { RepairStep } from './steps';
+import type { SwarmSpecs } from './swarm-specs';
+
+/** The result of one trial. */
+export interface TriedState {
+  readonly swarm: SwarmSpecs;
+  readonly connections: readonly TriedConnection[];
+  /** The services that wouldn't run, and the stacks that Docker would refuse. */
+  readonly failing: readonly string[];
+}
+
+/** Makes a step and runs a trial. Returns undefined if the step can't be made. */
+export type TryStep<State> = (state: State, step: RepairStep) => Promise<State | undefined>;
+
+export interface FoundRepair<State> {
+  readonly steps: readonly RepairStep[];
+  readonly state: State;
+  /** True if the connection then reaches its server, but a part of its way is unknown. */
+  readonly isPartial: boolean;
+}
+
+/** One fault can hide the next, as misplaced labels hide a missing network. */
+const maxSteps = 4;
+const maxTrials = 8;
+
+/** A route's ID quotes its proxy's settings, which a repair may change. */
+const addressKey = (connection: TriedConnection): string => connectionKey({ ...connection, routeID: undefined });
+const faultKey = (one: TriedConnection): string =>
+  JSON.stringify([addressKey(one), one.code, placeName(one.declaredIn), one.cause]);
+
+export async function searchRepair<State extends TriedState>(
+  start: State,
+  wanted: TriedConnection,
+  tryStep: TryStep<State>,
+): Promise<FoundRepair<State> | undefined> {
+  const broken = start.connections.find((one) => addressKey(one) === addressKey(wanted) && needsRepair(one));
+  let trials = 0;
+
+  const search = async (
+    state: State,
+    target: TriedConnection,
+    made: readonly RepairStep[],
+  ): Promise<FoundRepair<State> | undefined> => {
+    for (const step of proposeSteps(state.swarm, target)) {
+      if (trials >= maxTrials) return undefined;
+
+      const next = await tryStep(state, step);
+      if (!next) continue;
+
+      trials++;
+      const steps = [...made, step];
+      const successors = next.connections.filter((one) => isSuccessor(one, target, step));
+      const left = successors.find((one) => !isRepaired(one, steps));
+      if (successors.length > 0 && !left && !hasHarmed(start, next))
+        return { steps, state: next, isPartial: successors.some(({ isPartial }) => isPartial) };
+
+      // A service whose new network has no other member yet fails as before.
+      const hasProgressed = left && (faultKey(left) !== faultKey(target) || step.kind === 'network');
+      const found = hasProgressed && steps.length < maxSteps && (await search(next, left, steps));
+      if (found) return found;
+    }
+    return undefined;
+  };
+
+  return broken && search(start, broken, []);
+}
+
+/** Returns true if a connection stands for `target` after a step: at its old address, or at the corrected one. */
+function isSuccessor(one: TriedConnection, target: TriedConnection, step: RepairStep): boolean {
+  if (one.kind !== target.kind || one.service !== target.service) return false;
+  if (step.kind === 'move-labels' || addressKey(one) === addressKey(target)) return true;
+  if (one.kind === 'route') return false;
+
+  if (step.kind === 'name') return bareName(one.host) === step.to.toLowerCase() && one.port === target.port;
+  if (step.kind !== 'port') return false;
+
+  if (one.kind === 'port') return one.port === target.port && one.targetPort === Number(step.to);
+  return one.host === target.host && one.port === Number(step.to);
+}
+
+function isRepaired({ result, code, leadsTo, hasOpenPort }: TriedConnection, steps: readonly RepairStep[]): boolean {
+  if (result !== 'works' || !leadsTo?.length || code === 'other-port' || code === 'other-protocol') return false;
+
+  // A new port needs a source that confirms it.
+  return !hasOpenPort || !steps.some(({ kind }) => kind === 'port');
+}
+
+function hasHarmed(before: TriedState, after: TriedState): boolean {
+  const earlier = groupBy(before.connections, addressKey);
+  const later = groupBy(after.connections, addressKey);
+
+  const isNewFailure = (one: TriedConnection) =>
+    one.result === 'fails' && !earlier.get(addressKey(one))?.some(({ result }) => result === 'fails');
+  const stillWorks = (one: TriedConnection) =>
+    later.get(addressKey(one))?.some(({ result, leadsTo }) => result === 'works' && `${leadsTo}` === `${one.leadsTo}`);
+
+  return (
+    after.failing.some((name) => !before.failing.includes(name)) ||
+    after.connections.some(isNewFailure) ||
+    before.connections.some((one) => one.result === 'works' && !needsRepair(one) && !stillWorks(one))
+  );
+}

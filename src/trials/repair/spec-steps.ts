@@ -1,0 +1,86 @@
+// Makes a repair's step in the spec of a running service.
+import type { ContainerSpec, ServiceSpec } from '../../api';
+import { shortName, stackLabel } from '../../stack/convert/namespace';
+import type { Setting } from './corrections';
+import { correctSettings, withEdits } from './corrections';
+import { isRouteLabel } from './misplaced-routes';
+import type { Correction, NetworkStep, RepairStep } from './steps';
+
+type NetworkID = (name: string) => string | undefined;
+
+/** Returns undefined if the spec can't take the step, as when the address is in a config. */
+export function specWithStep(spec: ServiceSpec, step: RepairStep, idOf: NetworkID): ServiceSpec | undefined {
+  switch (step.kind) {
+    case 'network':
+      return withNetwork(spec, step, idOf);
+    case 'move-labels':
+      return withMovedLabels(spec);
+    case 'add-label':
+      return { ...spec, Labels: { ...spec.Labels, [step.name]: step.value } };
+    default:
+      return withCorrection(spec, step);
+  }
+}
+
+function withNetwork({ Networks: deprecated, ...spec }: ServiceSpec, step: NetworkStep, idOf: NetworkID) {
+  const Target = idOf(step.network);
+  const before = spec.TaskTemplate.Networks ?? deprecated ?? [];
+  if (Target === undefined || before.some((joined) => joined.Target === Target)) return undefined;
+
+  // A stack's service has its short name on each network, as after `docker stack deploy`.
+  const stack = spec.Labels?.[stackLabel];
+  const joined = stack === undefined ? { Target } : { Target, Aliases: [shortName(stack, spec.Name)] };
+  const left = step.replaces && idOf(step.replaces);
+  const Networks = [...before.filter((other) => other.Target !== left), joined];
+  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };
+}
+
+function withContainer(spec: ServiceSpec, change: Partial<ContainerSpec>): ServiceSpec {
+  const { TaskTemplate } = spec;
+  return { ...spec, TaskTemplate: { ...TaskTemplate, ContainerSpec: { ...TaskTemplate.ContainerSpec, ...change } } };
+}
+
+function withMovedLabels(spec: ServiceSpec): ServiceSpec {
+  const labels = Object.entries(spec.TaskTemplate.ContainerSpec?.Labels ?? {});
+  const moved = Object.fromEntries(labels.filter(([name]) => isRouteLabel(name)));
+  const Labels = Object.fromEntries(labels.filter(([name]) => !isRouteLabel(name)));
+
+  return { ...withContainer(spec, { Labels }), Labels: { ...moved, ...spec.Labels } };
+}
+
+/** Returns all texts after a correction, or undefined if it changes none. */
+function corrected(step: Correction, settings: readonly Setting[]): string[] | undefined {
+  const edits = new Map(correctSettings(step, settings).map(({ setting, edits }) => [setting, edits]));
+  return edits.size > 0 ? settings.map((setting) => withEdits(setting.text, edits.get(setting) ?? [])) : undefined;
+}
+
+function withCorrection(spec: ServiceSpec, step: Correction): ServiceSpec | undefined {
+  const { Env = [], Command, Args } = spec.TaskTemplate.ContainerSpec ?? {};
+  const { place } = step;
+
+  switch (place.kind) {
+    case 'variable': {
+      const variables = Env.map((text) => ({ name: text.split('=')[0], text }));
+      const texts = corrected(step, variables);
+      return texts && withContainer(spec, { Env: texts });
+    }
+    case 'command': {
+      const words = [...(Command ?? []), ...(Args ?? [])].map((text) => ({ text }));
+      const texts = corrected(step, words);
+      const first = texts?.splice(0, Command?.length ?? 0);
+      return texts && withContainer(spec, { Command: Command && first, Args: Args && texts });
+    }
+    case 'label': {
+      const [text] = corrected(step, [{ text: spec.Labels?.[place.name] ?? '' }]) ?? [];
+      return text === undefined ? undefined : { ...spec, Labels: { ...spec.Labels, [place.name]: text } };
+    }
+    case 'ports': {
+      const Ports = spec.EndpointSpec?.Ports?.map((port) =>
+        port.TargetPort === Number(step.from) ? { ...port, TargetPort: Number(step.to) } : port,
+      );
+      return Ports && { ...spec, EndpointSpec: { ...spec.EndpointSpec, Ports } };
+    }
+    default:
+      return undefined;
+  }
+}
