@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { FileLine } from '../../formats/file-line';
 import type { TriedConnection } from '../../trials/connections/connection';
 import type { DeclaredConnection } from '../../trials/project/stack-connections';
 import { RepairOffers } from '../../views/connections/repair-offers';
@@ -20,6 +21,7 @@ import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
 import { previewInputs } from './inputs';
+import { problemLines } from './model/preview-map';
 import { PreviewRuns } from './model/preview-runs';
 import type { Preview, PreviewInputs } from './model/try-preview';
 import { RepairActions } from './repair-actions';
@@ -45,6 +47,7 @@ export class PreviewPanel implements vscode.Disposable {
   readonly #repairs: RepairOffers<FileOffer>;
   readonly #watch = new FileWatch(() => this.#touch());
   readonly #subscriptions: vscode.Disposable[];
+  #lines: readonly FileLine[] = [];
   #search: Promise<StacksAround> | undefined;
   #stacks: StacksAround['stacks'] = [];
 
@@ -65,6 +68,7 @@ export class PreviewPanel implements vscode.Disposable {
       (signal) => this.#try(signal),
       (content, current) => {
         this.#map.show(content);
+        if (current) this.#lines = problemLines(current);
         underlines.show(current?.connections ?? [], this.#stacks);
       },
     );
@@ -159,9 +163,14 @@ export class PreviewPanel implements vscode.Disposable {
     if (message?.kind === 'ready') this.#map.beginAlone();
     else if (message?.kind === 'save') await savePicture(message.format, message.data);
     else if (message?.kind === 'declaration') await this.#open(this.#map.connection(message.id));
+    else if (message?.kind === 'problemLine') await this.#openLine(this.#lines[message.id]);
     else if (message?.kind === 'mapAction' && message.action === 'readImages')
       await vscode.commands.executeCommand('swarmscope.readImages', this.subject.file);
     else if (message) await this.#map.answerRepair(message);
+  }
+
+  async #openLine(at: FileLine | undefined): Promise<void> {
+    if (at) await openLine(fileBeside(this.subject.file, at.file), { line: at.line, start: 0, end: 0 });
   }
 
   async #open(connection: DeclaredConnection | undefined): Promise<void> {

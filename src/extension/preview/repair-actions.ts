@@ -58,4 +58,4 @@ export class RepairActions implements vscode.CodeActionProvider {
   }
 }
 
-const pause = (milliseconds: number) => new Promise<undefined>((done) => setTimeout(done, milliseconds));
+const pause = (milliseconds: number) => new Promise<undefined>((done) => setTimeout(() => done(undefined), milliseconds));

@@ -3,7 +3,7 @@ import { isRecord } from '../../formats/collections';
 import { formatMessage } from '../../formats/message';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';
-import type { FindRepair } from '../../views/connections/repair-offers';
+import type { FindRepair, RepairOffer } from '../../views/connections/repair-offers';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
@@ -12,12 +12,15 @@ import { showError } from '../ui/errors';
 import { notify, notifyProgress } from '../ui/notify';
 import { findLiveRepair } from './live-offer';
 
+/** Each connection of a service costs a few trials. */
+const mostConnections = 5;
+
 const finders = new WeakMap<App, FindRepair>();
 
 /** Returns the search for repairs of the running swarm's connections. */
 export const repairFinderOf = (app: App): FindRepair | undefined => finders.get(app);
 
-/** Registers *Repair Connection*, which takes `{ connection }` or a tree's element with such a row. */
+/** Registers *Repair Connection*, which takes `{ connection }` or the row of a connection or a service. */
 export function registerRepair(app: App, documents: StackDocuments): void {
   const find: FindRepair = (connection, signal) => findLiveRepair(app, documents, connection, signal);
   finders.set(app, find);
@@ -30,38 +33,50 @@ export function registerRepair(app: App, documents: StackDocuments): void {
 }
 
 async function repairConnection(app: App, find: FindRepair, argument: unknown): Promise<void> {
-  const connection = presentConnection(app, argument);
-  if (!connection) throw new Error(t('The swarm no longer has this connection.'));
+  const connections = connectionsOf(app, argument);
+  const [first] = connections;
+  if (!first) throw new Error(t('The swarm no longer has this broken connection.'));
 
   const progress = { title: t('Trying repairs on a copy of the swarm'), cancellable: true, delay: 500 };
-  const { offer, isCancelled } = await notifyProgress(progress, async (_, signal) => ({
-    offer: await find(connection, signal).catch((error: unknown) => {
+  const offers = await notifyProgress(progress, (_, signal) =>
+    findAll(find, connections, signal).catch((error: unknown) => {
       if (!signal.aborted) throw error;
     }),
-    isCancelled: signal.aborted,
-  }));
-  if (isCancelled) return;
+  );
+  if (!offers) return;
 
-  if (!offer) {
-    const fix = connection.fix ? formatMessage(connection.fix, t) : '';
-    void notify(
-      'information',
-      `${t('Swarmscope found no edit that repairs this connection on a copy.')} ${fix}`.trim(),
-    );
+  if (offers.length === 0) {
+    const fix = first.fix ? formatMessage(first.fix, t) : '';
+    void notify('information', `${t('Swarmscope found no edit that repairs this connection on a copy.')} ${fix}`.trim());
     return;
   }
 
-  const items = [{ label: offer.title, detail: offer.note }];
-  if (await vscode.window.showQuickPick(items, { title: t('Repair the connection') })) await offer.apply();
+  const items = offers.map((offer) => ({ label: offer.title, detail: offer.note, offer }));
+  const picked = await vscode.window.showQuickPick(items, { title: t('Choose a repair') });
+  await picked?.offer.apply();
 }
 
-function presentConnection({ connections }: App, argument: unknown): TriedConnection | undefined {
-  const holder = isRecord(argument) && isRecord(argument.row) ? argument.row : argument;
-  const given = readConnection(isRecord(holder) ? holder.connection : undefined);
-  if (!given) return undefined;
+async function findAll(find: FindRepair, connections: readonly TriedConnection[], signal: AbortSignal) {
+  const offers = new Map<string, RepairOffer>();
 
-  const same = connections
-    .of(given.service)
-    .filter((one) => connectionKey({ ...one, routeID: undefined }) === connectionKey(given));
-  return same.find(({ result }) => result !== 'works') ?? same[0];
+  for (const connection of connections.filter(({ mayBeRepaired }) => mayBeRepaired).slice(0, mostConnections)) {
+    const offer = await find(connection, signal);
+    signal.throwIfAborted();
+    if (offer) offers.set(offer.title, offer);
+  }
+  return [...offers.values()];
 }
+
+/** Returns the present results of the connection that an argument names, or of a service's broken connections. */
+function connectionsOf({ connections }: App, argument: unknown): TriedConnection[] {
+  const row = isRecord(argument) && isRecord(argument.row) ? argument.row : argument;
+  const { connection, object } = isRecord(row) ? row : {};
+  const given = readConnection(connection);
+  if (!given) return isRecord(object) ? connections.of(String(object.name)).filter(isOpenToRepair) : [];
+
+  const isGiven = (one: TriedConnection) => connectionKey({ ...one, routeID: undefined }) === connectionKey(given);
+  return connections.of(given.service).filter((one) => isGiven(one) && isOpenToRepair(one));
+}
+
+const isOpenToRepair = ({ result, mayBeRepaired }: TriedConnection): boolean =>
+  result === 'fails' || mayBeRepaired === true;

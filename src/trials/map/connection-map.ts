@@ -136,6 +136,8 @@ class Ways {
   readonly #stacks: ReadonlyMap<string, string | undefined>;
   readonly #proxies: ReadonlySet<string | undefined>;
   readonly #published: ReadonlySet<string>;
+  /** The first router of those that would draw the same arrow, as one for HTTP and one for HTTPS do. */
+  readonly #twins = new Map<string, string>();
 
   constructor(connections: readonly MapConnection[], services: readonly MapService[]) {
     const ports = connections.filter(({ kind }) => kind === 'port');
@@ -169,8 +171,11 @@ class Ways {
   #routeSteps(connection: MapConnection): Step[] {
     const { service, proxy, router = service, result, leadsTo } = connection;
     const approach = this.#approachOf(connection);
-    const key = `route ${router}`;
     const label = routeLabel(connection);
+
+    const looks = JSON.stringify([service, proxy, label, statusOf(connection), connection.change]);
+    if (!this.#twins.has(looks)) this.#twins.set(looks, router);
+    const key = `route ${this.#twins.get(looks)}`;
 
     // A broken route points at the service that declares it, even if another service answers.
     const servers = result === 'works' && leadsTo?.length ? leadsTo : [service];

@@ -1,4 +1,3 @@
-import '../../imitations/guests/install';
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
@@ -15,7 +14,7 @@ import { repairTitle } from './steps';
 import { SwarmSpecs } from './swarm-specs';
 
 async function examined(trial: TrialCluster) {
-  const cluster = await readCluster(trial.client, { tasks: true });
+  const cluster = await readCluster(trial.client);
   const { tried } = await connectionsIn({ cluster, host: nodeTimers });
   const swarm = new SwarmSpecs(cluster.services ?? [], cluster.networks ?? []);
   return { cluster, swarm, broken: [...tried, ...misplacedRoutes(swarm, tried)].filter(needsRepair) };

@@ -11,13 +11,21 @@ import { hasMisplacedLabels } from './misplaced-routes';
 import type { NetworkStep, RepairStep } from './steps';
 import type { SwarmSpecs } from './swarm-specs';
 
+/** Returns true if no service has a connection's host. That may be why its client, such as nginx, doesn't start. */
+const hasUnknownHost = ({ code, hops, leadsTo }: TriedConnection): boolean =>
+  code === 'unknown-name' || (code === 'no-task' && hops !== undefined && !leadsTo?.length);
+
 /** Besides failures, a repair can settle a name that no service has, and a port that the image doesn't expose. */
-export const needsRepair = ({ result, code }: TriedConnection): boolean =>
-  result === 'fails' || code === 'unknown-name' || code === 'other-port' || code === 'misplaced-labels';
+export function needsRepair(connection: TriedConnection): boolean {
+  const { result, code } = connection;
+  return result === 'fails' || code === 'other-port' || code === 'misplaced-labels' || hasUnknownHost(connection);
+}
 
 export function proposeSteps(swarm: SwarmSpecs, connection: TriedConnection): RepairStep[] {
   const service = swarm.service(connection.service);
-  if (!service || !needsRepair(connection) || connection.fault?.kind === 'tasks') return [];
+  if (!service || !needsRepair(connection)) return [];
+  if (hasUnknownHost(connection)) return hostSteps(swarm, service, connection);
+  if (connection.fault?.kind === 'tasks') return [];
 
   switch (connection.code) {
     case 'misplaced-labels':
@@ -30,8 +38,6 @@ export function proposeSteps(swarm: SwarmSpecs, connection: TriedConnection): Re
       return portSteps(service, connection);
     case 'missing-port-label':
       return portLabelSteps(service, connection);
-    case 'unknown-name':
-      return hostSteps(swarm, service, connection);
     case 'proxy-error':
       return routerNameSteps(swarm, service, connection);
     default:

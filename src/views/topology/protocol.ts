@@ -86,6 +86,8 @@ export interface MapProblem {
   readonly services: readonly string[];
   /** The IDs of the connections that fail for this cause. */
   readonly connections: readonly number[];
+  /** The line of a file that the problem is about, such as `stack.yml:7`, with its ID for the host. */
+  readonly line?: { readonly id: number; readonly text: string } | undefined;
 }
 
 /** The notes and settings of a map. */
@@ -167,6 +169,8 @@ export type FromPage =
   | { readonly kind: 'run'; readonly key: number; readonly action: string }
   /** Opens the line that declares a connection. */
   | { readonly kind: 'declaration'; readonly id: number }
+  /** Opens the line of a problem. */
+  | { readonly kind: 'problemLine'; readonly id: number }
   /** Asks for a connection's repair, or applies it. */
   | { readonly kind: 'findRepair' | 'repair'; readonly id: number }
   | { readonly kind: 'mapAction'; readonly action: string }
@@ -207,6 +211,7 @@ export function readFromPage(message: unknown): FromPage | undefined {
     case 'run':
       return isKey(key) && isText(action, 100) ? { kind, key, action } : undefined;
     case 'declaration':
+    case 'problemLine':
     case 'findRepair':
     case 'repair':
       return isKey(id) ? { kind, id } : undefined;

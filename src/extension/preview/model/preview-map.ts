@@ -1,5 +1,7 @@
 // Adds to a preview's map what no connection shows: the refused stacks, and the services that wouldn't run.
 import { groupBy } from '../../../formats/collections';
+import type { FileLine } from '../../../formats/file-line';
+import { fileLineText } from '../../../formats/file-line';
 import type { PlanFailure } from '../../../trials/plan/plan';
 import type { UnreadStack } from '../../../trials/project/complete-stacks';
 import { engineWords } from '../../../views/model/forms/plain-words';
@@ -8,7 +10,22 @@ import type { MapContent } from '../../../views/topology/map/map-host';
 import type { MapProblem } from '../../../views/topology/protocol';
 import type { Preview } from './try-preview';
 
-export function previewMap({ connections, services, failures, refused, own, engine }: Preview): MapContent {
+/** Lists the lines that a preview's problems can link to. A line's index is its ID. */
+export const problemLines = ({ serviceLines, stackLines }: Preview): FileLine[] => [
+  ...(serviceLines?.values() ?? []),
+  ...(stackLines?.values() ?? []),
+];
+
+/** Matches a file's name with its folder, because many stack files have the same name. */
+const pathEnd = /(?:[^/\\]+[/\\])?[^/\\]*$/;
+
+export function previewMap(preview: Preview): MapContent {
+  const { connections, services, failures, refused, own, engine, serviceLines, stackLines } = preview;
+  const lines = problemLines(preview);
+  const linked = (problem: MapProblem, at: FileLine | undefined): MapProblem => ({
+    ...problem,
+    line: at && { id: lines.indexOf(at), text: fileLineText({ ...at, file: pathEnd.exec(at.file)?.[0] ?? at.file }) },
+  });
   const reasons = new Map(failures.map((failure) => [failure.service, reasonOf(failure)]));
 
   return {
@@ -17,7 +34,10 @@ export function previewMap({ connections, services, failures, refused, own, engi
       ...service,
       state: state && { ...state, sickness: reasons.get(service.name) },
     })),
-    problems: [...failureProblems(failures), ...refused.map(refusalProblem)],
+    problems: [
+...failureProblems(failures).map((problem) => linked(problem, serviceLines?.get(problem.services[0] ?? ''))),
+...refused.map((stack) => linked(refusalProblem(stack), stackLines?.get(stack.stack))),
+],
     openStack: own,
     engine,
   };

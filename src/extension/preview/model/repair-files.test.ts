@@ -1,4 +1,3 @@
-import '../../../imitations/guests/install';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { english } from '../../../formats/message';

@@ -19,12 +19,13 @@ export interface ProblemListOptions {
   readonly choose: (row: ProblemRow | undefined) => void;
   readonly showDetails: (id: string) => void;
   readonly showAll: () => void;
+  readonly openLine: (line: number) => void;
   readonly repairPlace: (id: number) => HTMLElement;
 }
 
 const mostRows = 50;
 /** A list with at most this many rows shows all their fixes at once. */
-const mostOpenRows = 2;
+const mostOpenRows = 4;
 /** The first rows offer their repairs unasked. Another row does when it is chosen. */
 const mostRepairRows = 5;
 
@@ -114,6 +115,12 @@ export class ProblemList {
 
     item.className = 'open';
     if (fix) item.append(make('p', '', fix));
+
+    const { line } = row;
+    if (line) {
+      const link = item.appendChild(make('button', 'link', line.text));
+      link.addEventListener('click', () => this.#options.openLine(line.id));
+    }
 
     const [first] = ids;
     if (first !== undefined) {

@@ -70,6 +70,7 @@ export class MapView {
   );
   readonly #repairs = new MapRepairs((message) => this.#options.send(message));
   readonly #list = new ProblemList({
+    openLine: (id) => this.#options.send({ kind: 'problemLine', id }),
     repairPlace: (id) => this.#repairs.placeFor(id),
     choose: (row) => this.#chooseProblem(row),
     showDetails: (id) => this.select(id, true),
