@@ -44,7 +44,10 @@ export default async function walk(workbench, step) {
   let map;
   const offer = (text, place = '#map-problems') => map.locator(`${place} .repair button`, { hasText: text });
   const problems = (count) =>
-    workbench.until(async () => (await map.locator('#map-problems .repair button').count()) === count, `${count} repairs`);
+    workbench.until(
+      async () => (await map.locator('#map-problems .repair button').count()) === count,
+      `${count} repairs`,
+    );
   const shots = async (name) => {
     await workbench.shot(name);
     await workbench.themeOfShots('light');

@@ -58,4 +58,5 @@ export class RepairActions implements vscode.CodeActionProvider {
   }
 }
 
-const pause = (milliseconds: number) => new Promise<undefined>((done) => setTimeout(() => done(undefined), milliseconds));
+const pause = (milliseconds: number) =>
+  new Promise<undefined>((done) => setTimeout(() => done(undefined), milliseconds));

@@ -47,7 +47,10 @@ async function repairConnection(app: App, find: FindRepair, argument: unknown): 
 
   if (offers.length === 0) {
     const fix = first.fix ? formatMessage(first.fix, t) : '';
-    void notify('information', `${t('Swarmscope found no edit that repairs this connection on a copy.')} ${fix}`.trim());
+    void notify(
+      'information',
+      `${t('Swarmscope found no edit that repairs this connection on a copy.')} ${fix}`.trim(),
+    );
     return;
   }
 

@@ -79,7 +79,8 @@ function isSuccessor(one: TriedConnection, target: TriedConnection, step: Repair
   if (one.kind === 'route') return false;
 
   // A proxy that crashed for a name hasn't said its port.
-  if (step.kind === 'name') return bareName(one.host) === step.to.toLowerCase() && one.port === (target.port ?? one.port);
+  if (step.kind === 'name')
+    return bareName(one.host) === step.to.toLowerCase() && one.port === (target.port ?? one.port);
   if (step.kind !== 'port') return false;
 
   if (one.kind === 'port') return one.port === target.port && one.targetPort === Number(step.to);

@@ -35,9 +35,9 @@ export function previewMap(preview: Preview): MapContent {
       state: state && { ...state, sickness: reasons.get(service.name) },
     })),
     problems: [
-...failureProblems(failures).map((problem) => linked(problem, serviceLines?.get(problem.services[0] ?? ''))),
-...refused.map((stack) => linked(refusalProblem(stack), stackLines?.get(stack.stack))),
-],
+      ...failureProblems(failures).map((problem) => linked(problem, serviceLines?.get(problem.services[0] ?? ''))),
+      ...refused.map((stack) => linked(refusalProblem(stack), stackLines?.get(stack.stack))),
+    ],
     openStack: own,
     engine,
   };
