@@ -25,6 +25,7 @@ const startScripts = '/docker-entrypoint.d';
 const harmlessCommand =
   /^(?:chown|chmod|chgrp|mkdir|touch|ls|cat|test|setcap|dos2unix|openssl|htpasswd|nginx -t|caddy (?:validate|fmt)|haproxy -c)\b[^>]*$/;
 const wildcard = /[*?[]/;
+const folderEnding = /(?:^|\/)\.?$/;
 
 type Copied = Pick<DockerfileFacts, 'files' | 'removed' | 'hasUnreadSettings'>;
 
@@ -83,7 +84,7 @@ class ImageFiles {
   #isFolder(written: string): boolean {
     const folder = `${this.#inImage(written)}/`;
     const paths = [...Object.keys(this.base.files ?? {}), ...this.files.keys()];
-    return /(?:^|\/)\.?$/.test(written) || paths.some((path) => path.startsWith(folder));
+    return folderEnding.test(written) || paths.some((path) => path.startsWith(folder));
   }
 
   async #copy({ text, flags, documents, variables, build }: Step): Promise<void> {
@@ -104,7 +105,7 @@ class ImageFiles {
       const isOfContext = !flags.some(([flag]) => flag === 'from');
       const paths = isOfContext ? await this.#matches(toAbsolutePath(build.context, `./${source}`)) : [];
       const found = paths.filter((path) => isInFolder(build.context, path));
-      if (found.length === 0) this.#writeUnread(targetOf(source));
+      if (found.length === 0) this.#writeUnread(folderEnding.test(source) ? folder : targetOf(source));
 
       for (const path of found) {
         const holdsFiles = (await this.source.disk.stat(path))?.kind === 'folder';
