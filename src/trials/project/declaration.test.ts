@@ -60,6 +60,7 @@ it.each<[Partial<Connection>, string | undefined]>([
     { kind: 'route', declaredIn: inLabel('traefik.http.routers.a.rule') },
     '/p/base.yml:21:8 traefik.http.routers.a.rule',
   ],
+  [{ kind: 'route', declaredIn: inLabel('traefik.http.routers.gone.rule') }, '/p/prod.yml:2:2 web'],
   [{ declaredIn: inFile('/run/secrets/dsn', 1), host: 'db', port: 5432 }, '/p/dsn.txt:1:0 db:5432'],
   [{ declaredIn: inFile('/etc/app/in/routes.yml'), port: 80 }, '/p/conf/in/routes.yml:3:12 api:80'],
   [{ declaredIn: inFile('/etc/app/in/routes.yml', 4) }, '/p/conf/in/routes.yml:4:2 pass $target'],

@@ -15,6 +15,13 @@ describe('parsing a cluster description', () => {
     expect(readCluster(`${printed}\r\n${printed}`).nodes).toHaveLength(6);
   });
 
+  it('readCluster keeps the images of a snapshot, and refuses a damaged one', () => {
+    const read = (image: unknown) => readCluster(JSON.stringify({ snapshot: 1, tasks: [], images: [image] })).images;
+
+    expect(read({ name: 'acme/api:1', source: 'manager', config: {} })).toMatchObject([{ name: 'acme/api:1' }]);
+    expect(() => read(5)).toThrow('must be the facts of an image');
+  });
+
   it.each([
     ['nodes: [{name: w, count: three}]', 'line 1, column 19: "count" must be a whole number from 1 to 2000'],
     ['nodes:\n  - name: w\n    labels: zone=a', 'line 3, column 5: "labels" must be a mapping such as {zone: a}'],

@@ -44,6 +44,20 @@ it.each([
   expect(findings('needs-all-tasks', { chat: { image: 'x', deploy: { replicas: 2, labels } } })).toHaveLength(count);
 });
 
+it('a sticky cookie needs no warning with one task, or in a service that Traefik skips', () => {
+  const labels = ['traefik.swarm.lbswarm=true', 'traefik.http.services.chat.loadbalancer.sticky.cookie=true'];
+  const warnings = (deploy: object) => findings('needs-all-tasks', { chat: { image: 'x', deploy } });
+
+  expect(warnings({ labels })).toEqual([]);
+  expect(warnings({ replicas: 2, labels: [...labels, 'traefik.enable=false'] })).toEqual([]);
+});
+
+it('a container’s hostname is no virtual IP', () => {
+  const chat = { image: 'x', hostname: 'room', deploy: { replicas: 2 } };
+  const settings = 'upstream app { ip_hash; server room:80; }';
+  expect(findings('needs-all-tasks', { front: { image: 'nginx', configs: ['site'] }, chat }, settings)).toEqual([]);
+});
+
 it.each([
   ['service:vpn', /doesn’t go through "vpn"/, 0],
   ['container:vpn', /doesn’t go through "vpn"/, 0],

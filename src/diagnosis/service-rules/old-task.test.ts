@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest';
+import type { Node, Task } from '../../api';
+import type { Row } from '../testing/findings';
+import { findingsAt } from '../testing/findings';
+import type { ServiceFacts } from '../testing/timeline';
+import { at, image, swarmAt } from '../testing/timeline';
+
+const old = (more: Partial<Task> = {}): Row => ['running', 0, 1, { Spec: image('app:1'), ...more }];
+const toldToStop = old({ DesiredState: 'shutdown' });
+const replacement: Row = ['running', 100, 100];
+
+function findings(rows: readonly Row[], { now = 300, facts = {} as ServiceFacts, nodeChanged = 0 } = {}) {
+  const nodes = swarmAt(0, [], []).nodes?.map((node): Node => ({ ...node, UpdatedAt: at(nodeChanged) }));
+  return findingsAt(now, facts, rows, { nodes }).filter(({ code }) => code === 'old-task');
+}
+
+describe('an old task that runs beside its replacement', () => {
+  it('is stopped by sending the spec again, if the swarm has forgotten it', () => {
+    expect(findings([old(), replacement])).toMatchObject([
+      { severity: 'warning', command: 'docker service update app' },
+    ]);
+  });
+
+  it('has to be stopped by hand, if its node ignores the swarm', () => {
+    const Status = { State: 'running', Timestamp: at(1) } as const;
+
+    expect(findings([toldToStop, replacement])[0]?.command).toBe('docker stop container');
+    expect(findings([old({ DesiredState: 'shutdown', Status }), replacement])[0]?.command).toBe(
+      'docker stop CONTAINER',
+    );
+  });
+
+  it.each<[string, Row[], Parameters<typeof findings>[1]]>([
+    ['for two minutes', [old(), replacement], { now: 220 }],
+    ['for its grace period', [old({ Spec: { ContainerSpec: { StopGracePeriod: 300e9 } } }), replacement], {}],
+    ['while the replacement starts', [old(), ['starting', 100, 100]], {}],
+    ['during an update', [old(), replacement], { facts: { update: ['updating', 100] } }],
+    ['on a node that is down', [old({ NodeID: 'down' }), replacement], {}],
+    ['on a node that has just come back', [toldToStop, replacement], { nodeChanged: 290 }],
+  ])('is no fault %s', (_, rows, setting) => {
+    expect(findings(rows, setting)).toEqual([]);
+  });
+
+  it('is not blamed for a paused update', () => {
+    const [paused] = findingsAt(300, { update: ['paused', 100] }, [old(), replacement]);
+    expect(paused?.text).not.toContain('Task app.1.0');
+  });
+});

@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest';
+import type { Surroundings } from '../testing/findings';
+import { findingsOf } from '../testing/findings';
+
+const stackOf = (deploy: object, challenge = 'tlschallenge') => ({
+  services: { proxy: { image: 'traefik:v3.6', command: [`--certificatesresolvers.le.acme.${challenge}`], deploy } },
+});
+const findings = (stack: object, surroundings?: Surroundings) => findingsOf('several-orderers', stack, surroundings);
+
+const global = (...constraints: string[]) => ({ mode: 'global', placement: { constraints } });
+const cluster = {
+  nodes: [
+    { name: 'm', role: 'manager' },
+    { name: 'w', role: 'worker' },
+  ],
+};
+
+describe('a Traefik that orders certificates', () => {
+  it.each<[string, object, Surroundings, string[]]>([
+    ['one replica', {}, {}, []],
+    ['two replicas', { replicas: 2 }, {}, ['warning 2']],
+    ['a task on each of some unknown nodes', global(), {}, ['information global']],
+    [
+      'a task on each node of a swarm whose nodes are unknown',
+      global(),
+      { cluster: { networks: [] } },
+      ['information global'],
+    ],
+    ['a task on one named node', global('node.hostname == m'), {}, []],
+    ['a task on each of two nodes', global(), { cluster }, ['warning global']],
+    ['a task on the only manager', global('node.role == manager'), { cluster }, []],
+  ])('is judged by its tasks: %s', (_, deploy, surroundings, expected) => {
+    const found = findings(stackOf(deploy), surroundings);
+    expect(found.map(({ severity, marked }) => `${severity} ${marked}`)).toEqual(expected);
+  });
+
+  it.each([
+    ['httpchallenge.entrypoint=web', 'challenge may reach a task that didn’t order it'],
+    ['dnschallenge.provider=manual', 'orders each certificate several times'],
+  ])('with %s is told that it %s', (challenge, harm) => {
+    expect(findings(stackOf({ replicas: 2 }, challenge))[0]?.message).toContain(harm);
+  });
+
+  it('is not confused with a service of the same name in another stack', () => {
+    const stack = { services: { proxy: { image: 'nginx', deploy: { replicas: 2 } } } };
+    expect(findings(stack, { beside: [stackOf({ replicas: 2 })] })).toEqual([]);
+  });
+});

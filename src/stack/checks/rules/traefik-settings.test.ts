@@ -1,0 +1,144 @@
+import { describe, expect, it } from 'vitest';
+import { findingsOf } from '../testing/findings';
+
+const traefik = (tag: string, more: object = {}) => ({
+  image: `traefik:${tag}`,
+  command: ['--providers.docker'],
+  ...more,
+});
+
+/** Checks a service with these labels, in a stack with these proxies. */
+function findings(code: string, labels: object, ...proxies: object[]) {
+  const others = Object.fromEntries(proxies.map((proxy, index) => [`proxy${index}`, proxy]));
+  const services = { web: { image: 'nginx', deploy: { labels } }, ...others };
+  return findingsOf(code, { services, networks: { far: {} } });
+}
+const summary = (found: ReturnType<typeof findingsOf>) => found.map(({ severity, marked }) => `${severity} ${marked}`);
+
+const elsewhere = { networks: ['far'] };
+const onlyEnabled = { command: ['--providers.docker.exposedbydefault=false'] };
+
+describe('a label', () => {
+  const misspelt = 'traefik.http.routers.a.entrypoint=web';
+  const ofVersion3 = 'traefik.http.routers.a.rulesyntax=v2';
+
+  it.each<[string, string[], object[], string[]]>([
+    ['that no version has is an error', [misspelt], [], ['error entrypoint']],
+    ['of an enabled service is checked', ['traefik.enable=true', misspelt], [], ['error entrypoint']],
+    ['of a disabled service is skipped', ['traefik.enable=False', misspelt], [], []],
+    ['that Traefik doesn’t read is a warning', [misspelt], [traefik('v3.6', onlyEnabled)], ['warning entrypoint']],
+    ['that the near Traefik lacks is an error', [ofVersion3], [traefik('v2.11')], ['error rulesyntax']],
+    ['that a far Traefik lacks is a warning', [ofVersion3], [traefik('v2.11', elsewhere)], ['warning rulesyntax']],
+    ['that none has is an error from afar too', [misspelt], [traefik('v2.11', elsewhere)], ['error entrypoint']],
+    ['that one of two Traefiks has is sound', [ofVersion3], [traefik('v2.11'), traefik('v3.6')], []],
+    ['with a wrong value is an error', ['traefik.http.routers.a.priority=high'], [], ['error priority']],
+    ['whose value a template fills in is sound', ['traefik.http.routers.a.priority={{ rank }}'], [], []],
+  ])('%s', (_, labels, proxies, expected) => {
+    expect(summary(findings('traefik-setting', labels, ...proxies))).toEqual(expected);
+  });
+
+  it.each([
+    ['traefik.http.routers.a.entrypoint=web', 'traefik.http.routers.a.entrypoints=web'],
+    ['traefik.http.routers.a.entryPoint=web', 'traefik.http.routers.a.entryPoints=web'],
+    ['traefik.http.routers.a.ENTRYPOINT=web', 'traefik.http.routers.a.ENTRYPOINTS=web'],
+    ['traefik.enabled=true', 'traefik.enable=true'],
+    ['traefik.htp.routers.a.tls=true', 'traefik.http.routers.a.tls=true'],
+    ['traefic.http.routers.a.tls=true', 'traefik.http.routers.a.tls=true'],
+  ])('%s is corrected to %s', (wrong, right) => {
+    expect(findings('traefik-setting', [wrong])).toMatchObject([{ fixed: expect.stringContaining(`- ${right}\n`) }]);
+  });
+
+  it('without a near name gets no quick fix', () => {
+    expect(findings('traefik-setting', ['traefik.http.routers.a.novelty=1'])).toMatchObject([{ fixed: undefined }]);
+  });
+
+  it.each([
+    'traefic=true',
+    'traefik2.enable=true',
+    'traefik.tags=public',
+    'traffic.limit=10',
+    'traffik.http.limit=10',
+    'com.example.team=shop',
+  ])('such as %s may belong to another tool', (label) => {
+    expect(findings('traefik-setting', [label])).toEqual([]);
+  });
+
+  it('is checked among the containers’ labels too', () => {
+    const stack = { services: { web: { image: 'nginx', labels: [misspelt] } } };
+    expect(summary(findingsOf('traefik-setting', stack))).toEqual(['error entrypoint']);
+  });
+});
+
+describe('a static setting', () => {
+  const flag = '--log.levl=INFO';
+  const environment = { TRAEFIK_LOG_LEVL: 'INFO' };
+
+  it.each<[string, object, string[]]>([
+    ['in a list of flags is an error', { command: ['--api', flag] }, ['error levl']],
+    ['in a command of one line is an error', { command: `traefik --api ${flag}` }, ['error levl']],
+    ['in a variable is an error', { environment }, ['error LEVL']],
+    ['in a variable is ignored beside flags', { environment, command: ['--api'] }, []],
+    ['in a variable without a value is left alone', { environment: ['TRAEFIK_LOG_LEVL'] }, []],
+    ['is a warning if a file may replace it', { command: [flag], volumes: ['/srv:/etc/traefik'] }, ['warning levl']],
+    ['is a warning behind an entrypoint', { entrypoint: '/entrypoint.sh', command: [flag] }, ['warning levl']],
+    ['of another program is left alone', { entrypoint: '/watch', command: [flag] }, []],
+    ['of Traefik 1 is left alone', { image: 'traefik:1.7', command: ['--docker.swarmmode'] }, []],
+  ])('that is misspelt %s', (_, service, expected) => {
+    const stack = { services: { proxy: { image: 'traefik:v3.6', ...service } } };
+    expect(summary(findingsOf('traefik-setting', stack))).toEqual(expected);
+  });
+
+  it('is reported only in Traefik’s own stack', () => {
+    const beside = [{ services: { proxy: traefik('v3.6', { command: [flag] }) } }];
+    expect(findingsOf('traefik-setting', { services: { proxy: { image: 'nginx' } } }, { beside })).toEqual([]);
+  });
+});
+
+describe('a rule', () => {
+  const key = 'traefik.http.routers.a.rule';
+  const old = 'Host(`a`, `b`)';
+  const v3 = traefik('v3.6');
+  const unread = traefik('v3.6', { volumes: ['/srv:/etc/traefik'] });
+
+  it.each<[string, string, object[], string[]]>([
+    ['of version 2 suits an unknown Traefik', old, [], []],
+    ['of version 2 suits Traefik 2', old, [traefik('v2.11')], []],
+    ['of version 2 suits a Traefik of an unknown version', old, [traefik('$TAG')], []],
+    ['of version 2 suits that default syntax', old, [traefik('v3.6', { command: '--core.defaultRuleSyntax=v2' })], []],
+    ['of version 2 is an error under 3', old, [v3], ['error']],
+    ['of version 2 is an error despite a variable', 'Host(`$A`, `b`)', [v3], ['error']],
+    ['of version 2 is a warning if an unread file may allow it', old, [unread], ['warning']],
+    ['of version 2 is a warning under a far Traefik', old, [traefik('v3.6', elsewhere)], ['warning']],
+    ['that no version accepts is an error', 'Hosts(`a`)', [], ['error']],
+    ['that Traefik doesn’t read is a warning', 'Hosts(`a`)', [traefik('v3.6', onlyEnabled)], ['warning']],
+    ['with a wrong word is an error despite a variable in its text', 'Hosts(`$A`)', [v3], ['error']],
+    ['that is empty leaves the default', '', [v3], []],
+    ['that a variable completes is left alone', 'Host(`a`) && $MORE', [v3], []],
+    ['that a template completes is left alone', 'Host(`a`) && {{ more }}', [v3], []],
+    ['whose path starts with a template is left alone', 'Path(`{{ way }}`)', [v3], []],
+    ['whose path is a variable is left alone', 'Path(`$WAY`)', [v3], []],
+    ['with a placeholder suits Traefik 2', 'Path(`/{id}`)', [traefik('v2.11')], []],
+    ['with a placeholder is a warning under 3', 'Path(`/{id}`)', [v3], ['warning']],
+    ['with a counted repetition is sound', 'PathRegexp(`/a{2}`)', [v3], []],
+  ])('%s', (_, rule, proxies, expected) => {
+    expect(findings('traefik-rule', { [key]: rule }, ...proxies).map(({ severity }) => severity)).toEqual(expected);
+  });
+
+  it.each<[string, object[], string[]]>([
+    ['v2', [v3], []],
+    ['v3', [], ['error']],
+    ['v3', [unread], ['error']],
+    ['$SYNTAX', [v3], []],
+  ])('of version 2 is judged by its router’s own syntax %s', (syntax, proxies, expected) => {
+    const found = findings('traefik-rule', { [key]: old, [`${key}syntax`]: syntax }, ...proxies);
+    expect(found.map(({ severity }) => severity)).toEqual(expected);
+  });
+
+  it.each<[object, string]>([
+    [{ [key]: 'Hosts(`a`)' }, 'Host(`a`)'],
+    [{ [key]: 'Query(`a=b`)  &&  Host(`a`, `b`)' }, 'Query(`a`, `b`)'],
+    [[`${key}=Host(\`$A\`, \`b\`)`], `${key}=Host(\`$A\`) || Host(\`b\`)`],
+  ])('in %j is corrected to %s', (labels, rule) => {
+    expect(findings('traefik-rule', labels, v3)[0]?.fixed).toContain(rule);
+  });
+});

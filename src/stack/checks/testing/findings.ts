@@ -1,0 +1,53 @@
+import { stringify } from 'yaml';
+import { loadStack } from '../../compose/load';
+import type { CheckOptions } from '../check';
+import { checkStacks } from '../check';
+import { readCluster } from '../cluster/read-cluster';
+import { english } from '../diagnostic';
+
+export interface Surroundings extends Pick<CheckOptions, 'engine' | 'isProject'> {
+  /** The texts of the files beside the stack file. */
+  readonly files?: Readonly<Record<string, string>>;
+  /** The description of the swarm. */
+  readonly cluster?: object;
+  /** The other stacks, which aren't checked themselves. */
+  readonly beside?: readonly object[];
+}
+
+const load = (name: string, text: string) =>
+  loadStack({ files: [{ name, text }], folder: '/repo', env: {}, keepUnset: true });
+
+/** Checks a stack, and returns its findings with one code. `fixed` is the file after the first quick fix. */
+export function findingsOf(code: string, stack: object, surroundings: Surroundings = {}) {
+  const { files = {}, cluster, beside = [], ...options } = surroundings;
+  const text = stringify(stack, { aliasDuplicateObjects: false, lineWidth: 0 });
+  const contents = new Map(Object.entries(files).map(([name, content]) => [`/repo/${name}`, btoa(content)]));
+  const others = beside.map((other, index) => ({
+    stack: load(`other${index}.yml`, stringify(other)),
+    name: `other${index}`,
+    isNeighbour: true,
+  }));
+
+  const found = checkStacks([{ stack: load('shop.yml', text), name: 'shop' }, ...others], {
+    ...options,
+    contents,
+    ...(cluster && { cluster: readCluster(JSON.stringify(cluster)) }),
+  });
+
+  return found
+    .filter((finding) => finding.code === code)
+    .map(({ severity, message, range, fixes }) => {
+      const edit = fixes[0]?.edits[0];
+      return {
+        severity,
+        message: english(message),
+        marked: text.slice(range.start, range.end),
+        fixed: edit && text.slice(0, edit.start) + edit.text + text.slice(edit.end),
+      };
+    });
+}
+
+export const severitiesOf = (...args: Parameters<typeof findingsOf>) =>
+  findingsOf(...args).map(({ severity }) => severity);
+
+export const isReported = (...args: Parameters<typeof findingsOf>): boolean => findingsOf(...args).length > 0;
