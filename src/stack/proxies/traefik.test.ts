@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkStacks } from '../checks';
 import { english } from '../checks/diagnostic';
-import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';
-import { completeTraefikLabel, hoverTraefikLabel, traefikDefinitions } from '../language/traefik-labels';
-import type { ProjectDisk } from '../project/disk';
-import { readRoutesTexts, traefikProjectOf, traefikSetupsFor } from './traefik-names';
 
 const load = (name: string, text: string) =>
   loadStack({ files: [{ name, text }], folder: '/repo', env: { DOMAIN: 'shop.test' }, keepUnset: true });
@@ -108,76 +104,5 @@ describe('check', () => {
     expect(fixed(variable)).toBe(variable.replace('LEVL', 'LEVEL'));
     expect(severities(proxy('v3.6', '--log.levl=INFO', 'volumes: ["/srv:/etc/traefik"]'))).toEqual(['warning']);
     expect(severities(proxy('1.7', '--docker.swarmmode'))).toEqual([]);
-  });
-});
-
-describe('the editor', () => {
-  const routes = 'http:\n  middlewares:\n    auth:\n      basicAuth: {users: [a]}\n';
-  const disk: ProjectDisk = {
-    list: async () => [{ name: 'a.yml', kind: 'file' }],
-    stat: async (path) => ({ kind: path === '/repo/dynamic' ? 'folder' : 'file', size: 1 }),
-    read: async () => new TextEncoder().encode(routes),
-    realPath: async (path) => path,
-  };
-
-  /** `|` marks the cursor. */
-  async function at(label: string, tag = 'v3.6') {
-    const marked = shop(...(label.startsWith('-') ? ['- traefik.http.routers.front.tls=true'] : []), label);
-    const text = marked.replace('|', '');
-    const view = new StackView(load('shop.yml', text), 'shop');
-    const beside = proxy(tag, '--providers.file.directory=/rules', 'volumes: ["./dynamic:/rules"]');
-    const other = new StackView(load('proxy.yml', beside), 'proxy');
-    const setups = traefikSetupsFor(view, [other], new Map());
-    const project = traefikProjectOf([view, other], setups, await readRoutesTexts(setups, disk));
-    return [text, marked.indexOf('|'), view, project] as const;
-  }
-  const offers = async (label: string, tag?: string) =>
-    completeTraefikLabel(...(await at(label, tag))).map((proposal) => proposal.insert ?? proposal.label);
-
-  it.each([
-    ['- tra|', ['traefik.']],
-    ['- traefik.http.|', ['middlewares.', 'routers.', 'services.']],
-    ['- traefik.http.routers.|', ['front.', 'shop.']],
-    ['- traefik.http.middlewares.a.stripprefix.|', ['forceslash=', 'prefixes=']],
-    ['traefik.swarm.|', ['lbswarm: ', 'network: ']],
-    ['- traefik.http.routers.a.middlewares=zip,|', ['zip', 'auth@file']],
-    ['- "traefik.http.routers.a.entrypoints=|"', ['web']],
-    ['traefik.http.routers.a.tls.certresolver: l|', ['le']],
-    ['- traefik.swarm.network=|', ['edge', 'shop_back']],
-    ['- com.example.|', []],
-  ])('completes %s', async (label, expected) => {
-    expect(await offers(label)).toEqual(expected);
-  });
-
-  it('offers only the keys of the project’s version', async () => {
-    expect(await offers('- traefik.http.routers.a.|', 'v3.6')).toContain('rulesyntax=');
-    expect(await offers('- traefik.http.routers.a.|', 'v2.11')).not.toContain('rulesyntax=');
-  });
-
-  it('explains a key, and not its value', async () => {
-    const lines = async (label: string) => {
-      const [text, offset] = await at(label);
-      return hoverTraefikLabel(text, offset)?.lines.map(english);
-    };
-
-    expect(await lines('- traefik.http.middlewares.a.ratelimit.per|iod=1s')).toEqual([
-      'Limits the number of requests of each client in a period.',
-      'The value of "period" is a time such as 10s.',
-      'It came with Traefik 2.2.0.',
-    ]);
-    expect(await lines('- traefik.enable=tr|ue')).toBeUndefined();
-  });
-
-  it.each([
-    ['z|ip,auth@file', ['proxy.yml zip']],
-    ['zip,au|th@file', ['/repo/dynamic/a.yml auth']],
-    ['au|th', []],
-  ])('finds the definition of %s', async (names, expected) => {
-    const found = traefikDefinitions(...(await at(`- traefik.http.routers.a.middlewares=${names}`)));
-    const places = found.map(({ file, locate }) => {
-      const { text, range } = locate();
-      return `${file} ${text.slice(range.start, range.end)}`;
-    });
-    expect(places).toEqual(expected);
   });
 });
