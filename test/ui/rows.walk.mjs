@@ -19,6 +19,8 @@ const stack = `services:
 networks: {front: {}, back: {}}
 `;
 
+const brokenRow = /^orders-db\s*no shared network$/;
+
 export default async function walk(workbench, step) {
   const file = path.join(workbench.folder, 'rows-stack.yml');
 
@@ -34,8 +36,11 @@ export default async function walk(workbench, step) {
     fs.rmSync(file);
 
     await workbench.row('Services', /^migrate\s*completed$/);
-    await workbench.expand('Services', /^storefront\s*can't reach orders-db$/);
-    await workbench.row('Services', /^orders-db:5432\s*no shared network$/);
+    await workbench.row('Services', /^storefront\s*can't reach orders-db$/);
+    assert.deepEqual(await workbench.cutOffRows(), []);
+
+    await workbench.expand('Services', /^storefront/);
+    await workbench.row('Services', brokenRow);
     await workbench.expand('Nodes', 'swarm-1');
     await workbench.expand('Networks', /^shop_back/);
     await workbench.shot('rows');
@@ -54,9 +59,9 @@ export default async function walk(workbench, step) {
     assert.match(await panel.locator('#from option:checked').innerText(), /^shop_storefront/);
 
     await workbench.themeOfShots('light');
-    await workbench.rowAction('Services', /^orders-db:5432/, 'Ask DNS');
+    await workbench.rowAction('Services', brokenRow, 'Ask DNS');
     await panel.locator('#summary', { hasText: failure }).waitFor();
-    await workbench.hoverShows('Services', /^orders-db:5432/, 'Fix:');
+    await workbench.hoverShows('Services', brokenRow, 'Fix:');
     await workbench.shot('light');
   });
 }

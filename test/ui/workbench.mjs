@@ -419,10 +419,10 @@ export class Workbench {
     await this.page.mouse.move(1, 1);
   }
 
-  /** Returns the texts of the side bar's rows that end in an ellipsis, because they are too long. */
+  /** Returns the texts of the side bar's rows that end in an ellipsis, because they are too long. Skips rows that show their buttons. */
   cutOffRows() {
     return this.page
-      .locator('.sidebar .monaco-list-row .monaco-icon-label-container')
+      .locator('.sidebar .monaco-list-row:not(.focused, .selected, :hover) .monaco-icon-label-container')
       .evaluateAll((labels) =>
         labels.filter((label) => label.scrollWidth > label.clientWidth).map((label) => label.textContent),
       );

@@ -21,7 +21,7 @@ it('a service lists its connections above its tasks, and a failing row has the D
 
   const rows = source.children(row('s_web'));
   const [db, api] = rows;
-  expect(texts(rows)).toEqual(['db:5432: no shared network', 'api:80: works', expect.stringMatching(/^Task 1: swarm/)]);
+  expect(texts(rows)).toEqual(['db: no shared network', 'api:80: works', expect.stringMatching(/^Task 1: swarm/)]);
   expect([db?.context, api?.context]).toEqual([' connection broken dns ', ' connection dns ']);
   expect(source.tooltip(db!)).toContain('Fix: Put both');
   expect(source.tooltip(api!)).not.toContain('Fix');
@@ -45,7 +45,7 @@ it("a connection keeps its row after a change, but doesn't claim its old result"
   await model.refresh();
 
   expect(texts(new ServiceRows(model).children(row('s_web'))).slice(0, 2)).toEqual([
-    'db:5432: testing…',
+    'db: testing…',
     'api:80: works',
   ]);
   expect(row('s_web').description).not.toContain('reach');
@@ -58,7 +58,7 @@ it('many connections fold into a group, but the failing ones stay in sight', asy
   await deploy(stackWith(outside, ['front']));
 
   const rows = source.children(row('s_web'));
-  expect(texts(rows).slice(0, 2)).toEqual(['db:5432: no shared network', 'Other connections: 5']);
+  expect(texts(rows).slice(0, 2)).toEqual(['db: no shared network', 'Other connections: 5']);
   expect(texts(source.children(rows[1]!))).toHaveLength(5);
   expect(texts(source.children(rows[1]!))).toContain('api:80: works');
 });

@@ -15,6 +15,8 @@ const mostUnfolded = 4;
 
 const icons = { reference: 'arrow-right', upstream: 'arrow-right', route: 'globe', port: 'plug' };
 
+const codesOfHost = new Set(['no-shared-network', 'unknown-name', 'no-task']);
+
 const isOutgoing = ({ kind }: TriedConnection): boolean => kind === 'reference' || kind === 'upstream';
 
 /** Returns the rows beneath a service: the failing connections, and then the others or their group. */
@@ -99,10 +101,11 @@ function connectionRow(model: ClusterModel, id: string, connection: TriedConnect
   };
 }
 
-function labelOf({ kind, host, port, targetPort, router }: TriedConnection): string {
+/** Omits the port if it plays no part in the failure, which leaves room for the cause. */
+function labelOf({ kind, host, port, targetPort, router, code }: TriedConnection): string {
   if (kind === 'route') return t('Route {0}', router ?? host);
   if (kind === 'port') return t('Port {0}', port ?? targetPort ?? '');
-  return port === undefined ? host : `${host}:${port}`;
+  return port === undefined || codesOfHost.has(code ?? '') ? host : `${host}:${port}`;
 }
 
 function severityOf({ result, isPartial }: TriedConnection): number {
