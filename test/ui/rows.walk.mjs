@@ -64,4 +64,14 @@ export default async function walk(workbench, step) {
     await workbench.hoverShows('Services', brokenRow, 'Fix:');
     await workbench.shot('light');
   });
+
+  await step('only the failing rows offer the repair', async () => {
+    assert.ok((await workbench.menuOf('Services', /^storefront/)).includes('Repair Connection…'));
+    assert.deepEqual(await workbench.menuOf('Services', /^api:80/), ['Ask DNS…']);
+
+    await workbench.rowAction('Services', brokenRow, 'Repair Connection');
+    await workbench.question('Choose a repair');
+    await workbench.shot('repair');
+    await workbench.press('Escape');
+  });
 }

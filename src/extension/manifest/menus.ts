@@ -28,8 +28,9 @@ const forSeveral = /^(remove|restartService|(drain|pause|activate)Node)/;
  * same groups: change, break, look, data and remove.
  */
 const objects: readonly (Entry & ObjectEntry)[] = [
-  { command: 'scaleService', row: / service replicated(?!.* paused )/, group: 'inline@1' },
+  { command: 'scaleService', row: / service replicated(?!.* (paused|repairable) )/, group: 'inline@1' },
   { command: 'rollbackService', row: / service .*previous paused /, group: 'inline@1' },
+  { command: 'repairConnection', row: / repairable /, group: 'inline@1' },
   { command: 'showLogs', row: / service /, group: 'inline@2' },
   { command: 'askDns', row: / service /, group: 'inline@3' },
   { command: 'askDns', row: / connection .*dns /, group: 'inline@3' },
@@ -41,6 +42,7 @@ const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'inspect', row: / network /, group: 'inline@1' },
   { command: 'openShell', row: / container running /, group: 'inline@1' },
 
+  { command: 'repairConnection', row: / repairable /, group: '1_change@0', treesOnly: true },
   { command: 'scaleService', row: / service replicated/, group: '1_change@1' },
   { command: 'updateImage', row: / service /, group: '1_change@2' },
   { command: 'updateService', row: / service /, group: '1_change@3' },

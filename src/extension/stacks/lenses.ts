@@ -87,7 +87,9 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
             lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the swarm', stack)),
             new vscode.CodeLens(range, {
               title: joinDescription(
-                t('{0} tasks running', stackCount(this.app.model, services)),
+                services.every((service) => hasCompleted(this.app.model, service))
+                  ? t('completed')
+                  : t('{0} tasks running', stackCount(this.app.model, services)),
                 outageText(this.app.model),
               ),
               command: 'swarmscope.revealRow',

@@ -50,7 +50,7 @@ export function brokenRowText(broken: readonly TriedConnection[]): string | unde
   return namedList([...causes, ...unreached, ...entrances]) || undefined;
 }
 
-/** Renders the start of a service's hover as Markdown: each cause with its connections and its fix. */
+/** Renders broken connections for a hover, as Markdown: each cause with its connections and its fix. */
 export function brokenHover(broken: readonly TriedConnection[], isReal: boolean): string {
   if (broken.length === 0) return '';
 
@@ -64,7 +64,7 @@ export function brokenHover(broken: readonly TriedConnection[], isReal: boolean)
 
   if (groups.length > maxNamed) blocks.push(t('The topology shows all broken connections.'));
   if (isReal) blocks.push(t('These results come from a copy of the swarm.'));
-  return [...blocks, '---\n\n'].join('\n\n');
+  return blocks.join('\n\n');
 }
 
 export interface ChangedConnections {

@@ -342,6 +342,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       break;
     case 'fill':
       fill(data.from, data.name, data.type);
+      if (data.from) status.textContent = ''; // The status may name another container as the sender.
       awaitsFocus = !document.hasFocus();
       if (!awaitsFocus) name.focus();
       break;

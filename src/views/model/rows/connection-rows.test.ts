@@ -22,18 +22,18 @@ it('a service lists its connections above its tasks, and a failing row has the D
   const rows = source.children(row('s_web'));
   const [db, api] = rows;
   expect(texts(rows)).toEqual(['db: no shared network', 'api:80: works', expect.stringMatching(/^Task 1: swarm/)]);
-  expect([db?.context, api?.context]).toEqual([' connection broken dns ', ' connection dns ']);
+  expect([db?.context, api?.context]).toEqual([' connection repairable dns ', ' connection dns ']);
   expect(source.tooltip(db!)).toContain('Fix: Put both');
   expect(source.tooltip(api!)).not.toContain('Fix');
 
   expect(row('s_web').dnsQuestion).toEqual({ from: 's_web', name: 'db', port: 5432 });
-  expect(row('s_web').context).toContain(' broken ');
+  expect(row('s_web').context).toContain(' repairable ');
   expect(api?.dnsQuestion).toEqual({ from: 's_web', name: 'api', port: 80 });
 
   await deploy(stackWith({}, ['front', 'back']));
   expect(texts(source.children(row('s_web')))).toContain('db:5432: works');
   expect(row('s_web').dnsQuestion).toBeUndefined();
-  expect(row('s_web').context).not.toContain('broken');
+  expect(row('s_web').context).not.toContain('repairable');
 });
 
 it("a connection keeps its row after a change, but doesn't claim its old result", async () => {
@@ -44,10 +44,7 @@ it("a connection keeps its row after a change, but doesn't claim its old result"
   await direct.services.update(ID, Version.Index, { ...Spec, Labels: { ...Spec.Labels, changed: 'yes' } });
   await model.refresh();
 
-  expect(texts(new ServiceRows(model).children(row('s_web'))).slice(0, 2)).toEqual([
-    'db: testing…',
-    'api:80: works',
-  ]);
+  expect(texts(new ServiceRows(model).children(row('s_web'))).slice(0, 2)).toEqual(['db: testing…', 'api:80: works']);
   expect(row('s_web').description).not.toContain('reach');
 });
 

@@ -86,7 +86,7 @@ function connectionRow(model: ClusterModel, id: string, connection: TriedConnect
   const isCurrent = model.health.isCurrent(connection);
   const fails = isCurrent && isBroken(connection);
   const dnsQuestion = firstQuestion([connection]);
-  const tags = ['connection', fails && 'broken', dnsQuestion && 'dns'];
+  const tags = ['connection', isCurrent && connection.mayBeRepaired && 'repairable', dnsQuestion && 'dns'];
 
   return {
     id,

@@ -127,7 +127,7 @@ export function serviceRow(model: ClusterModel, service: Service, note?: string)
     mode.replace(' ', '-'),
     service.PreviousSpec && 'previous',
     service.UpdateStatus?.State === 'paused' && 'paused',
-    broken.length > 0 && 'broken',
+    broken.some(({ mayBeRepaired }) => mayBeRepaired) && 'repairable',
   ];
 
   return {
@@ -224,5 +224,6 @@ export function serviceTooltip(model: ClusterModel, id: string): string {
     [t('Update'), UpdateStatus && joinDescription(updateWord(UpdateStatus.State), UpdateStatus.Message)],
   ] as const;
   const broken = brokenHover(model.health.brokenConnectionsOf(service), !model.simulated);
-  return broken + factsMarkdown(Spec.Name, lines, isAssumed ? assumedImageAdvice() : '');
+  const facts = factsMarkdown(Spec.Name, lines, isAssumed ? assumedImageAdvice() : '');
+  return broken ? `${broken}\n\n---\n\n${facts}` : facts;
 }
