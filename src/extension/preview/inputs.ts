@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { timers } from '../cluster/simulation';
 import { projectDiskOf } from '../stack-files/projects';
 import { readingOnce } from '../stacks/deployment';
-import { readerFor } from '../stacks/files';
+import { placeOf, readerFor } from '../stacks/files';
 import type { PreviewInputs } from './model/try-preview';
 import type { StacksAround } from './stacks-around';
 
@@ -18,7 +18,7 @@ export function previewInputs(
     sources,
     project,
     projectDisk: projectDiskOf(file, signal),
-    unsaved: file.scheme === 'file' && vscode.workspace.isTrusted ? unsavedTexts() : undefined,
+    unsaved: placeOf(file).scheme === 'file' && vscode.workspace.isTrusted ? unsavedTexts() : undefined,
     read: readingOnce((path) => {
       onRead?.(path);
       return readerFor(file)(path);

@@ -13,7 +13,7 @@ import { fileOffer } from '../repair/file-offer';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import { FileWatch } from '../stack-files/file-watch';
-import { baseName, fileBeside } from '../stacks/files';
+import { baseName, fileBeside, placeOf } from '../stacks/files';
 import { openLine } from '../stacks/open-place';
 import { backgroundTrials, trials } from '../thread/trials';
 import { savePicture } from '../topology/save';
@@ -120,7 +120,8 @@ export class PreviewPanel implements vscode.Disposable {
 
     const { uri } = document;
     // Another scheme is another version of a file, as on the left side of a diff.
-    const isOther = uri.scheme === this.subject.file.scheme && uri.toString() !== this.subject.file.toString();
+    const isOther =
+      placeOf(uri).scheme === placeOf(this.subject.file).scheme && uri.toString() !== this.subject.file.toString();
     if (isOther && this.documents.isStackDocument(document)) this.show({ file: uri });
   }
 

@@ -8,7 +8,7 @@ import { declaredStacks, originInProject, projectDiskOf } from '../stack-files/p
 import { simulationIdentity } from '../stack-files/variables';
 import type { ChosenStack } from '../stacks/choose-stack';
 import { withBase } from '../stacks/choose-stack';
-import { fileBeside, pathOfUri } from '../stacks/files';
+import { fileBeside, pathOfUri, placeOf } from '../stacks/files';
 import { trials } from '../thread/trials';
 import type { PreviewSource } from './model/try-preview';
 
@@ -56,7 +56,7 @@ export async function sourceOf({ variables }: StackDocuments, chosen: ChosenStac
 /** The search parses all YAML files, so it runs in the trials' thread. */
 async function projectAround({ projects }: StackDocuments, file: vscode.Uri): Promise<Project | undefined> {
   const projectFile = (await projects.of(file))?.file;
-  const workspace = vscode.workspace.getWorkspaceFolder(file);
+  const workspace = vscode.workspace.getWorkspaceFolder(placeOf(file));
   const folder = projectFile === undefined ? workspace && pathOfUri(workspace.uri) : folderOf(projectFile);
 
   return folder === undefined ? undefined : trials.run('projectOfFolder', folder, projectDiskOf(file));
