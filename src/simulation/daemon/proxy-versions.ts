@@ -30,6 +30,6 @@ export function proxyVersionOf(image: string, definition?: ImageDefinition): Pro
 }
 
 export function traefikTableVersion({ version, isSure }: ProxyVersion): TraefikVersion {
-  const { release, isInTable } = traefikVersionOf(version);
-  return { release, isInTable: isInTable && isSure };
+  const { release, isInTable, isAtLeast } = traefikVersionOf(version);
+  return { release, isInTable: isInTable && isSure, isAtLeast: isAtLeast && (isSure || version === 'latest') };
 }

@@ -343,7 +343,7 @@ describe('planning with an image from the catalogue', () => {
   });
 
   it.each([
-    ['image: traefik, command: --web --docker', 'field not found, node: web'],
+    ['image: traefik, command: --web --docker', 'field not found, node: docker'],
     ['image: "traefik:v3.3", command: --providers.docker.swarmMode=true', 'please use the Swarm Provider instead'],
     ['image: "traefik:v2.11", command: --providers.docker.swarmMode=true'],
     ['image: "traefik:1.7", command: --web --docker'],

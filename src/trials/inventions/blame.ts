@@ -1,4 +1,5 @@
 // Decides whether a task's failure in a copy may rest on something that we invented.
+import { hasTraefikSettingError } from '../../formats/proxies/traefik/faults';
 import type { ContainerSpec } from '../../api';
 import { commandLineOf } from '../../diagnosis/data/servers';
 import { isAtOrBelow } from '../../formats/paths';
@@ -91,13 +92,12 @@ function isRead(invention: Invention, task: FailedTask): boolean {
 }
 
 const placeholderOrLineEnd = /\{\{.*?\}\}|\n/;
-/** Matches the fields before the message of a JSON log line. They differ between a flag and a file. */
-const leadingFields = /^\{".*?"message":"/;
 
-/** True if the error is one of the catalogue's refusals, each of which has its cause in the spec. */
+/** True if the error is one of Traefik's or the catalogue's refusals, each of which has its cause in the spec. */
 const isRefusedSetting = ({ image, end }: FailedTask): boolean =>
+  hasTraefikSettingError(end.output) ||
   (image?.refuses ?? [])
-    .flatMap(({ log }) => log.replace(leadingFields, '').split(placeholderOrLineEnd))
+    .flatMap(({ log }) => log.split(placeholderOrLineEnd))
     .some((part) => part.trim().length > 12 && end.output.includes(part.trim()));
 
 const missingProgram = /([^\s:"]+)"?: (?:(?:command )?not found$|executable file not found|stat .*no such file)/;

@@ -1,4 +1,5 @@
 // Knows from which files each proxy reads its settings, and which further files those include.
+import type { ProxyFamily } from '../../formats/proxies/families';
 import type { ContainerSpec } from '../../api';
 import { hasTrait, imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
 import { normalizePath } from '../../simulation/unix/files/file-system';
@@ -74,8 +75,7 @@ const traefik: Dialect = {
   includes: (text) => providedFiles(text, traefikFolderKey, traefikFileKey),
 };
 
-const dialects = { nginx, haproxy, caddy, traefik };
-type ProxyFamily = keyof typeof dialects;
+const dialects: Readonly<Record<ProxyFamily, Dialect>> = { nginx, haproxy, caddy, traefik };
 
 /** Returns the proxy that an image probably has. An nginx or a Caddy may be a mere web server. */
 export function proxyFamilyOf(image: string | undefined): ProxyFamily | undefined {

@@ -127,3 +127,30 @@ export function otherReleases(spans: readonly Span[], release = ''): { since?: s
   const last = spans.at(-1);
   return last ? { removedIn: last.before } : {};
 }
+
+/** The common flags of Traefik 1 that version 2 has removed. The table begins with version 2. */
+const flagOfVersion1 =
+  /^(?:acme|consul|consulcatalog|debug|defaultentrypoints|docker|etcd|file|insecureskipverify|loglevel|retry|web)$/i;
+
+/** Returns true if no later release will accept a static setting either, because it belongs to an earlier one. */
+export function isOutdated(fault: SettingFault, release: string | undefined): boolean {
+  // Traefik 1 defined an entry point in the value of `--entrypoints`.
+  if (fault.kind === 'alone') return fault.fields.includes('*');
+  if (fault.kind === 'value') return false;
+
+  const isOfVersion1 = fault.part.offset === 0 && flagOfVersion1.test(fault.part.text);
+  return isOfVersion1 || otherReleases(fault.spans, release).removedIn !== undefined;
+}
+
+/** The error with which Traefik 3 ends after it has recognised a static setting of version 2. */
+export const deprecationError = 'incompatible deprecated static option found';
+
+const settingErrors = [
+  'field not found, node: ',
+  ' cannot be a standalone element',
+  ' has been removed in v3',
+  deprecationError,
+];
+
+/** Returns true if a log has one of Traefik's errors about the name of a setting. */
+export const hasTraefikSettingError = (log: string): boolean => settingErrors.some((error) => log.includes(error));

@@ -106,21 +106,23 @@ export interface TraefikVersion {
   readonly release: string | undefined;
   /** False if the real program may have settings that the table lacks. */
   readonly isInTable: boolean;
+  /** True if the real program is `release` or a later one. */
+  readonly isAtLeast: boolean;
 }
 
 /** Returns the release for a tag's numbers, or for `latest`. A short tag means the newest release that starts like it. */
 export function traefikVersionOf(tag: string | undefined): TraefikVersion {
   const releases = data.releases.split(' ');
   const newest = releases.at(-1);
-  if (tag === 'latest') return { release: newest, isInTable: false };
+  if (tag === 'latest') return { release: newest, isInTable: false, isAtLeast: true };
 
   const [major, minor, patch] = tag?.split('.') ?? [];
-  if (major === undefined || Number(major) < 2) return { release: undefined, isInTable: false };
+  if (major === undefined || Number(major) < 2) return { release: undefined, isInTable: false, isAtLeast: false };
 
   const last = releases.findLast((release) => release.startsWith(minor ? `${major}.${minor}.` : `${major}.`));
-  if (last === undefined) return { release: newest, isInTable: false };
+  if (last === undefined) return { release: newest, isInTable: false, isAtLeast: Number(major) > 2 };
 
   const release = patch ? `${major}.${minor}.${patch}` : last;
   const getsNewLines = !minor && last === newest;
-  return { release, isInTable: !getsNewLines && compareNatural(release, last) <= 0 };
+  return { release, isInTable: !getsNewLines && compareNatural(release, last) <= 0, isAtLeast: true };
 }

@@ -13,12 +13,9 @@ const open = ({ container, process, neighbours, image = '' }: GuestHost) =>
 const server: GuestServer = {
   open,
   check(host) {
-    const { container, process } = host;
-    const { hasSwarmMode, trouble, warning } = open(host);
-    if (warning && !trouble) process.stdout(warning);
-    // The versions that reject the `swarmMode` flag also reject that setting in a file.
-    const refusal = container.definition.refuses?.find(({ any }) => any?.includes('providers.docker.swarmmode'));
-    return failedStartWith(hasSwarmMode && refusal ? refusal.log.replace('FLAG', 'FILE') : trouble);
+    const { trouble, warning } = open(host);
+    if (warning && !trouble) host.process.stdout(warning);
+    return failedStartWith(trouble);
   },
   log(usual, host, part) {
     if (part !== 'logs') return usual;

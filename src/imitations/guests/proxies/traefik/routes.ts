@@ -332,7 +332,8 @@ const swarmLabel = /^traefik\.swarm\./i;
 function refusalOfLabels(labels: Labelled['labels'], engine: Provider, { setup, isTrial }: Gathered): Refusal {
   const read = Object.entries(labels).filter(([key]) => engine === '@swarm' || !swarmLabel.test(key));
   // A simulated swarm has to decide, so there an unlisted version refuses what all listed ones refuse.
-  const version = isTrial || setup.table.isInTable ? setup.table : { release: undefined, isInTable: true };
+  const version =
+    isTrial || setup.table.isInTable ? setup.table : { release: undefined, isInTable: true, isAtLeast: false };
   return refusalOf('labels', setup.isKnown ? traefikLabels(read, version.release) : [], version);
 }
 

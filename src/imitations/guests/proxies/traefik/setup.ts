@@ -10,7 +10,7 @@ import { traefikTableVersion } from '../../../../simulation/daemon/proxy-version
 import type { Process } from '../../../../simulation/unix';
 import { mayHideSettings, settingsFile, settingsPath } from './files';
 import type { Refusal } from './refusals';
-import { refusalOf } from './refusals';
+import { refusalOf, removalNotice } from './refusals';
 import { normalizeTraefikName } from './rule';
 import type { Tag } from './version';
 import { releaseOf } from './version';
@@ -47,6 +47,8 @@ export interface Setup {
   readonly table: TraefikVersion;
   /** This version's verdict on the static settings. The error is complete. */
   readonly refusal: Refusal;
+  /** The notice about a setting of version 2. Traefik 3 looks for those in the flags even if it has a file. */
+  readonly removal: string | undefined;
   /** The rule syntax, or undefined if both are accepted. */
   readonly syntax: RuleSyntax | undefined;
   /** The port of each entry point, by name. */
@@ -55,11 +57,11 @@ export interface Setup {
 
 const flagOfFirst = /^\s*--docker\b/;
 
-function flagSettings({ argv }: Process): TraefikEntry[] {
-  if (!argv.some((word) => flagOfFirst.test(word))) return traefikFlags(argv).flatMap(withEntryPointParts);
+function flagSettings({ argv }: Process): readonly TraefikEntry[] {
+  if (!argv.some((word) => flagOfFirst.test(word))) return traefikFlags(argv);
 
   // Traefik 1 ignores spaces before a flag. A backslash at the end of a line in a stack file leaves such spaces.
-  return argv.flatMap((word) => traefikFlags([word.trimStart()])).flatMap(withEntryPointParts);
+  return argv.flatMap((word) => traefikFlags([word.trimStart()]));
 }
 
 /** Traefik 1 defines an entry point in one flag: `--entrypoints='Name:https Address::443 TLS'`. */
@@ -124,8 +126,9 @@ export function setupOf(process: Process, image: string, proxyVersion: ProxyVers
   const table = traefikTableVersion(proxyVersion);
   const { entries, errorStart } = firstSource(process, inFile, flags, table);
   // Traefik 1 merges its sources.
-  const merged = [...(inFile ?? []), ...flags, ...variablesOfFirst(process)];
-  const isFirst = !table.isInTable && merged.some(([name]) => /^docker(?:$|\.)/i.test(name));
+  const merged = [...(inFile ?? []), ...flags.flatMap(withEntryPointParts), ...variablesOfFirst(process)];
+  const hasOldEntryPoints = table.release === undefined && flags.some(([name]) => /^entrypoints$/i.test(name));
+  const isFirst = hasOldEntryPoints || (!table.isInTable && merged.some(([name]) => /^docker(?:$|\.)/i.test(name)));
   const written = isFirst || releaseOf(tag).version.startsWith('1.') ? merged : entries;
   const options = new Map(written.map(([name, value]) => [name.toLowerCase(), value]));
   const version = versionOf(options, tag);
@@ -157,6 +160,7 @@ export function setupOf(process: Process, image: string, proxyVersion: ProxyVers
     version: version ?? 211,
     table,
     refusal: { error: error && isSure ? errorStart + error : undefined, doubts },
+    removal: removalNotice([...flags, ...entries], table),
     syntax,
     entryPoints,
   };

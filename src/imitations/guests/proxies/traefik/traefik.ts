@@ -1,3 +1,4 @@
+import { deprecationError } from '../../../../formats/proxies/traefik/faults';
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -140,6 +141,8 @@ export class Traefik implements Server {
     const syntaxError = this.file && !this.#setup.isRead && syntaxErrorIn(this.process, this.file);
     if (syntaxError) return `command traefik error: ${syntaxError}\n`;
 
+    if (this.#setup.removal) return `${this.#setup.removal}\ncommand traefik error: ${deprecationError}\n`;
+
     const error = this.#setup.refusal.error ?? listenError(this.#setup);
     return error && `command traefik error: ${error}\n`;
   }
@@ -187,10 +190,6 @@ export class Traefik implements Server {
       )
       .map((line) => `${line}\n`)
       .join('');
-  }
-
-  get hasSwarmMode(): boolean {
-    return this.#options.has('providers.docker.swarmmode');
   }
 
   listens(port: number): boolean | undefined {
