@@ -24,7 +24,7 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     title: 'No service has the host name',
     what: 'The name doesn’t belong to any service or alias. The connection is "not checked" if a standalone container or a host outside the swarm may have that name.',
     details: [
-      'So a mistyped name in a variable may be "not checked" instead of failing. If a proxy crashes because it can’t resolve several servers, only the connection to the first one fails.',
+      'A mistyped name in a variable may therefore be "not checked" too. If a proxy crashes because it can’t resolve several servers, only the connection to the first one fails.',
     ],
     fix: 'Correct the host name, or give it to a service as a network alias.',
   },
@@ -157,7 +157,7 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     title: 'No request was sent through a proxy',
     what: 'Swarmscope couldn’t make up a request for the route, for example because the route isn’t for HTTP. It tested only that the proxy reaches the server.',
     details: [
-      'This applies to Traefik’s TCP routers and `ClientIP` rules, nginx’s `grpc_pass` and Caddy’s `php_fastcgi`.',
+      'Such routes are Traefik’s TCP routers and `ClientIP` rules, nginx’s `grpc_pass` and Caddy’s `php_fastcgi`.',
     ],
     fix: testYourself,
   },

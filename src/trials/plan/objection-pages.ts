@@ -127,7 +127,7 @@ export const objectionPages = {
     level: 'doubt',
     title: 'An image may lack an executable',
     what: 'A task calls an executable that the simulated image doesn’t have. The real image may have it.',
-    details: ['For example, the task may install it, or Swarmscope’s description of the image may be incomplete.'],
+    details: ['The task may install the executable, or Swarmscope’s description of the image may be incomplete.'],
     fix: 'If the real image has the executable, list it under `tools` in a description of the image, and pass that file to `--images`.',
   },
   'health-check': {
