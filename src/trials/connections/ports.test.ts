@@ -36,6 +36,7 @@ const mosquitto = {
 };
 const mysql = (more: object) => ({ image: 'mysql:8.4', environment: { MYSQL_ROOT_PASSWORD: 'x' }, ...more });
 const mysqlWith = (line: string) => mysql({ files: { '/etc/mysql/conf.d/my.cnf': `[mysqld]\n${line}\n` } });
+const haproxy = (binds: string) => ({ image: 'haproxy:3.0', files: { '/usr/local/etc/haproxy/haproxy.cfg': `defaults\n  mode http\nfrontend web\n  ${binds}\n` } });
 const checking = (port: number) => ({ healthcheck: { test: ['NONE', `http://localhost:${port}`] } });
 
 describe('the port of a known server', () => {
@@ -51,6 +52,8 @@ describe('the port of a known server', () => {
       postgres({ command: '-c config_file=/own/db.conf', ...unread('/own') }),
       5432,
     ],
+    ['a file that may take the asked port from a variable', 'not checked', haproxy('bind :80\n  bind "${MORE-:82}"'), 81],
+    ['a file that names no such port', 'fails port-not-served', haproxy('bind :80'), 81],
     ['a hidden flag', 'partly', redis(`--port ${hiddenValue}`), 6379],
     [
       'a flag for loopback',
@@ -125,6 +128,13 @@ describe("a password that differs from the server's", () => {
 
   it('fails a connection whose port works', async () => {
     expect(await resultIn({ server: mysql({ environment }), app: login('shop') })).toBe('fails other-password');
+  });
+
+  it("fails without a user only if no script of the server's may make more", async () => {
+    const files = { '/docker-entrypoint-initdb.d/users.sql': 'CREATE USER other;' };
+    const app = client({ DB_HOST: 'server', DB_PASSWORD: 'plum-jam' });
+    expect(await resultIn({ server: mysql({ environment }), app })).toBe('fails other-password');
+    expect(await resultIn({ server: mysql({ environment, files }), app })).toBe('works');
   });
 
   it("fails even if the server once had it, unless the server's data is kept", async () => {

@@ -2,8 +2,11 @@ import { describe, expect, it } from 'vitest';
 import '../../imitations/guests/install';
 import { english } from '../../formats/message';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { tryOnCopy } from './try-on-copy';
 import type { Services } from './testing/stacks';
-import { client, openSwarm, routedSite, traefik, whoami } from './testing/stacks';
+import { client, openSwarm, routedSite, traefik, traefikWith, whoami } from './testing/stacks';
 import { compareAroundChange } from './try-all';
 
 useShellLibrary();
@@ -114,4 +117,20 @@ describe("a name that only another stack's service has, on another network", () 
       'fails',
     );
   });
+});
+
+it("a route in a proxy's files fails if the proxy drops it", async () => {
+  const routes = `http:
+  routers: {app: {rule: "Host(\`app.test\`)", service: app, middlewares: [missing]}}
+  services: {app: {loadBalancer: {servers: [{url: "http://app"}]}}}`;
+  const edge = traefikWith(['--providers.file.filename=/routes.yml'], { files: { '/routes.yml': routes } });
+  expect((await change({}, { s: { edge, app: whoami() } })).of('s_edge')).toMatchObject({ result: 'fails', code: 'proxy-error' });
+});
+
+it('a copy for one stack also tries the other services that its caller selects', async () => {
+  const { trial, deploy } = await openSwarm();
+  for (const stack of ['s', 'o']) await deploy({ app: client({ API_URL: 'http://api' }), api: whoami() }, stack);
+
+  const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers, stack: 's', alsoTries: () => true });
+  expect(tried.map(({ service }) => service).sort()).toEqual(['o_app', 's_app']);
 });

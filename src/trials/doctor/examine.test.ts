@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import '../../imitations/guests/install';
 import { english, say } from '../../formats/message';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
-import { client, nginx, openSwarm, routedSite, traefik, whoami } from '../connections/testing/stacks';
+import { client, nginx, openSwarm, routed, traefik, whoami } from '../connections/testing/stacks';
 import { connectionsIn, readForReport } from './examine';
 import { reportOf } from './report';
 
@@ -18,7 +18,7 @@ it("a stack answers for the routes of its proxy, and for other proxies' ways to 
   await deploy({ api: shared(whoami()) }, 'shop');
   await deploy(
     {
-      site: shared(routedSite('site')),
+      site: shared(whoami(routed(80))),
       front: passing('shop_api'),
       typo: passing('shop_apj'),
       caller: shared(client({ A_URL: 'http://gate_app', B_URL: 'http://shop_api' })),
@@ -42,4 +42,13 @@ it("reads the manager's images and plain containers for a report", async () => {
 it("says why the connections weren't checked", () => {
   const { unchecked } = reportOf({ now: 0 }, undefined, { tried: [], failure: say('No copy.') });
   expect(unchecked.map(english)).toContain('No copy.');
+});
+
+it("reads no log without the swarm's time", async () => {
+  const { trial, deploy } = await openSwarm();
+  await deploy({ app: client({ API_URL: 'http://api' }), api: whoami() });
+
+  const cluster = { ...(await readForReport(trial.client)), now: undefined };
+  const { tried } = await connectionsIn({ cluster, host, readLogs: () => Promise.reject(new Error('a log was read')) });
+  expect(tried).toMatchObject([{ result: 'works' }]);
 });

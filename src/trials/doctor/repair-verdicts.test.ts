@@ -78,3 +78,10 @@ it("copies a swarm with its leader's version of Docker", () => {
     ({ ManagerStatus: { Leader: true }, Description: { Engine: { EngineVersion } } }) as Node;
   expect(['28.5.2', '29.1.3'].map((version) => leaderProfile({ nodes: [leader(version)] }))).toEqual(['28', '29']);
 });
+
+it('keeps a fix for a service whose bound folder exists', async () => {
+  const swarm = await testSwarm({ nodes: [{ name: 'swarm-1', folders: ['/srv/shop'] }] });
+  await swarm.create('app', { container: { Mounts: [{ Type: 'bind', Source: '/srv/shop', Target: '/data' }] } });
+  await swarm.pass(30);
+  expect(await verdictOn(await readObservation(swarm.client), restart)).toBe('kept');
+});

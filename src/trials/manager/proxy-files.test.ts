@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ContainerSpec } from '../../api';
 import { assumedText } from '../../api';
 import { hasMountedSettings, readProxyFiles } from './proxy-files';
+import { readsLabels } from './proxy-settings';
 
 const proxy = (Image: string, targets: readonly string[], more: Partial<ContainerSpec> = {}) => ({
   spec: {
@@ -133,6 +134,11 @@ describe('an nginx with its own main file', () => {
     expect(Object.keys(files)).toEqual([main]);
   });
 
+  it('assumes at most 600 files', async () => {
+    const keys = Array.from({ length: 700 }, (_, index) => `ssl_certificate /etc/nginx/${index}.crt`).join('; ');
+    expect(Object.keys((await including(`a; ${keys}`, {})).files)).toHaveLength(600);
+  });
+
   it('leaves the paths of its configs to them', async () => {
     const configs = new Map([
       [main, 'include *.conf; ssl_certificate /etc/nginx/a.crt;'],
@@ -156,4 +162,8 @@ describe('an nginx with its own main file', () => {
     );
     await expect(including(many, {})).rejects.toThrow('100 includes');
   });
+});
+
+it('knows which proxies need no files for their routes', () => {
+  expect(['traefik:v3.6', 'lucaslorentz/caddy-docker-proxy', 'nginx'].map(readsLabels)).toEqual([true, true, false]);
 });

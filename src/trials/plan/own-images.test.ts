@@ -67,6 +67,15 @@ describe('a simulated failure', () => {
     },
   );
 
+  it("is not excused by a Dockerfile whose base is unknown, because that has its own doubt", () => {
+    expect(guess('unhealthy', 'exit status 1', imagesOn('acme/base:1'))).toBeUndefined();
+  });
+
+  it("is certain for a program that the user's own description of the image lacks", () => {
+    const output = 'exec: "curl": executable file not found in $PATH';
+    expect(guess('engine-error', output, 'images: [{name: acme/app, base: alpine, tools: [wget]}]')).toBeUndefined();
+  });
+
   it('is not excused by a Dockerfile if the image has none', () => {
     expect(guess('exit', 'open /app/made.conf: no such file or directory', undefined, 'nginx:1.27')).toBeUndefined();
   });

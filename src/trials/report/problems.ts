@@ -191,7 +191,7 @@ function sharedCause(first: Found, all: readonly Found[], words: Words): Partial
   if (!group) return {};
 
   const culprit = group.fault?.service;
-  const culpritLine = culprit === undefined ? undefined : lineOfService(first.plan, culprit);
+  const culpritLine = lineOfService(first.plan, culprit);
   const places = culpritLine ? [culpritLine] : [];
   const isElsewhere = culprit !== first.service && group.fault?.kind !== 'networks';
   if (members.size === 1) return isElsewhere ? { places: [...(first.places ?? []), ...places] } : {};
