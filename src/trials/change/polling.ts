@@ -47,7 +47,7 @@ export function isOnlyPolling(
       .filter(isLive)
       .every(({ ID, Status: { State } }) => {
         if (State === 'running') return !isJob(service) || polling.has(ID);
-        return State === 'pending' || State === 'complete';
+        return State === 'pending';
       }),
   );
 }
