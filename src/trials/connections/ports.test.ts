@@ -36,7 +36,10 @@ const mosquitto = {
 };
 const mysql = (more: object) => ({ image: 'mysql:8.4', environment: { MYSQL_ROOT_PASSWORD: 'x' }, ...more });
 const mysqlWith = (line: string) => mysql({ files: { '/etc/mysql/conf.d/my.cnf': `[mysqld]\n${line}\n` } });
-const haproxy = (binds: string) => ({ image: 'haproxy:3.0', files: { '/usr/local/etc/haproxy/haproxy.cfg': `defaults\n  mode http\nfrontend web\n  ${binds}\n` } });
+const haproxy = (binds: string) => ({
+  image: 'haproxy:3.0',
+  files: { '/usr/local/etc/haproxy/haproxy.cfg': `defaults\n  mode http\nfrontend web\n  ${binds}\n` },
+});
 const checking = (port: number) => ({ healthcheck: { test: ['NONE', `http://localhost:${port}`] } });
 
 describe('the port of a known server', () => {
@@ -52,7 +55,12 @@ describe('the port of a known server', () => {
       postgres({ command: '-c config_file=/own/db.conf', ...unread('/own') }),
       5432,
     ],
-    ['a file that may take the asked port from a variable', 'not checked', haproxy('bind :80\n  bind "${MORE-:82}"'), 81],
+    [
+      'a file that may take the asked port from a variable',
+      'not checked',
+      haproxy('bind :80\n  bind "${MORE-:82}"'),
+      81,
+    ],
     ['a file that names no such port', 'fails port-not-served', haproxy('bind :80'), 81],
     ['a hidden flag', 'partly', redis(`--port ${hiddenValue}`), 6379],
     [

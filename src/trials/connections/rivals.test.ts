@@ -124,13 +124,21 @@ it("a route in a proxy's files fails if the proxy drops it", async () => {
   routers: {app: {rule: "Host(\`app.test\`)", service: app, middlewares: [missing]}}
   services: {app: {loadBalancer: {servers: [{url: "http://app"}]}}}`;
   const edge = traefikWith(['--providers.file.filename=/routes.yml'], { files: { '/routes.yml': routes } });
-  expect((await change({}, { s: { edge, app: whoami() } })).of('s_edge')).toMatchObject({ result: 'fails', code: 'proxy-error' });
+  expect((await change({}, { s: { edge, app: whoami() } })).of('s_edge')).toMatchObject({
+    result: 'fails',
+    code: 'proxy-error',
+  });
 });
 
 it('a copy for one stack also tries the other services that its caller selects', async () => {
   const { trial, deploy } = await openSwarm();
   for (const stack of ['s', 'o']) await deploy({ app: client({ API_URL: 'http://api' }), api: whoami() }, stack);
 
-  const tried = await tryOnCopy({ cluster: await readCluster(trial.client), host: nodeTimers, stack: 's', alsoTries: () => true });
+  const tried = await tryOnCopy({
+    cluster: await readCluster(trial.client),
+    host: nodeTimers,
+    stack: 's',
+    alsoTries: () => true,
+  });
   expect(tried.map(({ service }) => service).sort()).toEqual(['o_app', 's_app']);
 });

@@ -67,7 +67,7 @@ describe('a simulated failure', () => {
     },
   );
 
-  it("is not excused by a Dockerfile whose base is unknown, because that has its own doubt", () => {
+  it('is not excused by a Dockerfile whose base is unknown, because that has its own doubt', () => {
     expect(guess('unhealthy', 'exit status 1', imagesOn('acme/base:1'))).toBeUndefined();
   });
 
