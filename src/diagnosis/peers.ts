@@ -5,7 +5,9 @@ import type { Observation } from './observation';
 import { attachmentsOf } from './observation';
 
 /** Indexes the services by their DNS names. The key consists of the network's ID and the name in lower case. */
-export const nameOwners = memoizeByObject(({ services = [] }: Observation) =>
+export const nameOwners = ({ services = [] }: Observation) => ownersAmong(services);
+
+const ownersAmong = memoizeByObject((services: readonly Service[]) =>
   groupBy(
     services.flatMap((service) =>
       attachmentsOf(service).flatMap(({ Target: network = '', Aliases }) => {

@@ -87,7 +87,8 @@ async function planFolder(project: Project, call: Call): Promise<Outcome> {
   const { plans, unread, nodeCount } = await planTogether(call);
 
   const files = new Map([...project.stacks, ...neighbours].map((stack) => [stack.name, targetOf(stack).files]));
-  const stacks = [...plans, ...unread.map(refusedPlan)].map((plan) => ({ plan, files: files.get(plan.stack) ?? [] }));
+  const refused = unread.map((stack) => refusedPlan(stack, files.get(stack.stack)?.[0]));
+  const stacks = [...plans, ...refused].map((plan) => ({ plan, files: files.get(plan.stack) ?? [] }));
   const running = new Set(surroundings.cluster?.services?.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []));
   const runningWithoutFile = [...running].filter((name) => !files.has(name)).sort();
 
@@ -114,8 +115,9 @@ async function planFolder(project: Project, call: Call): Promise<Outcome> {
   };
 }
 
-function refusedPlan({ stack, error }: UnreadStack): Plan {
-  return { stack, refusal: error, objects: [], rollouts: [], pending: [], lostNames: [], doubts: [] };
+function refusedPlan({ stack, error }: UnreadStack, file: string | undefined): Plan {
+  const places = { stack: file ? { file, line: 1 } : undefined, services: new Map(), connections: new Map() };
+  return { stack, refusal: error, places, objects: [], rollouts: [], pending: [], lostNames: [], doubts: [] };
 }
 
 const unreadableStatus = (values: Values): number => (values['detailed-exitcode'] ? 1 : 2);

@@ -77,6 +77,7 @@ export async function openTogether(names: readonly string[], name: string | unde
     stacks,
     neighbours: [...main.stacks, ...main.neighbours].filter((other) => !stacks.some((own) => own.name === other.name)),
     leftOut: folders.flatMap(({ leftOut }) => leftOut),
+    undeployed: undefined,
     files: folders.length > 0 ? [...new Set(folders.flatMap((folder) => folder.files ?? []))] : main.files,
   };
 }

@@ -101,7 +101,7 @@ export async function readTrialStack(
 }
 
 /** Without a repository, as in an exported archive, the `.gitignore` files below the current folder count. */
-async function isIgnoredFile(file: string): Promise<boolean> {
+export async function isIgnoredFile(file: string): Promise<boolean> {
   const root = (await repositoryOf(path.dirname(file), projectDisk)) ?? process.cwd();
   return isIgnoredByGit(root, file, projectDisk);
 }

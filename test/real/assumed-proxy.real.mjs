@@ -55,13 +55,46 @@ const proxy = (flags, volumes) => ({
   volumes: { rules: { external: true } },
 });
 
+/** The transport of each route to a server with a self-signed certificate. The static one accepts any certificate. */
+const transports = { usual: undefined, lenient: 'lenient@file', strict: 'strict@file' };
+const transportsFile =
+  'http: {serversTransports: {lenient: {insecureSkipVerify: true}, strict: {maxIdleConnsPerHost: 7}}}';
+
+function secureStack() {
+  const labels = Object.entries(transports).flatMap(([name, transport]) => [
+    `routers.${name}.rule=Host(\`${name}.test\`) && Path(\`/ping\`)`,
+    `routers.${name}.service=${name}`,
+    `services.${name}.loadbalancer.server.port=443`,
+    `services.${name}.loadbalancer.server.scheme=https`,
+    ...(transport ? [`services.${name}.loadbalancer.serverstransport=${transport}`] : []),
+  ]);
+  // Another Traefik serves as the backend, because it makes its own certificate.
+  const backend = {
+    image: proxyImages.traefik,
+    command: ['--entrypoints.tls.address=:443', '--entrypoints.tls.http.tls=true', '--ping.entrypoint=tls'],
+    networks: ['edge'],
+    deploy: {
+      endpoint_mode: 'dnsrr',
+      labels: ['traefik.enable=true', 'traefik.swarm.network=edge', ...labels.map((label) => `traefik.http.${label}`)],
+    },
+  };
+
+  const flags = ['--serverstransport.insecureskipverify=true', '--providers.file.filename=/transports.yml'];
+  const { traefik } = proxy(flags, []).services;
+  return {
+    services: { backend, traefik: { ...traefik, configs: [{ source: 'transports', target: '/transports.yml' }] } },
+    networks,
+    configs: { transports: { file: './transports.yml' } },
+  };
+}
+
 export default async function test(swarm, step) {
   const names = Object.keys(sites);
   const write = (file, stack) => swarm.write(file, JSON.stringify(stack));
   const deploy = (file, name) => swarm.docker('stack', 'deploy', '--detach', '--resolve-image=never', '-c', file, name);
 
-  async function isServed(name) {
-    const address = `http://${swarm.node('swarm-1').address}/`;
+  async function answerOf(name, page = '') {
+    const address = `http://${swarm.node('swarm-1').address}/${page}`;
     const { out } = await tryRun([
       ...curlOutside(swarm),
       '--silent',
@@ -71,7 +104,16 @@ export default async function test(swarm, step) {
       `Host: ${name}.test`,
       address,
     ]);
-    return out.trim() === name;
+    return out.trim();
+  }
+
+  const isServed = async (name) => (await answerOf(name)) === name;
+
+  // `swarm.swarmscope` would name the real swarm.
+  async function connectionsIn(folder) {
+    const program = [process.execPath, path.join(root, 'dist/swarmscope.js')];
+    const { out } = await tryRun([...program, 'connections', '--format=json', folder], swarm.processOptions);
+    return JSON.parse(out);
   }
 
   /** Waits until real Traefik serves `expected`, and compares each site's answer with the plan of the repository. */
@@ -79,10 +121,7 @@ export default async function test(swarm, step) {
     for (const name of expected) await until(() => isServed(name), `Traefik to serve ${name}`, 120_000);
     for (const name of names) assert.equal(await isServed(name), expected.includes(name), name);
 
-    // `swarm.swarmscope` would name the real swarm.
-    const program = [process.execPath, path.join(root, 'dist/swarmscope.js')];
-    const { out } = await tryRun([...program, 'connections', '--format=json', 'repository'], swarm.processOptions);
-    const { connections, assumed } = JSON.parse(out);
+    const { connections, assumed } = await connectionsIn('repository');
     const routes = connections.filter(({ kind }) => kind === 'route');
     const planned = routes.map(({ service, result, code }) => [
       service,
@@ -125,5 +164,21 @@ export default async function test(swarm, step) {
     await deploy('repository/proxy/stack.yml', 'proxy');
 
     assert.doesNotMatch(await compare(['guarded', 'sound']), /ordinary Traefik/);
+  });
+
+  await step('a route to an HTTPS backend is decided only if its transport accepts any certificate', async () => {
+    swarm.write('secure/transports.yml', transportsFile);
+    write('secure/stack.yml', secureStack());
+    await deploy('secure/stack.yml', 'proxy');
+
+    for (const name of ['usual', 'lenient'])
+      await until(async () => (await answerOf(name, 'ping')) === 'OK', `Traefik to serve ${name}`, 120_000);
+    assert.equal(await answerOf('strict', 'ping'), 'Internal Server Error');
+
+    const { connections } = await connectionsIn('secure');
+    const planned = connections
+      .filter(({ kind }) => kind === 'route')
+      .map((one) => [one.router, one.code ?? one.result]);
+    assert.deepEqual(Object.fromEntries(planned), { usual: 'works', lenient: 'works', strict: 'unknown-setting' });
   });
 }

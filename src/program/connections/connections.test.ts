@@ -49,8 +49,11 @@ it.each(['text', 'json', 'mermaid'])('a refused stack gives the status 2, and hi
 
 it('a stack that the swarm refuses is reported with its file', async () => {
   const web = 'services:\n  web: {image: nginx, ports: ["80:80"]}\n';
-  const { out } = await run(connections, folderWith({ 'a/stack.yml': web, 'b/stack.yml': web }));
-  expect(out).toMatch(/b.stack\.yml:1 +The stack b can't be deployed/);
+  const { out } = await run(
+    connections,
+    folderWith({ 'a/stack.yml': web, 'b/stack.yml': web, 'swarmscope.yml': 'ignore: []' }),
+  );
+  expect(out).toMatch(/b.stack\.yml:2 +The stack b can't be deployed/);
   expect(out).not.toContain("The stack a can't");
 });
 

@@ -62,11 +62,13 @@ export async function connectionsOfFiles(
     ...surroundings,
     nodeCount: found.nodeCount,
   });
+  const starts = wanted.map(({ stack, files: [file = ''] }) => [stack, { file, line: 1 }] as const);
   return {
     ...found,
     source: 'files',
     stacks: wanted.map(({ stack }) => stack),
     refused: [...found.refused, ...unread],
+    stackLines: new Map([...starts, ...(found.stackLines ?? [])]),
     assumed: [...found.assumed, ...assumedLines(ofNeighbours)],
     assumptions: [...(found.assumptions ?? []), ...ofNeighbours],
     leftOut: folder ? leftOutText(folder) : [],

@@ -143,8 +143,8 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
   'unknown-port': {
     result: 'partly checked',
     title: 'No source confirms a server’s port',
-    what: 'The request reaches the server’s container. Another tag of its image exposes a different port, and nothing is known about this tag.',
-    fix: 'Run `swarmscope images` to read the image’s ports from its registry.',
+    what: 'The way to the server is clear, but nothing shows what listens there. Another tag of its image exposes a different port, or a proxy speaks TLS to an unknown program, or a proxy checks the health of a host outside the swarm.',
+    fix: 'Run `swarmscope images` to read the image’s ports from its registry, or send a request to the real server.',
   },
   'other-answer': {
     result: 'partly checked',

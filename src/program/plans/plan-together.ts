@@ -18,6 +18,8 @@ import { planStack, planStacks } from '../../trials/plan/plan';
 import { imagesOf, queryRegistries } from '../../trials/plan/registry';
 import { PlaceFinder } from '../../trials/prepared/places';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
+import type { Rivalry } from '../../trials/project/rival-stacks';
+import { rivalWarning } from '../../trials/project/rival-stacks';
 import { engineVersionOf } from '../arguments';
 import type { OptionValues } from '../options/read';
 import { shownPath } from '../project';
@@ -49,7 +51,7 @@ export function planTogether(request: PlanRequest): Promise<PlannedStacks> {
 
 async function planWithProgress(request: PlanRequest, progress: Progress): Promise<PlannedStacks> {
   const { cluster } = request.surroundings;
-  const { stacks, unread, ofNeighbours } = await readStacks(request, request.values);
+  const { stacks, unread, ofNeighbours, rivalries } = await readStacks(request, request.values);
   const judged = stacks.filter(({ isNeighbour }) => !isNeighbour);
   for (const stack of judged) request.noteStack(stack);
 
@@ -66,7 +68,7 @@ async function planWithProgress(request: PlanRequest, progress: Progress): Promi
 
   const plans: Plan[] = [];
   for (const [index, { stack, written, flaws }] of findings.entries()) {
-    const first = tried[index]!;
+    const first = withRivals(tried[index]!, rivalries);
     const isAlone = stacks.length === 1;
     const hosts = isAlone && !cluster ? assumedHosts(written, first) : [];
     const examples = isAlone && first.missing && { ...shared, ...stack, ...(await stack.withExamples()) };
@@ -81,6 +83,11 @@ async function planWithProgress(request: PlanRequest, progress: Progress): Promi
   progress.show('');
   const read = { stacks, project: request.project, known: cluster };
   return request.surroundings.outside.hiddenIn({ plans, unread, nodeCount }, read);
+}
+
+function withRivals(plan: Plan, rivalries: readonly Rivalry[]): Plan {
+  const warnings = rivalries.filter(({ stack }) => stack === plan.stack).map(rivalWarning);
+  return warnings.length > 0 ? { ...plan, warnings: [...warnings, ...(plan.warnings ?? [])] } : plan;
 }
 
 async function sharedOptions(

@@ -5,14 +5,16 @@ import { quoteIfNeeded } from '../../formats/words';
 import { beforeDeploy } from '../../stack';
 import { filesOfProject } from '../../stack/project/project';
 import type { Project, ProjectStack } from '../../stack/project/types';
+import { writtenByScripts } from '../../stack/project/written-files';
 import type { Assumption } from '../../trials/fitting/assumption';
 import { statedAssumption } from '../../trials/fitting/assumption';
 import { completeInRepository } from '../../trials/project/complete-in-repository';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
+import { rivalAssumption, separateRivals } from '../../trials/project/rival-stacks';
 import { stackArguments } from '../arguments';
 import { isFolder, openFolder, openTogether, projectDisk, withOnlyStack } from '../project';
 import type { Surroundings, TrialStack, TrialValues } from '../try-stack';
-import { readTrialStack, stackNameOf, surroundingsOf } from '../try-stack';
+import { isIgnoredFile, readTrialStack, stackNameOf, surroundingsOf } from '../try-stack';
 import type { SingleTarget, StackTarget } from './target';
 import { fileTarget, targetOf } from './target';
 
@@ -68,7 +70,7 @@ async function selectOne({ target, project, neighbours }: SingleTarget, values: 
 
 /**
  * Returns the stacks and their neighbours in the order of deployment, the wanted stacks that can't be read, and the
- * assumptions about the neighbours.
+ * assumptions about the neighbours and rivals.
  */
 export async function readStacks(
   { wanted, surroundings, project, neighbours, isSearched }: StackSelection,
@@ -84,20 +86,26 @@ export async function readStacks(
     project && !surroundings.cluster ? { ...project, files: await filesOfProject(project, projectDisk) } : undefined;
   const inputs = { repository, read: surroundings.outside.read, exists: existsSync, images: surroundings.images };
   const fillsUncommitted = isSearched && !surroundings.cluster;
+  const isWritten = writtenByScripts(repository?.root ?? '', repository?.files ?? [], projectDisk);
+  const isIgnored = async (file: string) => (await isIgnoredFile(file)) || isWritten(file);
 
   // The neighbours come first, so that a clash with one of them shows in a plan.
-  const { stacks, unread } = await completeInRepository([...others, ...wanted], inputs, async (source, examples) => {
+  const read = await completeInRepository([...others, ...wanted], inputs, async (source, examples) => {
     const filling = source.isNeighbour ? { fillsGaps: true, fillsAll: true } : { fillsAll: assume, fillsUncommitted };
     const known = examples.exampleValues || examples.samples?.length ? undefined : source.known;
-    return known ?? readTrialStack(source, surroundings, { ...filling, ...examples });
+    return known ?? readTrialStack(source, surroundings, { ...filling, ...examples, isIgnored });
   });
+
+  const { stacks, rivalries } = separateRivals(read.stacks, repository?.undeployed ?? []);
+  const { unread } = read;
 
   const isWanted = ({ stack }: UnreadStack) => wanted.some((source) => source.stack === stack);
   const ofNeighbours = [
+    ...rivalries.map(rivalAssumption),
     ...stacks.filter(({ isNeighbour }) => isNeighbour).map(neighbourAssumption),
     ...unread.filter((stack) => !isWanted(stack)).map(({ stack, error }) => absentStack(stack, error)),
   ];
-  return { stacks, unread: unread.filter(isWanted), ofNeighbours };
+  return { stacks, unread: unread.filter(isWanted), ofNeighbours, rivalries };
 }
 
 const absentStack = (stack: string, reason: string): Assumption =>

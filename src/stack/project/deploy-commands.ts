@@ -34,6 +34,8 @@ const maxLineLength = 2_000;
 /** Stands for every variable, so that its braces and spaces don't split a command. */
 export const anyVariable = '$';
 
+export const withAnyVariable = (text: string): string => text.replace(variable, anyVariable);
+
 export function deployCommandsIn(text: string): DeployCommand[] {
   const commands: DeployCommand[] = [];
   let folder: string | undefined;

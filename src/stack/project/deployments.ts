@@ -56,7 +56,7 @@ export async function findDeployments(
   });
 }
 
-function filesWithCommands(root: string, files: readonly string[]): string[] {
+export function filesWithCommands(root: string, files: readonly string[]): string[] {
   const mayHaveCommands = (path: string) =>
     script.test(baseName(path)) || manual.test(baseName(path)) || pipeline.test(relativePath(root, path));
 
@@ -66,10 +66,15 @@ function filesWithCommands(root: string, files: readonly string[]): string[] {
     .slice(0, scriptLimits.files);
 }
 
-async function commandsOf(path: string, disk: ProjectDisk): Promise<DeployCommand[]> {
-  if (((await disk.stat(path))?.size ?? 0) > scriptLimits.bytes) return [];
+/** Returns no text for a file that is unreadable or too large. */
+export async function readScript(path: string, disk: ProjectDisk): Promise<string> {
+  if (((await disk.stat(path))?.size ?? 0) > scriptLimits.bytes) return '';
 
-  const text = await disk.read(path).then(decodeTextFile, () => '');
+  return disk.read(path).then(decodeTextFile, () => '');
+}
+
+async function commandsOf(path: string, disk: ProjectDisk): Promise<DeployCommand[]> {
+  const text = await readScript(path, disk);
   const steps = !manual.test(baseName(path)) && stackAction.test(text) ? deployStepsIn(text) : [];
   return text.includes('stack') ? [...deployCommandsIn(text), ...steps] : steps;
 }

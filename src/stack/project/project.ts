@@ -7,6 +7,7 @@ import { readCandidates } from './candidates';
 import { findDeployments } from './deployments';
 import type { ProjectDisk } from './disk';
 import { foldersUpFrom, isInFolder, isSubmodule, relativePath, repositoryOf, staysInRepository } from './disk';
+import { helperJobs } from './helper-jobs';
 import { nameFromPath, nameStacks } from './names';
 import type { ProjectFile } from './project-file';
 import { ProjectFileError, readProjectFile } from './project-file';
@@ -16,7 +17,7 @@ import type { LeftOut, Project, ProjectStack } from './types';
 import { projectFileNames } from './types';
 import { findVariants } from './variants';
 
-type Found = Pick<Project, 'stacks' | 'leftOut' | 'files'>;
+type Found = Pick<Project, 'stacks' | 'leftOut' | 'files' | 'undeployed'>;
 
 const maxFileMegabytes = 1;
 
@@ -137,7 +138,8 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
   const { candidates, leftOut } = await readCandidates(scope.folder, searched.yamlFiles, disk, deploymentsOf);
   const variants = findVariants(scope.folder, candidates);
   const whole = withAddOns(candidates.filter((candidate) => !variants.has(candidate)));
-  const names = nameStacks([...whole.values()]);
+  const jobs = helperJobs([...whole.values()]);
+  const names = nameStacks([...whole.values()].filter((candidate) => !jobs.includes(candidate)));
 
   const unused = [...variants].map(
     ([{ path, files }, used]): LeftOut => ({
@@ -150,9 +152,21 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
       stack: { name: names.get(whole.get(used) ?? used) ?? nameFromPath(used), files, variables: [] },
     }),
   );
+  const unrun = [...nameStacks([...whole.values()])]
+    .filter(([candidate]) => jobs.includes(candidate))
+    .map(
+      ([{ path, files }, name]): LeftOut => ({
+        path,
+        kind: 'job',
+        reason: say('the file only runs a job, and no deploy command names it; list it in swarmscope.yml to plan it'),
+        stack: { name, files, variables: [] },
+      }),
+    );
+
   return {
     stacks: [...names].map(([{ files }, name]) => ({ name, files, variables: [] })),
-    leftOut: [...unused, ...leftOut, ...searched.leftOut],
+    leftOut: [...unused, ...unrun, ...leftOut, ...searched.leftOut],
+    undeployed: [...names].flatMap(([{ deployed }, name]) => (deployed ? [] : name)),
     files,
   };
 }
@@ -180,10 +194,11 @@ function withSettings(root: string, file: ProjectFile, searched: Found): Project
 
 /** A project file that lists stacks has only those. */
 function listedStacks(file: ProjectFile, searched: Found): Found {
+  const jobs = searched.leftOut.flatMap(({ kind, stack }) => (kind === 'job' && stack) || []);
   const stacks = file.stacks.map(({ name, place, files: [first, ...overrides], variables }): ProjectStack => {
     if (first !== undefined) return { name, files: [first, ...overrides], variables };
 
-    const found = searched.stacks.find((stack) => stack.name === name);
+    const found = [...searched.stacks, ...jobs].find((stack) => stack.name === name);
     if (found) return { ...found, variables };
 
     const message = `"${name}" needs "files", because the search found no stack of that name`;
@@ -194,7 +209,7 @@ function listedStacks(file: ProjectFile, searched: Found): Found {
   const unlisted = (path: string): LeftOut => ({ path, kind: 'unlisted', reason });
   const leftOut = [
     ...searched.stacks.flatMap(({ files }) => files.map(unlisted)),
-    ...searched.leftOut.map((entry) => (entry.kind === 'variant' ? unlisted(entry.path) : entry)),
+    ...searched.leftOut.map((entry) => (entry.stack ? unlisted(entry.path) : entry)),
   ];
   return { stacks, leftOut };
 }

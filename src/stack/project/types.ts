@@ -14,9 +14,9 @@ export interface ProjectStack {
 /** A file or folder that the project doesn't use. */
 export interface LeftOut {
   readonly path: string;
-  readonly kind: 'other' | 'ignored' | 'excluded' | 'compose' | 'variant' | 'unlisted' | 'project' | 'unread';
+  readonly kind: 'other' | 'ignored' | 'excluded' | 'compose' | 'variant' | 'job' | 'unlisted' | 'project' | 'unread';
   readonly reason: Message;
-  /** The stack that a variant would make. */
+  /** The stack that a variant or a job would make. */
   readonly stack?: ProjectStack;
 }
 
@@ -30,6 +30,8 @@ export interface Project {
   /** The project file's stacks outside that folder. */
   readonly neighbours: readonly ProjectStack[];
   readonly leftOut: readonly LeftOut[];
+  /** The stacks that only a search has found: no project file, deploy command or argument says that they are deployed. */
+  readonly undeployed?: readonly string[] | undefined;
   /** All files that the search has seen. Undefined if there was no search. */
   readonly files?: readonly string[] | undefined;
   /** The repository's file or folder for a path on the nodes or for an external config, as the project file says. */

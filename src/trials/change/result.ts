@@ -21,7 +21,7 @@ import { doubtsOf, uncopiedDoubts } from '../plan/doubts';
 import type { ChangeContext, Evidence, TrialService } from '../plan/evidence';
 import { nodesFor } from '../plan/evidence';
 import type { Guess } from '../plan/guesses';
-import { guessFor, isSameGuess } from '../plan/guesses';
+import { guessFor, guessForPeer, isSameGuess } from '../plan/guesses';
 import type { KnownNames, LostName } from '../plan/names';
 import { lostNameDoubts } from '../plan/names';
 import type { Failure, Outcome } from '../plan/outcome';
@@ -169,7 +169,9 @@ function furtherGuesses(
 
   const guesses = failures.flatMap(({ service, end }) => {
     const tried = services.find(({ name }) => name === service);
-    return (tried && end && guessFor(tried, end, context, evidence)) ?? [];
+    if (!tried || !end) return [];
+
+    return guessFor(tried, end, context, evidence) ?? guessForPeer(trial, service, end) ?? [];
   });
   return guesses.filter((guess) => !context.guesses?.some((known) => isSameGuess(known, guess)));
 }

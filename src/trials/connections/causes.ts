@@ -2,9 +2,9 @@
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
-import { orInEditor, say } from '../../formats/message';
+import { english, orInEditor, say } from '../../formats/message';
 import type { Fault, NextStep, TriedConnection } from './connection';
-import { openReason } from './words';
+import { generalReason, openReason } from './words';
 
 /** Connections with one cause. The cause and the fix hold for each of them. */
 export interface CauseGroup<Tried extends TriedConnection = TriedConnection> {
@@ -21,10 +21,10 @@ const isolatedService = ({ result, fault }: TriedConnection): string | undefined
 
 /** Returns a key that is equal for the failing or open connections that share a cause. */
 export function causeKey(connection: TriedConnection): string {
-  const { result, code, fault, fix, nextStep } = connection;
+  const { result, code, fault, fix } = connection;
   if (isolatedService(connection)) return JSON.stringify(fault);
 
-  return JSON.stringify([result, code, fault, openReason(connection), fix, nextStep]);
+  return JSON.stringify([result, code, fault, generalReason(connection), fix]);
 }
 
 /** Groups failing or open connections by their cause, in the order in which the causes first appear. */
@@ -36,9 +36,12 @@ export function groupByCause<Tried extends TriedConnection>(connections: readonl
 }
 
 function wordsOf(first: TriedConnection, same: readonly TriedConnection[]): Pick<CauseGroup, 'cause' | 'fix'> {
+  const reasons = new Set(same.map((connection) => english(openReason(connection))));
+  const cause = reasons.size > 1 ? generalReason(first) : openReason(first);
+
   const isolated = isolatedService(first);
   const others = new Set(same.flatMap(({ service, leadsTo = [] }) => (service === isolated ? leadsTo : service)));
-  if (!isolated || others.size < 2) return { cause: openReason(first), fix: first.fix };
+  if (!isolated || others.size < 2) return { cause, fix: first.fix };
 
   return {
     cause: say('{0} shares no network with these services: {1}.', isolated, shortList(others)),

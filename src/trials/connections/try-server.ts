@@ -13,6 +13,7 @@ import {
   failsBy,
   notChecked,
   partly,
+  rankOf,
   unknownSettings,
   unknownSetup,
   works,
@@ -33,7 +34,7 @@ export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): 
   }
   if (isOwnHost(host)) return tryOwnContainer(proxy, server);
 
-  const outcome = tryName(copy, proxy, { host, port, protocol });
+  const outcome = withOpenTls(copy, server, tryName(copy, proxy, { host, port, protocol }));
   if (!kept || outcome.result !== 'works' || !outcome.leadsTo) return outcome;
 
   if (kept.addresses.length === 0)
@@ -48,6 +49,15 @@ export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): 
     ...(copy.trial.isExact || ranBefore(copy, proxy) ? failsBy(stale) : unknownSetup(service)),
     leadsTo: outcome.leadsTo,
   };
+}
+
+/** An image that exposes a port doesn't say whether its program speaks TLS there. */
+function withOpenTls(copy: CopyView, { protocol, port = 0 }: Backend, outcome: Outcome): Outcome {
+  const [target] = copy.tasksOf(outcome.leadsTo?.[0] ?? '');
+  if (protocol !== 'https' || rankOf(outcome) > 0 || !target || !hasUnknownSetup(target.container)) return outcome;
+
+  const cause = say("Swarmscope doesn't know whether {0} speaks TLS on port {1}.", target.service, port);
+  return { ...outcome, ...partly('unknown-port', cause) };
 }
 
 /** Tries a server at `localhost`, which is the proxy's own container unless that is on the host's network. */
@@ -196,6 +206,15 @@ function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, i
   const reached = tryServer(copy, proxy, server);
   if (reached.result === 'fails' && reached.cause) {
     return { ...reached, cause: say('The health check of {0} fails. {1}', proxy.service, [reached.cause]) };
+  }
+
+  // No host outside the swarm answers in the copy, so its health is as open as its port.
+  if (reached.result === 'works' && !reached.leadsTo && !isOwnHost(server.host)) {
+    const cause = say(
+      "The backend is outside the swarm, so Swarmscope didn't test whether it answers the requests and health checks of {0}.",
+      proxy.service,
+    );
+    return partly('unknown-port', cause);
   }
 
   const target = knownTarget(copy, call);

@@ -5,7 +5,9 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeText } from '../../formats/place';
+import { isOwnHost } from './collect';
 import type { Connection, TriedConnection } from './connection';
+import { unknownSettings } from './outcomes';
 
 /** Returns true if a change breaks a connection, or adds a connection that is broken. */
 export const isNewlyBroken = ({ result, before }: TriedConnection): boolean => result === 'fails' && before !== 'fails';
@@ -70,13 +72,33 @@ function passedCounts(working: number, partial: number): Message {
   return partial === 0 ? work : say('{0}, {1} partly checked', [work], partial);
 }
 
+function leadsOutside({ kind, leadsTo, hops = [] }: TriedConnection): boolean {
+  if (kind === 'reference') return !leadsTo;
+
+  const { host, service } = hops.at(-1) ?? {};
+  return host !== undefined && service === undefined && !isOwnHost(host);
+}
+
 /** Returns why a connection isn't fully checked. */
-export function openReason({ kind, code, cause, isPartial, leadsTo }: TriedConnection): Message {
+export function openReason(connection: TriedConnection): Message {
+  const { code, cause, isPartial } = connection;
   if (cause && (code || !isPartial)) return cause;
-  if (kind === 'reference' && !leadsTo)
+  if (leadsOutside(connection))
     return say('The host is outside the swarm, so Swarmscope didn’t test whether it answers.');
 
   return say('Swarmscope found a network path to the service, but couldn’t test its port.');
+}
+
+/** Matches the name of a router, service or middleware in a setting, and the position in a list. */
+const ownNames = /(?<=^(?:tcp\.)?(?:routers|services|middlewares)\.)[^.]+|(?<=\.)\d+(?=\.|$)/g;
+
+/** Works as `openReason` does, but names each unknown setting as it is called in any route. */
+export function generalReason(connection: TriedConnection): Message {
+  const reason = openReason(connection);
+  const names = (connection.unknownSettings ?? []).map((name) => name.replace(ownNames, '*'));
+  const { cause: general } = unknownSettings(String(reason.values[0]), names);
+
+  return general?.text === reason.text ? general : reason;
 }
 
 /** The codes of partial results whose causes name a setting, a port or a route, and so differ in kind. */
@@ -85,7 +107,7 @@ const namingCodes = new Set(['unknown-setting', 'other-port', 'unknown-port', 'o
 /** Returns one line for each kind of reason why these connections aren't fully checked. `single` words a lone one. */
 export function reasonLines(connections: readonly TriedConnection[], single = (line: Message) => line): Message[] {
   const kindOf = (connection: TriedConnection) =>
-    namingCodes.has(connection.code ?? '') ? english(openReason(connection)) : openReason(connection).text;
+    namingCodes.has(connection.code ?? '') ? english(generalReason(connection)) : openReason(connection).text;
 
   return [...groupBy(connections, kindOf).values()].flatMap(([first, ...others]) => {
     if (!first) return [];

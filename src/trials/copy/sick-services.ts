@@ -11,19 +11,35 @@ export interface JudgedService {
   readonly state: ServiceState;
 }
 
+type Lists = Pick<Observation, 'services' | 'networks'>;
+
+/** The last lists of each trial, with the stored objects that they show. */
+const lastLists = new WeakMap<TrialCluster, { readonly stored: readonly object[]; readonly lists: Lists }>();
+
+/** A trial looks at its swarm after each change of a task. These lists rarely change, and cost most to make. */
+async function listsOf(trial: TrialCluster): Promise<Lists> {
+  const stored = [...trial.all('service'), ...trial.all('network')];
+  const last = lastLists.get(trial);
+  if (last?.stored.length === stored.length && last.stored.every((object, at) => object === stored[at]))
+    return last.lists;
+
+  const { services, networks } = trial.client;
+  const lists = { services: await services.list(), networks: await networks.list({ scope: ['swarm'] }) };
+  lastLists.set(trial, { stored, lists });
+  return lists;
+}
+
 /**
  * Returns the trial's current state for diagnosis, including powered-off machines that the managers haven't noticed
  * yet.
  */
 export async function observe(trial: TrialCluster): Promise<Observation> {
-  const { client } = trial;
   let tasks: Observation['tasks'];
   return {
     now: trial.clock,
     poweredOff: trial.poweredOff,
-    nodes: await client.nodes.list(),
-    services: await client.services.list(),
-    networks: await client.networks.list({ scope: ['swarm'] }),
+    nodes: await trial.client.nodes.list(),
+    ...(await listsOf(trial)),
     get tasks() {
       tasks ??= trial.all('task');
       return tasks;

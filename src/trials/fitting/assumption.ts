@@ -17,6 +17,8 @@ export type AssumptionKind =
   | 'copy'
   /** An ordinary Traefik (named so), or the harmlessness of a Traefik's unread folder. Every report has its text. */
   | 'proxy'
+  /** Two stacks that publish one port are taken for alternatives. Its text belongs in every report too. */
+  | 'rival'
   | 'setting';
 
 export interface Assumption {

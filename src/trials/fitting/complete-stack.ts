@@ -68,7 +68,7 @@ export interface CompletionOptions {
   readonly fillsAll?: boolean;
   /** If true, also uses example values for required variables, and for the missing files that `isIgnored` accepts. */
   readonly fillsUncommitted?: boolean;
-  /** Tells whether Git ignores a file, so that a checkout is meant to lack it. */
+  /** Tells whether a checkout is meant to lack a file, because Git ignores it or a script writes it. */
   readonly isIgnored?: (path: string) => Promise<boolean>;
   /** The repository's files with example values, such as `.env.example`. They are preferred to our own examples. */
   readonly samples?: readonly string[];

@@ -86,6 +86,7 @@ const examplesByPath: readonly (readonly [place: RegExp, example: Example])[] = 
     /\/(external|internal|attachable|init|privileged|read_only|stdin_open|tty|nocopy|disable|create_host_path)$/,
     'false',
   ],
+  [/^(networks|secrets|configs)\/[^/]+\/name$/, shortenedName],
   [/^networks\/[^/]+\/driver$/, 'overlay'],
   [/^networks\/.*\/ipam\/driver$/, 'default'],
   [/^networks\/.*\/subnet$/, subnet],
@@ -169,6 +170,14 @@ function exampleFor(name: string, use: Use, unused: NextNumber): ChosenExample {
   const text = typeof example === 'function' ? example(use, word, unused) : example;
   if (text !== undefined) return { text, isBound: true, isFree: text.endsWith(word) };
   return { text: use.path[0] === 'services' ? exampleByName(name, word) : word, isBound: false, isFree: true };
+}
+
+const maxObjectName = 63;
+
+/** Returns the start of a word that would make an object's name too long for the swarm. */
+function shortenedName({ before, after }: Use, word: string): string | undefined {
+  const room = maxObjectName - before.length - after.length;
+  return word.length > room && before + after !== '' ? word.slice(0, Math.max(1, room)).replace(/-$/, '') : undefined;
 }
 
 const dockerSocket = '/var/run/docker.sock';

@@ -6,10 +6,12 @@ import { say } from '../../formats/message';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
 import { shortName } from '../../stack/convert/namespace';
+import type { TrialCluster } from '../copy/trial-cluster';
 import { imageDefinitionOf } from '../fitting/assumed-images';
 import { unknownHost } from '../fitting/neighbours';
 import { inventionBehind, unlistedProgram } from '../inventions/blame';
 import { inventionsOf } from '../inventions/inventions';
+import { unknownRefuser } from '../inventions/refused-peer';
 import type { Doubt } from './doubts';
 import { specificDoubt } from './doubts';
 import type { ChangeContext, Evidence, TrialService } from './evidence';
@@ -48,6 +50,24 @@ export function guessFor(
     guessForInvention(service, end, context) ??
     guessForDockerfile(service, end, context)
   );
+}
+
+/** Handles a connection that an undescribed image refuses only because we don't know its ports. */
+export function guessForPeer(trial: TrialCluster, service: string, end: End): Guess | undefined {
+  const peer = end.isProven ? undefined : unknownRefuser(trial, service, end);
+  if (!peer) return undefined;
+
+  const doubt = say(
+    'Swarmscope doesn’t know whether {0} can connect to {1}. The simulation refuses the connection, but doesn’t know the ports of that image.',
+    service,
+    peer,
+  );
+  const isUnhealthy = end.reason === 'unhealthy';
+  return {
+    service,
+    kind: isUnhealthy ? 'healthy' : 'runs',
+    doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', service, doubt),
+  };
 }
 
 /** Handles a failure that may rest on a file which only the real build of a Dockerfile makes. */

@@ -176,6 +176,12 @@ export const objectionPages = {
     what: 'Docker deploys services in random order, and refuses the new owner of a port while the old owner still publishes it. The plan therefore also counts the deployment as refused.',
     fix: 'Deploy twice: first remove the port from the old service, and then add it to the new one.',
   },
+  'rival-stacks': {
+    level: 'doubt',
+    title: 'Two stacks publish the same port',
+    what: 'Docker refuses the second of them. Nothing in the repository shows that you deploy both, so the plan takes them for alternatives, and tries the second on another port. The clash is a failure if you have a project file, if you name both files, if deploy commands name both, or if one needs an object of the other.',
+    fix: 'If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in `swarmscope.yml`.',
+  },
   'shared-data': {
     level: 'doubt',
     title: 'Two tasks may write the same files',

@@ -12,7 +12,7 @@ export interface MountedLine {
 }
 
 export interface PlanPlaces {
-  /** The start of the stack's first file. */
+  /** The place that Docker refuses, or else the start of the stack's first file. */
   readonly stack: FileLine | undefined;
   /** The first lines of the services that have a problem or cause one, by their full names. */
   readonly services: ReadonlyMap<string, FileLine>;

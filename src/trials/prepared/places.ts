@@ -14,6 +14,9 @@ import { declarationOf } from '../project/declaration';
 
 type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
 
+/** Captures the service in Docker's refusal, by its full or its short name. */
+const refusedService = /\bservice "?([\w.-]+)/;
+
 /** Finds lines in the files of several stacks, since a change to one stack can break the connections of another. */
 export class PlaceFinder {
   readonly #owners = new Map<string, { readonly files: StackFiles; readonly key: string }>();
@@ -43,14 +46,30 @@ export class PlaceFinder {
     return lines;
   }
 
-  /** Returns the first line of each stack, for a problem that concerns all of it. */
-  stackLines(): Map<string, FileLine> {
+  /** Returns a line for a problem of each whole stack: the place that Docker refuses in its plan, or else the first. */
+  stackLines(plans: readonly Plan[]): Map<string, FileLine> {
     const lines = new Map<string, FileLine>();
-    for (const { stack, loaded } of this.stacks) {
-      const [first] = loaded.sources;
-      if (first) lines.set(stack, { file: first.name, line: 1 });
+    for (const { stack, refusal } of plans) {
+      const loaded = this.stacks.find((files) => files.stack === stack)?.loaded;
+      const first = loaded?.sources[0];
+      if (!first) continue;
+
+      const refused = refusal === undefined ? undefined : this.#refusedLine(stack, loaded, refusal);
+      lines.set(stack, refused ?? { file: first.name, line: 1 });
     }
     return lines;
+  }
+
+  #refusedLine(stack: string, { problems: [problem] }: StackFiles['loaded'], refusal: string): FileLine | undefined {
+    if (problem) {
+      const { name: file, document } = problem.file;
+      const { key, value } = document.locate(problem.path);
+      return { file, line: document.position((problem.range ?? key ?? value).start).line };
+    }
+
+    const [, name = ''] = refusedService.exec(refusal) ?? [];
+    const [line] = this.serviceLines([scopedName(stack, name), name]).values();
+    return line;
   }
 
   /** Gives each problem of a plan its line, unless a finding of `check` has done so. */
@@ -82,7 +101,7 @@ export class PlaceFinder {
       ...(plan.warnings ?? []).map((warning) => warning.services?.[0]),
       ...failing.map(({ fault }) => fault?.service),
     ]);
-    const places = { stack: this.stackLines().get(plan.stack), services, connections: declared };
+    const places = { stack: this.stackLines([plan]).get(plan.stack), services, connections: declared };
 
     return { ...plan, brokenConnections, connectionChanges, places };
   }

@@ -8,6 +8,8 @@ import { traefikServicesOf } from './traefik-services';
 export interface UnreadStack {
   readonly stack: string;
   readonly error: string;
+  /** True if Docker refuses only one of our example values. */
+  readonly isUntried?: boolean | undefined;
 }
 
 /**

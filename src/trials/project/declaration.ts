@@ -113,7 +113,9 @@ function inPorts({ connection, view, key }: Search): Declaration | undefined {
 
   const toTarget = entries.filter(({ target }) => target === connection.targetPort);
   const found =
-    toTarget.findLast(({ published }) => published === connection.port) ?? toTarget.find(({ published }) => !published);
+    toTarget.findLast(({ published }) => published === connection.port) ??
+    toTarget.find(({ published }) => !published) ??
+    toTarget[0];
   return found && inStackFile(found.layer, [...path, found.index]);
 }
 

@@ -75,7 +75,7 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
     connections,
     nodeCount,
     serviceLines: places.serviceLines(culprits),
-    stackLines: places.stackLines(),
+    stackLines: places.stackLines(plans),
     services: [...services.values()],
     refused: plans.flatMap(refusalOf),
     failures,
@@ -86,5 +86,5 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
 
 function refusalOf({ stack, refusal, isUntried, doubts }: Plan): UnreadStack[] {
   const error = isUntried ? `Not checked: ${doubts.join(' ')}` : refusal?.trim();
-  return error === undefined ? [] : [{ stack, error }];
+  return error === undefined ? [] : [{ stack, error, isUntried }];
 }

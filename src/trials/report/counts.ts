@@ -48,9 +48,12 @@ const assumptionNouns: Readonly<Partial<Record<AssumptionKind, readonly [one: st
 };
 const named: readonly AssumptionKind[] = ['network', 'plugin'];
 
-/** Counts assumptions by kind. A stand-in for the proxy decides the routes' results, so it gets its own sentence. */
+/** These kinds decide results, so each gets its own sentence. */
+const spelledOut: readonly AssumptionKind[] = ['proxy', 'rival'];
+
+/** Counts assumptions by kind. */
 export function assumptionSentences(assumptions: readonly Assumption[]): string[] {
-  const proxies = assumptions.filter(({ kind }) => kind === 'proxy').flatMap(({ text }) => text ?? []);
+  const sentences = assumptions.filter(({ kind }) => spelledOut.includes(kind)).flatMap(({ text }) => text ?? []);
   const byKind = groupBy(assumptions, ({ kind }): string => kind);
 
   const counts = Object.entries(assumptionNouns).flatMap(([kind, nouns]) => {
@@ -60,11 +63,11 @@ export function assumptionSentences(assumptions: readonly Assumption[]): string[
     const isNamed = names.length === 1 && named.some((other) => other === kind);
     return isNamed ? `the ${nouns[0]} ${names[0]}` : counted(names.length, ...nouns);
   });
-  const others = assumptions.filter(({ kind }) => kind !== 'proxy' && !assumptionNouns[kind]).length;
+  const others = assumptions.filter(({ kind }) => !spelledOut.includes(kind) && !assumptionNouns[kind]).length;
   if (others > 0) counts.push(counted(others, counts.length > 0 ? 'other prerequisite' : 'prerequisite'));
 
   const summary = `Assumed: ${listed(counts)}. --verbose shows the commands that create them.`;
-  return [...new Set(proxies), ...(counts.length > 0 ? [summary] : [])];
+  return [...new Set(sentences), ...(counts.length > 0 ? [summary] : [])];
 }
 
 const maxStacks = 6;

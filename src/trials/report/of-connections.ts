@@ -23,8 +23,8 @@ export interface ConnectionsReportOptions {
   readonly shownPath: (file: string) => string;
 }
 
-export const refusalText = ({ stack }: UnreadStack): string =>
-  `The stack ${stack} can't be deployed, so its connections aren't checked`;
+export const refusalText = ({ stack, isUntried }: UnreadStack): string =>
+  `The stack ${stack} ${isUntried ? 'needs the real value of a variable' : "can't be deployed"}, so its connections aren't checked`;
 
 export function reportOfConnections(found: StackConnections, options: ConnectionsReportOptions): Report {
   const { title, basis, skipped, isVerbose, shownPath } = options;

@@ -36,6 +36,8 @@ export const understoodByTraefik = {
     loadbalancer.healthcheck.{path,port,hostname,status} loadbalancer.healthcheck.{scheme,mode}=http
     loadbalancer.healthcheck.{interval,unhealthyinterval,timeout}=TIME|\d+ loadbalancer.healthcheck.method=GET
     weighted.services.*.{name,weight}`),
+  serverstransports: settingList(String.raw`
+    {insecureskipverify,disablehttp2}=BOOL maxidleconnsperhost=-?\d+ forwardingtimeouts.*=TIME|\d+s?`),
   middlewares: settingList(String.raw`
     addprefix.prefix=/.* stripprefix.prefixes stripprefixregex.regex replacepath.path
     {replacepathregex,redirectregex}.{regex,replacement} redirect{regex,scheme}.permanent=BOOL redirectscheme.{scheme,port}

@@ -84,8 +84,8 @@ export interface Routes {
   readonly swarmFault: DroppedRoute | undefined;
   /** The providers that may have more than the simulation can read, each with the setting or path that causes this. */
   readonly unread: ReadonlyMap<string, string>;
-  /** The names of the `serversTransports`, which only files can define. */
-  readonly transports: ReadonlySet<string>;
+  /** The `serversTransports`, which only files can define. */
+  readonly transports: ReadonlyMap<string, Options>;
   /** The TLS options of the routers that name none. */
   readonly defaultTls: Options;
   /** True if the routes are for trial requests, which pass whatever the simulation doesn't know. */
@@ -150,7 +150,7 @@ export const labelPrefix = ({ version, tag }: Setup): string =>
   `traefik.${version >= 300 && refusesMixedLabels(tag) ? 'swarm' : 'docker'}`;
 
 const otherProvider = /^providers\.(?!docker|swarm|file|providersthrottle)(\w+)/;
-const transportOption = /^traefik\.\w+\.serverstransports\.([^.]+)/i;
+const transportOption = /^traefik\.\w+\.serverstransports\.([^.]+)(?:\.(.+))?/i;
 const defaultTlsOption = /^traefik\.tls\.options\.default\.(.+)/i;
 
 type Provider = '@docker' | '@swarm';
@@ -202,7 +202,7 @@ class Gathered {
   readonly unread = new Map<string, string>();
   readonly doubts = new Map<string, readonly string[]>();
   readonly lost: LostRouter[] = [];
-  readonly transports = new Set<string>();
+  readonly transports = new Map<string, Map<string, string>>();
   readonly defaultTls = new Map<string, string>();
   swarmFault: DroppedRoute | undefined = { reason: 'no access' };
   /** The definitions that different services and containers gave to each name, by kind and name. */
@@ -502,8 +502,12 @@ function addFile({ name: file, labels }: RoutesFile, found: Gathered): void {
     const [, key] = defaultTlsOption.exec(label) ?? [];
     if (key) found.defaultTls.set(key, value);
 
-    const [, transport] = transportOption.exec(label) ?? [];
-    if (transport) found.transports.add(`${transport}@file`);
+    const [, transport, setting] = transportOption.exec(label) ?? [];
+    if (!transport) continue;
+
+    const settings = found.transports.get(`${transport}@file`) ?? new Map<string, string>();
+    if (setting) settings.set(setting.toLowerCase(), value);
+    found.transports.set(`${transport}@file`, settings);
   }
 }
 

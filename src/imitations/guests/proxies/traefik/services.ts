@@ -10,6 +10,8 @@ import { noteUnknown } from '../trial/visits';
 import { unknownOptions } from './known';
 import type { Routes, Service } from './routes';
 import { withProviderSuffix } from './routes';
+import type { Options } from './setup';
+import { isTraefikOptionOn } from './setup';
 
 const memberName = /^weighted\.services\.\d+\.name$/;
 
@@ -25,15 +27,41 @@ export function membersOf(service: string, { services }: Routes) {
 }
 
 /** Records that a trial request has got to a service, and to the `chosen` member if the service is weighted. */
-export function noteService(visit: ProxyVisit, routes: Routes, wanted: string, chosen: string): void {
+export function noteService(visit: ProxyVisit, routes: Routes, flags: Options, wanted: string, chosen: string): void {
   // This holds until the request is forwarded.
   visit.end = 'no server';
 
   for (const name of new Set([wanted, chosen || wanted])) {
     const options = routes.services.get(name)?.options;
-    noteUnknown(visit, options ? unknownOptions('services', name, options) : [name]);
+    noteUnknown(
+      visit,
+      options ? unknownOptions('services', name, withoutKnownTransport(name, options, routes, flags)) : [name],
+    );
   }
   if (membersOf(chosen, routes).length > 0) visit.unknown.add(chosen);
+}
+
+const transportSetting = 'loadbalancer.serverstransport';
+const httpsSetting = /^loadbalancer\.(?:server\.scheme=https$|(?:server|servers\.\d+)\.url=https:\/\/.)/;
+
+/**
+ * Leaves out of a service's settings a transport that is understood, and HTTPS if Traefik accepts any certificate.
+ * Otherwise the certificate decides, which we can't see. A named transport inherits nothing from the static one.
+ */
+function withoutKnownTransport(service: string, options: Options, { transports }: Routes, flags: Options): Options {
+  const name = withProviderSuffix(options.get(transportSetting) ?? 'default@internal', service);
+  let skipsCheck = isTraefikOptionOn(flags, 'serverstransport.insecureskipverify');
+
+  if (name !== 'default@internal') {
+    const transport = transports.get(name);
+    if (!transport || unknownOptions('serverstransports', name, transport).length > 0) return options;
+
+    skipsCheck = isTraefikOptionOn(transport, 'insecureskipverify');
+  }
+
+  const isKnown = (key: string, value: string) =>
+    key === transportSetting || (skipsCheck && httpsSetting.test(`${key}=${value}`));
+  return new Map([...options].filter(([key, value]) => !isKnown(key, value)));
 }
 
 /** Describes the server at a URL, or at the `HOST:PORT` of a TCP service. */

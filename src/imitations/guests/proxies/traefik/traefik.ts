@@ -439,7 +439,7 @@ export class Traefik implements Server {
     if (wanted.endsWith('@internal')) return this.#ownService(wanted, request);
     const name = this.#chosen(wanted, routes);
     const service = routes.services.get(name);
-    if (visit) noteService(visit, routes, wanted, name);
+    if (visit) noteService(visit, routes, this.#options, wanted, name);
     if (!service) return name ? notFound : this.#noServer;
     way.service = name;
     const { options } = service;

@@ -1,0 +1,49 @@
+// Plans folders whose stacks Docker would refuse, alone or together.
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { connections } from '../connections/command';
+import { plan } from '../plan';
+import { catchOutput } from '../testing/testbed';
+
+let top: string;
+const write = (name: string, text: string) => fs.writeFileSync(path.join(top, name), text);
+const site = '# A site\nservices:\n  web:\n    image: nginx\n    ports: ["80:80"]\n';
+
+beforeEach(() => {
+  top = fs.mkdtempSync(path.join(os.tmpdir(), 'plan-rivals-'));
+  write('one-stack.yml', site);
+  write('two-stack.yml', site.replace('web', 'app'));
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  fs.rmSync(top, { recursive: true });
+});
+
+async function run(command: (args: string[]) => Promise<number>, ...args: string[]) {
+  const lines: string[] = [];
+  const note = (text: string) => void lines.push(text);
+  catchOutput(note, note);
+  return { status: await command([top, ...args]), out: lines.join('') };
+}
+
+const deployBoth = () =>
+  write('go.sh', 'docker stack deploy -c one-stack.yml one\ndocker stack deploy -c two-stack.yml two\n');
+
+it('doubts a clash of ports until the repository deploys both stacks', async () => {
+  expect(await run(plan)).toEqual({ status: 0, out: expect.stringContaining('never run together') });
+  expect((await run(plan, '--strict')).status).toBe(1);
+
+  deployBoth();
+  expect(await run(plan)).toEqual({ status: 1, out: expect.stringContaining("port '80' is already in use") });
+});
+
+it('points to the line that Docker refuses', async () => {
+  deployBoth();
+  write('three-stack.yml', site.replace('ports', 'prots'));
+  const { out } = await run(connections);
+
+  expect(out).toContain('two-stack.yml:3');
+  expect(out).toMatch(/three-stack\.yml:[35]/);
+});
