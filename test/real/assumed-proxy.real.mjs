@@ -119,6 +119,9 @@ export default async function test(swarm, step) {
   /** Waits until real Traefik serves `expected`, and compares each site's answer with the plan of the repository. */
   async function compare(expected) {
     for (const name of expected) await until(() => isServed(name), `Traefik to serve ${name}`, 120_000);
+    // Traefik serves a doubled router until it has seen the tasks of both services.
+    const isDoubleServed = async () => (await isServed('first')) || (await isServed('second'));
+    await until(async () => !(await isDoubleServed()), 'Traefik to drop the doubled router', 30_000);
     for (const name of names) assert.equal(await isServed(name), expected.includes(name), name);
 
     const { connections, assumed } = await connectionsIn('repository');
