@@ -90,3 +90,13 @@ it("gives the editor's plan its places, and the facts of the repository's Docker
   expect(doubts.join()).toContain('no step of Dockerfile installs it');
   expect(places).toMatchObject({ stack: line(1), mounted: [] });
 });
+
+it('points a refusal to the mistake in the file, or else to the service that Docker names', () => {
+  const wrong = filesOf('wiki', 'stack.yml', 'services:\n  web:\n    image: nginx\n    colour: red\n');
+  const lines = new PlaceFinder([...stacks, wrong]).stackLines([
+    planWith({ refusal: 'failed to create service shop_web: port is in use' }),
+    planWith({ stack: 'wiki', refusal: 'colour is not allowed' }),
+    planWith({ stack: 'unknown' }),
+  ]);
+  expect(Object.fromEntries(lines)).toEqual({ shop: line(2), wiki: line(4) });
+});

@@ -90,3 +90,8 @@ it.each<[string[], Partial<DeclaredConnection>]>([
   expect(evidence(true)).toEqual(steps);
   expect(evidence(false)).toEqual([]);
 });
+
+it("doesn't call a stack wrong if only an example value is refused", () => {
+  const [problem] = report({ refused: [{ stack: 'shop', error: 'no', isUntried: true }] }).problems;
+  expect(problem?.message).toContain('needs the real value of a variable');
+});
