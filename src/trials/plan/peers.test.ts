@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { openSwarm, whoami } from '../connections/testing/stacks';
 import { guessForPeer } from './guesses';
 
-it("a connection that an undescribed image refuses is a doubt, unless the real swarm has shown the failure", async () => {
+it('a connection that an undescribed image refuses is a doubt, unless the real swarm has shown the failure', async () => {
   const { trial, deploy } = await openSwarm();
   await deploy({ app: whoami(), core: { image: 'acme/core' } });
 
