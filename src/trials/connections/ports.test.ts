@@ -58,7 +58,7 @@ describe('the port of a known server', () => {
     [
       'a file that may take the asked port from a variable',
       'not checked',
-      haproxy('bind :80\n  bind "${MORE-:82}"'),
+      haproxy(`bind :80\n  bind "\${MORE-:82}"`),
       81,
     ],
     ['a file that names no such port', 'fails port-not-served', haproxy('bind :80'), 81],

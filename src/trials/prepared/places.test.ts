@@ -92,10 +92,10 @@ it("gives the editor's plan its places, and the facts of the repository's Docker
 });
 
 it('points a refusal to the mistake in the file, or else to the service that Docker names', () => {
-  const wrong = filesOf('wiki', 'stack.yml', 'services:\n  web:\n    image: nginx\n    colour: red\n');
+  const wrong = filesOf('wiki', 'stack.yml', 'services:\n  web:\n    image: nginx\n    ports: 80\n');
   const lines = new PlaceFinder([...stacks, wrong]).stackLines([
     planWith({ refusal: 'failed to create service shop_web: port is in use' }),
-    planWith({ stack: 'wiki', refusal: 'colour is not allowed' }),
+    planWith({ stack: 'wiki', refusal: 'ports must be a list' }),
     planWith({ stack: 'unknown' }),
   ]);
   expect(Object.fromEntries(lines)).toEqual({ shop: line(2), wiki: line(4) });

@@ -99,7 +99,7 @@ describe('saving records', () => {
     await saveRecords({ path }, changes, disk);
     const after = await disk.read(path);
 
-    expect(after.subarray(0, before.length)).toEqual(before);
+    expect(Buffer.from(after).subarray(0, before.length)).toEqual(before);
     expect(decodeStrictText(after)).toContain('digest: sha256:a\r\n');
   });
 

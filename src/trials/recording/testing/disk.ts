@@ -9,9 +9,14 @@ export const record = (digest: string, config: ImageRecord['config'] = {}): Imag
   config,
 });
 
-/** Returns a disk with these files in the folder `/repo`. `bytes` has their present contents. */
+/** Returns a disk with these files in the folder `/repo`. `textOf` reads what a file has now. */
 export function writableDisk(files: Readonly<Record<string, string | Uint8Array>> = {}) {
-  const bytes = new Map(Object.entries(files).map(([name, content]) => [`/repo/${name}`, Buffer.from(content)]));
+  const bytes = new Map(
+    Object.entries(files).map(([name, content]) => [
+      `/repo/${name}`,
+      typeof content === 'string' ? new TextEncoder().encode(content) : content,
+    ]),
+  );
   const names = () =>
     memoryDisk(Object.fromEntries([...bytes.keys()].map((path) => [path.slice('/repo/'.length), ''])));
 
@@ -20,7 +25,12 @@ export function writableDisk(files: Readonly<Record<string, string | Uint8Array>
     stat: (path) => names().stat(path),
     realPath: async (path) => path,
     read: async (path) => bytes.get(path) ?? Promise.reject(new Error(`${path} doesn't exist`)),
-    write: async (path, content) => void bytes.set(path, Buffer.from(content)),
+    write: async (path, content) => void bytes.set(path, content),
   };
-  return { disk, bytes, textOf: (name: string) => bytes.get(`/repo/${name}`)?.toString() };
+
+  function textOf(name: string): string | undefined {
+    const content = bytes.get(`/repo/${name}`);
+    return content && new TextDecoder().decode(content);
+  }
+  return { disk, textOf };
 }
