@@ -1,0 +1,78 @@
+// How the snippets of servers adapt to the file and to the project's other stacks.
+import { describe, expect, it } from 'vitest';
+import { StackView } from '../checks/stack-view';
+import { loadStack } from '../compose/load';
+import { completeImage } from './index';
+import { stackSnippets } from './snippets';
+import { inserted } from './testing/inserted';
+
+const load = (text: string) =>
+  loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {}, keepUnset: true });
+
+/** Returns the file with a snippet as its first service, or undefined if the snippet isn't offered. */
+function withSnippet(name: string, rest: string, other?: string) {
+  const marked = `services:\n  swarm-^\n${rest}`;
+  const others = other ? [new StackView(load(other), 'edge')] : [];
+  const offered = stackSnippets(marked.replace('^', ''), marked.indexOf('^'), true, others);
+  const snippet = offered.find(({ prefix }) => prefix === `swarm-${name}`);
+  return snippet && load(inserted(marked, snippet)).config;
+}
+
+const web = '  web: {image: nginx}\n';
+const gate = (flag: string, networks: string) =>
+  `  gate: {image: "traefik:v3.6", command: [${flag}], networks: [a, b]}\nnetworks: {${networks}}\n`;
+
+it('Traefik is offered only to a file without one', () => {
+  expect(withSnippet('traefik', web)?.services.traefik).toBeDefined();
+  expect(withSnippet('traefik', gate('--providers.swarm', 'a: {}, b: {}'))).toBeUndefined();
+});
+
+describe('a service behind Traefik', () => {
+  const labelIn = (config: ReturnType<typeof withSnippet>) =>
+    config?.services.app?.deploy?.labels?.['traefik.swarm.network'];
+
+  it('joins the network that Traefik’s settings choose, and stays on its stack’s', () => {
+    const other = `services:\n${gate('--providers.swarm.network=edge_b', 'a: {}, b: {}')}`;
+    const config = withSnippet('behind-traefik', web, other);
+
+    expect(labelIn(config)).toBe('edge_b');
+    expect(Object.keys(config?.services.app?.networks ?? {})).toEqual(['edge_b', 'default']);
+  });
+
+  it('names a network of its own file only if that name is fixed', () => {
+    const labelWith = (name: string) =>
+      labelIn(withSnippet('behind-traefik', gate('--providers.swarm', `a: {name: ${name}}, b: {}`)));
+
+    expect(labelWith('public')).toBe('public');
+    expect(labelWith('$NETWORK')).toBeUndefined();
+  });
+
+  it('falls back on the key of another stack’s network whose name is a variable', () => {
+    const other = `services:\n${gate('--providers.swarm', 'a: {name: $NETWORK}, b: {}')}`;
+    expect(labelIn(withSnippet('behind-traefik', web, other))).toBe('a');
+  });
+});
+
+it('the migration logs in to the server as its default user, and not to another client', () => {
+  const servers = '  dump: {image: postgres, environment: {PGHOST: store}}\n  store: {image: postgres}\n';
+  const { environment, networks = {} } = withSnippet('migration', servers)?.services.migrate ?? {};
+
+  expect(environment).toEqual({ PGHOST: 'store', PGUSER: 'postgres' });
+  expect(networks).toEqual({});
+});
+
+it('the migration mounts and reads the server’s secret', () => {
+  const store = '{image: postgres, secrets: [key], environment: {POSTGRES_PASSWORD_FILE: /run/secrets/key}}';
+  const { command, secrets } = withSnippet('migration', `  store: ${store}\n`)?.services.migrate ?? {};
+
+  expect(command?.at(-1)).toContain('$(cat /run/secrets/key)');
+  expect(secrets).toMatchObject([{ source: 'key' }]);
+});
+
+it('completion of images lists all official images before the others', () => {
+  const text = 'services:\n  web:\n    image: ';
+  const names = completeImage(text, text.length, new StackView(load(text), 'shop'), []).map(({ label }) => label);
+
+  expect(names.indexOf('redis')).toBeLessThan(names.findIndex((name) => name.includes('/')));
+  expect(names.indexOf('traefik')).toBeLessThan(names.indexOf('grafana/grafana'));
+});
