@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import '../../imitations/guests/install';
 import { english } from '../../formats/message';
-import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { tryOnCopy } from './try-on-copy';
 import type { Services } from './testing/stacks';
 import { client, openSwarm, routedSite, traefik, traefikWith, whoami } from './testing/stacks';
 import { compareAroundChange } from './try-all';
+import { tryOnCopy } from './try-on-copy';
 
 useShellLibrary();
 

@@ -1,8 +1,9 @@
 // Decides whether a task's failure in a copy may rest on something that we invented.
-import { hasTraefikSettingError } from '../../formats/proxies/traefik/faults';
+
 import type { ContainerSpec } from '../../api';
 import { commandLineOf } from '../../diagnosis/data/servers';
 import { isAtOrBelow } from '../../formats/paths';
+import { hasTraefikSettingError } from '../../formats/proxies/traefik/faults';
 import { closestSpelling } from '../../formats/spelling';
 import type { ImageDefinition } from '../../simulation/daemon/images/definition';
 import type { TaskEnd } from '../copy/waiting-tasks';

@@ -1,6 +1,7 @@
 // Knows from which files each proxy reads its settings, and which further files those include.
-import type { ProxyFamily } from '../../formats/proxies/families';
+
 import type { ContainerSpec } from '../../api';
+import type { ProxyFamily } from '../../formats/proxies/families';
 import { hasTrait, imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
 import { normalizePath } from '../../simulation/unix/files/file-system';
 

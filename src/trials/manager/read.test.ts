@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { NetworkResource } from '../../api';
-import { NoAnswer } from '../../diagnosis/requests';
 import type { EngineClient } from '../../client/engine-client';
 import { EngineApiError } from '../../client/transport';
+import { NoAnswer } from '../../diagnosis/requests';
 import { english } from '../../formats/message';
 import type { TarEntry } from '../../simulation/unix/archive/tar';
 import { writeTar } from '../../simulation/unix/archive/tar';

@@ -1,7 +1,7 @@
-import { deprecationError } from '../../../../formats/proxies/traefik/faults';
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { deprecationError } from '../../../../formats/proxies/traefik/faults';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
 import type { ProxyRoute, ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
