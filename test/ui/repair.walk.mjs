@@ -2,7 +2,10 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { repo } from '../host/host.mjs';
 import { options as projectOptions } from './project.walk.mjs';
+import { connect, serve } from './real-engine.mjs';
 
 export const options = projectOptions;
 
@@ -116,5 +119,46 @@ export default async function walk(workbench, step) {
 
     await offer('Change the port 81 to 80 in docs').click();
     await map.locator('#map .arrow[data-status=works][aria-label*="to docs"]').waitFor();
+    await workbench.notificationButton('docs is updated', 'Undo');
+    await map.locator('#map .arrow[data-status=fails][aria-label*="to docs"]').waitFor();
+  });
+
+  await step("a running stack's row edits its file", async () => {
+    await workbench.runCommand('Swarmscope: Open Swarm Terminal');
+    await workbench.terminalType('docker service rm cache site docs; docker network create -d overlay edge');
+    await workbench.terminalType('docker stack deploy -d -c shop.stack.yml shop');
+
+    await workbench.rowMenu('Services', /^web\s*can't reach cache/, 'Repair Connection…');
+    await workbench.pick('Choose a repair', /Add shop_web to the network shop_back/);
+    await page.locator('.view-line', { hasText: /\[back,\sedge,\sdefault\]/ }).waitFor();
+    await workbench.notification('Deploy the stack');
+    await workbench.runCommand('File: Revert File');
+    await workbench.runCommand('View: Close All Editors');
+    await workbench.runCommand('View: Close Panel');
+  });
+
+  await step('a real swarm gets the update only after its forecast is confirmed', async () => {
+    const socket = path.join(workbench.dataDir, 'prod.sock');
+    const run = (command) => {
+      const args = [path.join(repo, 'dist/swarmscope.js'), 'sh', '--host', `unix://${socket}`, '-c', command];
+      return execFileSync(process.execPath, args, { encoding: 'utf8' }).trim();
+    };
+    const target = () => run("docker service inspect -f '{{(index .Spec.EndpointSpec.Ports 0).TargetPort}}' wiki");
+    const server = await serve(socket);
+
+    try {
+      run('docker service create -d --name wiki -p 8080:81 nginx');
+      await connect(workbench, socket);
+      await workbench.rowMenu('Services', /^wiki\s*port 8080 fails/, 'Repair Connection…');
+      await workbench.pick('Choose a repair', /Change the port 81 to 80 in wiki/);
+      await workbench.dialogText('Change the port 81 to 80 in wiki?');
+      await workbench.shot('real');
+      assert.equal(target(), '81');
+
+      await workbench.dialog('Change the port 81 to 80 in wiki?', 'Update');
+      await workbench.until(() => target() === '80', 'the new port');
+    } finally {
+      server.kill();
+    }
   });
 }

@@ -10,20 +10,18 @@ import type { StackDocuments } from '../stack-files/documents';
 import { readConnection } from '../stacks/open-place';
 import { showError } from '../ui/errors';
 import { notify, notifyProgress } from '../ui/notify';
-import { findLiveRepair } from './live-offer';
+import { repairFinders } from './finder';
 
 /** Each connection of a service costs a few trials. */
 const mostConnections = 5;
 
-const finders = new WeakMap<App, FindRepair>();
-
-/** Returns the search for repairs of the running swarm's connections. */
-export const repairFinderOf = (app: App): FindRepair | undefined => finders.get(app);
-
 /** Registers *Repair Connection*, which takes `{ connection }` or the row of a connection or a service. */
 export function registerRepair(app: App, documents: StackDocuments): void {
-  const find: FindRepair = (connection, signal) => findLiveRepair(app, documents, connection, signal);
-  finders.set(app, find);
+  const find: FindRepair = async (connection, signal) => {
+ const { findLiveRepair } = await import('./live-offer');
+ return findLiveRepair(app, documents, connection, signal);
+};
+  repairFinders.set(app, find);
 
   app.context.subscriptions.push(
     vscode.commands.registerCommand('swarmscope.repairConnection', (argument?: unknown) =>

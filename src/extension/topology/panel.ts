@@ -9,7 +9,7 @@ import type { Action, FromPage, ToPage, View } from '../../views/topology/protoc
 import { readFromPage } from '../../views/topology/protocol';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
-import { repairFinderOf } from '../repair';
+import { repairFinders } from '../repair/finder';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
@@ -42,7 +42,7 @@ export class TopologyPanel implements vscode.Disposable {
       this.#isShown = resolve;
     });
     const { workspaceState, extensionUri } = app.context;
-    const findRepair = repairFinderOf(app);
+    const findRepair = repairFinders.get(app);
     this.#host = new TopologyHost(app, {
       get visible() {
         return panel.visible;

@@ -10,6 +10,8 @@ export type ArrowChange = 'new' | 'lost' | 'broken';
 /** The map reads no texts of a connection, so they may be messages or strings. */
 export interface MapConnection extends Omit<TriedConnection, 'cause' | 'fix'> {
   readonly change?: ArrowChange | undefined;
+  /** The service that the editor's first idea for a repair would change. */
+  readonly toChange?: string | undefined;
 }
 
 export interface ServiceState {
@@ -71,7 +73,7 @@ export const statusOf = ({ result, isPartial }: MapConnection): ArrowStatus =>
 
 export const serviceBoxID = (name: string): string => `service ${name}`;
 /** Returns the service that has to change so that a failing connection works. */
-export const culpritOf = ({ fault, service }: MapConnection): string => fault?.service ?? service;
+export const culpritOf = ({ toChange, fault, service }: MapConnection): string => toChange ?? fault?.service ?? service;
 export const addressText = (host = '', port?: number): string => (port === undefined ? host : `${host}:${port}`);
 
 /** Returns the map of some connections. Each of `services` gets a box, even if it has no connection. */

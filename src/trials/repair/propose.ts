@@ -21,7 +21,8 @@ export function needsRepair(connection: TriedConnection): boolean {
   return result === 'fails' || code === 'other-port' || code === 'misplaced-labels' || hasUnknownHost(connection);
 }
 
-export function proposeSteps(swarm: SwarmSpecs, connection: TriedConnection): RepairStep[] {
+/** `all` has the swarm's other connections too. */
+export function proposeSteps(swarm: SwarmSpecs, connection: TriedConnection, all: readonly TriedConnection[]): RepairStep[] {
   const service = swarm.service(connection.service);
   if (!service || !needsRepair(connection)) return [];
   if (hasUnknownHost(connection)) return hostSteps(swarm, service, connection);
@@ -32,7 +33,7 @@ export function proposeSteps(swarm: SwarmSpecs, connection: TriedConnection): Re
       return hasMisplacedLabels(service) ? [{ kind: 'move-labels', service: connection.service }] : [];
     case 'no-shared-network':
     case 'wrong-network':
-      return networkSteps(swarm, service, connection);
+      return networkSteps(swarm, service, connection, all);
     case 'port-not-served':
     case 'other-port':
       return portSteps(service, connection);
@@ -45,7 +46,7 @@ export function proposeSteps(swarm: SwarmSpecs, connection: TriedConnection): Re
   }
 }
 
-function networkSteps(swarm: SwarmSpecs, own: Service, connection: TriedConnection): RepairStep[] {
+function networkSteps(swarm: SwarmSpecs, own: Service, connection: TriedConnection, all: readonly TriedConnection[]): RepairStep[] {
   const { kind, proxy, leadsTo = [] } = connection;
   const client = kind === 'route' ? swarm.service(proxy) : own;
   const server = kind === 'route' ? own : swarm.service(leadsTo[0]);
@@ -62,20 +63,24 @@ function networkSteps(swarm: SwarmSpecs, own: Service, connection: TriedConnecti
   }
 
   // A service joins its proxy. Otherwise the client joins the server, so that a database doesn't move closer to the outside.
-  const isServerFirst = kind !== 'reference' || hasForgottenNetworks(swarm, server, client);
+  const isServerFirst = kind !== 'reference' || isLeftOut(swarm, server, client, all);
   const steps = isServerFirst ? [...ofServer, ...ofClient] : [...ofClient, ...ofServer];
   return steps.sort((a, b) => Number(b.replaces !== undefined) - Number(a.replaces !== undefined));
 }
 
-/** Returns true if a server is only on its stack's default network, and its client on other networks of that stack. */
-function hasForgottenNetworks(swarm: SwarmSpecs, server: Service, client: Service): boolean {
+/**
+ * Returns true if a server is alone on its networks, its client has one network of their stack, and the server has
+ * either several such clients or only the default network.
+ */
+function isLeftOut(swarm: SwarmSpecs, server: Service, client: Service, all: readonly TriedConnection[]): boolean {
   const stack = stackOf(server);
-  if (stack === undefined) return false;
+  const [network = '', another] = swarm.networksOf(client);
+  if (stack === undefined || another !== undefined || swarm.stackOfNetwork(network) !== stack) return false;
+  if (swarm.services.some((other) => other !== server && swarm.sharedNetworks(other, server).length > 0)) return false;
 
-  const isOnDefault = swarm.networksOf(server).every((network) => network === scopedName(stack, 'default'));
-  const isAlone = swarm.services.every((other) => other === server || swarm.sharedNetworks(other, server).length === 0);
-  const [network, another] = swarm.networksOf(client);
-  return isOnDefault && isAlone && another === undefined && swarm.stackOfNetwork(network ?? '') === stack;
+  const cutOff = all.filter(({ code, leadsTo }) => code === 'no-shared-network' && leadsTo?.[0] === server.Spec.Name);
+  const isOnDefault = swarm.networksOf(server).every((own) => own === scopedName(stack, 'default'));
+  return isOnDefault || new Set(cutOff.map(({ service }) => service)).size > 1;
 }
 
 /** Lets a service join each network of another. The private networks of other stacks come last. */

@@ -48,7 +48,7 @@ export async function searchRepair<State extends TriedState>(
     target: TriedConnection,
     made: readonly RepairStep[],
   ): Promise<FoundRepair<State> | undefined> => {
-    for (const step of proposeSteps(state.swarm, target)) {
+    for (const step of proposeSteps(state.swarm, target, state.connections)) {
       if (trials >= maxTrials) return undefined;
 
       const next = await tryStep(state, step);

@@ -76,6 +76,12 @@ describe('a repair of stack files is offered', () => {
     expect(await repaired({ 'shop.yml': site(fault), 'proxy.yml': proxy() })).toMatchObject({ 'shop.yml': site() });
   });
 
+  it('once for all clients of a server that is alone on its network', async () => {
+    const worker = '  worker: {image: acme/worker, environment: {CACHE_HOST: cache}, networks: [front]}\n  cache:';
+    const stack = shop('redis://cache:6379', 'front').replace('  cache:', worker);
+    expect(await repaired({ 'shop.yml': stack })).toMatchObject({ title: 'Add shop_cache to the network shop_front' });
+  });
+
   it('for a published port', async () => {
     const stack = (target: number) => `services:\n  web: {image: "nginx:1.27", ports: ["8080:${target}"]}\n`;
     expect(await repaired({ 'shop.yml': stack(8080) })).toMatchObject({ 'shop.yml': stack(80) });

@@ -4,7 +4,7 @@ import { formatMessage } from '../../../formats/message';
 import type { TriedConnection } from '../../../trials/connections/connection';
 import { connectionData, openReason } from '../../../trials/connections/words';
 import type { MapService } from '../../../trials/map/connection-map';
-import type { RepairOffers } from '../../connections/repair-offers';
+import type { RepairOffer, RepairOffers } from '../../connections/repair-offers';
 import { t } from '../../model/l10n';
 import type { FromPage, MapProblem, MapState, ShownConnection, ToPage } from '../protocol';
 import { pageStrings } from '../strings';
@@ -25,6 +25,8 @@ export class MapHost {
   #content: MapContent | undefined;
   /** The ID of the first connection. IDs aren't reused, so a click on an earlier map never opens a wrong line. */
   #firstID = 0;
+  /** A button applies the very repair that it names. */
+  readonly #offered = new Map<number, RepairOffer>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -45,7 +47,7 @@ export class MapHost {
     const earlier = this.#content;
     const content = this.repairs ? { ...given, hasRepairs: true } : given;
     this.#content = content;
-    if (earlier?.connections !== content.connections || content.isOld) this.repairs?.reset();
+    if (earlier?.connections !== content.connections || content.isOld) this.#forgetRepairs();
 
     if (earlier?.connections !== content.connections) {
       this.#firstID += earlier?.connections.length ?? 0;
@@ -62,18 +64,25 @@ export class MapHost {
 
   /** Searches for a connection's repair, or applies it. Ignores other messages. */
   async answerRepair(message: FromPage): Promise<void> {
-    if (message.kind !== 'findRepair' && message.kind !== 'repair') return;
+    if (message.kind === 'repair') await this.#offered.get(message.id)?.apply();
+    if (message.kind !== 'findRepair') return;
 
-    const connection = this.connection(message.id);
+    const { id } = message;
+    const connection = this.connection(id);
     const offer = connection && !this.#content?.isOld ? await this.repairs?.of(connection) : undefined;
-    if (message.kind === 'repair') await offer?.apply();
-    else this.#post({ kind: 'repair', id: message.id, repair: offer && { title: offer.title, note: offer.note } });
+    if (offer) this.#offered.set(id, offer);
+    this.#post({ kind: 'repair', id, repair: offer && { title: offer.title, note: offer.note } });
+  }
+
+  #forgetRepairs(): void {
+    this.repairs?.reset();
+    this.#offered.clear();
   }
 
   /** Stops sending, and forgets the map. */
   dispose(): void {
     clearTimeout(this.#timer);
-    this.repairs?.reset();
+    this.#forgetRepairs();
     this.#firstID += this.#content?.connections.length ?? 0;
     this.#content = undefined;
   }

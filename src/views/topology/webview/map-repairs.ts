@@ -72,6 +72,7 @@ export class MapRepairs {
 
     const button = make('button', 'primary', repair.title);
     button.type = 'button';
+    button.title = repair.note;
     button.addEventListener('click', () => this.send({ kind: 'repair', id }));
     place.replaceChildren(button, make('small', '', repair.note));
   }
