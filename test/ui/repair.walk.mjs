@@ -1,8 +1,8 @@
 // Repairs broken connections from the map, from an underline and from a row.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { execFileSync } from 'node:child_process';
 import { repo } from '../host/host.mjs';
 import { options as projectOptions } from './project.walk.mjs';
 import { connect, serve } from './real-engine.mjs';

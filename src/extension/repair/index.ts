@@ -18,9 +18,9 @@ const mostConnections = 5;
 /** Registers *Repair Connection*, which takes `{ connection }` or the row of a connection or a service. */
 export function registerRepair(app: App, documents: StackDocuments): void {
   const find: FindRepair = async (connection, signal) => {
- const { findLiveRepair } = await import('./live-offer');
- return findLiveRepair(app, documents, connection, signal);
-};
+    const { findLiveRepair } = await import('./live-offer');
+    return findLiveRepair(app, documents, connection, signal);
+  };
   repairFinders.set(app, find);
 
   app.context.subscriptions.push(

@@ -12,7 +12,8 @@ export function withRepairHints<Tried extends TriedConnection>(swarm: SwarmSpecs
   return tried.map((connection) => {
     if (!needsRepair(connection)) return connection;
 
-    if (count++ >= maxProposals) return connection.result === 'fails' ? { ...connection, mayBeRepaired: true } : connection;
+    if (count++ >= maxProposals)
+      return connection.result === 'fails' ? { ...connection, mayBeRepaired: true } : connection;
 
     const [step] = proposeSteps(swarm, connection, tried);
     return step ? { ...connection, mayBeRepaired: true, toChange: step.service } : connection;

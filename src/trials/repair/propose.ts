@@ -22,7 +22,11 @@ export function needsRepair(connection: TriedConnection): boolean {
 }
 
 /** `all` has the swarm's other connections too. */
-export function proposeSteps(swarm: SwarmSpecs, connection: TriedConnection, all: readonly TriedConnection[]): RepairStep[] {
+export function proposeSteps(
+  swarm: SwarmSpecs,
+  connection: TriedConnection,
+  all: readonly TriedConnection[],
+): RepairStep[] {
   const service = swarm.service(connection.service);
   if (!service || !needsRepair(connection)) return [];
   if (hasUnknownHost(connection)) return hostSteps(swarm, service, connection);
@@ -46,7 +50,12 @@ export function proposeSteps(swarm: SwarmSpecs, connection: TriedConnection, all
   }
 }
 
-function networkSteps(swarm: SwarmSpecs, own: Service, connection: TriedConnection, all: readonly TriedConnection[]): RepairStep[] {
+function networkSteps(
+  swarm: SwarmSpecs,
+  own: Service,
+  connection: TriedConnection,
+  all: readonly TriedConnection[],
+): RepairStep[] {
   const { kind, proxy, leadsTo = [] } = connection;
   const client = kind === 'route' ? swarm.service(proxy) : own;
   const server = kind === 'route' ? own : swarm.service(leadsTo[0]);
