@@ -3,7 +3,7 @@ import { CopyView } from '../connections/copy-view';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { TaskEnd } from '../copy/waiting-tasks';
 
-const refusal = /ECONNREFUSED|connection refused|(?:failed to|can['’]t|could(?: not|n['’]t)) connect/i;
+const refusal = /ECONNREFUSED|connection refused|(?:failed to|can['\u2019]t|could(?: not|n['\u2019]t)) connect/i;
 const hostOrAddress = /\w(?:[\w.-]*\w)?/g;
 
 /** Returns the service that refused a task's connection, if we only imitate it without knowing its program. */
