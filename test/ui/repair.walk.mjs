@@ -111,7 +111,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('row');
     await workbench.pick('Choose a repair', /Add cache to a new network cache-net/);
 
-    await workbench.runCommand('View: Close Panel');
+    await workbench.runCommand('View: Toggle Panel Visibility');
     await workbench.runCommand('Swarmscope: Show Connections');
     map = await workbench.webview('#map .arrow[data-status=works][aria-label*="to cache"]');
     await offer('Change the port 81 to 80 in docs').waitFor();
@@ -134,7 +134,7 @@ export default async function walk(workbench, step) {
     await workbench.notification('Deploy the stack');
     await workbench.runCommand('File: Revert File');
     await workbench.runCommand('View: Close All Editors');
-    await workbench.runCommand('View: Close Panel');
+    await workbench.runCommand('View: Toggle Panel Visibility');
   });
 
   await step('a real swarm gets the update only after its forecast is confirmed', async () => {

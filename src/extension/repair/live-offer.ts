@@ -70,11 +70,15 @@ function updateOffer(app: App, { steps, isPartial }: SwarmRepair): RepairOffer {
   const write: Write<string[]> = (to) => sendSteps(to, names, steps);
   const apply = () =>
     sendWrite(app, client, { question: t('{0}?', title), button: t('Update') }, write, (ids, sent) => {
-      const undo = { text: t('{0} is updated.', names.join(', ')), run: () => undoWrite(app, client, sent) };
+      const undo = {
+        text: names.map((name) => t('{0} is updated.', name)).join(' '),
+        run: () => undoWrite(app, client, sent),
+      };
       showProgress(app, ids, t('Updating {0}', names.join(', ')), { undo });
     });
 
-  return { title, note: `${t('Updates the running service {0}.', names.join(', '))} ${outcomeNote(isPartial)}`, apply };
+  const updates = names.map((name) => t('Updates the running service {0}.', name));
+  return { title, note: [...updates, outcomeNote(isPartial)].join(' '), apply };
 }
 
 /** Updates each service once, and returns their IDs. */

@@ -70,6 +70,9 @@ export class MapHost {
     const { id } = message;
     const connection = this.connection(id);
     const offer = connection && !this.#content?.isOld ? await this.repairs?.of(connection) : undefined;
+    // The map may have changed or closed during the search.
+    if (!this.connection(id)) return;
+
     if (offer) this.#offered.set(id, offer);
     this.#post({ kind: 'repair', id, repair: offer && { title: offer.title, note: offer.note } });
   }
