@@ -6,7 +6,7 @@ import { stackSnippets } from '../../stack/language/snippets';
 import { t } from '../../views/model/l10n';
 import { lessonLanguage } from '../manifest/lesson-language';
 import { usesDocker } from '../scripts/context';
-import { rangeOf, say } from '../stack-files/diagnostics';
+import { say } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import type { TraefikStacks } from '../stack-files/traefik';
 
@@ -18,21 +18,25 @@ function snippetItem(label: string, description: string, body: string, range: vs
   return item;
 }
 
-function inStackFile(
-  document: vscode.TextDocument,
-  position: vscode.Position,
-  isStack: boolean,
-  others: readonly StackView[],
-) {
-  const found = stackSnippets(document.getText(), document.offsetAt(position), isStack, others);
+/** `text` is the document's text when completion began. The user may have typed on since. */
+function inStackFile(text: string, offset: number, isStack: boolean, others: readonly StackView[]) {
+  const positionAt = (at: number) => {
+    const lines = text.slice(0, at).split('\n');
+    return new vscode.Position(lines.length - 1, lines.at(-1)?.length ?? 0);
+  };
+
+  const found = stackSnippets(text, offset, isStack, others);
   return found.map(({ prefix, detail, body, range, declarations, isIndented }) => {
-    const item = snippetItem(prefix, say(detail), body, rangeOf(document, range));
+    const item = snippetItem(
+      prefix,
+      say(detail),
+      body,
+      new vscode.Range(positionAt(range.start), positionAt(range.end)),
+    );
     item.keepWhitespace = isIndented;
     // Rank the `swarm-stack` snippet above the Compose keys. It is offered only in a file without services.
     if (prefix === 'swarm-stack') Object.assign(item, { sortText: '!', preselect: true });
-    item.additionalTextEdits = declarations.map(({ offset, text }) =>
-      vscode.TextEdit.insert(document.positionAt(offset), text),
-    );
+    item.additionalTextEdits = declarations.map(({ offset, text }) => vscode.TextEdit.insert(positionAt(offset), text));
     return item;
   });
 }
@@ -66,12 +70,13 @@ export function registerSnippets(
       {
         async provideCompletionItems(document, position) {
           const isStack = documents.isStackDocument(document);
-          const alone = inStackFile(document, position, isStack, []);
+          const place = [document.getText(), document.offsetAt(position)] as const;
+          const alone = inStackFile(...place, isStack, []);
           // Only the snippet for a service behind Traefik needs the project, so other YAML files start no search.
           if (!alone.some(({ label }) => label === behindTraefik)) return alone;
 
           const others = await traefikStacks.beside(document);
-          return others.length > 0 ? inStackFile(document, position, isStack, others) : alone;
+          return others.length > 0 ? inStackFile(...place, isStack, others) : alone;
         },
       },
       '-',
