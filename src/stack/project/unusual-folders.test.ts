@@ -119,6 +119,14 @@ describe('Git’s index', () => {
     expect(pathsIn([first], 20, 'JUNK')).toEqual([]);
   });
 
+  it('is only read if it is a plain file, because a pipe would never end', async () => {
+    const disk = memoryDisk({ '.git/index': indexOf([first], 20) });
+    const stat: ProjectDisk['stat'] = async (path) => (path.endsWith('/index') ? undefined : disk.stat(path));
+
+    expect((await trackedPaths('/repo', disk)).size).toBe(2);
+    expect((await trackedPaths('/repo', { ...disk, stat })).size).toBe(0);
+  });
+
   it('has longer entries in a repository with SHA-256', async () => {
     const disk = memoryDisk({
       '.git/config': '[extensions]\n\tobjectformat = sha256',

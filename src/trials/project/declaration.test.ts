@@ -65,6 +65,7 @@ it.each<[Partial<Connection>, string | undefined]>([
   [{ declaredIn: inFile('/etc/app/in/routes.yml'), port: 80 }, '/p/conf/in/routes.yml:3:12 api:80'],
   [{ declaredIn: inFile('/etc/app/in/routes.yml', 4) }, '/p/conf/in/routes.yml:4:2 pass $target'],
   [{ declaredIn: inFile('/absent/a.conf', 2) }, '/p/base.yml:17:32 /srv/absent:/absent'],
+  [{ declaredIn: inLabel('QUEUE'), host: 'mq' }, '/p/prod.yml:2:2 web'],
   [{ declaredIn: inVariable('ADDED_LATER') }, '/p/prod.yml:2:2 web'],
   [{ service: 'other_web' }, undefined],
   [{ service: 'web' }, undefined],
