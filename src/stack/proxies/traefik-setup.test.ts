@@ -90,6 +90,14 @@ describe('the names that a project defines', () => {
     expect(await namesOf(folder, files)).toEqual(['auth@file', 'zip@file']);
   });
 
+  it('point to the start of a TOML file that has them in no header', async () => {
+    const { view, setups } = open(folder);
+    const disk = memoryDisk({ 'rules/a.toml': '[http.middlewares]\nzip.compress = true' });
+    const { names } = traefikProjectOf([view], setups, await readRoutesTexts(setups, disk));
+
+    expect(names.map(({ name, locate }) => [name, locate().range])).toEqual([['zip', { start: 0, end: 0 }]]);
+  });
+
   it('come from a file that is mounted into the directory, but from no other', async () => {
     const volumes = ['./a.yml:/rules/a.yml', './b.yml:/other/b.yml', './gone.yml:/rules/gone.yml', 'kept:/rules/more'];
     expect(await namesOf({ ...folder, volumes }, { 'a.yml': yaml, 'b.yml': yaml })).toEqual(['auth@file']);

@@ -47,6 +47,11 @@ describe('check', () => {
     ]);
   });
 
+  it('marks the whole of a rule that YAML reads as a number', () => {
+    const text = shop('traefik.http.routers.shop.rule: 0x10');
+    expect(findings(text).map(({ range }) => text.slice(range.start, range.end))).toEqual(['0x10']);
+  });
+
   it('only warns of a name that a newer Traefik may have', () => {
     const text = shop('- traefik.http.routers.shop.novelty=1');
     const tags = ['v3.6', 'latest', 'v3.99', '$TAG'];

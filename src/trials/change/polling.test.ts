@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
+import { openSwarm } from '../connections/testing/stacks';
+import type { RolloutRecorder } from '../copy/rollout';
 import { objectionsTo } from '../plan/objections';
 import { planStack } from '../plan/plan';
+import { isOnlyPolling } from './polling';
 import { stackOptions } from './testing/swarm';
 
 useShellLibrary();
@@ -36,4 +39,34 @@ it.each<[string, object, string[]]>([
   expect(objections).toMatchObject(open.map((service) => ({ code: 'job', service })));
   expect(elapsed).toBeGreaterThan(60_000);
   expect(elapsed).toBeLessThan(10 * 60_000);
+});
+
+const looping = (start = '') => ({ image: 'redis:7', command: ['sh', '-c', `${start}while true; do sleep 1; done`] });
+const recorder = { began: 0 } as RolloutRecorder;
+
+it.each([
+  ['a loop', true, looping()],
+  ['one long pause', false, server],
+  ['a loop beside its own server', false, looping('redis-server & ')],
+])('a script with %s only polls: %s', async (_, expected, app) => {
+  const { trial, deploy } = await openSwarm();
+  await deploy({ app });
+
+  expect(isOnlyPolling(trial, recorder, [])).toBe(expected);
+});
+
+it('a loop may still end while a server is starting', async () => {
+  const { trial, deploy } = await openSwarm();
+  await deploy({ app: looping() });
+  const ContainerSpec = { Image: 'postgres:17', Env: ['POSTGRES_PASSWORD=x'] };
+  await trial.client.services.create({ Name: 'db', TaskTemplate: { ContainerSpec } });
+
+  const answers: boolean[] = [];
+  for (let step = 0; step < 120; step++) {
+    await trial.pass(500);
+    answers.push(isOnlyPolling(trial, recorder, []));
+  }
+
+  expect(answers).toContain(false);
+  expect(answers.at(-1)).toBe(true);
 });

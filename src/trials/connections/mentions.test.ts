@@ -15,6 +15,7 @@ it.each<[number | undefined, ...string[]]>([
   [9200, 'ES_HOST=http://db', 'ES_PORT=9200'],
   [80, 'ES_HOST=http://db/path', 'ES_PORT=9200'],
   [80, 'ES_URL=http://db', 'ES_PORT=9200'],
+  [undefined, 'PEERS=db,5433'],
   [undefined, 'HOST=db', 'PORT=3000'],
   [undefined, 'DB_HOST=db', 'DB_PORT=0'],
   [undefined, 'DB_HOST=db', 'DB_PORT=70000'],

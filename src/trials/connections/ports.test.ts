@@ -83,6 +83,24 @@ describe('the port of a known server', () => {
       nginx('listen 80; include /own/*.conf;', unread('/own')),
       81,
     ],
+    ['a file that names another port too', 'partly', mysqlWith('admin_port = 33062'), 3306],
+    [
+      'an unread folder that it never reads, and an unusual port',
+      'fails port-not-served',
+      mysql(unread('/etc/backup')),
+      3307,
+    ],
+    ['a file that names its usual port, and an unusual one', 'fails port-not-served', mysqlWith('port = 3306'), 3307],
+    ['a file that names another port, and an unusual one', 'not checked', mysqlWith('admin_port = 33062'), 3307],
+    [
+      'a mounted folder of settings, and an unusual port',
+      'not checked',
+      mysql({ volumes: [{ type: 'tmpfs', target: '/etc/mysql/conf.d' }] }),
+      3307,
+    ],
+    ['an unread folder of settings, and an unusual port', 'partly', mysql(unread('/etc/mysql/conf.d')), 3307],
+    ['a file that includes others, and an unusual port', 'not checked', mysqlWith('!includedir /etc/more'), 3307],
+    ['a file without an address, and an unusual port', 'fails port-not-served', mysqlWith('max_connections = 5'), 3307],
     ['its own settings', 'fails port-not-served', nginx('listen 80; # listen 81\n'), 81],
   ])('with %s: %s', async (_, result, server, port) => {
     expect(await reaching(server, port)).toBe(result);
@@ -105,6 +123,7 @@ describe('the port 80 of an own image', () => {
       { image: 'acme/web:2', command: 'serve 80' },
     ],
     ['another exposed port', 'partly other-port', { image: 'acme/web:1' }],
+    ['another exposed port, and an unread folder', 'partly other-port', { image: 'acme/web:1', ...unread('/etc/app') }],
     ['a hidden variable for its port', 'partly', { image: 'acme/web:1', environment: { HTTP_PORT: hiddenValue } }],
     [
       'a port in brackets that hides nothing',
@@ -130,6 +149,11 @@ it.each([
   );
 });
 
+it("a Traefik's route works beside an unread folder of settings that it never reads", async () => {
+  const volumes = [...traefik().volumes, ...unread('/etc/extra').volumes];
+  expect(await resultIn({ proxy: traefik({ volumes }), app: routedSite('app') })).toBe('works');
+});
+
 describe("a password that differs from the server's", () => {
   const login = (DB_USER: string) => client({ DB_HOST: 'server', DB_USER, DB_PASSWORD: 'plum-jam' });
   const environment = { MYSQL_ROOT_PASSWORD: 'x', MYSQL_USER: 'shop', MYSQL_PASSWORD: 'fig-roll' };
@@ -143,6 +167,9 @@ describe("a password that differs from the server's", () => {
     const app = client({ DB_HOST: 'server', DB_PASSWORD: 'plum-jam' });
     expect(await resultIn({ server: mysql({ environment }), app })).toBe('fails other-password');
     expect(await resultIn({ server: mysql({ environment, files }), app })).toBe('works');
+
+    const volumes = ['/srv:/docker-entrypoint-initdb.d'];
+    expect(await resultIn({ server: mysql({ environment, volumes }), app })).toBe('works');
   });
 
   it("fails even if the server once had it, unless the server's data is kept", async () => {

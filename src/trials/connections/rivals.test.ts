@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import '../../imitations/guests/install';
+import type { Labels } from '../../api';
 import { english } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { readCluster } from '../../stack/snapshot/read-swarm';
+import { assumedProxyStack } from '../fitting/assumption';
 import type { Services } from './testing/stacks';
-import { client, openSwarm, routedSite, traefik, traefikWith, whoami } from './testing/stacks';
+import { client, openSwarm, routed, routedSite, traefik, traefikWith, whoami } from './testing/stacks';
 import { compareAroundChange } from './try-all';
 import { tryOnCopy } from './try-on-copy';
 
@@ -119,6 +121,31 @@ describe("a name that only another stack's service has, on another network", () 
   });
 });
 
+describe('a route on an attachable network, in a swarm that was empty', () => {
+  async function resultWith(proxyStack: string, network: string) {
+    const { trial, deploy } = await openSwarm();
+    const compare = await compareAroundChange(trial);
+    await deploy({ traefik: traefik({ networks: ['front'] }) }, proxyStack);
+    await trial.client.networks.create({ Name: network, Driver: 'overlay', Attachable: true });
+    await trial.client.services.create({
+      Name: 'web',
+      Labels: routed(80).deploy.labels as Labels,
+      TaskTemplate: { ContainerSpec: { Image: 'traefik/whoami' }, Networks: [{ Target: network }] },
+    });
+    await trial.pass(90_000);
+
+    return (await compare()).connections.find(({ kind }) => kind === 'route')?.result;
+  }
+
+  it.each([
+    ['is not checked, as another proxy may be there', 'o', 'outer', 'not checked'],
+    ["fails if that network is a misspelling of the proxy's", 'o', 'o_frontt', 'fails'],
+    ['fails if Swarmscope has only assumed the proxy', assumedProxyStack, 'outer', 'fails'],
+  ])('%s', async (_, proxyStack, network, result) => {
+    expect(await resultWith(proxyStack, network)).toBe(result);
+  });
+});
+
 it("a route in a proxy's files fails if the proxy drops it", async () => {
   const routes = `http:
   routers: {app: {rule: "Host(\`app.test\`)", service: app, middlewares: [missing]}}
@@ -127,6 +154,7 @@ it("a route in a proxy's files fails if the proxy drops it", async () => {
   expect((await change({}, { s: { edge, app: whoami() } })).of('s_edge')).toMatchObject({
     result: 'fails',
     code: 'proxy-error',
+    fault: { kind: 'definition' },
   });
 });
 

@@ -47,6 +47,7 @@ it.each<[string, object, object, object]>([
   ['user: root → app', user('app'), user('root'), user('app')],
   ['user: root → app', user('app'), user('root'), { ...user('app'), hostname: 'app' }],
   ['ports: removed 81:81', { ports: ['80:80'] }, { ports: ['81:81'] }, {}],
+  ['MODE', variable('a'), variable('b'), variable('a')],
   ['node.hostname==b', constraint('a'), constraint('b'), {}],
 ])('suspects the latest update if the files undo it: %s', (text, previous, running, files) => {
   const message = reverted(previous, running, files);
@@ -57,6 +58,7 @@ it.each<[string, object, object, object]>([
 
 it.each<[string, object | undefined, object, object]>([
   ['a new image', {}, {}, { image: 'acme/web:2' }],
+  ['a new value for a variable that both versions have', variable('a'), variable('b'), variable('c')],
   ['a third value', user('app'), user('root'), user('other')],
   ['the removal of a variable that both versions have', variable('a'), variable('b'), {}],
   ['a service that was never updated', undefined, user('root'), user('app')],
@@ -80,4 +82,14 @@ it("puts a reverted change into a plan's warnings, with its fix", async () => {
     code: 'reverted-change',
     fix: expect.stringContaining('write it into the stack file'),
   });
+});
+
+it("suspects nothing if Docker would refuse the files, so that the earlier version can't be compared", () => {
+  const service = { ID: 'a', Spec: specOf(user('root')), PreviousSpec: specOf(user('app')) } as Service;
+  const cluster = { services: [service] };
+  const fields = compareStack(cluster, optionsOf(user('app')).loaded.config, 'shop')[0]?.fields ?? [];
+  const plan = planWith({ services: [{ service: 'shop_web', change: 'replace', fields }] });
+
+  expect(revertedChanges(plan, cluster, optionsOf(user('app')))).toHaveLength(1);
+  expect(revertedChanges(plan, cluster, optionsOf({ ...user('app'), networks: ['undeclared'] }))).toEqual([]);
 });
