@@ -22,6 +22,7 @@ import { throwUnlessComplete } from '../commands/change-texts';
 import { undoWrite } from '../commands/confirm-write';
 import { asRehearsed, assumeFolders, assumeServices } from '../preview/model/assumed-swarm';
 import type { Rehearsal } from '../preview/model/rehearse';
+import { rivalNote } from '../preview/model/rival-note';
 import type { StackDocuments } from '../stack-files/documents';
 import { simulationIdentity } from '../stack-files/variables';
 import { converge, showProgress } from '../ui/convergence';
@@ -148,7 +149,7 @@ async function deployAll(
   app: App,
   { names }: StackDocuments,
   plain: EngineClient,
-  { stacks, unread }: ReadStacks,
+  { stacks, unread, rivalries }: ReadStacks,
   rehearsal: Rehearsal,
   call: StackCall,
 ): Promise<RunAllResult> {
@@ -216,6 +217,7 @@ async function deployAll(
   const total = stacks.length + unread.length;
   const standing = [...services.map(({ Name }) => Name), ...standIns.keys()];
   const notes = standing.length > 0 ? [t('As in a plan, these services are stand-ins: {0}.', shortList(standing))] : [];
+  notes.push(...rivalries.slice(0, 2).map(rivalNote));
   if (deployed.length === total) {
     const text = [t('All stacks are deployed, and their services are ready.'), ...notes].join(' ');
     showProgress(app, ids, title, { undo: { text, run: undo } });

@@ -10,7 +10,7 @@ import type { Assumption } from '../../trials/fitting/assumption';
 import { statedAssumption } from '../../trials/fitting/assumption';
 import { completeInRepository } from '../../trials/project/complete-in-repository';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
-import { rivalAssumption, separateRivals } from '../../trials/project/rival-stacks';
+import { rivalAssumption } from '../../trials/project/rival-stacks';
 import { stackArguments } from '../arguments';
 import { isFolder, openFolder, openTogether, projectDisk, withOnlyStack } from '../project';
 import type { Surroundings, TrialStack, TrialValues } from '../try-stack';
@@ -96,9 +96,7 @@ export async function readStacks(
     return known ?? readTrialStack(source, surroundings, { ...filling, ...examples, isIgnored });
   });
 
-  const { stacks, rivalries } = separateRivals(read.stacks, repository?.undeployed ?? []);
-  const { unread } = read;
-
+  const { stacks, unread, rivalries } = read;
   const isWanted = ({ stack }: UnreadStack) => wanted.some((source) => source.stack === stack);
   const ofNeighbours = [
     ...rivalries.map(rivalAssumption),

@@ -4,6 +4,7 @@ import { shortList } from '../../../diagnosis/finding';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
 import { previewMap } from './preview-map';
+import { rivalNote } from './rival-note';
 import type { Preview } from './try-preview';
 
 /** In milliseconds: the pause after a keystroke before a trial starts, and the time after which its map counts as old. */
@@ -91,7 +92,7 @@ const actionsOf = (preview: Preview): MapContent['actions'] =>
   needsImages(preview) ? [{ id: 'readImages', title: t('Read Images from Their Registries') }] : undefined;
 
 function noteOf(preview: Preview): string {
-  const { connections, failures, refused, examples, assumptions = [] } = preview;
+  const { connections, failures, refused, examples, rivalries, assumptions = [] } = preview;
   const lines = [t('This preview deploys nothing.')];
 
   const hasProblem = failures.length + refused.length > 0 || connections.some(({ result }) => result === 'fails');
@@ -102,6 +103,7 @@ function noteOf(preview: Preview): string {
   if (ofProxy.includes('Traefik')) lines.push(t('It assumes an ordinary Traefik for the routes.'));
   if (unread.length > 0) lines.push(t('It assumes that the files in {0} override no labels.', shortList(unread)));
 
+  lines.push(...rivalries.slice(0, 2).map(rivalNote));
   if (examples.length > 0)
     lines.push(t('These variables aren’t set, so the preview uses example values: {0}.', shortList(examples)));
   if (needsImages(preview)) lines.push(t('Some connections are open, because the ports of their images are unknown.'));

@@ -7,6 +7,7 @@ import { loadStack } from '../../../stack';
 import { checkStacks } from '../../../stack/checks';
 import type { MapContent } from '../../../views/topology/map/map-host';
 import { PreviewRuns } from './preview-runs';
+import { rivalNote } from './rival-note';
 import type { Preview, PreviewInputs } from './try-preview';
 import { tryPreview } from './try-preview';
 import { underlinesFor } from './underlined';
@@ -73,6 +74,18 @@ configs: {site: {file: site.conf}}`,
     const edited = await previewOf(files, { unsaved: new Map([[file, 'cache = cache:6380']]) });
     expect(saved).toMatchObject({ mounted: [file], connections: [{ result: 'works' }] });
     expect(edited.connections).toMatchObject([{ result: 'fails' }]);
+  });
+
+  it('tries stacks that may be alternatives on separate ports, as a plan does', async () => {
+    const published = 'services: {web: {image: nginx, ports: ["80:80"]}}';
+    const lists = { stacks: [], neighbours: [], leftOut: [], variables: [], ignore: [] };
+    const project = { ...lists, root: '/p', undeployed: ['a', 'shop'] };
+    const preview = await previewOf({ 'a.yml': published, 'shop.yml': published }, { project });
+
+    expect(preview.refused).toEqual([]);
+    expect(preview.rivalries.map(rivalNote)).toEqual([
+      'The stacks a and shop can’t run together, because both publish 80. Here, shop publishes 20000.',
+    ]);
   });
 
   it("throws for the stack's own error, and goes on without other stacks that are broken or clash", async () => {

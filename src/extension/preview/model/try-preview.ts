@@ -21,6 +21,7 @@ import { shownRefusal } from '../../../trials/plan/credentials';
 import type { PlanOptions } from '../../../trials/plan/plan';
 import { completeInRepository } from '../../../trials/project/complete-in-repository';
 import { declarationOf } from '../../../trials/project/declaration';
+import type { Rivalry } from '../../../trials/project/rival-stacks';
 import type { StackConnections } from '../../../trials/project/stack-connections';
 import { connectionsOfStacks } from '../../../trials/project/stack-connections';
 import { withRepairHints } from '../../../trials/repair/hints';
@@ -55,6 +56,8 @@ export interface Preview extends StackConnections {
   readonly examples: readonly string[];
   /** The paths of the bind-mounted files that the trial has read. */
   readonly mounted: readonly string[];
+  /** The stacks that got other ports, because they may be alternatives. */
+  readonly rivalries: readonly Rivalry[];
 }
 
 type ReadStack = CompleteStack & { readonly stack: string };
@@ -81,12 +84,16 @@ export async function runPreview(inputs: PreviewInputs): Promise<PreviewTrial> {
   const ownImages = projectDisk && new OwnImages({ disk: { ...projectDisk, read }, project, imagesFile });
 
   const around = { repository: cluster ? undefined : project, read, exists: disk.exists, images };
-  const { stacks, unread } = await completeInRepository(sources, around, async ({ files, env }, examples) => {
-    const from = { folder: folderOf(files[0] ?? ''), env, read };
-    const filling = { fillsGaps: !cluster, fillsAll: true, readsDotEnv: false };
-    const complete = await completeStack(files, from, { ...filling, ...examples });
-    return { ...complete, imageRecords: await ownImages?.recordsOf(complete.loaded) };
-  });
+  const { stacks, unread, rivalries } = await completeInRepository(
+    sources,
+    around,
+    async ({ files, env }, examples) => {
+      const from = { folder: folderOf(files[0] ?? ''), env, read };
+      const filling = { fillsGaps: !cluster, fillsAll: true, readsDotEnv: false };
+      const complete = await completeStack(files, from, { ...filling, ...examples });
+      return { ...complete, imageRecords: await ownImages?.recordsOf(complete.loaded) };
+    },
+  );
 
   const isOwn = ({ stack }: { readonly stack: string }) => stack === own;
   const previewed = stacks.filter(isOwn);
@@ -123,6 +130,7 @@ export async function runPreview(inputs: PreviewInputs): Promise<PreviewTrial> {
     refused: [...unread, ...found.refused],
     examples: [...examples],
     mounted: [...mounted],
+    rivalries,
   };
   return { preview, stacks, swarm };
 }
