@@ -32,8 +32,14 @@ it('traefik:latest ends at an entry point of version 1', async () => {
   expect(await planText('latest', '', { command })).toContain('entrypoints cannot be a standalone element');
 });
 
+it('an unknown last flag without a value ends Traefik even beside a static file', async () => {
+  const files = { '/etc/traefik/traefik.yml': 'providers: {swarm: {}}' };
+  expect(await planText('v3.6', '--acesslog', { files })).toContain('flag needs an argument: -acesslog');
+  expect(await planText('v3.6', '--accesslog', { files })).not.toContain('command traefik error');
+});
+
 it('beside a static file, Traefik ignores an unknown flag, but not a removed one', async () => {
   const files = { '/etc/traefik/traefik.yml': 'providers: {swarm: {}}' };
-  expect(await planText('v3.6', '--acesslog', { files })).not.toContain('command traefik error');
+  expect(await planText('v3.6', '--acesslog=true', { files })).not.toContain('command traefik error');
   expect(await planText('v3.6', '--pilot.token=a', { files })).toContain('pilot has been removed in v3');
 });

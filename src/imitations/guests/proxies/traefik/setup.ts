@@ -117,6 +117,14 @@ function placeOf(options: Options, page: 'api' | 'metrics.prometheus' | 'ping'):
     : undefined;
 }
 
+/** An unknown flag takes the next word as its value. Without one it ends Traefik, even beside a static file. */
+function lastFlagError({ argv }: Process, flags: readonly TraefikEntry[], table: TraefikVersion): string | undefined {
+  const last = flags.at(-1);
+  const isBare = last !== undefined && argv.at(-1) === `--${last[0]}`;
+  const isUnknown = isBare && refusalOf('static', [last], table).error?.startsWith('field not found');
+  return isUnknown ? `flag needs an argument: -${last[0]}` : undefined;
+}
+
 export function setupOf(process: Process, image: string, proxyVersion: ProxyVersion): Setup {
   const tag = proxyVersion.version;
   const flags = flagSettings(process);
@@ -159,7 +167,7 @@ export function setupOf(process: Process, image: string, proxyVersion: ProxyVers
     isKnown,
     version: version ?? 211,
     table,
-    refusal: { error: error && isSure ? errorStart + error : undefined, doubts },
+    refusal: { error: error && isSure ? errorStart + error : lastFlagError(process, flags, table), doubts },
     removal: removalNotice([...flags, ...entries], table),
     syntax,
     entryPoints,
