@@ -26,12 +26,12 @@ const frames = {
   'map-arrow': { part: lastGroup, window: { width: 2150, height: 800 } },
   dns: { part: '.part.panel', cut: { height: 216 } },
   terminal: { part: '.part.panel', higher: 20, window: { width: 1580 } },
-  preview: { part: editors, window: { height: 440 } },
+  preview: { part: editors, window: { height: 560 } },
   snippets: { part: editors, cut: { width: 760, height: 390 } },
   palette: { part: '.quick-input-widget' },
-  repository: { part: editors, window: { height: 640 } },
+  repository: { part: editors, window: { height: 768 } },
   plan: { part: lastGroup, window: { width: 1900 }, cut: { height: 660 } },
-  map: { part: editors, window: { width: 1200, height: 560 } },
+  map: { part: editors, window: { width: 1300, height: 460 } },
   doctor: { part: lastGroup, window: { width: 900 }, cut: { height: 392 } },
 };
 
