@@ -78,7 +78,7 @@ export default async function walk(workbench, step) {
 
   await step('a row selects its arrow, and Fit shows the whole project', async () => {
     await map.locator('.problem', { hasText: 'wiki' }).click();
-    await map.locator('#map-problems li:has([aria-pressed=true]) p', { hasText: 'wiki_web' }).waitFor();
+    await map.locator('#map-problems li:has([aria-pressed=true]) .repair button', { hasText: 'wiki_web' }).waitFor();
     assert.deepEqual(await workbench.accessibility('body', map), []);
 
     await map.getByRole('button', { name: 'Whole Project' }).click();
