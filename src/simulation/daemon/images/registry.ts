@@ -83,7 +83,9 @@ function isMisspelt(repository: string, popular: readonly string[]): boolean {
   const [, first, rest] = /^([a-z]{5,})(\/[^/]+|)$/.exec(repository) ?? [];
   if (first === undefined) return false;
   // The first letter must match, so that `jruby` isn't treated as a typo.
-  const alike = popular.filter((name) => name[0] === first[0] && name.replace(/^[a-z]+/, '') === rest);
+  const alike = popular.filter(
+    (name) => name[0] === first[0] && name.endsWith(rest ?? '') && name.replace(/^[a-z]+/, '') === rest,
+  );
   return closestSpelling(repository, alike, 1) !== undefined;
 }
 
@@ -188,15 +190,17 @@ export class Registry {
     return definition === manifest.definition ? manifest : { ...manifest, definition };
   }
 
-  /** Returns the image of a name, also if this registry would refuse that name. */
+  /** Returns the image of a name before any push, also if this registry would refuse that name. */
   definitionOf(reference: Reference): ImageDefinition {
     const { repository, tag } = reference;
-    return this.known(reference)?.definition ?? this.#withRecords(this.catalogue.get(repository, tag), reference);
+    const image = this.#unpushed(reference, familiarName(reference)) ?? this.catalogue.get(repository, tag);
+    return this.#withRecords(image, reference);
   }
 
   #withRecords(image: ImageDefinition, reference: Reference): ImageDefinition {
     // A digest that this registry made up says nothing about the real image.
-    const isMadeUp = reference.digest === digestFromName('manifest', familiarName(reference));
+    const isMadeUp =
+      reference.digest !== undefined && reference.digest === digestFromName('manifest', familiarName(reference));
     const records = this.catalogue.recordsOf(isMadeUp ? { ...reference, digest: undefined } : reference);
     if (records.length === 0) return image;
 
@@ -219,6 +223,21 @@ export class Registry {
       const manifest = this.#byDigest.get(`${reference.repository}@${reference.digest}`);
       if (manifest) return manifest;
     }
+    const definition = this.#unpushed(reference, name);
+    if (!definition) return undefined;
+    const manifest: Manifest = {
+      definition,
+      reference,
+      id: digestFromName('image', name),
+      digest: reference.tag === undefined ? reference.digest! : digestFromName('manifest', name),
+    };
+    this.#manifests.set(name, manifest);
+    this.#byDigest.set(`${reference.repository}@${manifest.digest}`, manifest);
+    return this.#pinned(manifest, reference);
+  }
+
+  /** Returns the image that this registry has under a name without any push, or undefined if it refuses the name. */
+  #unpushed(reference: Reference, name: string): ImageDefinition | undefined {
     const { repository, tag } = reference;
     // An image ID can refer only to a local image, never to one in a registry.
     if (repository === 'sha256' && /^[a-f0-9]{64}$/.test(tag ?? '')) return undefined;
@@ -242,15 +261,7 @@ export class Registry {
     }
     const definition =
       listed ?? this.#mirroredImage(reference) ?? failingByTag(this.catalogue.get(repository, tag), tag);
-    const manifest: Manifest = {
-      definition: withPlatforms(withOwnSystem(definition, tag), name),
-      reference,
-      id: digestFromName('image', name),
-      digest: reference.tag === undefined ? reference.digest! : digestFromName('manifest', name),
-    };
-    this.#manifests.set(name, manifest);
-    this.#byDigest.set(`${reference.repository}@${manifest.digest}`, manifest);
-    return this.#pinned(manifest, reference);
+    return withPlatforms(withOwnSystem(definition, tag), name);
   }
 
   /**

@@ -99,13 +99,15 @@ function findEntry(fits: (software: Software) => boolean | undefined): Entry | u
 
 const lastPartOf = (repository: string): string => repository.slice(repository.lastIndexOf('/') + 1);
 
+let entriesByName: ReadonlyMap<string, Entry> | undefined;
+
 /** Returns the software that the last part of an image's name stands for, as in `acme/postgres`. */
 export function softwareByName(repository: string, tag: string): Software | undefined {
-  const name = lastPartOf(repository);
-  return softwareAtTag(
-    findEntry(({ names }) => names?.includes(name)),
-    tag,
+  // The order is reversed, so that the first entry with a name wins.
+  entriesByName ??= new Map(
+    [...entries.values()].toReversed().flatMap((entry) => entry.software?.names?.map((name) => [name, entry]) ?? []),
   );
+  return softwareAtTag(entriesByName.get(lastPartOf(repository)), tag);
 }
 
 /** Returns the software whose server a program is. */
