@@ -19,6 +19,6 @@ it('engine 29.6 is blamed for a refused pull only on the node that rejected the 
   expect(evidenceBeside(0)).toContain('Engine 29.6.1 runs on up.');
 });
 
-it('engine 29.6 is no longer blamed once a later task runs', () => {
+it('the diagnosis stops blaming engine 29.6 once a later task runs', () => {
   expect(evidenceBeside(200)).toEqual([]);
 });

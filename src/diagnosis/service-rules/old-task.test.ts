@@ -37,7 +37,7 @@ describe('an old task that runs beside its replacement', () => {
     ['during an update', [old(), replacement], { facts: { update: ['updating', 100] } }],
     ['on a node that is down', [old({ NodeID: 'down' }), replacement], {}],
     ['on a node that has just come back', [toldToStop, replacement], { nodeChanged: 290 }],
-  ])('is no fault %s', (_, rows, setting) => {
+  ])('gets no finding %s', (_, rows, setting) => {
     expect(findings(rows, setting)).toEqual([]);
   });
 

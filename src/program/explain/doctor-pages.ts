@@ -51,7 +51,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
     what: 'The tasks of a service exit with code 0, and the swarm keeps replacing them. Either the command finishes, or the image’s own health check stops the container. The finding says so if the tasks might be doing periodic work.',
     details: [
       'A service’s spec doesn’t show the image’s own `HEALTHCHECK`, and a server often exits with 0 when Docker stops it. So a task that stayed in the state "starting" until it exited is usually `unhealthy`. If an earlier version kept running, or the service publishes a port, the finding is `exit-loop` or `tasks-missing`.',
-      'A task looks periodic if its restart delay is above five seconds, if it runs for at least ten seconds, or if its command has a time limit. That is no problem if it exited by itself: `doctor` has seen it running, it exited at once or at its time limit, or its restart delay is at least a minute. Otherwise the finding says that the cause is unclear.',
+      'A task looks periodic if its restart delay is above five seconds, if it runs for at least ten seconds, or if its command has a time limit. `doctor` accepts such a task if it exited by itself: `doctor` has seen it running, it exited at once or at its time limit, or its restart delay is at least a minute. Otherwise the finding says that the cause is unclear.',
       'Use the label `swarmscope.one-shot=true` if the work normally ends before the image’s health check first passes.',
     ],
     example: causeOf('exit-loop', service).message,

@@ -63,7 +63,7 @@ describe('the build of an image', () => {
   });
 
   it.each<[string, string, string]>([
-    ['a text that is no script', 'notes.txt', 'docker build -t a api'],
+    ['a plain text file', 'notes.txt', 'docker build -t a api'],
     ['a YAML file without a mapping', 'a.yml', '# docker build -t a api'],
     ['a script above the limit', 'build.sh', `docker build -t a api\n${'\n'.repeat(maxBuildFileBytes)}`],
   ])('is not read from %s', async (_, name, text) => {

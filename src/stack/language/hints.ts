@@ -19,7 +19,7 @@ const restOfLine = /.*/y;
 
 /**
  * Returns inlay hints for the addresses that networks need, and for the nodes on which replicas run or fit. A hint has
- * the form of a comment at the end of its line, so that nobody takes it for a value.
+ * the form of a comment at the end of its line, so that it doesn't look like a value.
  */
 export function hints({ view }: StackSymbols, cluster?: LiveCluster): Hint[] {
   const found: (Hint & { readonly subject: string })[] = [];

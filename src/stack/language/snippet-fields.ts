@@ -1,4 +1,4 @@
-// What a snippet consists of, and the placeholders that depend on the file.
+// Defines the parts of a snippet, and the placeholders that depend on the file.
 import type { Message } from '../checks/diagnostic';
 
 export type Section = 'services' | 'networks' | 'volumes' | 'secrets' | 'configs';

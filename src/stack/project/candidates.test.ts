@@ -176,7 +176,7 @@ describe('a deploy command', () => {
     expect(await deployedBy(script, ['x/opt/stack.yml', 'y/opt/stack.yml'])).toBe(expected);
   });
 
-  it('means no namesake of a file that exists but is no stack', async () => {
+  it('doesn’t choose a namesake if the named file exists and isn’t a stack', async () => {
     expect(await deployedBy(deploys('-c shop.yml a'), ['x/shop.yml'], 'go.sh', { 'shop.yml': '' })).toBe('');
   });
 

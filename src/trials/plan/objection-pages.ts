@@ -96,7 +96,7 @@ export const objectionPages = {
     level: 'doubt',
     title: 'An application loses a setting',
     what: 'The change removes a variable, a file or a mount that the application may need.',
-    details: ['A secret or a mount also counts if it is no longer at its former path.'],
+    details: ['The plan also reports a secret or a mount that moves to another path.'],
     fix: 'Make sure that the application no longer uses it.',
   },
   'node-settings': {

@@ -18,7 +18,7 @@ export interface FileRepair extends SwarmRepair {
 }
 
 export interface FileSearch {
-  /** False if the files don't have the fault, as when somebody has changed the running service by hand. */
+  /** False if the files don't have the fault, for example after an operator has changed the running service. */
   readonly isInFiles: boolean;
   readonly repair?: FileRepair | undefined;
 }

@@ -52,7 +52,7 @@ it('a sticky cookie needs no warning with one task, or in a service that Traefik
   expect(warnings({ replicas: 2, labels: [...labels, 'traefik.enable=false'] })).toEqual([]);
 });
 
-it('a container’s hostname is no virtual IP', () => {
+it('check doesn’t take a container’s hostname for a virtual IP', () => {
   const chat = { image: 'x', hostname: 'room', deploy: { replicas: 2 } };
   const settings = 'upstream app { ip_hash; server room:80; }';
   expect(findings('needs-all-tasks', { front: { image: 'nginx', configs: ['site'] }, chat }, settings)).toEqual([]);
