@@ -14,7 +14,7 @@ import type { TrialCluster } from '../../trials/copy/trial-cluster';
 import { assumedLines } from '../../trials/fitting/assumption';
 import { assumedHosts, newErrors, withFlaws } from '../../trials/plan/flaws';
 import type { Plan, PlanOptions } from '../../trials/plan/plan';
-import { planStack, planStacks } from '../../trials/plan/plan';
+import { planStack, planStacks } from '../../trials/plan/plan-stacks';
 import { imagesOf, queryRegistries } from '../../trials/plan/registry';
 import { PlaceFinder } from '../../trials/prepared/places';
 import type { UnreadStack } from '../../trials/project/complete-stacks';

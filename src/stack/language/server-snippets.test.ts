@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { ProfileName } from '../../api';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { objectionsTo } from '../../trials/plan/objections';
-import { planStacks } from '../../trials/plan/plan';
+import { planStacks } from '../../trials/plan/plan-stacks';
 import { connectionsOfStacks } from '../../trials/project/stack-connections';
 import { checkStacks, english } from '../checks';
 import { StackView } from '../checks/stack-view';

@@ -6,7 +6,7 @@ import type { StoredService } from '../../simulation/swarm/objects';
 import { precedentOf } from '../../simulation/swarm/precedent';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { nginx, openSwarm, stackOf, whoami } from '../connections/testing/stacks';
-import { planStack } from '../plan/plan';
+import { planStack } from '../plan/plan-stacks';
 import { swarmAfter } from './testing/swarm';
 import type { Baseline } from './touched';
 import { servicesOutsideCopy } from './touched';

@@ -3,7 +3,7 @@ import { useShellLibrary } from '../../simulation/engine/listeners/shell-library
 import { openSwarm } from '../connections/testing/stacks';
 import type { RolloutRecorder } from '../copy/rollout';
 import { objectionsTo } from '../plan/objections';
-import { planStack } from '../plan/plan';
+import { planStack } from '../plan/plan-stacks';
 import { isOnlyPolling } from './polling';
 import { stackOptions } from './testing/swarm';
 

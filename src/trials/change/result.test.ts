@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
-import { planStack } from '../plan/plan';
+import { planStack } from '../plan/plan-stacks';
 import { stackOptions } from './testing/swarm';
 
 useShellLibrary();

@@ -7,7 +7,7 @@ import type { ForecastOptions } from '../forecast/forecast-requests';
 import { forecastRequests } from '../forecast/forecast-requests';
 import { objectionsTo } from '../plan/objections';
 import type { Plan } from '../plan/plan';
-import { planStack, planStacks } from '../plan/plan';
+import { planStack, planStacks } from '../plan/plan-stacks';
 import { isPartial, outagesOf, planSucceeds } from '../plan/verdict';
 import { stackOptions, swarmAfter } from './testing/swarm';
 

@@ -19,7 +19,7 @@ import { hasMissingInputs, missingText } from '../fitting/complete-stack';
 import { fittingCluster, foldersOf } from '../fitting/fitting-cluster';
 import { neighbourCommand, neighbourService } from '../fitting/neighbours';
 import { withExpandedPaths } from '../fitting/path-templates';
-import { neighboursOf } from '../plan/plan';
+import { neighboursOf } from '../plan/plan-stacks';
 import type { ChaosOptions, ChaosReport } from './chaos';
 import { runChaos } from './chaos';
 

@@ -12,7 +12,7 @@ import { reportOfSnapshot } from '../doctor/report';
 import { whatIf } from '../doctor/what-if';
 import { forecastRequests } from '../forecast/forecast-requests';
 import type { Plan } from '../plan/plan';
-import { planStack } from '../plan/plan';
+import { planStack } from '../plan/plan-stacks';
 
 type Services = Readonly<Record<string, object>>;
 

@@ -7,7 +7,7 @@ import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { settle } from '../copy/settled';
 import { TrialCluster } from '../copy/trial-cluster';
-import { planStack } from '../plan/plan';
+import { planStack } from '../plan/plan-stacks';
 import { planText } from '../plan/text';
 import { completeStack } from './complete-stack';
 import { missingPrerequisites } from './prerequisites';

@@ -7,7 +7,7 @@ import { emptyConfig } from '../../stack/compose/load';
 import { completeStack } from '../fitting/complete-stack';
 import { fittingCluster } from '../fitting/fitting-cluster';
 import { objectionsTo } from '../plan/objections';
-import { planStack } from '../plan/plan';
+import { planStack } from '../plan/plan-stacks';
 import { planText } from '../plan/text';
 import { planFails, planSucceeds } from '../plan/verdict';
 

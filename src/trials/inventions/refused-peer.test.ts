@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { stackOf } from '../connections/testing/stacks';
-import { planStack } from '../plan/plan';
+import { planStack } from '../plan/plan-stacks';
 
 function planWith(image: string, script = 'sleep 30; curl -sS http://core:8080/') {
   const importer = {

@@ -11,7 +11,7 @@ import { headlineOf, planMarkdown } from '../report/testing/drawn';
 import { withFlaws } from './flaws';
 import { objectionsTo } from './objections';
 import type { Plan, PlanOptions } from './plan';
-import { planStack } from './plan';
+import { planStack } from './plan-stacks';
 import { queryRegistries } from './registry';
 import { planText } from './text';
 import { hasChanges, planSucceeds } from './verdict';

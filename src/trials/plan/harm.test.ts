@@ -4,7 +4,7 @@ import { checkStacks, english } from '../../stack/checks';
 import { stackOptions, swarmAfter } from '../change/testing/swarm';
 import { newErrors, withFlaws } from './flaws';
 import { objectionsTo } from './objections';
-import { planStack } from './plan';
+import { planStack } from './plan-stacks';
 
 useShellLibrary();
 

@@ -8,7 +8,7 @@ import { readSnapshot } from '../../stack/snapshot/read-swarm';
 import { stackOptions, swarmAfter } from '../change/testing/swarm';
 import { openSwarm } from '../connections/testing/stacks';
 import type { PlanOptions } from './plan';
-import { planStack } from './plan';
+import { planStack } from './plan-stacks';
 
 /** Plans a stack beside the files of its repository. */
 async function planBeside(files: Readonly<Record<string, string>>, services: object, more: Partial<PlanOptions> = {}) {

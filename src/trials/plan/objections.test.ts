@@ -6,7 +6,7 @@ import { newErrors, withFlaws } from './flaws';
 import type { Level } from './objections';
 import { blockingObjections, gateMessages, gateOf, levels, objectionsTo } from './objections';
 import type { Plan } from './plan';
-import { planStack } from './plan';
+import { planStack } from './plan-stacks';
 import { planReport } from './report';
 import { planText } from './text';
 

@@ -6,7 +6,7 @@ import { imageLabel } from '../../stack/convert/namespace';
 import { wantedSpec } from '../../stack/convert/wanted-spec';
 import { stackOptions, swarmAfter } from '../change/testing/swarm';
 import { planWith } from '../report/testing/plans';
-import { planStack } from './plan';
+import { planStack } from './plan-stacks';
 import { revertedChanges } from './reverted';
 
 const optionsOf = (web: object) => stackOptions({ web: { image: 'acme/web:1', ...web } });

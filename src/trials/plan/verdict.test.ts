@@ -9,7 +9,7 @@ import { readCluster } from '../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
 import { planMarkdown } from '../report/testing/drawn';
 import type { PlanOptions } from './plan';
-import { planStack } from './plan';
+import { planStack } from './plan-stacks';
 import { queryRegistries } from './registry';
 import { planText } from './text';
 import { hasChanges, outagesOf, planSucceeds } from './verdict';

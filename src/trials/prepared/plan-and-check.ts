@@ -5,7 +5,7 @@ import { SourceDocument } from '../../stack/yaml/source';
 import { wordsFor } from '../change/result';
 import { newErrors, withFlaws } from '../plan/flaws';
 import type { Plan, PlanOptions } from '../plan/plan';
-import { planStack } from '../plan/plan';
+import { planStack } from '../plan/plan-stacks';
 import type { PlannedLookup } from './lookups';
 import { plannedLookups } from './lookups';
 import { PlaceFinder } from './places';

@@ -9,7 +9,7 @@ import type { Assumption } from '../fitting/assumption';
 import { distinctAssumptions } from '../fitting/assumption';
 import type { MapService } from '../map/connection-map';
 import type { Plan, PlanFailure, PlanOptions } from '../plan/plan';
-import { planStacks } from '../plan/plan';
+import { planStacks } from '../plan/plan-stacks';
 import { PlaceFinder } from '../prepared/places';
 import type { UnreadStack } from './complete-stacks';
 import { connectionsOfCrashed } from './crashed-clients';

@@ -21,7 +21,7 @@ import { fittingCluster } from '../fitting/fitting-cluster';
 import type { Neighbour } from '../fitting/neighbours';
 import { neighbourService } from '../fitting/neighbours';
 import type { PlanOptions } from '../plan/plan';
-import { neighboursOf } from '../plan/plan';
+import { neighboursOf } from '../plan/plan-stacks';
 import { expectationFailure } from './judge';
 import { awaitLasting } from './lasting';
 import { perform } from './perform';
