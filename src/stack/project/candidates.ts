@@ -25,7 +25,7 @@ export interface Candidate {
   /** True if the files themselves show that they are for a swarm. */
   readonly isForSwarm: boolean;
   /** Set if the repository has a command that deploys these files. The lowest rank is the most credible. */
-  readonly deployed?: { readonly name: string | undefined; readonly rank: number };
+  readonly deployed?: { readonly name: string | undefined; readonly script: string; readonly rank: number };
 }
 
 /** The search doesn't look into larger files. */
@@ -108,9 +108,9 @@ const hiddenFolder = /(?:^|\/)\.[^/]*\//;
 const composeName = /(?:^|[._-])compose[._-]/i;
 
 function deployedCandidates(singles: ReadonlyMap<string, Candidate>, deployments: readonly Deployment[]): Candidate[] {
-  return deployments.map(({ files, name }, rank) => {
+  return deployments.map(({ files, name, script }, rank) => {
     const chain = files.flatMap((file) => singles.get(file) ?? []).reverse();
-    return { ...chain.reduce(onBase), isForSwarm: true, deployed: { name, rank } };
+    return { ...chain.reduce(onBase), isForSwarm: true, deployed: { name, script, rank } };
   });
 }
 

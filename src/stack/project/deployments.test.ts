@@ -111,7 +111,10 @@ it.each<[Files, number]>([
   [{ 'a/stack.yml': stack, 'a/stack.prod.yml': compose, 'b/stack.yml': stack }, 2],
   [{ 'a/stack.yml': stack, 'b/more.yml': override }, 1],
   [{ 'a/stack.yml': stack, 'a/monitoring.yml': compose }, 1],
-  [{ 'a/stack.yml': stack, 'a/prod/stack.yml': compose }, 1],
+  [{ 'a/stack.yml': stack, 'a/prod/stack.yml': override }, 1],
+  [{ 'a/stack.yml': stack, 'a/overrides/stack.yml': compose }, 1],
+  [{ 'prod/stack.yml': stack, 'staging/stack.yml': stack }, 2],
+  [{ 'prod/shop.yml': stack, 'staging/shop.yml': stack }, 2],
   [{ 'shop.yml': stack, 'shop-eu.yml': compose }, 1],
 ])('the files %j on a command line are %i stacks', async (files, count) => {
   const paths = Object.keys(files).map((name) => `/repo/${name}`);

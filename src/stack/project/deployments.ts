@@ -12,6 +12,8 @@ import type { ProjectStack } from './types';
 export interface Deployment {
   readonly files: ProjectStack['files'];
   readonly name: string | undefined;
+  /** The file with the command. */
+  readonly script: string;
 }
 
 const script = /\.(?:sh|bash|zsh|ps1|mk|just)$|^(?:[^.]+|package\.json)$/i;
@@ -45,14 +47,14 @@ export async function findDeployments(
       const [first, ...overrides] = resolved.flatMap((file) => file ?? []);
       if (first === undefined || resolved.includes(undefined)) continue;
 
-      found.push({ files: [first, ...overrides], name: command.name, rank: rankOf(command, path) });
+      found.push({ files: [first, ...overrides], name: command.name, script: path, rank: rankOf(command, path) });
     }
   }
 
   found.sort((a, b) => a.rank - b.rank);
   return [...groupBy(found, ({ files }) => files.join('\n')).values()].flatMap((same) => {
     const named = same.find(({ name }) => name !== undefined) ?? same[0];
-    return named ? [{ files: named.files, name: named.name }] : [];
+    return named ? [{ files: named.files, name: named.name, script: named.script }] : [];
   });
 }
 

@@ -22,16 +22,31 @@ export async function stacksOfFiles(paths: readonly string[], disk: ProjectDisk)
     if (base) stacks[at] = onBase(file, base);
     else stacks.push(file);
   }
-  return [...nameStacks(stacks)].map(([{ files }, name]) => ({ name, files, variables: [] }));
+  return [...nameStacks(stacks)].map(([{ files }, name]) => ({
+    name,
+    isNameGuessed: true,
+    evidence: { level: 'stated', source: 'argument' },
+    files,
+    variables: [],
+  }));
 }
 
 /** Returns the place of the stack that a file belongs to, or -1 if it is a stack of its own. */
 function baseIndexOf(file: Candidate, stacks: readonly Candidate[]): number {
-  const related = stacks.findLastIndex((base) => isNamedAsOverride(file.path, base.files[0]));
-  if (related >= 0) return related;
+  const related = stacks.filter((base) => isNamedAsOverride(file.path, base.files[0]) && !areNamesakes(file, base));
+  const nearest = related.findLast(({ files }) => folderOf(files[0]) === folderOf(file.path)) ?? related.at(-1);
+  if (nearest) return stacks.indexOf(nearest);
 
   const last = stacks.at(-1);
   return last && (!standsAlone(file) || !standsAlone(last)) ? stacks.length - 1 : -1;
+}
+
+/** True for two complete files such as `prod/stack.yml` and `staging/stack.yml`. */
+function areNamesakes(file: Candidate, base: Candidate): boolean {
+  const [first] = base.files;
+  if (overrideFolder.test(baseName(folderOf(file.path)))) return false;
+
+  return file.path !== first && baseName(file.path) === baseName(first) && standsAlone(file) && standsAlone(base);
 }
 
 /** True for `shop.prod.yml` after `shop.yml`, and for `monitoring.yml` or `prod/stack.yml` after `stack.yml`. */

@@ -7,13 +7,14 @@ import { readCandidates } from './candidates';
 import { findDeployments } from './deployments';
 import type { ProjectDisk } from './disk';
 import { foldersUpFrom, isInFolder, isSubmodule, relativePath, repositoryOf, staysInRepository } from './disk';
+import { toProjectStack } from './evidence';
 import { helperJobs } from './helper-jobs';
 import { nameFromPath, nameStacks } from './names';
 import type { ProjectFile } from './project-file';
 import { ProjectFileError, readProjectFile } from './project-file';
 import type { SearchScope } from './search';
 import { filesAbove, SearchLimitError, searchFiles } from './search';
-import type { LeftOut, Project, ProjectStack } from './types';
+import type { LeftOut, Project, ProjectStack, StackEvidence } from './types';
 import { projectFileNames } from './types';
 import { findVariants } from './variants';
 
@@ -142,29 +143,29 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
   const names = nameStacks([...whole.values()].filter((candidate) => !jobs.includes(candidate)));
 
   const unused = [...variants].map(
-    ([{ path, files }, used]): LeftOut => ({
-      path,
+    ([variant, used]): LeftOut => ({
+      path: variant.path,
       kind: 'variant',
       reason: say(
         'the file looks like another version of {0}; choose which one to use in swarmscope.yml',
         relativePath(scope.folder, used.path),
       ),
-      stack: { name: names.get(whole.get(used) ?? used) ?? nameFromPath(used), files, variables: [] },
+      stack: toProjectStack(variant, names.get(whole.get(used) ?? used) ?? nameFromPath(used)),
     }),
   );
   const unrun = [...nameStacks([...whole.values()])]
     .filter(([candidate]) => jobs.includes(candidate))
     .map(
-      ([{ path, files }, name]): LeftOut => ({
-        path,
+      ([job, name]): LeftOut => ({
+        path: job.path,
         kind: 'job',
         reason: say('the file only runs a job, and no deploy command names it; list it in swarmscope.yml to plan it'),
-        stack: { name, files, variables: [] },
+        stack: toProjectStack(job, name),
       }),
     );
 
   return {
-    stacks: [...names].map(([{ files }, name]) => ({ name, files, variables: [] })),
+    stacks: [...names].map(([candidate, name]) => toProjectStack(candidate, name)),
     leftOut: [...unused, ...unrun, ...leftOut, ...searched.leftOut],
     undeployed: [...names].flatMap(([{ deployed }, name]) => (deployed ? [] : name)),
     files,
@@ -189,17 +190,31 @@ function withSettings(root: string, file: ProjectFile, searched: Found): Project
     .map((entry) => ({ ...entry, stack: entry.stack && withVariables(entry.stack) }));
   const variables = present(file.variables);
   const { files } = searched;
-  return { root, file: path, stacks, neighbours: [], leftOut, files, copies, variables, cluster, images, ignore };
+  return {
+    root,
+    file: path,
+    stacks,
+    neighbours: [],
+    leftOut,
+    undeployed: found.undeployed,
+    files,
+    copies,
+    variables,
+    cluster,
+    images,
+    ignore,
+  };
 }
 
 /** A project file that lists stacks has only those. */
 function listedStacks(file: ProjectFile, searched: Found): Found {
   const jobs = searched.leftOut.flatMap(({ kind, stack }) => (kind === 'job' && stack) || []);
+  const evidence: StackEvidence = { level: 'stated', source: 'project-file', file: file.path };
   const stacks = file.stacks.map(({ name, place, files: [first, ...overrides], variables }): ProjectStack => {
-    if (first !== undefined) return { name, files: [first, ...overrides], variables };
+    if (first !== undefined) return { name, isNameGuessed: false, evidence, files: [first, ...overrides], variables };
 
     const found = [...searched.stacks, ...jobs].find((stack) => stack.name === name);
-    if (found) return { ...found, variables };
+    if (found) return { ...found, isNameGuessed: false, evidence, variables };
 
     const message = `"${name}" needs "files", because the search found no stack of that name`;
     throw new ProjectFileError({ ...file, problems: [{ place, message }] });

@@ -3,8 +3,23 @@ import type { Message } from '../../formats/message';
 
 export const projectFileNames = ['swarmscope.yml', 'swarmscope.yaml'] as const;
 
+/** What shows that some files are a stack. */
+export interface StackEvidence {
+  /**
+   * The user has `stated` it, or we have `read` it in a deploy command or in a file that is plainly a whole stack. A
+   * stack that is only `guessed` never fails a command.
+   */
+  readonly level: 'stated' | 'read' | 'guessed';
+  readonly source: 'argument' | 'project-file' | 'command' | 'contents';
+  /** The project file, or the file with the command. */
+  readonly file?: string;
+}
+
 export interface ProjectStack {
   readonly name: string;
+  /** True if neither the user nor a deploy command gives the name. */
+  readonly isNameGuessed: boolean;
+  readonly evidence: StackEvidence;
   /** Later files override earlier ones. */
   readonly files: readonly [string, ...string[]];
   /** The files with its variables: the project's, then its own, which wins. */
@@ -14,7 +29,19 @@ export interface ProjectStack {
 /** A file or folder that the project doesn't use. */
 export interface LeftOut {
   readonly path: string;
-  readonly kind: 'other' | 'ignored' | 'excluded' | 'compose' | 'variant' | 'job' | 'unlisted' | 'project' | 'unread';
+  /** A `suspected` file may be a stack or a part of one. Another tool changes a `template` before Docker reads it. */
+  readonly kind:
+    | 'suspected'
+    | 'template'
+    | 'other'
+    | 'ignored'
+    | 'excluded'
+    | 'compose'
+    | 'variant'
+    | 'job'
+    | 'unlisted'
+    | 'project'
+    | 'unread';
   readonly reason: Message;
   /** The stack that a variant or a job would make. */
   readonly stack?: ProjectStack;

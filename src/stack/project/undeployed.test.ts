@@ -15,6 +15,11 @@ it('a project knows which of its stacks no command deploys', async () => {
   expect(project.undeployed).toEqual(['blog']);
 });
 
+it('a project file says that stacks are deployed only if it lists them', async () => {
+  expect((await open({ 'swarmscope.yml': 'exclude: [old]' })).undeployed).toEqual(['shop']);
+  expect((await open({ 'swarmscope.yml': 'stacks: {shop: {}}' })).undeployed).toBeUndefined();
+});
+
 it('a file with a job is left out, and counts as unlisted once the project lists its stacks', async () => {
   const job = { 'shop/import/stack.seed.yml': stackOf('seed', 'mode: replicated-job'), 'notes.yml': 'a: b' };
   const kindsWith = async (more: object) => (await open({ ...job, ...more })).leftOut.map(({ kind }) => kind);
