@@ -11,9 +11,9 @@ it('DISC-79: lab injects network faults and explains them, even after the swarm 
   const first = await openSimulation(options);
   let client = new EngineClient(first.transportFor('swarm-1'));
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const lab = async (line: string) => {
+  const lab = async (line: string, isTerminal = false) => {
     write.mockClear();
-    await runLabCommand(client.lab, line.split(' '));
+    await runLabCommand(client, line.split(' '), isTerminal);
     return write.mock.calls.join('');
   };
   await client.networks.create({ Name: 'net', Driver: 'overlay' });
@@ -25,6 +25,17 @@ it('DISC-79: lab injects network faults and explains them, even after the swarm 
     });
   }
   await lab('clock step 30000');
+  expect(await lab('dns client web')).toMatch(/^\{"hop":/);
+  expect((await lab('dns client web', true)).replace(/10\.0\.1\.\d+/g, 'IP').split('\n')).toEqual([
+    'web resolves to IP, the virtual IP of web, which forwards to 1 task.',
+    '  IP  virtual IP of web on net',
+    '    IP  web.1 on swarm-2',
+    '',
+  ]);
+  expect(await lab('dns client tasks.web', true)).not.toContain('virtual');
+  expect(await lab('dns client wbe a', true)).toBe(
+    'wbe doesn’t resolve from client.1 (NXDOMAIN).\n\nCause: Did you mean web?\n',
+  );
   expect(await lab('trace client web')).toMatch(/Result: status 200\n$/);
   expect(await lab('trace client tcp://web:80 900')).toMatch(
     /was reset\n\nCause: .*900 s.*\nFix: Connect to tasks.web/,

@@ -27,7 +27,7 @@ export async function lab(args: readonly string[]): Promise<number> {
   if (!host) throw new UsageError('give the address of an engine with --host');
   const transport = new HttpTransport(host);
   try {
-    await runLabCommand(new EngineClient(transport).lab, positionals);
+    await runLabCommand(new EngineClient(transport), positionals, process.stdout.isTTY);
     return 0;
   } catch (error) {
     throw explainError(host, error as NodeJS.ErrnoException);
@@ -47,7 +47,8 @@ function explainError(host: string, error: NodeJS.ErrnoException): Error {
   return error;
 }
 
-export async function runLabCommand(client: LabClient, words: readonly string[]): Promise<void> {
+export async function runLabCommand(engine: EngineClient, words: readonly string[], isTerminal = false): Promise<void> {
+  const client = engine.lab;
   const [verb, ...rest] = words;
   const need = (what: string): string => {
     const [first] = rest;
@@ -111,7 +112,7 @@ export async function runLabCommand(client: LabClient, words: readonly string[])
     case 'clock':
       return clock(client, rest);
     case 'dns':
-      return dns(client, rest);
+      return dns(engine, rest, isTerminal);
     case 'dns-upstream':
       return upstream(client, need('on or off'));
     case 'explain':
@@ -169,10 +170,18 @@ async function clock(client: LabClient, [verb, value]: readonly string[]): Promi
 }
 
 /** `dns on|off` is short for `dns-upstream on|off`. */
-async function dns(client: LabClient, [from, name, type]: readonly string[]): Promise<void> {
-  if (name === undefined && (from === 'on' || from === 'off')) return upstream(client, from);
+async function dns(client: EngineClient, [from, name, type]: readonly string[], isTerminal: boolean): Promise<void> {
+  if (name === undefined && (from === 'on' || from === 'off')) return upstream(client.lab, from);
   if (from === undefined || name === undefined) throw new UsageError('lab dns: give a container and a name');
-  const { reply, trace, troubles } = await client.dns({ from, name, ...(type === undefined ? {} : { type }) });
+
+  const response = await client.lab.dns({ from, name, ...(type === undefined ? {} : { type }) });
+  if (isTerminal) {
+    const { explainQuery } = await import('./lab-dns');
+    process.stdout.write(await explainQuery(client, { from, name, type: type?.toUpperCase() ?? 'A' }, response));
+    return;
+  }
+
+  const { reply, trace, troubles } = response;
   for (const hop of trace) process.stdout.write(`${JSON.stringify(hop)}\n`);
   process.stdout.write(`${replyText(reply)}\n`);
   explain(troubles);

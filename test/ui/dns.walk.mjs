@@ -205,7 +205,7 @@ async function applyFixes(workbench, step) {
       const frame = await panel();
       await ask('stoer', 'stoer doesn’t resolve');
       await frame.getByRole('button', { name: 'Look Up store' }).click();
-      await frame.locator('.cause', { hasText: 'No shared network' }).waitFor();
+      await frame.locator('.cause', { hasText: 'share no network' }).waitFor();
       assert.deepEqual(await workbench.accessibility('body', frame), []);
       await workbench.shot('cause');
       await frame.locator('#every-service').click();

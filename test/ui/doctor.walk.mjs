@@ -88,7 +88,7 @@ export default async function walk(workbench, step) {
       await shows('shop and cache share no network');
       await press('Ask DNS');
       const panel = await workbench.webview('#name');
-      await panel.getByText('No shared network: cache is on back').waitFor();
+      await panel.getByText('cache is on back').waitFor();
       assert.equal(await panel.locator('#name').inputValue(), 'cache:6379');
       assert.deepEqual(await panel.locator('#history .said').allInnerTexts(), ['no shared network']);
       await workbench.shot('connection');

@@ -43,6 +43,25 @@ export default async function walk(workbench, step) {
     await wayBack.waitFor({ state: 'hidden' });
   });
 
+  await step("the DNS panel gives the map's cause, and its repair makes the name resolve", async () => {
+    await lens('Break a connection');
+    await arrow(toDatabase, 'fails').waitFor();
+    await workbench.rowAction('Services', /^go-demo.*reach go-demo-db/, 'Ask DNS…');
+    const panel = await workbench.webview('#name');
+    await panel.locator('#summary', { hasText: 'NXDOMAIN' }).waitFor();
+    const cause = await panel.locator('.cause p').first().innerText();
+    assert.match(cause, /share no network/);
+    await topology.getByText(cause).first().waitFor({ state: 'attached' });
+    await workbench.shot('dns-cause');
+
+    await panel.getByRole('button', { name: 'Connect demo_go-demo-db to demo_go-demo' }).click();
+    await workbench.pick('Choose a repair', 'Add demo_go-demo-db to the network demo_go-demo');
+    await panel.locator('#summary.good', { hasText: 'go-demo-db resolves to' }).waitFor();
+    await arrow(toDatabase, 'works').waitFor();
+    await workbench.shot('dns-repaired');
+    await workbench.runCommand('View: Toggle Panel Visibility');
+  });
+
   await step('scaling, draining and updating take one click each, and scaling can be undone', async () => {
     await workbench.statusItem('1×'); // Time was sped up only until the example was running.
     await lens('Scale go-demo');

@@ -3,7 +3,7 @@ import { isSameValue, repeatEdit } from '../../trials/prepared/edits';
 import type { Write } from '../../trials/prepared/prepare';
 import { checkCount, checkImage } from '../../views/model/forms/checks';
 import { mainSettings } from '../../views/model/forms/service-settings';
-import { isGlobal, replicas, withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
+import { isGlobal, replaceNetworks, replicas, withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
@@ -146,7 +146,9 @@ export async function updateService(app: App, input: CommandInput): Promise<{ se
     let spec = given ?? (await withFields(app, service.Spec, input.form));
     const networks = input.form.networks;
     if (Array.isArray(networks)) {
-      spec = { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks: networks.map((Target) => ({ Target })) } };
+      const ids = new Map(app.model.objects.networks.values().map(({ Name, Id }) => [Name, Id]));
+      const targets = networks.map((network) => ids.get(network) ?? network);
+      spec = replaceNetworks(spec, targets);
     }
     await send(
       app,

@@ -12,13 +12,13 @@ import type { App } from '../app';
 import { withoutLab } from '../cluster/real';
 import type { Command } from '../manifest/commands';
 import { commands, whenSimulated } from '../manifest/commands';
+import { joinNetworks } from '../repair/apply-steps';
 import type { StackDocuments } from '../stack-files/documents';
 import { deploy } from '../stacks/deploy';
 import { StackPlans } from '../stacks/plan';
 import { PlanInputs } from '../stacks/plan-inputs';
 import { remove } from '../stacks/remove';
 import { trials } from '../thread/trials';
-import { attachNetwork, attachNewNetwork } from '../topology/attach';
 import { registerCommands } from '.';
 import { sendWrite } from './confirm-write';
 
@@ -97,7 +97,7 @@ vi.mock('../ui/undo', async (original) => ({
 }));
 vi.mock('../ui/convergence', () => ({
   showProgress: (...args: { undo?: { run: never } }[]) => (editor.undo = args[3]?.undo?.run),
-  showConvergence: (...args: { run?: never }[]) => (editor.undo = args[3]?.run),
+  showConvergence() {},
 }));
 vi.mock('../cluster/logins', () => ({ loginsFor: async () => () => undefined }));
 vi.mock('../documents/events', () => ({ EventChannel: class {} }));
@@ -145,10 +145,6 @@ const command =
     return editor.handlers.get(id)!();
   };
 const named = (name: string) => command('', (form: object) => ({ ...form, name, text: 'content' }));
-const row = async (type: 'service' | 'network', name: string) => {
-  const id = type === 'service' ? (await engine.services.inspect(name)).ID : (await engine.networks.inspect(name)).Id;
-  return { type, id, name };
-};
 const withImage = (Image: string) => (spec: ServiceSpec) => ({
   ...spec,
   TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { Image } },
@@ -173,8 +169,9 @@ const uses: Record<string, (id: string) => Promise<unknown>> = {
   updateService: command('web', withForceUpdate),
   restartService: command('web'),
   rollbackService: command('web'),
-  'a drag onto a network': async () => attachNetwork(app, await row('service', 'web'), await row('network', 'back')),
-  'a new network in the DNS panel': async () => attachNewNetwork(app, 'front', [await row('service', 'web')]),
+  'a drag onto a network': () => joinNetworks(app, [{ kind: 'network', service: 'web', network: 'back' }]),
+  'a new network in the DNS panel': () =>
+    joinNetworks(app, [{ kind: 'network', service: 'web', network: 'front', isNew: true }]),
   rotateSecret: command('key', (form: object) => ({ ...form, text: 'new' })),
   rotateConfig: command('site', (form: object) => ({ ...form, text: 'new' })),
   editNodeLabels: command('swarm-2', () => ['disk=ssd']),

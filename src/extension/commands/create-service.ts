@@ -1,5 +1,5 @@
 import type { ServiceSpec } from '../../api';
-import { emptyService, withMode } from '../../views/model/forms/spec';
+import { emptyService, replaceNetworks, withMode } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { converge, showConvergence } from '../ui/convergence';
@@ -43,6 +43,6 @@ async function specOf(app: App, form: Readonly<Record<string, unknown>>): Promis
   const empty = emptyService(typeof form.name === 'string' ? form.name : '');
   const mode = withMode(empty, form.mode === 'global' ? 'global' : 'replicated');
   const spec = await withFields(app, mode, form);
-  const networks = Array.isArray(form.networks) ? form.networks.map((name) => ({ Target: String(name) })) : [];
-  return networks.length > 0 ? { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks: networks } } : spec;
+  const networks = Array.isArray(form.networks) ? form.networks.map(String) : [];
+  return networks.length > 0 ? replaceNetworks(spec, networks) : spec;
 }

@@ -11,7 +11,7 @@ import {
   withContainerFields,
 } from '../../views/model/forms/service-settings';
 import type { Mode } from '../../views/model/forms/spec';
-import { emptyService, isGlobal, replicas, withMode } from '../../views/model/forms/spec';
+import { emptyService, isGlobal, replaceNetworks, replicas, withMode } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import { isEncrypted, subnetOf } from '../../views/model/rows/network-rows';
 import { networkName } from '../../views/model/rows/service-rows';
@@ -107,11 +107,7 @@ function networksRow(app: App): Row {
         description: [subnetOf(network), isEncrypted(network) && t('encrypted')].filter(Boolean).join(' · '),
       })),
     value: (spec) => (spec.TaskTemplate.Networks ?? []).map((network) => network.Target ?? ''),
-    write: (values, spec) => {
-      const before = spec.TaskTemplate.Networks ?? [];
-      const Networks = values.map((Target) => before.find((network) => network.Target === Target) ?? { Target });
-      return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };
-    },
+    write: (values, spec) => replaceNetworks(spec, values),
     blame: /network/,
   };
   return { key: 'networks', group: 'network', question, read: (spec) => networkNames(app, spec) };

@@ -8,7 +8,7 @@ import type { RealSwarm } from '../../views/dns/real';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { hasMachine } from '../cluster/reach';
-import { attachNetwork, attachNewNetwork } from '../topology/attach';
+import { joinNetworks } from '../repair/apply-steps';
 import { followOutage } from '../ui/outage';
 import { showPage } from '../ui/webview-page';
 import { realSwarm } from './real';
@@ -47,8 +47,8 @@ export class DnsPanel implements vscode.WebviewViewProvider, vscode.Disposable {
         await vscode.env.clipboard.writeText(command);
         post({ kind: 'told', message: t('Copied: {0}', command) });
       },
-      connect: (service, network) => attachNetwork(app, service, network),
-      createNetwork: (name, services) => attachNewNetwork(app, name, services),
+      connect: (steps) => joinNetworks(app, steps),
+      repair: async (connection) => vscode.commands.executeCommand('swarmscope.repairConnection', { connection }),
       createService: () => vscode.commands.executeCommand('swarmscope.createService'),
       run: async (command, row) =>
         vscode.commands.executeCommand(`swarmscope.${command}`, { webview: DnsPanel.viewType, row }),

@@ -1,4 +1,5 @@
 // Breaks and repairs an example's connection. The state is read from the swarm, so the way back survives a reload.
+import { sendSteps } from '../../views/connections/send-steps';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { Example } from './catalogue';
@@ -30,16 +31,18 @@ export function breakableLinkOf(
   if (!server || !network) return undefined;
 
   const isBroken = !server.Spec.TaskTemplate.Networks?.some(({ Target }) => Target === network.Id);
-  const toggle = async () => {
+  const disconnect = async () => {
     const { Spec, Version } = await client.services.inspect(server.ID);
     const Networks = (Spec.TaskTemplate.Networks ?? []).filter(({ Target }) => Target !== network.Id);
-    // Clients use the short name, which `docker stack deploy` adds as an alias.
-    if (isBroken) Networks.push({ Target: network.Id, Aliases: [link.server] });
-
     await client.services.update(server.ID, Version.Index, {
       ...Spec,
       TaskTemplate: { ...Spec.TaskTemplate, Networks },
     });
+  };
+  const toggle = async () => {
+    if (isBroken) await sendSteps(client, [{ kind: 'network', service: server.Spec.Name, network: network.Name }]);
+    else await disconnect();
+
     await client.lab.step({ milliseconds: settlingTime });
     model.setClock(await client.lab.setClock({ paused: false }));
   };

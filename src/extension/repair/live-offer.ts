@@ -1,26 +1,22 @@
 // Offers the repair of a running service's connection: an edit of its stack's files, or else an update.
-import type { EngineClient } from '../../client/engine-client';
+
 import { stackOf } from '../../diagnosis/observation';
 import { formatMessage } from '../../formats/message';
 import type { TriedConnection } from '../../trials/connections/connection';
-import type { Write } from '../../trials/prepared/prepare';
 import type { SwarmRepair } from '../../trials/repair/in-swarm';
-import { specWithStep } from '../../trials/repair/spec-steps';
-import type { RepairStep } from '../../trials/repair/steps';
 import { repairTitle } from '../../trials/repair/steps';
 import type { RepairOffer } from '../../views/connections/repair-offers';
-import { networkRequest } from '../../views/model/forms/spec';
+import { listChangedServices } from '../../views/connections/send-steps';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { timers } from '../cluster/simulation';
-import { sendWrite, undoWrite } from '../commands/confirm-write';
 import { previewInputs } from '../preview/inputs';
 import { stacksAround } from '../preview/stacks-around';
 import type { StackDocuments } from '../stack-files/documents';
 import { filesOfRunningStack } from '../stacks/open-place';
 import { backgroundTrials } from '../thread/trials';
-import { showProgress } from '../ui/convergence';
 import { notify } from '../ui/notify';
+import { applySteps } from './apply-steps';
 import { fileOffer, outcomeNote } from './file-offer';
 
 export async function findLiveRepair(
@@ -63,44 +59,12 @@ async function searchFiles(app: App, documents: StackDocuments, connection: Trie
 }
 
 function updateOffer(app: App, { steps, isPartial }: SwarmRepair): RepairOffer {
-  const title = formatMessage(repairTitle(steps), t);
-  const names = [...new Set(steps.map(({ service }) => service))];
   const client = app.session.clientForCommand();
+  const updates = listChangedServices(steps).map((name) => t('Updates the running service {0}.', name));
 
-  const write: Write<string[]> = (to) => sendSteps(to, names, steps);
-  const apply = () =>
-    sendWrite(app, client, { question: t('{0}?', title), button: t('Update') }, write, (ids, sent) => {
-      const undo = {
-        text: names.map((name) => t('{0} is updated.', name)).join(' '),
-        run: () => undoWrite(app, client, sent),
-      };
-      showProgress(app, ids, t('Updating {0}', names.join(', ')), { undo });
-    });
-
-  const updates = names.map((name) => t('Updates the running service {0}.', name));
-  return { title, note: [...updates, outcomeNote(isPartial)].join(' '), apply };
-}
-
-/** Updates each service once, and returns their IDs. */
-async function sendSteps(client: EngineClient, names: readonly string[], steps: readonly RepairStep[]) {
-  const networks = new Map((await client.networks.list()).map(({ Name, Id }) => [Name, Id]));
-  for (const step of steps) {
-    if (step.kind !== 'network' || !step.isNew) continue;
-
-    const { Id } = await client.networks.create(networkRequest({ name: step.network }));
-    networks.set(step.network, Id);
-  }
-
-  const ids: string[] = [];
-  for (const name of names) {
-    const { ID, Version, Spec } = await client.services.inspect(name);
-    let spec: typeof Spec | undefined = Spec;
-    for (const step of steps.filter(({ service }) => service === name))
-      spec = spec && specWithStep(spec, step, (network) => networks.get(network));
-    if (!spec) throw new Error(t('{0} has changed since the repair was tested, so nothing was sent. Try again.', name));
-
-    await client.services.update(ID, Version.Index, spec);
-    ids.push(ID);
-  }
-  return ids;
+  return {
+    title: formatMessage(repairTitle(steps), t),
+    note: [...updates, outcomeNote(isPartial)].join(' '),
+    apply: () => applySteps(app, client, steps, { button: t('Update') }),
+  };
 }

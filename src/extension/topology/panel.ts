@@ -9,11 +9,11 @@ import type { Action, FromPage, ToPage, View } from '../../views/topology/protoc
 import { readFromPage } from '../../views/topology/protocol';
 import type { App } from '../app';
 import { changesSwarm } from '../manifest/commands';
+import { joinNetworks } from '../repair/apply-steps';
 import { repairFinders } from '../repair/finder';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
-import { attachNetwork } from './attach';
 import { mapOfferOf, onDidChangeMapOffer } from './map-offer';
 import { savePicture } from './save';
 
@@ -138,7 +138,7 @@ export class TopologyPanel implements vscode.Disposable {
       case 'attach': {
         const [service, network] = [message.service, message.network].map((key) => this.#host.row(key)?.object);
         if (service?.type === 'service' && network?.type === 'network')
-          await attachNetwork(this.#app, service, network);
+          await joinNetworks(this.#app, [{ kind: 'network', service: service.name, network: network.name }]);
         break;
       }
       case 'save':

@@ -51,8 +51,8 @@ export function onProgress(show: (text: string) => void): void {
   showInView = show;
 }
 
-export function showConvergence(app: App, id: string, title: string, undo?: Undo): void {
-  showProgress(app, [id], title, { undo });
+export function showConvergence(app: App, id: string, title: string): void {
+  showProgress(app, [id], title);
 }
 
 /** Shows a change's progress in the Services view and the status bar. Only its outcome may cause a notification. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { commandFor, joinNetwork } from './action-commands';
+import { commandFor, joinNetworks } from './action-commands';
 
 it("on the website, a button maps to the equivalent docker command, on the container's node", () => {
   const task = { type: 'task', id: 'abc', name: 'web.1', containerID: '0123456789abcdef', node: 'swarm-2' } as const;
@@ -14,7 +14,14 @@ it("on the website, a button maps to the equivalent docker command, on the conta
 });
 
 it("the website quotes names from a shared swarm, so that they can't inject shell commands", () => {
-  const odd = { type: 'service', id: 'x', name: 'a; rm -r ~\x1b[201~\r' } as const;
-  const { text } = joinNetwork(odd, { type: 'network', id: 'n', name: '$(reboot)' });
+  const odd = 'a; rm -r ~\x1b[201~\r';
+  const { text } = joinNetworks([{ kind: 'network', service: odd, network: '$(reboot)' }], []);
   expect(text).toBe("docker service update --network-add \\$\\(reboot\\) $'a; rm -r ~\\E[201~\\r'");
+});
+
+it("the website connects a stack's service with its short name as an alias", () => {
+  const Spec = { Name: 'shop_db', Labels: { 'com.docker.stack.namespace': 'shop' }, TaskTemplate: {} };
+  expect(joinNetworks([{ kind: 'network', service: 'shop_db', network: 'back', isNew: true }], [{ Spec }]).text).toBe(
+    'docker network create --driver overlay back && docker service update --network-add name=back,alias=db shop_db',
+  );
 });

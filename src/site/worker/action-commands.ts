@@ -1,4 +1,7 @@
+import type { Service } from '../../api';
 import { shellQuoted } from '../../simulation/unix/programs/text/printf';
+import { buildAttachment } from '../../stack/convert/attachment';
+import type { NetworkStep } from '../../trials/repair/steps';
 import type { ClusterState } from '../../views/model/cluster-state';
 import { hostname } from '../../views/model/rows/node-rows';
 import type { RowObject } from '../../views/model/rows/rows';
@@ -44,15 +47,16 @@ const builders: Readonly<Record<string, CommandBuilder>> = {
   drainNode: availability('drain'),
 };
 
-export function joinNetwork(service: RowObject, network: RowObject): ActionCommand {
-  return completeCommand(
-    `docker service update --network-add ${shellQuoted(network.name)} ${shellQuoted(service.name)}`,
-  );
-}
+export function joinNetworks(steps: readonly NetworkStep[], services: readonly Pick<Service, 'Spec'>[]): ActionCommand {
+  const commands = steps.flatMap(({ service, network, isNew }) => {
+    const spec = services.find(({ Spec }) => Spec.Name === service)?.Spec;
+    const alias = spec && buildAttachment(spec, network).Aliases?.[0];
+    const value = alias ? `name=${shellQuoted(network)},alias=${shellQuoted(alias)}` : shellQuoted(network);
 
-export function joinNewNetwork(name: string, services: readonly RowObject[]): ActionCommand {
-  const joins = services.map((service) => joinNetwork(service, { type: 'network', id: name, name }).text);
-  return completeCommand([`docker network create --driver overlay ${shellQuoted(name)}`, ...joins].join(' && '));
+    const update = `docker service update --network-add ${value} ${shellQuoted(service)}`;
+    return isNew ? [`docker network create --driver overlay ${shellQuoted(network)}`, update] : update;
+  });
+  return completeCommand(commands.join(' && '));
 }
 
 /** Returns a demo button's command for the current swarm, which may be empty or come from a link. */

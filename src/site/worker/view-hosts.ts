@@ -10,7 +10,7 @@ import { readFromPage as readFromTopology } from '../../views/topology/protocol'
 import type { ViewContext } from '../../views/view-context';
 import type { FramePort, ViewName } from '../protocol';
 import type { ActionCommand } from './action-commands';
-import { commandFor, isSiteAction, joinNetwork, joinNewNetwork, powerChangeOf } from './action-commands';
+import { commandFor, isSiteAction, joinNetworks, powerChangeOf } from './action-commands';
 
 export interface ViewHostsOptions {
   readonly shown: ViewContext;
@@ -88,12 +88,8 @@ export class ViewHosts {
       start: async () => {},
       post: (message) => this.#dnsPort?.postMessage(message),
       copy: async (text, node) => type({ text, node, enter: false }),
-      async connect(service, network) {
-        type(joinNetwork(service, network));
-        return true;
-      },
-      async createNetwork(name, services) {
-        type(joinNewNetwork(name, services));
+      async connect(steps) {
+        type(joinNetworks(steps, shown.model.objects.services.values()));
         return true;
       },
       createService: () => type({ text: 'docker service create -d --name web nginx', enter: true }),
@@ -138,7 +134,10 @@ export class ViewHosts {
         break;
       case 'attach': {
         const [service, network] = [message.service, message.network].map((key) => host.row(key)?.object);
-        if (service?.type === 'service' && network?.type === 'network') type(joinNetwork(service, network));
+        if (service?.type !== 'service' || network?.type !== 'network') break;
+
+        const step = { kind: 'network', service: service.name, network: network.name } as const;
+        type(joinNetworks([step], shown.model.objects.services.values()));
         break;
       }
       case 'empty': {

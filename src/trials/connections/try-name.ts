@@ -1,4 +1,5 @@
 // Traces a host name from a task in a swarm's copy to the services that it reaches, with the same code as `lab trace`.
+
 import type { LabHttpResponse, Service, ServiceSpec } from '../../api';
 import { shortList } from '../../diagnosis/finding';
 import { stackOf } from '../../diagnosis/observation';
@@ -17,6 +18,7 @@ import { stackLabel } from '../../stack/convert/namespace';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { judgePortByImage } from './image-ports';
+import { explainMissingAlias, explainNoSharedNetwork } from './name-failures';
 import {
   fails,
   failsBy,
@@ -220,19 +222,11 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
   if (owner) {
     const { Name } = owner.Spec;
     const shared = copy.networksOf(owner).find((network) => networks.includes(network))?.Spec.Name;
-    if (shared !== undefined && !name.includes('.')) {
-      const cause = say('The service {0} lacks the alias {1} on the network {2}.', Name, name, shared);
-      const fix = say('Add the missing network alias to {0}, or use the full name {0}.', Name);
-      return { ...fails('unknown-name', cause, fix), leadsTo: [Name] };
-    }
+    if (shared !== undefined && !name.includes('.')) return explainMissingAlias(Name, name, shared);
 
-    const cause = say("{0} doesn't resolve, because {1} and {2} share no network.", host, task.service, Name);
-    const theirs = shortList(copy.networksOf(owner).map(({ Spec }) => Spec.Name));
-    const fix = theirs
-      ? say('Put both services on the same network. {0} is on {1}.', Name, theirs)
-      : say('Put both services on the same network.');
+    const theirs = copy.networksOf(owner).map(({ Spec }) => Spec.Name);
     const fault = { kind: 'networks', service: hasLeftNetwork(copy, client) ? task.service : Name } as const;
-    return { ...fails('no-shared-network', cause, fix), fault, leadsTo: [Name] };
+    return { ...explainNoSharedNetwork(host, task.service, Name, theirs), fault };
   }
   // A name such as `tasks.db` or `shop_db` exists only inside a swarm.
   if (former.length === 0 && !(isAlone && (/^tasks\./i.test(host) || name.startsWith(`${stack}_`)))) return unknown;

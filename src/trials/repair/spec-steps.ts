@@ -1,6 +1,6 @@
 // Makes a repair's step in the spec of a running service.
 import type { ContainerSpec, ServiceSpec } from '../../api';
-import { shortName, stackLabel } from '../../stack/convert/namespace';
+import { buildAttachment } from '../../stack/convert/attachment';
 import type { Setting } from './corrections';
 import { correctSettings, withEdits } from './corrections';
 import { isRouteLabel } from './misplaced-routes';
@@ -27,9 +27,7 @@ function withNetwork({ Networks: deprecated, ...spec }: ServiceSpec, step: Netwo
   const before = spec.TaskTemplate.Networks ?? deprecated ?? [];
   if (Target === undefined || before.some((joined) => joined.Target === Target)) return undefined;
 
-  // A stack's service has its short name on each network, as after `docker stack deploy`.
-  const stack = spec.Labels?.[stackLabel];
-  const joined = stack === undefined ? { Target } : { Target, Aliases: [shortName(stack, spec.Name)] };
+  const joined = buildAttachment(spec, Target);
   const left = step.replaces && idOf(step.replaces);
   const Networks = [...before.filter((other) => other.Target !== left), joined];
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };

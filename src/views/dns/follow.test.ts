@@ -48,14 +48,17 @@ it("the DNS panel's fix creates a network for a service without one, and the nam
   expect(result).toBe('not found');
   expect(finding?.causes).toMatchObject([{ fixes: [{ label: 'Create a Network and Connect lonely' }] }]);
   await panel.send({ kind: 'fix', label: 'Create a Network and Connect lonely' });
-  await poll(panel.front).toMatchObject({ result: '1 task', finding: { targets: [{ network: 'app-net' }] } });
+  await poll(panel.front).toMatchObject({ result: '1 task', finding: { targets: [{ network: 'lonely-net' }] } });
 });
 
 it("the DNS panel's fix connects two services without networks to one new network", async () => {
   for (const name of ['left', 'right']) await panel.create(name, '', 1);
   await panel.settle();
   const [fix] = (await panel.ask('right', { from: 'left' })).causes[0]!.fixes!;
-  expect(fix).toMatchObject({ label: 'Create a Network and Connect right and left', name: 'app-net-2' });
+  expect(fix).toMatchObject({
+    label: 'Create a Network and Connect right and left',
+    steps: [{ network: 'right-net' }, { network: 'right-net' }],
+  });
   await panel.send({ kind: 'fix', label: fix!.label });
   await poll(panel.front).toMatchObject({ result: '1 task' });
 });

@@ -1,8 +1,10 @@
 /** Keeps the displayed DNS answer or table current while the simulation changes. */
+
 import { messageOf } from '../../api/errors';
 import { t } from '../model/l10n';
 import { pickContainerOnSharedNetwork, sameOrSiblingContainer } from './model/asker';
 import type { ClientCaches } from './model/client-cache';
+import { findMapCause } from './model/map-cause';
 import { shortName } from './model/names';
 import { resultText } from './model/result';
 import { finalTargets } from './model/targets';
@@ -49,7 +51,8 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
       const service = serviceIn(options);
       if (!asker && answer.asker !== '') return goneText(answer.asker, options);
       if (!asker && !service) return t('The service is gone.');
-      const looked = JSON.stringify([asker?.id, watch.finding, watch.lines[0]?.text]);
+      const onMap = asker && findMapCause(question, asker, options.directory);
+      const looked = JSON.stringify([asker?.id, watch.finding, watch.lines[0]?.text, onMap]);
       const isSame = seen
         ? seen === looked
         : asker?.id === question.from && JSON.stringify(watch.finding, parts) === JSON.stringify(answer.finding, parts);

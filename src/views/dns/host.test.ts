@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { sendSteps } from '../connections/send-steps';
 import type { Panel } from './testing/testbed';
 import { openPanel } from './testing/testbed';
 
@@ -34,12 +35,12 @@ it.each([
   ['wbe', 'Did you mean web?', 'Look Up web'],
   ['tasks.wep', 'Did you mean tasks.web?', 'Look Up tasks.web'],
   ['task.web', 'Did you mean tasks.web?', 'Look Up tasks.web'],
-  ['db', 'shop_db is on shop_back, and client is on front', 'Connect client to shop_back'],
-  ['tasks.SHOP_DB.shop_back.', 'No shared network', 'Connect client to shop_back'],
-  ['lonely', 'lonely isn’t on any network', 'Connect lonely to front'],
+  ['db', 'client and shop_db share no network', 'Connect client to shop_back'],
+  ['tasks.SHOP_DB.shop_back.', 'share no network', 'Connect client to shop_back'],
+  ['lonely', 'client and lonely share no network', 'Connect lonely to front'],
   ['idle', 'scaled to 0', 'Scale idle…'],
   ['sick', 'no healthy task', 'Show the Logs of sick'],
-  ['api', 'The stack shop adds its name as a prefix', 'Look Up shop_api'],
+  ['api', 'shop_api lacks the alias api on the network front', 'Look Up shop_api'],
   ['shop-api-1', 'The stack shop', 'Look Up shop_api'],
   ['api.shop', 'The stack shop', 'Look Up shop_api'],
   ['prod_api', 'The stack shop', 'Look Up shop_api'],
@@ -133,4 +134,23 @@ it('opening the DNS panel on a connection fills in the form, and queries from th
     kind: 'failed',
     message: 'idle has no running task to send the DNS query from.',
   });
+});
+
+it("the Connect fix gives a stack's service its short name, and a second click changes nothing", async () => {
+  await panel.create('shop_cache', '', 1, { Labels: { 'com.docker.stack.namespace': 'shop' } });
+  await panel.settle();
+  expect((await panel.ask('cache', { from: 'shop_api' })).isGood).toBe(false);
+
+  await panel.send({ kind: 'fix', label: 'Connect shop_cache to front' });
+  expect((await panel.ask('cache', { from: 'shop_api' })).isGood).toBe(true);
+  expect(await sendSteps(panel.client, [{ kind: 'network', service: 'shop_cache', network: 'front' }])).toEqual([]);
+});
+
+it('the Connect fix chooses the network that has the alias', async () => {
+  const Networks = [{ Target: 'front' }, { Target: 'shop_back', Aliases: ['queue'] }];
+  await panel.create('broker', '', 1, { TaskTemplate: { ContainerSpec: { Image: 'nginx' }, Networks } });
+  await panel.settle();
+
+  const { causes } = await panel.ask('queue', { from: 'lonely' });
+  expect(causes).toMatchObject([{ fixes: [{ label: 'Connect lonely to shop_back' }] }]);
 });

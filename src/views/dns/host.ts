@@ -1,5 +1,7 @@
 import { messageOf } from '../../api/errors';
 import { quoteIfNeeded } from '../../formats/words';
+import type { TriedConnection } from '../../trials/connections/connection';
+import type { NetworkStep } from '../../trials/repair/steps';
 import type { LiveConnections } from '../connections/live-connections';
 import { engineWords } from '../model/forms/plain-words';
 import { t } from '../model/l10n';
@@ -9,14 +11,21 @@ import type { ViewContext } from '../view-context';
 import type { Follower } from './follow';
 import { followAnswer, followTable } from './follow';
 import type { LastAsker } from './model/asker';
-import { describeAsker, nextQueryContainer, pickContainerOnSharedNetwork, sameOrSiblingContainer } from './model/asker';
+import {
+  describeAsker,
+  findAsker,
+  nextQueryContainer,
+  pickContainerOnSharedNetwork,
+  sameOrSiblingContainer,
+} from './model/asker';
 import { ClientCaches } from './model/client-cache';
 import { digArguments, questionName } from './model/dig';
 import { Directory } from './model/directory';
+import { findFailure } from './model/map-cause';
 import { declaredNames, knownNames, shortName } from './model/names';
 import { formatQueryInput, isAddress } from './model/query-input';
 import { resultText } from './model/result';
-import type { Answer, AnswerTable, Asker, FromPage, OpenResolver, Question, ToPage } from './protocol';
+import type { Answer, AnswerTable, Asker, Fix, FromPage, OpenResolver, Question, ToPage } from './protocol';
 import type { AnswerWithReplies, AskOptions, Resolver } from './queries';
 import { answerWithoutAsker, askDns, askEveryNode, askEveryService, queryContextOf } from './queries';
 import type { RealSwarm } from './real';
@@ -43,10 +52,10 @@ export interface DnsEnvironment {
    * terminal.
    */
   copy(command: string, node?: string): Promise<void>;
-  /** Connects a service to a network. Returns false if the user declines. */
-  connect(service: RowObject, network: RowObject): Promise<boolean>;
-  /** Creates an overlay network and connects the services. Returns false if the user declines. */
-  createNetwork(name: string, services: readonly RowObject[]): Promise<boolean>;
+  /** Connects services to a network. Returns false if the user declines. */
+  connect(steps: readonly NetworkStep[]): Promise<boolean>;
+  /** Offers the map's repair of a connection. The website has none. */
+  repair?(connection: TriedConnection): Promise<unknown>;
   createService(): unknown;
   run(command: string, service: RowObject): Promise<unknown>;
 }
@@ -58,7 +67,9 @@ export interface OpenTarget {
   readonly container?: string | undefined;
 }
 
-type DnsContext = Pick<ViewContext, 'client' | 'model'> & { readonly connections: Pick<LiveConnections, 'of'> };
+type DnsContext = Pick<ViewContext, 'client' | 'model'> & {
+  readonly connections: Pick<LiveConnections, 'of' | 'state' | 'whenCurrent'>;
+};
 
 /** The back end of the DNS panel. It sends queries, keeps their history and watches a name. */
 export class DnsHost {
@@ -97,9 +108,12 @@ export class DnsHost {
     this.#refreshSoon();
   }
 
-  /** Offers the names of a new trial. The displayed answer stays. */
+  /** Takes the names and the causes of a new trial. */
   connectionsChanged(): void {
     if (!this.#environment.visible) return;
+
+    this.#watch?.touch();
+    this.#follower?.touch();
     this.#environment.post({ kind: 'declared', names: this.#declaredBy(this.#lastAsker?.id ?? '') });
   }
 
@@ -229,19 +243,16 @@ export class DnsHost {
     this.#askers = (await resolver.containers())
       .filter(({ state }) => state === 'running')
       .map(({ id, name, node, networks }) => ({ id, name, node, networks }));
-    return { resolver, signal, directory: new Directory(this.#context.model.objects, this.#askers) };
+
+    const { status, tried } = this.#context.connections.state;
+    const directory = new Directory(this.#context.model.objects, this.#askers, status === 'current' ? tried : []);
+    return { resolver, signal, directory };
   }
 
-  /** Finds a container by ID, ID prefix, name, task ID, `service.slot` or service name. */
   #asker(from: string): Asker {
     if (from === '')
       throw new Error(t('No container is running. Create a service, or start a container with docker run.'));
-    const found =
-      this.#askers.find(({ id, name }) => id === from || name === from || name.endsWith(`.${from}`)) ??
-      this.#askers.filter(({ name }) => name.startsWith(`${from}.`)).sort((a, b) => byName(a.name, b.name))[0] ??
-      this.#askers.find(({ id }) => id.startsWith(from));
-    if (!found) throw new Error(`No such container: ${from}`);
-    return found;
+    return findAsker(from, this.#askers);
   }
 
   async #ask(
@@ -387,25 +398,31 @@ export class DnsHost {
     const fix = findings
       .flatMap((finding) => finding?.causes.flatMap(({ fixes = [] }) => fixes) ?? [])
       .find((offered) => offered.label === label);
-    if (!fix || fix.kind === 'ask') return;
-    const { client, model } = this.#context;
-    const ids = fix.kind === 'network' ? fix.services : [fix.service];
-    const found = await Promise.all(ids.map((id) => client.services.inspect(id)));
-    const services = found.map(({ ID, Spec }): RowObject => ({ type: 'service', id: ID, name: Spec.Name }));
-    const directory = new Directory(model.objects, this.#askers);
-    const joined = directory.memberships(found[0]!).map(({ network }) => network);
-    if (fix.kind === 'command') {
-      await this.#environment.run(fix.command, services[0]!);
-      if (fix.command === 'showLogs') return;
-    } else if (fix.kind === 'network') {
-      if (joined.length === 0 && !(await this.#environment.createNetwork(fix.name, services))) return;
-    } else if (!joined.some(({ Id }) => Id === fix.network)) {
-      const { Id, Name } = await client.networks.inspect(fix.network);
-      if (!(await this.#environment.connect(services[0]!, { type: 'network', id: Id, name: Name }))) return;
-    }
+    if (!fix || !(await this.#applyFix(fix))) return;
+
     // On a real swarm, answers don't update themselves, so a watch shows when the fix takes effect.
     const answer = this.#answers[this.#frontIndex];
     if (this.#environment.real && answer?.asker && !this.#everywhere) this.#startWatch(answer.question, answer.asker);
+  }
+
+  /** Returns true if the swarm may have changed. */
+  async #applyFix(fix: Fix): Promise<boolean> {
+    const { client, connections } = this.#context;
+    const environment = this.#environment;
+
+    if (fix.kind === 'command') {
+      const { ID, Spec } = await client.services.inspect(fix.service);
+      await environment.run(fix.command, { type: 'service', id: ID, name: Spec.Name });
+      return fix.command !== 'showLogs';
+    }
+    if (fix.kind !== 'join') return false;
+
+    // A connection on the map gets the map's repair, which is tested on a copy and may belong in a stack file.
+    const onMap = findFailure((await connections.whenCurrent()).tried, fix.client, fix);
+    if (!onMap?.mayBeRepaired || !environment.repair) return environment.connect(fix.steps);
+
+    await environment.repair(onMap);
+    return true;
   }
 
   /**

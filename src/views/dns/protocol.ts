@@ -1,3 +1,4 @@
+import type { NetworkStep } from '../../trials/repair/steps';
 import type { ClientCache } from './model/client-cache';
 import { clientCaches } from './model/client-cache';
 import { isAddress, parseQueryInput } from './model/query-input';
@@ -38,12 +39,11 @@ export interface Target {
   readonly behind?: readonly Target[];
 }
 
-/** A button that fixes the cause of a DNS failure. Services and networks are given by ID. */
+/** A button that fixes the cause of a DNS failure. A command's service is given by ID. */
 export type Fix = { readonly label: string } & (
   | { readonly kind: 'ask'; readonly change: Partial<Question> }
-  | { readonly kind: 'connect'; readonly service: string; readonly network: string }
-  /** Creates the overlay network `name`, and connects the services to it. */
-  | { readonly kind: 'network'; readonly name: string; readonly services: readonly string[] }
+  /** Adds services to a network, so that `name` resolves for `client`. */
+  | { readonly kind: 'join'; readonly steps: readonly NetworkStep[]; readonly client: string; readonly name: string }
   | {
       readonly kind: 'command';
       readonly command: 'showLogs' | 'scaleService' | 'updateService';

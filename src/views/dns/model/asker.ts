@@ -69,3 +69,13 @@ export function pickContainerOnSharedNetwork(
     .filter(({ rank }) => rank > 0)
     .sort((a, b) => b.rank - a.rank || byName(a.asker.name, b.asker.name))[0]?.asker;
 }
+
+/** Finds a container by ID, ID prefix, name, task ID, `service.slot` or service name. Throws if there is none. */
+export function findAsker(from: string, askers: readonly Asker[]): Asker {
+  const found =
+    askers.find(({ id, name }) => id === from || name === from || name.endsWith(`.${from}`)) ??
+    askers.filter(({ name }) => name.startsWith(`${from}.`)).sort((a, b) => byName(a.name, b.name))[0] ??
+    askers.find(({ id }) => id.startsWith(from));
+  if (!found) throw new Error(`No such container: ${from}`);
+  return found;
+}

@@ -1,12 +1,17 @@
 /** Explains why a DNS name doesn't resolve, and offers a fix for each cause. */
+
 import type { Service, Trouble } from '../../../api';
 import { closestSpelling } from '../../../formats/spelling';
 import { shortName as nameInStack, stackLabel } from '../../../stack/convert/namespace';
+import { explainMissingAlias, explainNoSharedNetwork } from '../../../trials/connections/name-failures';
 import { t } from '../../model/l10n';
 import { isByDesign, troubleText } from '../../model/trouble-text';
 import type { Asker, Cause, Fix } from '../protocol';
 import type { Directory } from './directory';
 import { isRunning } from './directory';
+import type { UnreachedName } from './join-fix';
+import { proposeJoin } from './join-fix';
+import { describeOutcome, findMapCause } from './map-cause';
 import { shortName } from './names';
 
 const same = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
@@ -23,7 +28,14 @@ export function troubleCauses(troubles: readonly Trouble[] = []): Cause[] {
 }
 
 /** Explains why a name doesn't resolve. Returns undefined if the cluster has no such or similar name. */
-export function unknownNameCause(question: string, asker: Asker, directory: Directory): Cause | undefined {
+export function unknownNameCause(name: string, asker: Asker, directory: Directory): Cause | undefined {
+  const inSpecs = explainFromSpecs(name, asker, directory);
+  const onMap = inSpecs?.isNote ? undefined : findMapCause({ name }, asker, directory);
+  return onMap ? { ...inSpecs, ...onMap } : inSpecs;
+}
+
+/** Finds the buttons for any name, and the cause for a name that isn't on the map. */
+function explainFromSpecs(question: string, asker: Asker, directory: Directory): Cause | undefined {
   const [, tasks = '', name = ''] = /^(tasks\.)?(.*?)\.?$/is.exec(question)!;
   const near = directory.networksOf(asker);
   const own = directory.serviceOf(asker);
@@ -53,23 +65,23 @@ export function unknownNameCause(question: string, asker: Asker, directory: Dire
   const suffix = domain.join('.');
   const found = named(name) ?? (directory.network(suffix) && named(host));
   if (found) {
-    const { service, all, shared } = found;
+    const { service, shared } = found;
     const { Name } = service.Spec;
-    const hasName = ({ names, network }: (typeof all)[number]) =>
-      names.some((alias) => same(alias, name) || same(`${alias}.${network.Name}`, name));
-    if (shared.some(hasName)) return noRunningTaskCause(service, directory) ?? missingGossipCause(service, asker);
-    if (shared.length === 0) {
-      const cause = noSharedNetwork(service, asker, directory, all.find(hasName)?.network.Name);
+    const answers = (names: readonly string[], network: string) =>
+      names.some((alias) => same(alias, name) || same(`${alias}.${network}`, name));
+    if (shared.some(({ names, network }) => answers(names, network.Name)))
+      return noRunningTaskCause(service, directory) ?? missingGossipCause(service, asker);
+
+    const network = shared[0]?.network.Name;
+    if (network === undefined) {
+      const cause = noSharedNetwork({ name: question, asker, server: service, answers }, directory);
       return { ...cause, brief: t('no shared network') };
     }
-    const text = same(`${stackOf(service)}_${name}`, Name)
-      ? t(
-          'The stack {0} adds its name as a prefix to its services, so this container must look up the name {1}.',
-          stackOf(service),
-          Name,
-        )
-      : t('On the shared network {0}, the service is called {1}.', shared[0]!.network.Name, Name);
-    return { text, brief: t('another name'), fixes: [lookUpNameFix(tasks + Name)] };
+
+    const words = suffix
+      ? { text: t('On the shared network {0}, the service is called {1}.', network, Name) }
+      : describeOutcome(explainMissingAlias(Name, name, network));
+    return { ...words, brief: t('another name'), fixes: [lookUpNameFix(tasks + Name)] };
   }
 
   const container = directory.askers.find(
@@ -155,16 +167,13 @@ export function missingGossipCause({ Spec }: Service, { node }: Asker): Cause {
   };
 }
 
-/**
- * Explains that the querying container shares no network with the service. The fix prefers to connect the client, so
- * that the service isn't restarted.
- */
-function noSharedNetwork(service: Service, asker: Asker, directory: Directory, preferred: string | undefined): Cause {
-  const { Name } = service.Spec;
-  const there = directory.memberships(service).map(({ network }) => network.Name);
-  const here = directory.networksOf(asker);
+/** Explains that the querying container shares no network with the service. */
+function noSharedNetwork(unreached: UnreachedName, directory: Directory): Cause {
+  const { name, asker, server } = unreached;
+  const { Name } = server.Spec;
+  const there = directory.memberships(server).map(({ network }) => network.Name);
   const own = directory.serviceOf(asker);
-  const text = noSharedNetworkText(Name, there, own?.Spec.Name ?? shortName(asker.name), here);
+
   const joined = own && directory.memberships(own).find(({ network }) => there.includes(network.Name));
   if (own && joined)
     return {
@@ -174,38 +183,17 @@ function noSharedNetwork(service: Service, asker: Asker, directory: Directory, p
         joined.network.Name,
       ),
     };
-  const connect = (joiner: Service | undefined, names: readonly string[]): Fix | undefined => {
-    const network = names.map((name) => directory.network(name)).find((candidate) => candidate?.Driver === 'overlay');
-    if (!joiner || !network || !canJoin(joiner, directory)) return undefined;
-    const label = t('Connect {0} to {1}', joiner.Spec.Name, network.Name);
-    return { kind: 'connect', label, service: joiner.ID, network: network.Id };
-  };
-  const fix = connect(own, preferred ? [preferred] : there) ?? connect(service, here);
-  if (fix) return { text, fixes: [fix] };
-  if (own && canJoin(own, directory) && canJoin(service, directory)) {
-    const advice = t('Services find each other by name only on an overlay network that they share.');
-    return { text, advice, fixes: [newNetwork([...new Set([service, own])], directory)] };
-  }
-  return {
-    text,
-    advice: t('Put both containers on the same overlay network. A standalone container needs an attachable network.'),
-  };
-}
 
-/** Returns false for a service on the host network, which can't join another network. */
-function canJoin(service: Service, directory: Directory): boolean {
-  return (service.Spec.TaskTemplate.Networks?.length ?? 0) <= directory.memberships(service).length;
-}
+  const client = own?.Spec.Name ?? shortName(asker.name);
+  const outcome = explainNoSharedNetwork(name, client, Name, there);
+  const fix = proposeJoin(unreached, outcome, directory);
+  const fixes = fix && [fix];
+  if (own && own !== server) return { ...describeOutcome(outcome), fixes };
 
-function newNetwork(services: readonly Service[], directory: Directory): Fix {
-  let name = 'app-net';
-  for (let number = 2; directory.network(name); number++) name = `app-net-${number}`;
-  const [first = '', second] = services.map(({ Spec }) => Spec.Name);
-  const label =
-    second === undefined
-      ? t('Create a Network and Connect {0}', first)
-      : t('Create a Network and Connect {0} and {1}', first, second);
-  return { kind: 'network', label, name, services: services.map(({ ID }) => ID) };
+  const advice = own
+    ? t('Services find each other by name only on an overlay network that they share.')
+    : t('Put both containers on the same overlay network. A standalone container needs an attachable network.');
+  return { text: noSharedNetworkText(Name, there, client, directory.networksOf(asker)), advice, fixes };
 }
 
 function whyContainerUnknown(container: Asker, asker: Asker, directory: Directory): Cause {

@@ -2,6 +2,7 @@ import ipaddr from 'ipaddr.js';
 import type { NetworkResource, Service, Task } from '../../../api';
 import { isTerminal } from '../../../api';
 import { addressRecordType, stripPrefixLength } from '../../../simulation/network/address';
+import type { TriedConnection } from '../../../trials/connections/connection';
 import type { ClusterState } from '../../model/cluster-state';
 import { t } from '../../model/l10n';
 import { hostname } from '../../model/rows/node-rows';
@@ -27,6 +28,8 @@ export class Directory {
   constructor(
     readonly state: ClusterState,
     readonly askers: readonly Asker[],
+    /** The map's results, if they are current. */
+    readonly connections: readonly TriedConnection[] = [],
   ) {
     this.services = state.services.values();
   }

@@ -4,6 +4,7 @@ import { t } from '../../model/l10n';
 import type { Cause, Finding, Question } from '../protocol';
 import { troubleCauses } from './causes';
 import type { QueryContext } from './finding';
+import { findMapCause } from './map-cause';
 import { formatQueryInput } from './query-input';
 
 /**
@@ -25,6 +26,9 @@ export function withPort(
       ? t('{0} accepts connections.', typed)
       : t('Request to {0}: {1}.', typed, outcomeText(response));
   const causes: Cause[] = [{ text, isNote: isAnswered || !response }, ...troubleCauses(response?.troubles)];
+
+  const onMap = findMapCause(question, asker, directory);
+  if (onMap && !causes.some((cause) => cause.text === onMap.text)) causes.unshift(onMap);
 
   const address = finding.targets[0]?.address ?? '';
   const ports = directory.owners([address], asker.networks).get(address)?.service.Endpoint.Ports ?? [];

@@ -4,10 +4,9 @@ import { EngineClient } from '../../../client/engine-client';
 import { openSimulation } from '../../../client/simulation';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { stackLabel } from '../../../stack/convert/namespace';
-import type { LiveConnections } from '../../connections/live-connections';
+import { sendSteps } from '../../connections/send-steps';
 import { noConnections } from '../../connections/testing/no-connections';
 import { ClusterModel } from '../../model/cluster-model';
-import { withNetwork } from '../../model/forms/spec';
 import type { DnsEnvironment } from '../host';
 import { DnsHost } from '../host';
 import type { ToPage } from '../protocol';
@@ -16,7 +15,7 @@ import { readFromPage } from '../protocol';
 /**
  * Opens a DNS panel on a paused swarm with the networks `front` and `shop_back`. The container `client` is on `front`.
  */
-export async function openPanel(connections: Pick<LiveConnections, 'of'> = noConnections) {
+export async function openPanel() {
   const simulation = await openSimulation({ host: nodeTimers, paused: true });
   const client = new EngineClient(simulation.transportFor('swarm-1'));
   const model = new ClusterModel(client);
@@ -57,16 +56,15 @@ export async function openPanel(connections: Pick<LiveConnections, 'of'> = noCon
     start: async () => {},
     post: (message) => posted.push(message),
     copy: async () => {},
-    connect: (service, network) => update(service.id, (spec) => withNetwork(spec, network.id)).then(() => true),
-    async createNetwork(Name, services) {
-      await client.networks.create({ Name, Driver: 'overlay' });
-      for (const { id } of services) await update(id, (spec) => withNetwork(spec, Name));
+    async connect(steps) {
+      await sendSteps(client, steps);
+      await settle();
       return true;
     },
     createService() {},
     run: async () => {},
   };
-  const host = new DnsHost({ client, model, connections }, place);
+  const host = new DnsHost({ client, model, connections: noConnections }, place);
   await model.start();
   await settle();
 

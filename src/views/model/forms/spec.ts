@@ -1,5 +1,6 @@
 import type { NetworkCreateRequest, ServiceSpec } from '../../../api';
 import { incremented } from '../../../api/exact-integers';
+import { buildAttachment } from '../../../stack/convert/attachment';
 
 /** The input of the wizard for a new network, as typed. */
 export interface NetworkForm {
@@ -68,12 +69,19 @@ export function withReplicaCount(spec: ServiceSpec, count: number): ServiceSpec 
   return { ...spec, Mode: { Replicated: { Replicas: count } } };
 }
 
-/** Returns the spec with one more network, like `docker service update --network-add`. */
+/** Returns the spec with one more network. */
 export function withNetwork(spec: ServiceSpec, network: string): ServiceSpec {
   // Move networks out of the deprecated `Spec.Networks`, since the engine accepts only one of the two lists.
   const { TaskTemplate, Networks, ...rest } = spec;
   const before = TaskTemplate.Networks ?? Networks ?? [];
-  return { ...rest, TaskTemplate: { ...TaskTemplate, Networks: [...before, { Target: network }] } };
+  return { ...rest, TaskTemplate: { ...TaskTemplate, Networks: [...before, buildAttachment(spec, network)] } };
+}
+
+/** Returns the spec with exactly these networks. Those that the service is already on keep their aliases. */
+export function replaceNetworks(spec: ServiceSpec, networks: readonly string[]): ServiceSpec {
+  const before = spec.TaskTemplate.Networks ?? [];
+  const Networks = networks.map((id) => before.find(({ Target }) => Target === id) ?? buildAttachment(spec, id));
+  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } };
 }
 
 /** Increments `ForceUpdate`, which makes every task outdated (ORCH-82). */

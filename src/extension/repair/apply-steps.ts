@@ -1,0 +1,44 @@
+import type { EngineClient } from '../../client/engine-client';
+import { formatMessage } from '../../formats/message';
+import type { Write } from '../../trials/prepared/prepare';
+import type { NetworkStep, RepairStep } from '../../trials/repair/steps';
+import { repairTitle } from '../../trials/repair/steps';
+import { listChangedServices, sendSteps } from '../../views/connections/send-steps';
+import { t } from '../../views/model/l10n';
+import type { App } from '../app';
+import type { Confirmation } from '../commands/confirm-write';
+import { sendWrite, undoWrite } from '../commands/confirm-write';
+import { showProgress } from '../ui/convergence';
+
+/** Updates the running services of a repair, with progress and undo. Returns false if the user declines. */
+export async function applySteps(
+  app: App,
+  client: EngineClient,
+  steps: readonly RepairStep[],
+  dialog: Pick<Confirmation, 'button' | 'warning'>,
+): Promise<boolean> {
+  const names = listChangedServices(steps);
+  const question = t('{0}?', formatMessage(repairTitle(steps), t));
+  const write: Write<string[]> = (to) => sendSteps(to, steps);
+
+  const updated = await sendWrite(app, client, { ...dialog, question }, write, (ids, sent) => {
+    const undo = { text: [...new Set(steps.map(describeResult))].join(' '), run: () => undoWrite(app, client, sent) };
+    showProgress(app, ids, t('Updating {0}', names.join(', ')), { undo });
+  });
+  return updated !== undefined;
+}
+
+/** Adds services to networks. Joining an existing network needs confirmation in the simulation too, as a drag may slip. */
+export function joinNetworks(app: App, steps: readonly NetworkStep[]): Promise<boolean> {
+  const warning = t(
+    'The swarm replaces the service’s tasks one after another, because running containers can’t change networks.',
+  );
+  const dialog = steps.some(({ isNew }) => isNew) ? { button: t('Create') } : { button: t('Add'), warning };
+  return applySteps(app, app.session.clientForCommand(), steps, dialog);
+}
+
+function describeResult(step: RepairStep): string {
+  return step.kind === 'network'
+    ? t('{0} is on the network {1}.', step.service, step.network)
+    : t('{0} is updated.', step.service);
+}
