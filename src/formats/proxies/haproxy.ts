@@ -1,6 +1,10 @@
 // The lines of HAProxy that Swarmscope knows: their exact names, the forms of their arguments, and their first versions.
-// A dot joins the two words of a keyword such as `option httplog`.
+// A dot joins the two words of a keyword such as `option httplog`. `\S+` matches one argument, even a quoted one with spaces.
 import { exactSettingList } from './known-settings';
+
+/** Joins a line's arguments for the lists below. A NUL stands for a space inside an argument, and for an empty one. */
+export const joinHaproxyArguments = (words: readonly string[]): string =>
+  words.map((word) => word.replace(/\s|^$/g, '\0')).join(' ');
 
 const condition = String.raw`(?:\s(?:if|unless)\s.+)?`;
 const onlyCondition = String.raw`(?:(?:if|unless)\s.+)?`;
@@ -20,24 +24,24 @@ export const understoodByHaproxy = exactSettingList(String.raw`
   tune.ssl.{default-dh-param,cachesize,lifetime,maxrecord}=\d+
   ssl-default-bind-options=(?:\s?(?:no-sslv3|no-tlsv1[01]|no-tls-tickets|prefer-client-ciphers|ssl-min-ver\sTLSv1\.[0-3]))+
   log=global|(?:/\S+|localhost(?::\d+)?|[\d.:]+)${logFormat}\s${facility} log@1.9=(?:stdout|stderr|fd@[12])${logFormat}\s${facility}
-  log-{format,tag}=.+ log-send-hostname=\S* capture=(?:(?:request|response)\sheader|cookie)\s\S+\slen\s\d+
-  unique-id-{format,header}=.+ monitor-uri=/\S* {fullconn,backlog,retries}=\d+ enabled=
+  log-{format,tag}=\S+ log-send-hostname=\S* capture=(?:(?:request|response)\sheader|cookie)\s\S+\slen\s\d+
+  unique-id-{format,header}=\S+ monitor-uri=/\S* {fullconn,backlog,retries}=\d+ enabled=
   stats=enable|hide-version|show-(?:legends|modules)|show-(?:node|desc).*|(?:uri|auth|scope)\s\S+|realm\s.+|admin\s(?:if|unless)\s.+
   stats=(?:refresh|timeout)\s${anyTime}|maxconn\s\d+
   stats=socket\s\S+(?:\s(?:mode\s\d+|level\s(?:user|operator|admin)|expose-fd\slisteners|(?:user|group)\shaproxy))*
   compression=algo(?:\s(?:gzip|deflate|raw-deflate|identity))+|type\s.+|offload http-reuse@1.6=never|safe|aggressive|always
   retry-on@2.0=(?:\s?(?:none|conn-failure|(?:empty|junk)-response|response-timeout|all-retryable-errors|50[0-4]))+
   mode=http|tcp acl=[\w.:-]+\s.+ default_backend=[\w.:-]+ use_backend=[\w.:-]+${condition} redirect=${redirect}
-  http-request.redirect=${redirect} http-request.allow=${onlyCondition} http-request.auth=realm\s.+|${onlyCondition}
+  http-request.redirect=${redirect} http-request.allow=${onlyCondition} http-request.auth=realm\s\S+${condition}|${onlyCondition}
   http-request.deny=deny_status\s\d{3}${condition}|${onlyCondition} http-request.set-path@1.6=\S+${condition}
   http-request.replace-path@2.1=\S+\s\S+${condition} http-request.use-service@2.0=prometheus-exporter${condition}
-  http-request.return@2.2=(?:\s?(?:status\s\d{3}|content-type\s\S+))*(?:\s(?:lf-)?string\s.*)?${condition}
+  http-request.return@2.2=(?:(?:(?<==)|\s)(?:status\s\d{3}|(?:content-type|(?:lf-)?string|hdr\s\S+)\s\S+))*${condition}
   http-request.capture@1.6=\S+\s(?:len|id)\s\d+${condition} http-request.set-log-level=(?:silent|err|warning|notice|info|debug)${condition}
-  http-{request,response}.{set,add}-header=\S+\s.* http-{request,response}.del-header=\S+${condition}
-  http-{request,response}.replace-{header,value}=\S+\s\S+\s.+
-  http-after-response.{set,add}-header@2.2=\S+\s.* http-after-response.del-header@2.2=\S+${condition}
+  http-{request,response}.{set,add}-header=\S+\s\S+${condition} http-{request,response}.del-header=\S+${condition}
+  http-{request,response}.replace-{header,value}=\S+\s\S+\s\S+${condition}
+  http-after-response.{set,add}-header@2.2=\S+\s\S+${condition} http-after-response.del-header@2.2=\S+${condition}
   balance=roundrobin|static-rr|leastconn|first|source|uri(?:\s(?:whole|(?:len|depth)\s\d+))*|url_param\s\S+|hdr\(\S+\)
-  balance@1.9=random(?:\(\d+\))? hash-type=consistent|map-based dynamic-cookie-key@1.8=.+
+  balance@1.9=random(?:\(\d+\))? hash-type=consistent|map-based dynamic-cookie-key@1.8=\S+
   cookie=\S+\s(?:insert(?:\sindirect)?|prefix|rewrite)(?:\s(?:nocache|httponly|secure|dynamic|max(?:idle|life)\s${anyTime}))*
   stick-table=type\s(?:ip|ipv6|integer|string|binary)(?=.*\ssize\s)(?:\s(?:size\s\d+[kmg]?|len\s\d+|nopurge|expire\s${anyTime}|store\s${counter}(?:,${counter})*))+
   stick=on\ssrc ${timeouts}=TIME|[1-9]\d{2,} errorfile=\d+\s/usr/local/etc/haproxy/errors/\d+\.http
@@ -45,7 +49,7 @@ export const understoodByHaproxy = exactSettingList(String.raw`
   option.{http-server-close,http-keep-alive,httpclose,http-buffer-request,tcpka,clitcpka,srvtcpka,tcp-check}=
   option.{httplog,tcplog}=(?:clf)? option.redispatch=-?\d* option.forwarded@2.8=
   option.forwardfor=(?:\s?(?:if-none|header\s\S+|except\s[\d./]+))*
-  option.httpchk=(?:(?:(?:GET|HEAD|OPTIONS)\s)?/\S*)? http-check.expect=status\s\d+
+  option.httpchk=(?:(?:(?:GET|HEAD|OPTIONS)\s)?/[^\s\0]*)? http-check.expect=status\s\d+
   http-check.send@2.2=(?:\s?(?:meth\s(?:GET|HEAD|OPTIONS)|uri\s/\S*|(?:ver\sHTTP/1\.1\s)?hdr\s[Hh]ost\s[\w.:-]+))+
   nameserver=\S+\s127\.0\.0\.11:53 parse-resolv-conf@1.9= resolve_retries=\d+ accepted_payload_size@1.8=\d+
   hold=(?:valid|other|refused|nx|timeout|obsolete)\s${anyTime}

@@ -5,9 +5,16 @@ import { credentialContextOf, shownText } from '../../formats/credentials';
 import type { SourceDocument } from '../yaml/source';
 import type { Fix, TextEdit } from './diagnostic';
 
-/** Converts a stack file's list or mapping to `NAME=value` strings. */
-const pairsOf = (value: unknown): string[] =>
-  isRecord(value) ? Object.entries(value).map((pair) => pair.join('=')) : [value].flat().map(String);
+/** Converts a stack file's list or mapping to `NAME=value` strings. An invalid file may nest them. */
+function pairsOf(value: unknown): string[] {
+  if (Array.isArray(value)) return value.flatMap(pairsOf);
+  if (!isRecord(value)) return [String(value ?? '')];
+
+  return Object.entries(value).flatMap(([name, item]) => pairsOf(item).map((text) => `${name}=${text}`));
+}
+
+/** The mappings whose keys the user chooses, so that `test` or `image` is only a name there. */
+const namedSections = new Set(['services', 'networks', 'volumes', 'secrets', 'configs']);
 
 /**
  * Extracts the parts of a stack file that may hold credentials, in the Engine API's shapes. The file needn't be valid.
@@ -17,8 +24,10 @@ function partsOf(value: unknown, key = ''): unknown {
   if (/^(?:command|entrypoint|test)$/.test(key)) return { Args: pairsOf(value) };
   if (/^(?:labels|options|driver_opts)$/.test(key))
     return { Labels: Object.fromEntries(pairsOf(value).map((pair) => [...pair.split(/=(.*)/s, 2), ''])) };
-  if (key === 'image') return { Image: value };
-  return Object.entries(typeof value === 'object' ? (value ?? {}) : {}).map(([name, part]) => partsOf(part, name));
+  if (key === 'image' && typeof value === 'string') return { Image: value };
+  return Object.entries(typeof value === 'object' ? (value ?? {}) : {}).map(([name, part]) =>
+    partsOf(part, namedSections.has(key) ? '' : name),
+  );
 }
 
 const knownByFile = new WeakMap<SourceDocument, CredentialContext>();

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import '../../imitations/guests/install';
 import { hiddenValue } from '../../formats/credentials';
+import { english } from '../../formats/message';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import type { Services } from './testing/stacks';
 import { client, nginx, openSwarm, postgres, routedSite, traefik, traefikWith } from './testing/stacks';
@@ -178,5 +179,38 @@ describe("a password that differs from the server's", () => {
       await deploy({ server: postgres({ environment: { POSTGRES_PASSWORD } }), app: login('postgres') });
 
     expect(await tryAll(await whenListening(trial), () => true)).toMatchObject([{ code: 'other-password' }]);
+  });
+});
+
+describe('the advice for a port that nothing listens on', () => {
+  const withTls = 'Let s_app listen on 443 with TLS.';
+
+  it.each<[string, Services, string, number[]]>([
+    [
+      'a wrong target',
+      { app: nginx('listen 80;', { ports: ['81:81'] }) },
+      'Use port 80, or let s_app listen on 81.',
+      [80],
+    ],
+    ['a published 443', { app: nginx('listen 80;', { ports: ['443:443'] }) }, withTls, []],
+    ['an HTTPS client', { app: nginx('listen 80;'), user: client({ API_URL: 'https://app:443' }) }, withTls, []],
+    [
+      'a second port',
+      { app: traefik({ ports: ['80:80', '22:22'] }) },
+      'Let s_app listen on 22, or don’t publish that port.',
+      [],
+    ],
+    [
+      'one of three ports',
+      { app: nginx('listen 80; listen 82;', { ports: ['80:80', '81:81'] }) },
+      'Use port 82, or let s_app listen on 81.',
+      [82],
+    ],
+  ])('fits %s', async (_, services, advice, ports) => {
+    const { trial, deploy } = await openSwarm();
+    await deploy(services);
+
+    const tried = await tryAll(await whenListening(trial), () => true);
+    expect(tried.flatMap(({ fix, servedPorts }) => (fix ? [english(fix), servedPorts] : []))).toEqual([advice, ports]);
   });
 });

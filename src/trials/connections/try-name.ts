@@ -34,6 +34,7 @@ import {
   worksInPart,
   worstOf,
 } from './outcomes';
+import { keepUsablePorts } from './port-advice';
 import { hasLoopbackFlag, hasUnknownSetup, listensOnlyOnLoopback, portsInsteadOf, surelyListens } from './ports';
 import { fitsProtocol } from './protocols';
 
@@ -95,7 +96,8 @@ function usualPortOf({ definition }: Container, scheme: string): number | undefi
 function tryAddress(copy: CopyView, client: RunningTask, target: RunningTask, destination: Destination): Outcome {
   const { host, port = 0, protocol = 'tcp' } = destination;
   const asked = hasUnknownSetup(target.container) ? 0 : port;
-  const outcome = outcomeOfTrace(copy, traceConnection(client.engine, client.container, host, asked), target, port);
+  const traced = outcomeOfTrace(copy, traceConnection(client.engine, client.container, host, asked), target, port);
+  const outcome = keepUsablePorts(traced, target, { port, isTls: protocol === 'https' || protocol === 'wss' });
   if (outcome.result !== 'works' || asked === 0 || fitsProtocol(target.container, port, protocol)) return outcome;
 
   return partly(

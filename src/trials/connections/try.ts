@@ -1,10 +1,12 @@
 // Tries one connection of any kind on a copy.
 import { say } from '../../formats/message';
+import { hasTls } from '../../simulation/daemon/guest';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import type { Declared } from './collect';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { maybeUnused, noTaskOutcome, notChecked, unknownSetup } from './outcomes';
+import { keepUsablePorts } from './port-advice';
 import { confirmReplicaPaths } from './replica-paths';
 import { refusedLogin } from './try-login';
 import { outcomeOfTrace, tryName } from './try-name';
@@ -46,8 +48,13 @@ function tryPort(copy: CopyView, task: RunningTask, { service, port, targetPort,
   if (published === undefined || targetPort === undefined) return unknownSetup(service);
 
   const response = traceConnection(task.engine, undefined, task.engine.address, published);
+  const outcome = outcomeOfTrace(copy, response, task, targetPort);
+  const isTls = [published, targetPort].some((one) => hasTls(undefined, one));
+  const ports = copy.service(service).Spec.EndpointSpec?.Ports ?? [];
+  const taken = ports.flatMap(({ Protocol = 'tcp', TargetPort }) => (Protocol === 'tcp' ? TargetPort : []));
+
   return {
-    ...outcomeOfTrace(copy, response, task, targetPort),
+    ...keepUsablePorts(outcome, task, { port: targetPort, isTls, taken }),
     leadsTo: [service],
     question: { from: service, name: service, port: targetPort },
     hops: [{ port: published, service }],

@@ -1,4 +1,5 @@
 import type { DotEnv } from '../../compose/dotenv';
+import { unsetText } from '../../compose/interpolate';
 import { variablesIn } from '../../compose/template';
 import type { Path, YamlValue } from '../../yaml/values';
 import type { Message } from '../diagnostic';
@@ -80,20 +81,44 @@ function isForContainer(view: StackView, path: Path, name: string): boolean {
   const [section, service, key, part] = path;
   const isRun = key === 'command' || key === 'entrypoint' || (key === 'healthcheck' && part === 'test');
   if (section !== 'services' || !isRun) return false;
-  const environment = view.config.services[String(service)]?.environment;
-  return environment !== undefined && Object.hasOwn(environment, name);
+
+  const own = view.config.services[String(service)]?.environment?.[name];
+  if (own === undefined) return false;
+
+  // Without a shell, only the deployer's environment can fill in a variable that the service takes from there too.
+  return isReadByShell(view, path) || (own !== null && !own.includes(unsetText));
+}
+
+const shellProgram = /(?:^|\/)(?:(?:a|ba|da|k|z)?sh|su)$/;
+const scriptFlag = /^-[a-z]*c[a-z]*$/;
+
+/** Returns true if a command or health check runs a shell's script. Docker itself expands no variables. */
+function isReadByShell(view: StackView, [, name, key]: Path): boolean {
+  const { entrypoint = [], command = [], healthcheck } = view.config.services[String(name)] ?? {};
+  const words = key === 'healthcheck' ? (healthcheck?.test ?? []) : [...entrypoint, ...command];
+  if (words[0] === 'CMD-SHELL') return true;
+
+  const shell = words.findIndex((word) => shellProgram.test(word));
+  return shell >= 0 && words.slice(shell).some((word) => scriptFlag.test(word));
 }
 
 function reportForContainer(view: StackView, report: Report, path: Path, name: string): void {
-  const message = say(
-    'docker stack deploy replaces "{0}" with an empty value from your shell before the container sees it. Write two dollar signs to use the container’s variable.',
-    `$${name}`,
-  );
+  const hasShell = isReadByShell(view, path);
+  const message = hasShell
+    ? say(
+        'docker stack deploy replaces "{0}" with an empty value from your shell before the container sees it. Write two dollar signs to use the container’s variable.',
+        `$${name}`,
+      )
+    : say(
+        'docker stack deploy replaces "{0}" with an empty value from your shell, and this command has no shell that could read the container’s variable. Write the value itself.',
+        `$${name}`,
+      );
+
   const { verbatim } = view.sourceOf(path).document.locate(path);
   const uses = verbatim ? variablesIn(verbatim.text).filter((use) => use.name === name) : [];
   const edits = uses.map(({ start }) => ({ start: verbatim!.start + start, end: verbatim!.start + start, text: '$' }));
   const range = uses[0] && { start: verbatim!.start + uses[0].start, end: verbatim!.start + uses[0].end };
-  const fixes = edits.length > 0 ? [{ title: say('Double the dollar sign'), edits }] : [];
+  const fixes = hasShell && edits.length > 0 ? [{ title: say('Double the dollar sign'), edits }] : [];
   report.add(view, path, 'warning', 'container-variable', message, { range, fixes });
 }
 

@@ -4,6 +4,7 @@ import {
   alsoAcceptedByHaproxy,
   haproxyAclFlag,
   haproxySample,
+  joinHaproxyArguments,
   understoodByHaproxy,
 } from '../../../../formats/proxies/haproxy';
 import type { SettingTest } from '../../../../formats/proxies/known-settings';
@@ -48,7 +49,7 @@ function unknownInLine(isListed: IsListed, { words: written }: Line): string[] {
   if (at !== undefined) return unknownOptions(isListed, keyword === 'bind' ? 'bind' : 'server', words.slice(at + 1));
 
   const name = words.slice(0, twoWordKeyword.test(keyword) ? 2 : 1);
-  const isKnown = isListed(name.join('.'), words.slice(name.length).join(' '));
+  const isKnown = isListed(name.join('.'), joinHaproxyArguments(words.slice(name.length)));
   return isKnown || (written[0] === 'no' && isListed(name.join('.'), '')) ? [] : [name.join(' ')];
 }
 

@@ -32,6 +32,17 @@ it.each([
   ['2.8', 'option forwarded', works],
   ['2.6', 'option forwarded', `${works}, unknown option forwarded`],
   ['2.6', 'backend spare\nhttp-request deny if { methd POST }', `${works}, unknown http-request`],
+  ['2.6', 'http-response set-header A "b; c" if TRUE\nhttp-request set-header B b\\ c\nlog-format "%ci %b"', works],
+  ['2.6', 'http-request set-header A ""', works],
+  ['2.6', 'http-response set-header A b; c', `${works}, unknown http-response set-header`],
+  ['2.6', 'http-request replace-header A b c d', `${works}, unknown http-request replace-header`],
+  ['2.6', 'log-format %ci %b', `${works}, unknown log-format`],
+  ['2.6', 'backend spare\nhttp-request return content-type text/plain string "a b"', works],
+  [
+    '2.6',
+    'backend spare\nhttp-request return content-type text/plain string a b',
+    `${works}, unknown http-request return`,
+  ],
   ['2.6', 'server a web:80', 'exits'],
 ])('HAProxy %s with %j: %s', async (tag, lines, result) => {
   const files = { '/usr/local/etc/haproxy/haproxy.cfg': `listen in\nmode http\nbind :80\nserver a web:80\n${lines}\n` };
