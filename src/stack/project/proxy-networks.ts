@@ -1,21 +1,16 @@
 // The networks on which services expect Traefik, and the names among them that are slips of the pen.
 
 import { groupBy } from '../../formats/collections';
+import { disablesTraefik, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { closestSpelling } from '../../formats/spelling';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { ComposeConfig, ComposeService } from '../compose/types';
 import { networksOf } from '../convert/objects';
 
-const routerLabel = /^traefik\.(?:http|tcp|udp)\.(?:routers|services)\./i;
-const enableLabel = /^traefik\.enable$/i;
-const trueValue = /^(?:1|t|true)$/i;
-
 /** True if a service's labels ask Traefik 2 or 3 for a route. */
 export function wantsTraefik({ deploy }: ComposeService): boolean {
-  const labels = Object.entries(deploy?.labels ?? {});
-  if (labels.some(([key, value]) => enableLabel.test(key) && !trueValue.test(value))) return false;
-
-  return labels.some(([key]) => routerLabel.test(key));
+  const labels = readTraefikLabels(deploy?.labels);
+  return !labels.some(disablesTraefik) && labels.some(({ kind }) => kind === 'routers' || kind === 'services');
 }
 
 const isProxy = ({ image = '' }: ComposeService): boolean => imageFacts(image).family?.value === 'traefik';

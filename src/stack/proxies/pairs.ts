@@ -1,4 +1,7 @@
 // The labels and variables of a service, with the places of their keys and values.
+
+import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
+import { readTraefikPairs } from '../../formats/proxies/traefik/labels';
 import type { Fix, TextRange } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
@@ -46,6 +49,12 @@ export const labelSetsOf = (view: StackView, service: string): readonly [ofServi
   pairsAt(view, ['services', service, 'deploy', 'labels']),
   pairsAt(view, ['services', service, 'labels']),
 ];
+
+export type TraefikPair = Pair & TraefikLabel;
+
+/** Returns Traefik's labels on a service and on its containers. */
+export const traefikPairsOf = (view: StackView, service: string): TraefikPair[] =>
+  readTraefikPairs(labelSetsOf(view, service).flat());
 
 export const valueOffsetOf = ({ key, keyOffset }: Pair): number =>
   keyOffset === undefined ? 0 : keyOffset + key.length + 1;

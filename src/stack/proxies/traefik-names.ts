@@ -2,6 +2,8 @@
 import { isAtOrBelow } from '../../formats/paths';
 import type { TraefikEntry } from '../../formats/proxies/traefik/faults';
 import { isTomlFile, traefikFileName } from '../../formats/proxies/traefik/file';
+import type { TraefikKey } from '../../formats/proxies/traefik/labels';
+import { parseTraefikKey, readTraefikPairs, traefikLabelPrefix } from '../../formats/proxies/traefik/labels';
 import { decodeTextFile } from '../../formats/text';
 import type { TextRange } from '../checks/diagnostic';
 import { Neighbours } from '../checks/discovery/neighbours';
@@ -61,8 +63,10 @@ export function traefikProjectOf(
   return { setups, names: [...views.flatMap((view) => namesInLabels(view, provider)), ...files.flatMap(namesInFile)] };
 }
 
-const definition = /^((?:http|tcp|udp)\.(?:routers|services|middlewares|serverstransports)|tls\.options)\.([^.]+)/i;
-const labelStart = 'traefik.';
+/** Returns the section that a key defines a name in, spelt as in the key. */
+function sectionOf({ key, protocol, name }: TraefikKey): string | undefined {
+  return protocol && name ? key.split('.').slice(1, 3).join('.') : undefined;
+}
 
 /** Keeps the first of the many keys that define one name. */
 function firstOfEach(names: readonly TraefikName[]): TraefikName[] {
@@ -73,13 +77,13 @@ function firstOfEach(names: readonly TraefikName[]): TraefikName[] {
 function namesInLabels(view: StackView, ofServices: TraefikName['provider']): TraefikName[] {
   return view.services.flatMap(([service]) =>
     labelSetsOf(view, service).flatMap((labels, at) => {
-      const names = labels.flatMap((pair): TraefikName[] => {
-        const [, section, name] =
-          (pair.key.startsWith(labelStart) && definition.exec(pair.key.slice(labelStart.length))) || [];
-        if (!section || !name) return [];
+      const names = readTraefikPairs(labels).flatMap((pair): TraefikName[] => {
+        const { name } = pair;
+        const section = sectionOf(pair);
+        if (!section) return [];
 
         const { name: file, document } = pair.view.sourceOf(pair.path);
-        const part = { offset: labelStart.length + section.length + 1, length: name.length };
+        const part = { offset: traefikLabelPrefix.length + section.length + 1, length: name.length };
         const locate = () => ({ text: document.text, range: keyRangeOf(pair, part) });
         return [
           { section: section.toLowerCase(), name, provider: at === 0 ? ofServices : 'docker', file, service, locate },
@@ -93,9 +97,11 @@ function namesInLabels(view: StackView, ofServices: TraefikName['provider']): Tr
 function namesInFile({ source, target, text }: RoutesText): TraefikName[] {
   const entries: readonly TraefikEntry[] = traefikFileEntries(target, text) ?? [];
   const names = entries.flatMap(([key]): TraefikName[] => {
-    const [, section, name] = definition.exec(key) ?? [];
-    if (!section || !name) return [];
+    const parts = parseTraefikKey(traefikLabelPrefix + key);
+    const section = parts && sectionOf(parts);
+    if (!section) return [];
 
+    const { name } = parts;
     const locate = () => ({ text, range: (isTomlFile(target) ? rangeInToml : rangeInYaml)(text, section, name) });
     return [{ section: section.toLowerCase(), name, provider: 'file', file: source, locate }];
   });

@@ -3,6 +3,7 @@
 import { isAtOrBelow } from '../../formats/paths';
 import type { TraefikEntry } from '../../formats/proxies/traefik/faults';
 import { parseTraefikFile } from '../../formats/proxies/traefik/file';
+import { parseTraefikKey } from '../../formats/proxies/traefik/labels';
 import {
   flattenTraefikFile,
   traefikFlags,
@@ -126,7 +127,11 @@ const exposingSetting = /^providers\.(?:docker|swarm)\.exposedbydefault$/i;
 export function isRead(labels: readonly Pair[], setups: readonly TraefikSetup[]): boolean {
   const needsLabel = ({ settings }: TraefikSetup) =>
     settings.some(([key, value]) => exposingSetting.test(key) && /^false$/i.test(value));
-  return setups.length === 0 || !setups.every(needsLabel) || labels.some(({ key }) => /^traefik\.enable/i.test(key));
+  return (
+    setups.length === 0 ||
+    !setups.every(needsLabel) ||
+    labels.some(({ key }) => parseTraefikKey(key)?.option.startsWith('enable'))
+  );
 }
 
 /** Returns the names that the settings define in a section such as `entrypoints`. */

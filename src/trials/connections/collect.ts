@@ -3,6 +3,7 @@
 import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { inLabel } from '../../formats/place';
+import { disablesTraefik, isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
 import type { Login } from '../../stack/checks/discovery/logins';
 import type { Connection } from './connection';
@@ -82,20 +83,22 @@ function portsOf({ Spec, Endpoint }: Service): Declared[] {
   }));
 }
 
-const routerLabel = /^traefik\.(?:(?:http|tcp|udp)\.routers\.([^.]+)\.|(?:([\w-]+)\.)?frontend\.rule$)/i;
-
 /** Returns the Traefik routers in a service's labels. They are declared even if no proxy lists them. */
 function routersOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
-  const labels = Object.keys(Labels).filter((label) => /^traefik\./i.test(label));
-  if (labels.some((label) => /^traefik\.enable$/i.test(label) && !/^(?:1|t|true)$/i.test(Labels[label]!))) return [];
+  const labels = readTraefikLabels(Labels);
+  if (labels.some(disablesTraefik)) return [];
 
   // Sort a router's `rule` label first, so that it is the label that messages cite for the router.
-  labels.sort((a, b) => Number(/\.rule$/i.test(b)) - Number(/\.rule$/i.test(a)));
-  return labels.flatMap((label): Declared[] => {
-    const match = routerLabel.exec(label);
-    const router = match?.[1] ?? match?.[2] ?? Name;
-    return match ? [{ kind: 'route', service: Name, declaredIn: inLabel(label), host: Name, router }] : [];
-  });
+  return labels
+    .filter((label) => isRuleLabel(label) || (label.kind === 'routers' && label.option !== ''))
+    .sort((a, b) => Number(isRuleLabel(b)) - Number(isRuleLabel(a)))
+    .map(({ key, name }) => ({
+      kind: 'route',
+      service: Name,
+      declaredIn: inLabel(key),
+      host: Name,
+      router: name || Name,
+    }));
 }
 
 /** Returns the routes that proxies derive from a service's labels, as by Traefik's default rule. */

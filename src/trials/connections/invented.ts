@@ -1,7 +1,7 @@
 // Withdraws the failure of a connection that rests on an example value, which a plan gave to an unset variable.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { containsWords } from '../inventions/quotes';
+import { containsWords } from '../../formats/word-search';
 import type { TriedConnection } from './connection';
 import { notChecked } from './outcomes';
 

@@ -1,6 +1,7 @@
 // Finds the services on which a service's connections may depend, so that a copy can leave out the others.
 import type { Config, Service } from '../../api';
 import { groupBy } from '../../formats/collections';
+import { findTraefikReferences, isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { decodeUtf8File } from '../../formats/text';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { SwarmNames } from './names';
@@ -10,10 +11,6 @@ const word = /[\w.-]+/g;
 const urlHost = /(?<=:\/\/)[\w.-]+/g;
 /** Matches the host in a URL, or before a port. */
 const addressHost = /(?<=:\/\/|@)[\w.-]+|(?<![\w.-])[\w.-]+(?=:\d)/g;
-const definingLabel = /^traefik\.\w+\.(?:routers|services|middlewares)\.([^.]+)/i;
-const usingLabel = /^traefik\..*(?:service|middlewares|\.name)$/i;
-const ruleLabel = /^traefik\..*\.rule$/i;
-const traefikLabel = /^traefik\./i;
 const hostMatcher = /(?<!!)\bHost(?:SNI)?\(([^)*]*)\)/gi;
 /** Matches a reference from Traefik's own settings to something that labels define. */
 const labelledName = /[\w-]+(?=@(?:docker|swarm))/g;
@@ -64,9 +61,11 @@ export class Relations {
 
   /** Returns the names of Traefik's routers, services and middlewares that a service defines or refers to. */
   #usedNames(service: Service): string[] {
-    const labels = Object.entries(labelsOf(service)).filter(([label]) => usingLabel.test(label));
+    const inLabels = readTraefikLabels(labelsOf(service))
+      .flatMap(findTraefikReferences)
+      .flatMap(({ kind, name }) => (kind === 'services' || kind === 'middlewares' ? name : []));
     const inSettings = readsRouteLabels(service) ? this.#textOf(service).match(labelledName) : [];
-    return [...definedNames(service), ...labels.flatMap(([, value]) => value.match(word) ?? []), ...(inSettings ?? [])];
+    return [...definedNames(service), ...inLabels, ...(inSettings ?? [])];
   }
 
   /** Returns the services that a service names. The names in its labels are for its proxies to resolve. */
@@ -145,15 +144,16 @@ function indexBy(services: readonly Service[], keysOf: (service: Service) => rea
 }
 
 const definedNames = (service: Service): string[] =>
-  Object.keys(labelsOf(service)).flatMap((label) => definingLabel.exec(label)?.[1] ?? []);
+  readTraefikLabels(labelsOf(service)).flatMap(({ protocol, name }) => (protocol && name) || []);
 
 /** Returns the hosts for which a service's labels ask for requests. Only Traefik's rules are read. */
 function routedHosts(service: Service): string[] {
-  const labels = Object.entries(labelsOf(service));
-  if (!labels.some(([label]) => traefikLabel.test(label))) return hasRouteLabels(service) ? [anyHost] : [];
+  const labels = readTraefikLabels(labelsOf(service));
+  if (labels.length === 0) return hasRouteLabels(service) ? [anyHost] : [];
 
   return labels
-    .flatMap(([label, rule]) => (ruleLabel.test(label) ? rule.toLowerCase().split('||') : []))
+    .filter(isRuleLabel)
+    .flatMap(({ value }) => value.toLowerCase().split('||'))
     .flatMap((branch) => {
       const hosts = [...branch.matchAll(hostMatcher)].flatMap(([, list = '']) => list.match(word) ?? []);
       return hosts.length > 0 ? hosts : anyHost;

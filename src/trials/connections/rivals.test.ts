@@ -5,7 +5,7 @@ import { english } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { assumedProxyStack } from '../fitting/assumption';
+import { assumedProxyLabel, assumedProxyStack } from '../fitting/assumption';
 import type { Services } from './testing/stacks';
 import { client, openSwarm, routed, routedSite, traefik, traefikWith, whoami } from './testing/stacks';
 import { compareAroundChange } from './try-all';
@@ -122,10 +122,10 @@ describe("a name that only another stack's service has, on another network", () 
 });
 
 describe('a route on an attachable network, in a swarm that was empty', () => {
-  async function resultWith(proxyStack: string, network: string) {
+  async function resultWith(proxyStack: string, network: string, labels = {}) {
     const { trial, deploy } = await openSwarm();
     const compare = await compareAroundChange(trial);
-    await deploy({ traefik: traefik({ networks: ['front'] }) }, proxyStack);
+    await deploy({ traefik: traefik({ networks: ['front'] }, labels) }, proxyStack);
     await trial.client.networks.create({ Name: network, Driver: 'overlay', Attachable: true });
     await trial.client.services.create({
       Name: 'web',
@@ -140,9 +140,13 @@ describe('a route on an attachable network, in a swarm that was empty', () => {
   it.each([
     ['is not checked, as another proxy may be there', 'o', 'outer', 'not checked'],
     ["fails if that network is a misspelling of the proxy's", 'o', 'o_frontt', 'fails'],
-    ['fails if Swarmscope has only assumed the proxy', assumedProxyStack, 'outer', 'fails'],
+    ['is not checked, whatever the stack of the proxy is called', assumedProxyStack, 'outer', 'not checked'],
   ])('%s', async (_, proxyStack, network, result) => {
     expect(await resultWith(proxyStack, network)).toBe(result);
+  });
+
+  it('fails if Swarmscope has only assumed the proxy', async () => {
+    expect(await resultWith('o', 'outer', { [assumedProxyLabel]: 'true' })).toBe('fails');
   });
 });
 

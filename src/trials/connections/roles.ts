@@ -1,8 +1,11 @@
 // Recognizes proxies and tunnels by their specs, where no copy can be asked yet.
 import type { Labels, Service } from '../../api';
+import { isTraefikKey } from '../../formats/proxies/traefik/labels';
 import { imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
 
-const routeLabel = /^(?:traefik\.|caddy(?:_\d+)?(?:\.|$)|com\.df\.)/i;
+const labelOfOtherProxy = /^(?:caddy(?:_\d+)?(?:\.|$)|com\.df\.)/i;
+
+export const isRouteLabel = (key: string): boolean => isTraefikKey(key) || labelOfOtherProxy.test(key);
 
 const softwareOf = ({ Spec }: Pick<Service, 'Spec'>) =>
   likelySoftware(imageFacts(Spec.TaskTemplate.ContainerSpec?.Image));
@@ -16,8 +19,7 @@ export const readsRouteLabels = (service: Service): boolean =>
 /** Returns the labels of a service and of its containers, because a proxy may read either. */
 export const labelsOf = ({ Spec }: Service): Labels => ({ ...Spec.TaskTemplate.ContainerSpec?.Labels, ...Spec.Labels });
 
-export const declaresRoutes = (labels: Labels = {}): boolean =>
-  Object.keys(labels).some((label) => routeLabel.test(label));
+export const declaresRoutes = (labels: Labels = {}): boolean => Object.keys(labels).some(isRouteLabel);
 
 export const hasRouteLabels = ({ Spec }: Service): boolean =>
   declaresRoutes(Spec.Labels) || declaresRoutes(Spec.TaskTemplate.ContainerSpec?.Labels);

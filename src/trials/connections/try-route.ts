@@ -8,7 +8,7 @@ import { placeName } from '../../formats/place';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
 import { stackLabel } from '../../stack/convert/namespace';
 import { nearName } from '../../stack/project/proxy-networks';
-import { assumedProxy } from '../fitting/assumption';
+import { assumedProxyLabel } from '../fitting/assumption';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
 import { droppedOutcome } from './dropped-routes';
@@ -100,10 +100,10 @@ const isConstrained = ({ route }: ListedRoute): boolean => route.dropped?.reason
 
 /** Returns true if a route that fails on a proxy may be meant for another, which the copy can't ask. */
 function mayBeForOtherProxy(copy: CopyView, listed: ListedRoute, service: string): boolean {
-  if (listed.proxy.service === assumedProxy) return false;
+  const proxy = copy.service(listed.proxy.service);
+  if (proxy.Spec.Labels?.[assumedProxyLabel]) return false;
 
   const own = copy.service(service);
-  const proxy = copy.service(listed.proxy.service);
   const networks = copy.networksOf(own);
   const isNear = (other: Service) => copy.networksOf(other).some((network) => networks.includes(network));
   const others = copy.names.services.filter((other) => other !== proxy && mayBeTraefik(other) && isNear(other));

@@ -15,7 +15,9 @@ export type AssumptionKind =
   | 'neighbour'
   /** A path on the nodes, or an external config, that has the contents of a file in the repository. */
   | 'copy'
-  /** An ordinary Traefik (named so), or the harmlessness of a Traefik's unread folder. Every report has its text. */
+  /** An ordinary Traefik that serves the routes. Every report has its text. */
+  | 'ordinary-proxy'
+  /** The harmlessness of a Traefik's unread folder. Every report has its text. */
   | 'proxy'
   /** Two stacks that publish one port are taken for alternatives. Its text belongs in every report too. */
   | 'rival'
@@ -45,6 +47,7 @@ export const distinctAssumptions = (assumptions: readonly Assumption[]): Assumpt
   ...new Map(assumptions.map((assumption) => [assumption.line, assumption])).values(),
 ];
 
-/** The stack of the ordinary Traefik that stands in for a missing one, and its service. */
+/** The stack of the ordinary Traefik that replaces a missing one. */
 export const assumedProxyStack = 'assumed';
-export const assumedProxy = `${assumedProxyStack}_traefik`;
+/** The label that marks that Traefik's service in a copy. */
+export const assumedProxyLabel = 'swarmscope.assumed';

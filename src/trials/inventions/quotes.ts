@@ -1,10 +1,5 @@
 // Finds the values that an error repeats.
-
-const wordSeparator = /[^\w-]+/;
-const asWords = (text: string): string => ` ${text.split(wordSeparator).filter(Boolean).join(' ')} `;
-
-/** True if a text has the words of `part` in a row, whatever punctuation separates them. */
-export const containsWords = (text: string, part: string): boolean => asWords(text).includes(asWords(part));
+import { containsWords, wordSeparator } from '../../formats/word-search';
 
 /** Matches the keys and levels of a structured log line. */
 const logField = /"level":"\w+"|\blevel=\w+|[{,]"\w+":/g;

@@ -1,4 +1,6 @@
 // Decides whether Docker refuses a deployment because of an example value.
+
+import { containsWords } from '../../formats/word-search';
 import { valueAt } from '../../stack/checks/stack-view';
 import type { LoadProblem, StackSource } from '../../stack/compose/load';
 import { variablesIn } from '../../stack/compose/template';
@@ -6,7 +8,7 @@ import type { Path } from '../../stack/yaml/values';
 import type { PlanOptions } from '../plan/plan';
 import { refusalAlone } from '../plan/try-stacks';
 import { isFreeText, withExamples } from '../plan/unset-variables';
-import { containsWords, quotedParts, quotesValue } from './quotes';
+import { quotedParts, quotesValue } from './quotes';
 
 /** Returns the variables whose examples Docker refuses: its error has their place, repeats them, or changes with them. */
 export async function refusedExamples(refusal: string, options: PlanOptions): Promise<string[]> {

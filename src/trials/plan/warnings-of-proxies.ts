@@ -2,22 +2,26 @@
 import type { Service, ServiceSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { routeLabel } from '../../stack/checks/rules/proxies';
-import { stickyLabel, virtualIPLabel } from '../../stack/checks/rules/sticky';
+import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
+import {
+  choosesVirtualIP,
+  disablesTraefik,
+  isEnableLabel,
+  isRuleLabel,
+  isServerUrlLabel,
+  pinsClients,
+  readTraefikLabels,
+} from '../../formats/proxies/traefik/labels';
 import { mayBeTraefik } from '../connections/roles';
 import type { TrialService } from './evidence';
 import type { Warning } from './warnings';
 
-const enablingLabel = /^traefik\.enable=true/i;
-const disablingLabel = /^traefik\.enable=false/i;
-const fixedServerLabel = /^traefik\..*\.loadbalancer\.server\.url=/i;
-const dockerLabel = /^traefik\.docker\./i;
 const refreshSetting = /refreshseconds[= ](\w+)/i;
 const firstVersion = /:v?1\./;
 const beforeSwarmLabels = /:v?(?:2\b|3\.[01]\b|3\.2\.[01]\b)/;
 
-const hasLabel = ({ Labels = {} }: ServiceSpec, pattern: RegExp): boolean =>
-  Object.entries(Labels).some((label) => pattern.test(label.join('=')));
+const hasLabel = ({ Labels }: ServiceSpec, test: (label: TraefikLabel) => boolean): boolean =>
+  readTraefikLabels(Labels).some(test);
 
 /** `all` holds the copy's services after the change. */
 export function* staleProxies(
@@ -51,13 +55,13 @@ export function* staleProxies(
 }
 
 function isRoutedToTasks(spec: ServiceSpec): boolean {
-  const isRouted = hasLabel(spec, enablingLabel) || Object.keys(spec.Labels ?? {}).some((key) => routeLabel.test(key));
-  return isRouted && ![disablingLabel, virtualIPLabel, fixedServerLabel].some((label) => hasLabel(spec, label));
+  const isRouted = hasLabel(spec, isEnableLabel) || hasLabel(spec, isRuleLabel);
+  return isRouted && ![disablesTraefik, choosesVirtualIP, isServerUrlLabel].some((test) => hasLabel(spec, test));
 }
 
 /** The virtual IP avoids stopped tasks. But a service in the mode dnsrr has none, and a cookie can't choose a task there. */
 function adviceFor(spec: ServiceSpec, image: string): Message {
-  if (spec.EndpointSpec?.Mode === 'dnsrr' || hasLabel(spec, stickyLabel))
+  if (spec.EndpointSpec?.Mode === 'dnsrr' || hasLabel(spec, pinsClients))
     return say('To shorten that time, lower the setting refreshSeconds of Traefik’s provider.');
 
   return say(
@@ -70,5 +74,7 @@ function virtualIPSetting(spec: ServiceSpec, image: string): string {
   if (firstVersion.test(image)) return 'backend.loadbalancer.swarm';
 
   // Traefik skips a service that has labels with both prefixes.
-  return beforeSwarmLabels.test(image) || hasLabel(spec, dockerLabel) ? 'docker.lbswarm' : 'swarm.lbswarm';
+  return beforeSwarmLabels.test(image) || hasLabel(spec, ({ kind }) => kind === 'docker')
+    ? 'docker.lbswarm'
+    : 'swarm.lbswarm';
 }

@@ -89,7 +89,7 @@ function assumptionOf(
   const defined = middlewares.length > 0 ? `, and ${named('middleware', middlewares)}` : '';
 
   const fact = `an ordinary Traefik ${major} serves the routes${place}, on ${named('network', networks)}, with ${named('entry point', entryPoints)}${defined}`;
-  return statedAssumption('proxy', 'Traefik', fact);
+  return statedAssumption('ordinary-proxy', 'Traefik', fact);
 }
 
 const withAssumption = (plan: Plan, assumption: Assumption): Plan => ({

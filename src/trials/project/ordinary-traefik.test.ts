@@ -79,7 +79,7 @@ describe('the ordinary Traefik', () => {
     const { middlewares, deploy } = traefikFor(app(labels));
 
     expect(middlewares).toEqual(expected);
-    expect(deploy.labels.length > 0).toBe(expected.length > 0);
+    expect(deploy.labels.includes('traefik.enable=true')).toBe(expected.length > 0);
   });
 
   it.each<[string[], boolean]>([

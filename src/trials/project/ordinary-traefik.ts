@@ -1,11 +1,19 @@
 // Writes the stack of an ordinary Traefik that fits the labels of other stacks.
 import { groupBy } from '../../formats/collections';
+import type { TraefikLabel, TraefikReference } from '../../formats/proxies/traefik/labels';
+import {
+  findTraefikReferences,
+  isEnableLabel,
+  isNetworkLabel,
+  readTraefikLabels,
+} from '../../formats/proxies/traefik/labels';
 import { closestSpelling } from '../../formats/spelling';
 import type { ComposeService } from '../../stack/compose/types';
 import { scopedName } from '../../stack/convert/namespace';
 import { networkName, networksOf } from '../../stack/convert/objects';
 import { rarerSpellings, wantsTraefik } from '../../stack/project/proxy-networks';
 import type { NamedStack } from '../../stack/project/together';
+import { assumedProxyLabel } from '../fitting/assumption';
 
 export interface OrdinaryTraefik {
   readonly major: 2 | 3;
@@ -25,22 +33,13 @@ export interface ProxyHints {
   readonly absent: ReadonlySet<string>;
 }
 
-type Label = readonly [key: string, value: string];
-
 interface Member {
   readonly named: NamedStack;
   readonly service: ComposeService;
-  readonly labels: readonly Label[];
+  readonly labels: readonly TraefikLabel[];
 }
 
-const entryPointLabel = /^traefik\.(http|tcp|udp)\.routers\.[^.]+\.entrypoints$/i;
-const resolverLabel = /\.tls\.certresolver$/i;
-const networkLabel = /^traefik\.(?:docker|swarm)\.network$/i;
-const middlewaresLabel = /^traefik\.http\.(?:routers\.[^.]+|middlewares\.[^.]+\.chain)\.middlewares$/i;
-const definitionLabel = /^traefik\.\w+\.(?:middlewares|services)\.([^.]+)\./i;
-const middlewareDefinition = /^traefik\.http\.middlewares\.([^.]+)\./i;
-const ofVersion3 =
-  /^traefik\.swarm\.|@swarm\b|\b(?:Header|HeaderRegexp|PathRegexp|QueryRegexp)\(|HostRegexp\(`[^`{]*[\\^+]/;
+const ofVersion3 = /@swarm\b|\b(?:Header|HeaderRegexp|PathRegexp|QueryRegexp)\(|HostRegexp\(`[^`{]*[\\^+]/;
 const ofVersion2 =
   /@docker\b|\b(?:Headers|HeadersRegexp|HostHeader)\(|\.rule=.*(?:\{\w+(?::[^`]*)?\}|\b(?:Host|Path|PathPrefix|Method)\(`[^`]*`\s*,)/;
 const secureName = /secure|https|tls|ssl|443/i;
@@ -51,8 +50,8 @@ const listed = (value: string): string[] =>
     .split(',')
     .map((item) => item.trim())
     .filter(Boolean);
-const valuesOf = (labels: readonly Label[], pattern: RegExp): string[] =>
-  labels.filter(([key]) => pattern.test(key)).flatMap(([, value]) => listed(value));
+const referencesTo = (kind: TraefikReference['kind'], labels: readonly TraefikLabel[]): TraefikReference[] =>
+  labels.flatMap(findTraefikReferences).filter((reference) => reference.kind === kind);
 
 /** Returns undefined if no service asks for a route. */
 export function ordinaryTraefik(
@@ -62,7 +61,7 @@ export function ordinaryTraefik(
   const members = stacks.flatMap((named) =>
     Object.entries(named.loaded.config.services)
       .filter(([key]) => !absent.has(scopedName(named.stack, key)))
-      .map(([, service]): Member => ({ named, service, labels: Object.entries(service.deploy?.labels ?? {}) })),
+      .map(([, service]): Member => ({ named, service, labels: readTraefikLabels(service.deploy?.labels) })),
   );
   const routed = members.filter(({ service }) => wantsTraefik(service));
   if (routed.length === 0) return undefined;
@@ -74,7 +73,7 @@ export function ordinaryTraefik(
   const entryPoints = entryPointsFor(routed.flatMap((member) => member.labels));
   const middlewares = undefinedMiddlewares(labels, provider);
   const hasFiles = needsFiles(labels);
-  const exposesAll = routed.some((member) => !member.labels.some(([key]) => key.toLowerCase() === 'traefik.enable'));
+  const exposesAll = routed.some((member) => !member.labels.some(isEnableLabel));
 
   const command = [
     major === 3 ? '--providers.swarm=true' : '--providers.docker.swarmmode=true',
@@ -82,7 +81,7 @@ export function ordinaryTraefik(
     `--providers.${provider}.network=${networks[0]}`,
     ...(hasFiles ? ['--providers.file.directory=/rules'] : []),
     ...entryPoints.flatMap(entryPointFlags),
-    ...[...new Set(valuesOf(labels, resolverLabel))].flatMap(resolverFlags),
+    ...[...new Set(referencesTo('certificatesresolvers', labels).map(({ name }) => name))].flatMap(resolverFlags),
     ...internalServiceFlags(labels),
   ];
   const traefik = {
@@ -91,7 +90,10 @@ export function ordinaryTraefik(
     ports: publishedPorts(entryPoints, stacks),
     networks,
     volumes: ['/var/run/docker.sock:/var/run/docker.sock:ro', ...(hasFiles ? ['rules:/rules'] : [])],
-    deploy: { labels: middlewareLabels(middlewares), placement: { constraints: ['node.role==manager'] } },
+    deploy: {
+      labels: [`${assumedProxyLabel}=true`, ...middlewareLabels(middlewares)],
+      placement: { constraints: ['node.role==manager'] },
+    },
   };
   const file = {
     services: { traefik },
@@ -105,9 +107,10 @@ export function ordinaryTraefik(
 
 /** Returns the version that more services are written for. */
 function majorFor(routed: readonly Member[]): 2 | 3 {
-  const count = (sign: RegExp) =>
-    routed.filter(({ labels }) => labels.some((label) => sign.test(label.join('=')))).length;
-  return count(ofVersion2) > count(ofVersion3) ? 2 : 3;
+  const count = (isSign: (label: TraefikLabel) => boolean) => routed.filter(({ labels }) => labels.some(isSign)).length;
+  const forSecond = count(({ key, value }) => ofVersion2.test(`${key}=${value}`));
+  const forThird = count(({ kind, value }) => kind === 'swarm' || ofVersion3.test(value));
+  return forSecond > forThird ? 2 : 3;
 }
 
 /** Returns the networks that a proxy of another stack would share with the services, the most common first. */
@@ -115,7 +118,7 @@ function networksFor(routed: readonly Member[]): string[] {
   const fullName = ({ named }: Member, key: string) => networkName(named.stack, key, named.loaded.config.networks[key]);
   const offeredBy = (member: Member) => {
     const joined = networksOf(member.service);
-    const [wanted] = valuesOf(member.labels, networkLabel);
+    const wanted = member.labels.find(isNetworkLabel)?.value.trim();
     const labelled = joined.filter((key) => key === wanted || fullName(member, key) === wanted);
     if (labelled.length > 0) return labelled;
 
@@ -145,11 +148,10 @@ const firstOtherPort = 8_100;
 /** Shorter names, such as `http` and `https`, are close on purpose. */
 const shortestMisspeltName = 6;
 
-function entryPointsFor(labels: readonly Label[]): EntryPoint[] {
-  const uses = labels.flatMap(([key, value]) => {
-    const kind = entryPointLabel.exec(key)?.[1]?.toLowerCase();
-    return kind ? listed(value).map((name) => ({ name, kind })) : [];
-  });
+function entryPointsFor(labels: readonly TraefikLabel[]): EntryPoint[] {
+  const uses = labels.flatMap((label) =>
+    referencesTo('entrypoints', [label]).map(({ name }) => ({ name, kind: label.protocol })),
+  );
   const misspelt = rarerSpellings(uses.map(({ name }) => name).filter(({ length }) => length >= shortestMisspeltName));
   const named = new Map(uses.filter(({ name }) => !misspelt.has(name)).map(({ name, kind }) => [name, kind]));
 
@@ -185,9 +187,9 @@ const internalServices = {
   prometheus: '--metrics.prometheus=true',
 };
 
-function internalServiceFlags(labels: readonly Label[]): string[] {
+function internalServiceFlags(labels: readonly TraefikLabel[]): string[] {
   const used = Object.entries(internalServices).filter(([name]) =>
-    labels.some(([, value]) => value === `${name}@internal`),
+    labels.some(({ value }) => value === `${name}@internal`),
   );
   return [...new Set(used.map(([, flag]) => flag))];
 }
@@ -204,22 +206,26 @@ function publishedPorts(entryPoints: readonly EntryPoint[], stacks: readonly Nam
   });
 }
 
-const definedBy = (labels: readonly Label[], pattern: RegExp): Set<string> =>
-  new Set(labels.flatMap(([key]) => pattern.exec(key)?.[1] ?? []));
+const definedBy = (labels: readonly TraefikLabel[], ...kinds: TraefikLabel['kind'][]): Set<string> =>
+  new Set(labels.flatMap(({ kind, name }) => (kinds.includes(kind) ? name : [])));
 
 /** Leaves out a name that is close to that of a middleware which nothing uses, because that is a misspelling. */
-function undefinedMiddlewares(labels: readonly Label[], provider: string): string[] {
-  const defined = definedBy(labels, middlewareDefinition);
-  const used = new Set(valuesOf(labels, middlewaresLabel).map((name) => name.replace(`@${provider}`, '')));
+function undefinedMiddlewares(labels: readonly TraefikLabel[], provider: string): string[] {
+  const ofHttp = labels.filter(({ protocol }) => protocol === 'http');
+  const defined = definedBy(ofHttp, 'middlewares');
+  const references = referencesTo('middlewares', ofHttp).filter(
+    (reference) => (reference.provider ?? provider) === provider,
+  );
+  const used = new Set(references.map(({ name }) => name));
   const unused = [...defined].filter((name) => !used.has(name));
 
-  return [...used].filter((name) => !name.includes('@') && !defined.has(name) && !closestSpelling(name, unused));
+  return [...used].filter((name) => !defined.has(name) && !closestSpelling(name, unused));
 }
 
 /** True if a label names something of the file provider, other than an unused thing that the labels define. */
-function needsFiles(labels: readonly Label[]): boolean {
-  const defined = definedBy(labels, definitionLabel);
-  const used = new Set(labels.flatMap(([, value]) => listed(value)));
+function needsFiles(labels: readonly TraefikLabel[]): boolean {
+  const defined = definedBy(labels, 'middlewares', 'services');
+  const used = new Set(labels.flatMap(({ value }) => listed(value)));
 
   return [...used].some((reference) => {
     const [name = '', provider] = reference.split('@');

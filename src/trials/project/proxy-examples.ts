@@ -1,6 +1,15 @@
 // Fills the gaps around a repository's Traefik from the repository itself, so that its routes can be tried.
 
 import { assumedText } from '../../api';
+import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
+import {
+  isEnableLabel,
+  isNetworkLabel,
+  isPortLabel,
+  isRuleLabel,
+  isTraefikKey,
+  readTraefikLabels,
+} from '../../formats/proxies/traefik/labels';
 import type { ComposeService } from '../../stack/compose/types';
 import { networkName, networksOf } from '../../stack/convert/objects';
 import type { NamedStack } from '../../stack/project/together';
@@ -12,11 +21,11 @@ import { exampleUses } from './examples';
 import { traefikServicesOf, traefikVersionFor } from './traefik-services';
 
 const entryPointFlag = /^--entrypoints\.([^.]+)\.address=.*:(?:80|443)$/i;
-const networkFlag = /^--providers\.\w+\.network=(.+)/i;
+const networkFlag = /^--providers\.\w+\.network=(.*)/i;
 
-/** Matches the flags and labels that Traefik refuses unless they are true or false. */
+/** Matches the settings that Traefik refuses unless they are true or false. */
 const switchSetting =
-  /^(?:--|traefik\.)(?:[\w.-]+\.)?(?:api|ping|accesslog|docker|swarm|swarmmode|exposedbydefault|watch|dashboard|insecure|debug|insecureskipverify|tlschallenge|httpchallenge|dnschallenge|permanent|passhostheader)=$/i;
+  /(?:^|\.)(?:api|ping|accesslog|docker|swarm|swarmmode|exposedbydefault|watch|dashboard|insecure|debug|insecureskipverify|tlschallenge|httpchallenge|dnschallenge|permanent|passhostheader)$/i;
 
 /** What other stacks have to know about a Traefik. */
 export interface ProxyNames {
@@ -38,21 +47,45 @@ export function proxyNamesIn(stacks: readonly NamedStack[]): ProxyNames | undefi
   return undefined;
 }
 
+const flagExamples: readonly (readonly [RegExp, string])[] = [
+  [/^--entrypoints\..*\.middlewares=$/i, ''],
+  [/^--providers\.(?:docker|swarm)\.endpoint=$/i, 'unix:///var/run/docker.sock'],
+  [/^--providers\.\w+\.constraints=$/i, ''],
+  [/^--entrypoints\.(?:web|http)\.address=:$/i, '80'],
+  [/^--entrypoints\.(?:websecure|https)\.address=:$/i, '443'],
+];
+const emptyFlag = /^--([\w.-]+)=$/;
+
+/** Reads the text in front of a variable as a label of Traefik with the start of its value. */
+function readLabelStart(before: string): TraefikLabel | undefined {
+  const at = before.indexOf('=');
+  return at < 0 ? undefined : readTraefikLabels({ [before.slice(0, at)]: before.slice(at + 1) })[0];
+}
+
+/** Returns an example for the value of the flag or label that `before` starts. */
+function exampleOfSetting(before: string, stack: string, proxy: ProxyNames): string | undefined {
+  const label = readLabelStart(before);
+  if (label) return label.value === '' ? exampleOfLabel(label, stack, proxy) : undefined;
+  if (networkFlag.exec(before)?.[1] === '') return proxy.network;
+  if (switchSetting.test(emptyFlag.exec(before)?.[1] ?? '')) return 'true';
+
+  return flagExamples.find(([flag]) => flag.test(before))?.[1];
+}
+
+function exampleOfLabel(label: TraefikLabel, stack: string, proxy: ProxyNames): string | undefined {
+  const { protocol, option } = label;
+  if (isEnableLabel(label) || option === 'tls' || switchSetting.test(option)) return 'true';
+  if (isNetworkLabel(label)) return proxy.network;
+  if (option.endsWith('middlewares')) return '';
+  if (option === 'loadbalancer.server.scheme') return 'http';
+  if (protocol !== 'http') return undefined;
+  if (option === 'entrypoints') return proxy.entryPoint;
+
+  return isRuleLabel(label) ? `Host(\`${stack}.example.com\`)` : undefined;
+}
+
 /** Returns example values that Traefik accepts, for the variables in its image and its settings. */
 export function proxyExamples(named: NamedStack & CompleteStack, proxy: ProxyNames): Map<string, string> {
-  const bySetting: readonly (readonly [RegExp, string | undefined])[] = [
-    [/^traefik\.(?:enable|.*\.tls)=$/i, 'true'],
-    [/^traefik\.http\..*\.entrypoints=$/i, proxy.entryPoint],
-    [/^traefik\.http\..*\.rule=$/i, `Host(\`${named.stack}.example.com\`)`],
-    [/^traefik\..*\.server\.scheme=$/i, 'http'],
-    [/^(?:traefik|--entrypoints)\..*\.middlewares=$/i, ''],
-    [/^(?:traefik|--providers)\.\w+\.network=$/i, proxy.network],
-    [/^--providers\.(?:docker|swarm)\.endpoint=$/i, 'unix:///var/run/docker.sock'],
-    [/^--providers\.\w+\.constraints=$/i, ''],
-    [/^--entrypoints\.(?:web|http)\.address=:$/i, '80'],
-    [/^--entrypoints\.(?:websecure|https)\.address=:$/i, '443'],
-    [switchSetting, 'true'],
-  ];
   const external = Object.entries(named.loaded.config.networks).filter(([, network]) => network.external);
   const onlyShared = external.length === 1 && named.stack !== proxy.stack ? external[0]?.[0] : undefined;
 
@@ -69,7 +102,7 @@ export function proxyExamples(named: NamedStack & CompleteStack, proxy: ProxyNam
 
     const namesNetwork = path[0] === 'networks' && path[1] === onlyShared && before === 'name=';
     const isForProxy = namesNetwork && Object.values(named.loaded.config.services).some(hasRoute);
-    const value = isForProxy ? proxy.network : bySetting.find(([setting]) => setting.test(before))?.[1];
+    const value = isForProxy ? proxy.network : exampleOfSetting(before, named.stack, proxy);
     const isRefused =
       value === '' && named.gaps.variables.some(({ name, isRequired }) => name === variable && isRequired);
     if (after === '' && value !== undefined && !isRefused) values.set(variable, value);
@@ -77,12 +110,9 @@ export function proxyExamples(named: NamedStack & CompleteStack, proxy: ProxyNam
   return values;
 }
 
-const hasRoute = ({ deploy }: ComposeService): boolean =>
-  Object.keys(deploy?.labels ?? {}).some((label) => label.startsWith('traefik.'));
+const hasRoute = ({ deploy }: ComposeService): boolean => Object.keys(deploy?.labels ?? {}).some(isTraefikKey);
 
 const imageTag = /^image=.*traefik:v?$/;
-const serverPort = /^traefik\.(?:.*\.server\.)?port=$/i;
-const ruleLabel = /^traefik\.http\..*\.rule=/i;
 const bareHost = /\bHost\($/;
 const quotedPath = /\bPath(?:Prefix)?\([`"]$/;
 
@@ -95,8 +125,11 @@ function exampleIn(
   const version = traefikVersionFor(service);
   if (version && imageTag.test(before)) return version;
   if (version && before === 'image=' && after === '') return `traefik:${version}`;
-  if (serverPort.test(before)) return imageDefinitionOf(service.image ?? '')?.behaviour.listens?.[0]?.toString();
-  if (!ruleLabel.test(before)) return undefined;
+
+  const label = readLabelStart(before);
+  if (label?.value === '' && isPortLabel(label))
+    return imageDefinitionOf(service.image ?? '')?.behaviour.listens?.[0]?.toString();
+  if (label?.protocol !== 'http' || !isRuleLabel(label)) return undefined;
 
   const word = `${stack}-${variable}`.toLowerCase().replaceAll('_', '-');
   if (bareHost.test(before)) return `\`${word}.example.com\``;

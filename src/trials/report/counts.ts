@@ -49,7 +49,7 @@ const assumptionNouns: Readonly<Partial<Record<AssumptionKind, readonly [one: st
 const named: readonly AssumptionKind[] = ['network', 'plugin'];
 
 /** These kinds decide results, so each gets its own sentence. */
-const spelledOut: readonly AssumptionKind[] = ['proxy', 'rival'];
+const spelledOut: readonly AssumptionKind[] = ['ordinary-proxy', 'proxy', 'rival'];
 
 /** Counts assumptions by kind. */
 export function assumptionSentences(assumptions: readonly Assumption[]): string[] {

@@ -98,9 +98,9 @@ function noteOf(preview: Preview): string {
   const hasProblem = failures.length + refused.length > 0 || connections.some(({ result }) => result === 'fails');
   if (!hasProblem) lines.unshift(t('Nothing that Swarmscope could test fails.'));
 
-  const ofProxy = assumptions.filter(({ kind }) => kind === 'proxy').map(({ name }) => name);
-  const unread = ofProxy.filter((name) => name !== 'Traefik');
-  if (ofProxy.includes('Traefik')) lines.push(t('It assumes an ordinary Traefik for the routes.'));
+  const unread = assumptions.filter(({ kind }) => kind === 'proxy').map(({ name }) => name);
+  if (assumptions.some(({ kind }) => kind === 'ordinary-proxy'))
+    lines.push(t('It assumes an ordinary Traefik for the routes.'));
   if (unread.length > 0) lines.push(t('It assumes that the files in {0} override no labels.', shortList(unread)));
 
   lines.push(...rivalries.slice(0, 2).map(rivalNote));

@@ -145,9 +145,9 @@ it('the last map stays as old during an error or a slow trial, and an overtaken 
 
 it("the map's note tells an assumed Traefik from the unread folder of the project's own", async () => {
   const preview = await previewOf({ 'shop.yml': shop('back') });
-  const noteWith = (name: string) =>
+  const noteWith = (kind: 'ordinary-proxy' | 'proxy', name: string) =>
     new Promise<string | undefined>((resolve) => {
-      const assumed = { ...preview, assumptions: [{ kind: 'proxy', name, line: '' }] } as const;
+      const assumed = { ...preview, assumptions: [{ kind, name, line: '' }] } as const;
       const runs = new PreviewRuns(
         async () => assumed,
         ({ note }) => resolve(note),
@@ -156,8 +156,10 @@ it("the map's note tells an assumed Traefik from the unread folder of the projec
       runs.touch();
     });
 
-  expect(await noteWith('Traefik')).toMatch(/nothing\. It assumes an ordinary Traefik for the routes\.$/);
-  expect(await noteWith('/srv/edge')).toMatch(
+  expect(await noteWith('ordinary-proxy', 'Traefik')).toMatch(
+    /nothing\. It assumes an ordinary Traefik for the routes\.$/,
+  );
+  expect(await noteWith('proxy', '/srv/edge')).toMatch(
     /nothing\. It assumes that the files in \/srv\/edge override no labels\.$/,
   );
 });

@@ -1,9 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import * as labels from './labels';
+import type { TraefikLabel } from './labels';
+import {
+  choosesVirtualIP,
+  disablesTraefik,
+  findTraefikReferences,
+  isNetworkLabel,
+  isPortLabel,
+  isRuleLabel,
+  isServerUrlLabel,
+  parseTraefikKey,
+  pinsClients,
+  readTraefikLabels,
+} from './labels';
 
-function read(text: string): labels.TraefikLabel[] {
+function read(text: string): TraefikLabel[] {
   const [key = '', value = ''] = text.split('=');
-  return labels.readTraefikLabels({ [`traefik.${key}`]: value, 'com.example.enable': 'false' });
+  return readTraefikLabels({ [`traefik.${key}`]: value, 'com.example.enable': 'false' });
 }
 
 describe('the reader of Traefik’s labels', () => {
@@ -24,36 +36,36 @@ describe('the reader of Traefik’s labels', () => {
     ['traefik.Admin.Frontend.entryPoints', undefined, 'frontend', 'Admin', 'entrypoints'],
     ['traefik.admin.port', undefined, 'backend', 'admin', 'port'],
   ])('splits the key %s', (key, protocol, kind, name, option) => {
-    expect(labels.parseTraefikKey(key)).toEqual({ key, protocol, kind, name, option });
+    expect(parseTraefikKey(key)).toEqual({ key, protocol, kind, name, option });
   });
 
   it.each(['traefik', 'traefik2.enable', 'my.traefik.enable'])('leaves out the key %s', (key) => {
-    expect(labels.parseTraefikKey(key)).toBeUndefined();
+    expect(parseTraefikKey(key)).toBeUndefined();
   });
 
   it.each([
-    ['disablesTraefik', 'enable=false Enable=0 enable=truely', 'enable=True enable=1 docker.enable=false tags=a'],
-    ['isRuleLabel', 'tcp.routers.a.rule frontend.rule a.frontend.rule', 'http.routers.rule.tls http.services.a.rule'],
+    [disablesTraefik, 'enable=false Enable=0 enable=truely', 'enable=True enable=1 docker.enable=false tags=a'],
+    [isRuleLabel, 'tcp.routers.a.rule frontend.rule a.frontend.rule', 'http.routers.rule.tls http.services.a.rule'],
     [
-      'isPortLabel',
+      isPortLabel,
       'port http.services.a.loadbalancer.server.port',
       'http.routers.a.port backend.weight loadbalancer.server.port',
     ],
-    ['isServerUrlLabel', 'http.services.a.loadbalancer.server.url', 'http.services.a.url loadbalancer.server.url'],
-    ['isNetworkLabel', 'docker.network swarm.network', 'network docker.lbswarm'],
-    ['choosesVirtualIP', 'swarm.lbswarm=true backend.loadbalancer.swarm=t', 'docker.lbswarm=false lbswarm=true'],
+    [isServerUrlLabel, 'http.services.a.loadbalancer.server.url', 'http.services.a.url loadbalancer.server.url'],
+    [isNetworkLabel, 'docker.network swarm.network', 'network docker.lbswarm'],
+    [choosesVirtualIP, 'swarm.lbswarm=true backend.loadbalancer.swarm=t', 'docker.lbswarm=false lbswarm=true'],
     [
-      'pinsClients',
+      pinsClients,
       'backend.loadbalancer.stickiness=true http.services.a.loadbalancer.sticky.cookie.secure=false',
       'http.services.a.loadbalancer.sticky.cookie=False enable=true',
     ],
-  ] as const)('%s accepts only its own labels', (test, accepted, others) => {
+  ] as const)('%o accepts only its own labels', (test, accepted, others) => {
     const all = `${accepted} ${others}`.split(' ');
-    expect(all.filter((text) => read(text).some(labels[test])).join(' ')).toBe(accepted);
+    expect(all.filter((text) => read(text).some(test)).join(' ')).toBe(accepted);
   });
 
   it('finds each name of a list with its provider and its offset', () => {
-    expect(read('http.routers.a.middlewares=gzip, auth@file').flatMap(labels.findTraefikReferences)).toEqual([
+    expect(read('http.routers.a.middlewares=gzip, auth@file').flatMap(findTraefikReferences)).toEqual([
       { kind: 'middlewares', name: 'gzip', provider: undefined, offset: 0 },
       { kind: 'middlewares', name: 'auth', provider: 'file', offset: 6 },
     ]);
@@ -69,6 +81,6 @@ describe('the reader of Traefik’s labels', () => {
     ['services.a.weighted.sticky.cookie.name', undefined],
     ['routers.service.rule', undefined],
   ])('knows what %s refers to', (key, kind) => {
-    expect(read(`http.${key}=b`).flatMap(labels.findTraefikReferences)[0]?.kind).toBe(kind);
+    expect(read(`http.${key}=b`).flatMap(findTraefikReferences)[0]?.kind).toBe(kind);
   });
 });

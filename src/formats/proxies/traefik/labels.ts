@@ -60,7 +60,10 @@ export function readTraefikPairs<Pair extends { readonly key: string; readonly v
 }
 
 export const readTraefikLabels = (labels: Readonly<Record<string, string>> = {}): TraefikLabel[] =>
-  readTraefikPairs(Object.entries(labels).map(([key, value]) => ({ key, value })));
+  Object.entries(labels).flatMap(([key, value]) => {
+    const parts = parseTraefikKey(key);
+    return parts ? Object.assign(parts, { value }) : [];
+  });
 
 const trueValue = /^(?:1|t|true)$/i;
 

@@ -1,5 +1,6 @@
 // Reads Traefik's flags, variables, labels and files as lists of dotted keys, and leaves out what Traefik never decodes.
 import type { TraefikEntry } from './faults';
+import { traefikLabelPrefix } from './labels';
 import { traefikSettings } from './table';
 
 /** An entry with the place of its key in the list that it came from. */
@@ -45,7 +46,6 @@ export function traefikVariables(variables: readonly TraefikEntry[], release: st
   });
 }
 
-export const traefikLabelPrefix = 'traefik.';
 const decodedLabel = /^traefik\.(?:enable|http|tcp|(udp)|(swarm)\.|docker\.|tls\.stores\.default)/i;
 
 /** Returns true if some release of Traefik decodes a label. */

@@ -1,36 +1,39 @@
+import { disablesTraefik, isNetworkLabel, isTraefikKey } from '../../../formats/proxies/traefik/labels';
 import { unsetText } from '../../compose/interpolate';
+import { traefikPairsOf, valueOffsetOf } from '../../proxies/pairs';
 import { say } from '../diagnostic';
 import type { Neighbours } from '../discovery/neighbours';
-import { serviceTexts } from '../discovery/texts';
 import { traefiksOf } from '../discovery/traefik';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { commandAndEnvText, followsSwarm } from './watchers';
 
 export function isHiddenFromTraefik(view: StackView, service: string): boolean {
-  return serviceTexts(view, service, 'label').some(({ key, text }) => key === 'traefik.enable' && text !== 'true');
+  return traefikPairsOf(view, service).some(disablesTraefik);
 }
 
 /** Checks that Traefik's network label uses the network's full name in the cluster. */
 export function checkNetworkLabels(view: StackView, report: Report): void {
   for (const [name, service] of view.services) {
     if (isHiddenFromTraefik(view, name)) continue;
-    for (const { key, text, path, offset } of serviceTexts(view, name, 'label')) {
-      if (!/^traefik\.(docker|swarm)\.network$/.test(key) || text.includes(unsetText)) continue;
+    for (const label of traefikPairsOf(view, name).filter(isNetworkLabel)) {
+      const text = label.value;
+      if (text === '' || text.includes(unsetText)) continue;
+
       const joined = view.networksOf(service);
       const isNamed = joined.some((network) => {
         const real = view.networkName(network);
         return real === undefined ? text !== network && text.endsWith(`_${network}`) : real === text;
       });
       if (isNamed) continue;
-      const part = { offset, length: text.length };
+      const part = { offset: valueOffsetOf(label), length: text.length };
       const message = joined.includes(text)
         ? say(
             'Docker adds the stack’s name as a prefix to this network’s name. Use "{0}".',
             `${view.name ?? 'STACK'}_${text}`,
           )
         : say('This label names the network "{1}", but "{0}" isn’t on that network.', name, text);
-      report.add(view, path, 'warning', 'wrong-network-label', message, { part });
+      report.add(label.view, label.path, 'warning', 'wrong-network-label', message, { part });
     }
   }
 }
@@ -45,7 +48,7 @@ export function checkLabelPlaces(view: StackView, report: Report, neighbours: Ne
       (settings) => /(?:providers[._]|--)docker(?!=false)/i.test(settings) && !/swarmmode(?!=false)/i.test(settings),
     );
   for (const [name, { labels = {}, deploy }] of view.services) {
-    const own = Object.keys(labels).find((key) => key.startsWith('com.df.') || key.startsWith('traefik.'));
+    const own = Object.keys(labels).find((key) => key.startsWith('com.df.') || isTraefikKey(key));
     if (!own || Object.keys(deploy?.labels ?? {}).some((key) => key.startsWith(own.split('.')[0]!))) continue;
     // Allow container labels if a Traefik outside swarm mode may read them, which works even for swarm tasks.
     if (!own.startsWith('com.df.') && (readsContainers || (!follows && !deploy))) continue;

@@ -1,17 +1,18 @@
 // Checks the path of a request through a proxy: its client address and its upstream address.
 
 import { isSwitchedOff } from '../../../formats/proxies/traefik/faults';
+import { isNetworkLabel, isRuleLabel, readTraefikLabels } from '../../../formats/proxies/traefik/labels';
 import { decodeUtf8File } from '../../../formats/text';
 import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ComposeService } from '../../compose/types';
+import { traefikPairsOf } from '../../proxies/pairs';
 import type { TraefikSetup } from '../../proxies/traefik-setup';
 import { settingOf, traefikSetupOf } from '../../proxies/traefik-setup';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
 import type { Neighbours } from '../discovery/neighbours';
-import { serviceTexts } from '../discovery/texts';
 import type { Traefik } from '../discovery/traefik';
 import { traefiksOf, usesMesh } from '../discovery/traefik';
 import type { Report } from '../report';
@@ -19,13 +20,11 @@ import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { mountedSettings } from './files';
 import { isHiddenFromTraefik } from './labels';
-import { routeLabel } from './proxies';
 import { commandAndEnvText, followsSwarm } from './watchers';
 
 /** Matches a provider's default network in Traefik's YAML or TOML. No other setting has this key. */
 const networkSetting = /(?<![\w-])network["']?[ \t]*[:=][ \t]*["']?\w/i;
 
-const networkLabel = /^traefik\.\w+\.network$/;
 const dockerSetting = /^providers\.docker(?:\.|$)/i;
 
 /**
@@ -41,10 +40,9 @@ export function checkProxyNetworks(
   const proxies = traefiksOf(view, neighbours);
   const setups = proxies.map((traefik) => traefikSetupOf(traefik, contents));
   for (const [name, service] of view.services) {
-    const isRouted = (labels: object = {}) => Object.keys(labels).some((key) => routeLabel.test(key));
-    const isOfContainers = !isRouted(service.deploy?.labels);
-    const labels = (isOfContainers ? service.labels : service.deploy?.labels) ?? {};
-    if (!isRouted(labels) || Object.keys(labels).some((key) => networkLabel.test(key))) continue;
+    const isOfContainers = !readTraefikLabels(service.deploy?.labels).some(isRuleLabel);
+    const labels = readTraefikLabels(isOfContainers ? service.labels : service.deploy?.labels);
+    if (!labels.some(isRuleLabel) || labels.some(isNetworkLabel)) continue;
 
     const reader = setups.find((setup) =>
       isOfContainers ? readsContainers(setup) : followsSwarm(setup.traefik.service),
@@ -118,29 +116,29 @@ export function checkUpstreams(view: StackView, report: Report, names: StackName
   }
 }
 
-const allowLabel = /^traefik\..*(?:allow|white)list\.?sourcerange/i;
+const allowOption = /(?:allow|white)list\.?sourcerange/;
 const allowRule = /\b(?:allow|deny|Require ip|src|remote_ip|client_ip)\s+(?!127\.)\d+\.\d|\bsourceRange\b/i;
 /** Matches settings with which a load balancer in front forwards the client's address. */
 const forwarded = /proxy_?protocol|accept-proxy|ipstrategy|real_ip_header|RemoteIPHeader|trusted_proxies/i;
 
 /** Reports IP allow lists behind the routing mesh, which replaces the client's address with an ingress address. */
 export function checkAllowLists(view: StackView, report: Report, neighbours: Neighbours, contents: FileContents): void {
-  const warn = (path: Path, proxy: string) => {
+  const warn = (file: StackView, path: Path, proxy: string) => {
     const message = say(
       'The routing mesh hides the client’s address from "{0}", so this allow list treats all clients alike. Publish the ports of "{0}" with "mode: host".',
       proxy,
     );
-    report.add(view, path, 'warning', 'hidden-client', message, { key: true });
+    report.add(file, path, 'warning', 'hidden-client', message, { key: true });
   };
   const proxy = traefiksOf(view, neighbours).find(
     (traefik) => traefik.usesMesh && !forwarded.test(commandAndEnvText(traefik.service)),
   );
   for (const [name, service] of view.services) {
-    const labels = proxy ? serviceTexts(view, name, 'label') : [];
-    const list = labels.find(({ key }) => allowLabel.test(key));
-    if (list && !labels.some(({ key }) => forwarded.test(key))) warn(list.path, proxy!.name);
+    const labels = proxy ? traefikPairsOf(view, name) : [];
+    const list = labels.find(({ option }) => allowOption.test(option));
+    if (list && !labels.some(({ key }) => forwarded.test(key))) warn(list.view, list.path, proxy!.name);
     const text = usesMesh(service) ? settingFiles(view, service, contents) : '';
     if (allowRule.test(text) && !forwarded.test(text + commandAndEnvText(service)))
-      warn(['services', name, 'ports'], name);
+      warn(view, ['services', name, 'ports'], name);
   }
 }

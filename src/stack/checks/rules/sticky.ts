@@ -1,17 +1,14 @@
 // Finds proxies that should keep a client on one task, but know only the service's virtual IP.
+
+import { choosesVirtualIP, disablesTraefik, pinsClients } from '../../../formats/proxies/traefik/labels';
 import type { ComposeService } from '../../compose/types';
+import { traefikPairsOf } from '../../proxies/pairs';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
-import { serviceTexts } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
-import { isHiddenFromTraefik } from './labels';
 import { settingFiles } from './proxy-paths';
-
-/** These match a Traefik label with its value, as `KEY=VALUE`. */
-export const virtualIPLabel = /^traefik\.(?:(?:docker|swarm)\.lbswarm|backend\.loadbalancer\.swarm)=(?:1|t|true)$/i;
-export const stickyLabel = /^traefik\..*\.loadbalancer\.(?:sticky\.cookie\.|stick(?:y|iness|y\.cookie)=(?!false))/i;
 
 /** How a proxy's files write a group of servers, the setting that pins a client, and each server's host. */
 interface Syntax {
@@ -83,14 +80,13 @@ const balancesTasks = (view: StackView, service: ComposeService): boolean =>
 function checkLabels(view: StackView, report: Report, name: string, service: ComposeService): void {
   if (!service.deploy?.labels || !balancesTasks(view, service)) return;
 
-  const labels = serviceTexts(view, name, 'label');
-  const find = (pattern: RegExp) => labels.find(({ key, text }) => pattern.test(`${key}=${text}`));
-  const virtual = find(virtualIPLabel);
-  if (!virtual || !find(stickyLabel) || isHiddenFromTraefik(view, name)) return;
+  const labels = traefikPairsOf(view, name);
+  const virtual = labels.find(choosesVirtualIP);
+  if (!virtual || !labels.some(pinsClients) || labels.some(disablesTraefik)) return;
 
   const message = say(
     'The sticky cookie of "{0}" has no effect, because this label sends all requests to one virtual IP, which forwards each connection to any task. Remove the label.',
     name,
   );
-  report.add(view, virtual.path, 'warning', 'needs-all-tasks', message);
+  report.add(virtual.view, virtual.path, 'warning', 'needs-all-tasks', message);
 }

@@ -1,4 +1,6 @@
 // Checks the rules of Traefik's routers in labels.
+
+import { isRuleLabel, readTraefikPairs } from '../../../formats/proxies/traefik/labels';
 import type { RuleProtocol, RuleSyntax } from '../../../formats/proxies/traefik/rules';
 import { callsIn, checkedRule, placeholderIn } from '../../../formats/proxies/traefik/rules';
 import { upgradeRule } from '../../../formats/proxies/traefik/upgrade-rule';
@@ -15,7 +17,6 @@ import type { Report } from '../report';
 import { fix } from '../report';
 import { valueAt } from '../stack-view';
 
-const ruleLabel = /^traefik\.(http|tcp)\.routers\.[^.]+\.rule$/i;
 const bothSyntaxes: readonly RuleSyntax[] = ['v3', 'v2'];
 
 function syntaxesOf({ release, settings }: TraefikSetup): readonly RuleSyntax[] {
@@ -24,9 +25,9 @@ function syntaxesOf({ release, settings }: TraefikSetup): readonly RuleSyntax[] 
 }
 
 export function checkTraefikRules(report: Report, labels: readonly Pair[], { setups, isNear }: Readers): void {
-  for (const pair of labels) {
-    const protocol = ruleLabel.exec(pair.key)?.[1]?.toLowerCase() as RuleProtocol | undefined;
-    if (!protocol || pair.value === '') continue;
+  for (const pair of readTraefikPairs(labels).filter(isRuleLabel)) {
+    const { protocol } = pair;
+    if ((protocol !== 'http' && protocol !== 'tcp') || pair.value === '') continue;
 
     const own = labels.find(({ key }) => key.toLowerCase() === `${pair.key.toLowerCase()}syntax`);
     const chosen = bothSyntaxes.filter((syntax) => syntax === own?.value);

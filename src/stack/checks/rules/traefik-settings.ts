@@ -1,11 +1,11 @@
 // Checks Traefik's labels, flags, variables and rules against the table of its settings.
 import type { SettingFault } from '../../../formats/proxies/traefik/faults';
 import { traefikFaults } from '../../../formats/proxies/traefik/faults';
+import { isEnableLabel, readTraefikPairs, traefikLabelPrefix } from '../../../formats/proxies/traefik/labels';
 import type { ListedEntry } from '../../../formats/proxies/traefik/sources';
 import {
   isDecodedLabel,
   traefikFlags,
-  traefikLabelPrefix,
   traefikLabels,
   traefikVariablePrefix,
   traefikVariables,
@@ -34,7 +34,8 @@ export function checkTraefikSettings(view: StackView, report: Report, setups: re
     const readers = readersOf(view, service, setups);
     for (const labels of labelSetsOf(view, name)) {
       if (labels.length === 0) continue;
-      if (labels.some(({ key, value }) => key === 'traefik.enable' && /^false$/i.test(value))) continue;
+      if (readTraefikPairs(labels).some((label) => isEnableLabel(label) && label.value.toLowerCase() === 'false'))
+        continue;
 
       checkLabels(report, labels, readers);
       checkIgnoredLabels(report, labels);

@@ -1,4 +1,6 @@
 // The containers that Traefik's Docker provider sees, and the swarm services that they belong to.
+
+import { isTraefikKey } from '../../../../formats/proxies/traefik/labels';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 
 export interface Seen extends Labelled {
@@ -20,7 +22,7 @@ export function taskOf(labels: Labelled['labels']): { readonly service: string; 
 export function servicesWithContainerLabels(neighbours: Neighbours): (Labelled & { readonly id: string })[] {
   return [...(neighbours.swarm('a manager')?.all('service') ?? [])].flatMap(({ ID, Spec }) => {
     const labels = Spec.TaskTemplate.ContainerSpec?.Labels ?? {};
-    const isForTraefik = Object.keys(labels).some((key) => key.toLowerCase().startsWith('traefik.'));
+    const isForTraefik = Object.keys(labels).some(isTraefikKey);
     return isForTraefik ? [{ id: ID, name: Spec.Name, labels }] : [];
   });
 }

@@ -1,4 +1,6 @@
 // Translates Traefik 1's labels into those of later versions.
+
+import { readTraefikLabels } from '../../../../formats/proxies/traefik/labels';
 import type { Labelled } from '../../../../simulation/daemon/containers/network/neighbours';
 
 /** Maps frontend labels to the kind and the label of the equivalent middleware. */
@@ -20,10 +22,11 @@ export function withFrontends(
   ruleOf: (rule: string) => string,
 ): Labelled['labels'] {
   const labels = new Map(Object.entries(given).map(([key, value]) => [key.toLowerCase(), value]));
-  const keys = [...labels.keys()];
-  if (keys.some((key) => key.startsWith('traefik.http.')) || !keys.some((key) => key.includes('.frontend.')))
-    return given;
-  const segments = new Set(keys.flatMap((key) => /^traefik\.([^.]+)\.(?:frontend\.|port$)/.exec(key)?.[1] ?? []));
+  const keys = readTraefikLabels(given);
+  if (keys.some(({ protocol }) => protocol === 'http') || !keys.some(({ kind }) => kind === 'frontend')) return given;
+
+  const ofSegments = keys.filter((key) => key.name !== '' && (key.kind === 'frontend' || key.option === 'port'));
+  const segments = new Set(ofSegments.map((key) => key.name.toLowerCase()));
   const added: Record<string, string> = {};
   for (const segment of segments.size > 0 ? segments : ['']) {
     const label = (key: string) => labels.get(`traefik.${segment}.${key}`) ?? labels.get(`traefik.${key}`);

@@ -4,6 +4,8 @@ import { groupBy } from '../../../../formats/collections';
 import { hiddenValue } from '../../../../formats/credentials';
 import type { Place } from '../../../../formats/place';
 import { inFile, inLabel } from '../../../../formats/place';
+import type { TraefikLabel } from '../../../../formats/proxies/traefik/labels';
+import { disablesTraefik, isEnableLabel, readTraefikLabels } from '../../../../formats/proxies/traefik/labels';
 import { callsIn, placeholderIn } from '../../../../formats/proxies/traefik/rules';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type {
@@ -32,9 +34,6 @@ import { hasTraefikOption, hasUnreadFile, readsContainers } from './setup';
 
 type Details = Omit<ProxyRoute, 'id' | 'name' | 'declaredIn' | 'owner'>;
 
-const routerLabel = /^traefik\.(http|tcp)\.routers\.([^.]+)\.(rule$)?/i;
-const middlewareLabel = /^traefik\.http\.middlewares\./i;
-const exposingLabel = /^traefik\.(?:enable$|http\.services\.)/i;
 const clientMatcher = /\bClientIP\(/i;
 const hostMatcher = /\bHost\(/i;
 const matchesAnyHost = /`\*`|regexp|clientip|alpn/i;
@@ -153,16 +152,17 @@ export class Listing {
 
   #ofLabels(service: Labelled, provider: string): ProxyRoute[] {
     const declared = new Map<string, readonly [protocol: Protocol, id: string, label: string]>();
-    for (const [label, value] of Object.entries(service.labels)) {
-      if (label.toLowerCase() === 'traefik.enable' && !/^(?:1|t|true)$/i.test(value)) return [];
+    const labels = readTraefikLabels(service.labels);
+    if (labels.some(disablesTraefik)) return [];
 
-      const [, kind, name, isRule] = routerLabel.exec(label) ?? [];
-      const protocol = kind?.toLowerCase() as Protocol | undefined;
-      const key = `${protocol} ${name}`;
-      if (protocol && (isRule || !declared.has(key))) declared.set(key, [protocol, `${name}@${provider}`, label]);
+    for (const { key, protocol, kind, name, option } of labels) {
+      if (kind !== 'routers' || option === '' || (protocol !== 'http' && protocol !== 'tcp')) continue;
+
+      const router = `${protocol} ${name}`;
+      if (option === 'rule' || !declared.has(router)) declared.set(router, [protocol, `${name}@${provider}`, key]);
     }
 
-    if (declared.size === 0) return this.#ofDefaultRule(service, provider);
+    if (declared.size === 0) return this.#ofDefaultRule(service.name, labels, provider);
     return [...declared.values()].map(([protocol, id, label]) =>
       this.#route(protocol, id, inLabel(label), service.name),
     );
@@ -172,10 +172,11 @@ export class Listing {
    * Returns the route that Traefik makes for a service without router labels. Nobody wants that route if the labels
    * only hold middlewares or a service for other routers, or if they are Traefik's own.
    */
-  #ofDefaultRule({ name, labels }: Labelled, provider: string): ProxyRoute[] {
-    const keys = Object.keys(labels);
-    const label = keys.find((key) => exposingLabel.test(key));
-    if (!label || keys.some((key) => middlewareLabel.test(key)) || this.#isTraefik(name)) return [];
+  #ofDefaultRule(name: string, labels: readonly TraefikLabel[], provider: string): ProxyRoute[] {
+    const defines = (label: TraefikLabel, kind: TraefikLabel['kind']) =>
+      label.protocol === 'http' && label.kind === kind;
+    const label = labels.find((one) => isEnableLabel(one) || defines(one, 'services'))?.key;
+    if (!label || labels.some((one) => defines(one, 'middlewares')) || this.#isTraefik(name)) return [];
 
     const id = `${normalizeTraefikName(name)}@${provider}`;
     const [router] = this.#copies.http.get(id) ?? [];

@@ -1,5 +1,6 @@
 // Builds Traefik's routers, middlewares and services from labels and files.
 
+import { parseTraefikKey, readTraefikLabels } from '../../../../formats/proxies/traefik/labels';
 import type { RuleSyntax } from '../../../../formats/proxies/traefik/rules';
 import { decodedInFile, traefikLabels } from '../../../../formats/proxies/traefik/sources';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
@@ -107,10 +108,11 @@ function groupsOf(
   provider: string,
 ): Map<string, Map<string, string>> {
   const found = new Map<string, Map<string, string>>();
-  for (const [label, value] of Object.entries(labels)) {
-    const [, own, name, key = ''] = /^traefik\.(\w+\.\w+)\.([^.]+)\.(.+)/i.exec(label) ?? [];
-    if (own?.toLowerCase() !== `${protocol}.${kind}`) continue;
-    found.set(name + provider, (found.get(name + provider) ?? new Map()).set(key.toLowerCase(), value));
+  for (const label of readTraefikLabels(labels)) {
+    if (label.protocol !== protocol || label.kind !== kind || label.name === '' || label.option === '') continue;
+
+    const id = label.name + provider;
+    found.set(id, (found.get(id) ?? new Map()).set(label.option, label.value));
   }
   return found;
 }
@@ -150,8 +152,6 @@ export const labelPrefix = ({ version, tag }: Setup): string =>
   `traefik.${version >= 300 && refusesMixedLabels(tag) ? 'swarm' : 'docker'}`;
 
 const otherProvider = /^providers\.(?!docker|swarm|file|providersthrottle)(\w+)/;
-const transportOption = /^traefik\.\w+\.serverstransports\.([^.]+)(?:\.(.+))?/i;
-const defaultTlsOption = /^traefik\.tls\.options\.default\.(.+)/i;
 
 type Provider = '@docker' | '@swarm';
 
@@ -326,11 +326,9 @@ function atEntryPoints(router: Router, { options }: Setup): Router[] {
   return entryPoints.length > 0 ? [{ ...router, entryPoints }, ...copies] : copies;
 }
 
-const swarmLabel = /^traefik\.swarm\./i;
-
 /** Judges the labels that a provider decodes. */
 function refusalOfLabels(labels: Labelled['labels'], engine: Provider, { setup, isTrial }: Gathered): Refusal {
-  const read = Object.entries(labels).filter(([key]) => engine === '@swarm' || !swarmLabel.test(key));
+  const read = Object.entries(labels).filter(([key]) => engine === '@swarm' || parseTraefikKey(key)?.kind !== 'swarm');
   // A simulated swarm has to decide, so there an unlisted version refuses what all listed ones refuse.
   const version =
     isTrial || setup.table.isInTable ? setup.table : { release: undefined, isInTable: true, isAtLeast: false };
@@ -369,9 +367,10 @@ function addLabelled(
     const label = (wanted: string) =>
       Object.entries(labels).find(([one]) => one.toLowerCase() === `traefik.${wanted}`)?.[1];
     const ofFirst = (wanted: string) => (isKnown ? undefined : label(wanted));
-    const isFor = (kind: RegExp) => Object.keys(labels).some((one) => kind.test(one));
-    const hasDockerLabels = isFor(/^traefik\.docker\./);
-    if (readsSwarmLabels && hasDockerLabels && isFor(/^traefik\.swarm\./)) {
+    const parsed = readTraefikLabels(labels);
+    const isFor = (wanted: Protocol) => parsed.some((one) => one.protocol === wanted);
+    const hasDockerLabels = parsed.some(({ kind }) => kind === 'docker');
+    if (readsSwarmLabels && hasDockerLabels && parsed.some(({ kind }) => kind === 'swarm')) {
       const error = 'both Docker and Swarm labels are defined';
       found.complaints.push({ message: `Skip container ${name}`, error, providerName });
       skip({ reason: 'error', error });
@@ -385,9 +384,11 @@ function addLabelled(
       skip({ reason: 'not enabled' });
       continue;
     }
-    const isHttp = !isFor(/^traefik\.(?:tcp|udp)\.(?:routers|services)\./i);
+    const isHttp = parsed.every(
+      (one) => one.protocol === 'http' || (one.kind !== 'routers' && one.kind !== 'services'),
+    );
     // A service with only TCP or UDP labels gets no HTTP router.
-    if (isTcp ? !isFor(/^traefik\.tcp\./i) : !isHttp && !isFor(/^traefik\.http\./i)) continue;
+    if (isTcp ? !isFor('tcp') : !isHttp && !isFor('http')) continue;
     const extra = (key: string) => (readsSwarmLabels && label(`swarm.${key}`)) || label(`docker.${key}`);
     const network = extra('network') || setting('network') || undefined;
     const isVirtual = /^true$/i.test(extra('lbswarm') ?? ofFirst('backend.loadbalancer.swarm') ?? '');
@@ -498,16 +499,14 @@ function addFile({ name: file, labels }: RoutesFile, found: Gathered): void {
   found.add(labels, '@file', { file }, routers);
   for (const [name, options] of earlier) found.middlewares.set(name, options);
 
-  for (const [label, value] of Object.entries(labels)) {
-    const [, key] = defaultTlsOption.exec(label) ?? [];
-    if (key) found.defaultTls.set(key, value);
+  for (const { key, kind, name, option, value } of readTraefikLabels(labels)) {
+    if (kind === 'options' && name.toLowerCase() === 'default' && option)
+      found.defaultTls.set(key.slice(-option.length), value);
+    if (kind !== 'serverstransports' || name === '') continue;
 
-    const [, transport, setting] = transportOption.exec(label) ?? [];
-    if (!transport) continue;
-
-    const settings = found.transports.get(`${transport}@file`) ?? new Map<string, string>();
-    if (setting) settings.set(setting.toLowerCase(), value);
-    found.transports.set(`${transport}@file`, settings);
+    const settings = found.transports.get(`${name}@file`) ?? new Map<string, string>();
+    if (option) settings.set(option, value);
+    found.transports.set(`${name}@file`, settings);
   }
 }
 
