@@ -39,15 +39,17 @@ it('many broken connections don’t hide a reverted hotfix, and the dialog stays
 
   expect(isDangerous).toBe(true);
   expect(lines.length).toBeLessThanOrEqual(6);
-  expect(lines[0]).toMatch(/^On the real swarm prod: s_api image: .*s_old (joins back|leaves default)/);
+  expect(lines[0]).toMatch(
+    /^On the real swarm prod: s_api image: .*s_old (joins the network back|leaves the network default)/,
+  );
   expect(lines[1]).toMatch(/^✗ 6 connections fail/);
-  expect(lines[2]).toMatch(/reverts a change that someone made to s_api by hand: image: nginx:1\.27\.9/);
+  expect(lines[2]).toMatch(/reverts a change that someone made to s_api by hand: s_api image: nginx:1\.27\.9/);
 });
 
 it('a deployment that undoes the latest update says so, unless the files have taken it over', async () => {
   const hotfix = { Env: ['MODE=safe'] };
   const reverting = await dialog(api('nginx'), hotfix, api('nginx', { environment: { OTHER: 'x' } }));
-  expect(reverting.lines[1]).toMatch(/may have made by hand: environment\.MODE: removed safe$/);
+  expect(reverting.lines[1]).toMatch(/may have made by hand: \w+ loses the variable MODE=safe$/);
 
   const keeping = await dialog(api('nginx'), hotfix, api('nginx', { environment: { MODE: 'safe', OTHER: 'x' } }));
   expect([keeping.lines.join(), keeping.isDangerous]).toEqual([expect.not.stringContaining('revert'), false]);

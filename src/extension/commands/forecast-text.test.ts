@@ -115,7 +115,7 @@ it('the forecast describes scaling to 0, scaling down and a new password, and hi
     /volume pgdata on swarm-\d\n\n✓ No service goes down\.\n\n• web: the number of running tasks changes from 3 to 2/,
   );
   const text = await dialog(update('web', contain({ Env: ['DB_PASSWORD=hunter33'] })));
-  expect(text).toMatch(/DB_PASSWORD: changed \(hidden\).*No data stays.*at least 2 of 3 running/s);
+  expect(text).toMatch(/new value for environment\.DB_PASSWORD \(hidden\).*No data stays.*at least 2 of 3 running/s);
   expect(text).not.toContain('hunter');
 });
 

@@ -28,7 +28,7 @@ export interface Findings {
 /** Not every editor can scroll a dialog. */
 const maxConsequences = 4;
 /** In characters. */
-const maxLengths = { consequence: 220, changes: 110, value: 60 };
+const maxLengths = { consequence: 220, changes: 125, value: 60 };
 
 const signs: Readonly<Record<Consequence['mood'], string>> = { bad: '✗', warn: '⚠', good: '✓', neutral: '•' };
 
@@ -84,7 +84,12 @@ function changeSummary(changes: readonly Change[]): string {
 
   let text = first;
   for (const [index, next] of others.entries()) {
-    if (text.length + next.length > maxLengths.changes) return t('{0} and {1} more', text, others.length - index);
+    const rest = others.length - index;
+    if (text.length + next.length > maxLengths.changes)
+      return rest === 1
+        ? t('{0}, and there is 1 more change', text)
+        : t('{0}, and there are {1} more changes', text, rest);
+
     text += `; ${next}`;
   }
   return text;

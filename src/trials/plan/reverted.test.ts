@@ -39,14 +39,14 @@ const constraint = (node: string) => ({ deploy: { placement: { constraints: [`no
 
 it('is sure about an image that someone set by hand, and names it once', () => {
   expect(reverted({}, { image: 'acme/web:fix' }, {}, 'acme/web:1')).toBe(
-    'The deployment reverts a change that someone made to shop_web by hand: image: acme/web:fix → acme/web:1',
+    'The deployment reverts a change that someone made to shop_web by hand: shop_web image: acme/web:fix → acme/web:1',
   );
 });
 
 it.each<[string, object, object, object]>([
   ['user: root → app', user('app'), user('root'), user('app')],
   ['user: root → app', user('app'), user('root'), { ...user('app'), hostname: 'app' }],
-  ['ports: removed 81:81', { ports: ['80:80'] }, { ports: ['81:81'] }, {}],
+  ['loses the setting ports: 81:81', { ports: ['80:80'] }, { ports: ['81:81'] }, {}],
   ['MODE', variable('a'), variable('b'), variable('a')],
   ['node.hostname==b', constraint('a'), constraint('b'), {}],
 ])('suspects the latest update if the files undo it: %s', (text, previous, running, files) => {
@@ -69,7 +69,7 @@ it.each<[string, object | undefined, object, object]>([
 
 it('gives the values of three fields, and only the names of the others', () => {
   const environment = { A: '1', B: '2', C: '3', D: '4' };
-  expect(reverted({}, { environment }, {})).toMatch(/environment\.C: removed \S+; environment\.D$/);
+  expect(reverted({}, { environment }, {})).toMatch(/loses the variable C=\S+; environment\.D$/);
 });
 
 it("puts a reverted change into a plan's warnings, with its fix", async () => {

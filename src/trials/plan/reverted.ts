@@ -76,7 +76,7 @@ function differencesBeforeLatestUpdate(cluster: ClusterView, { stack, loaded, sh
 const maxFields = 3;
 
 function revertMessage(service: string, fields: readonly FieldChange[], isSure: boolean): Message {
-  const edits = fields.slice(0, maxFields).map((field) => fieldText(field));
+  const edits = fields.slice(0, maxFields).map((field) => say('{0} {1}', service, [fieldText(field)]));
   const rest = fields.slice(maxFields).map(({ path }) => path.join('.'));
   if (rest.length > 0) edits.push(say('{0}', shortList(rest)));
 

@@ -100,7 +100,7 @@ describe('the verdict of a plan', () => {
     const found = await plan(stack, await swarmAfter(web()));
     for (const text of [planText(found), planMarkdown(found).split('<details>')[0]!]) {
       expect(text).toMatch(/^[^\n]*would work.*is down for about [2-9].*Not checked.*acme\/web:1.*tasks are replaced/s);
-      for (const value of [/memory: added 512M/, /period: added 1m\b/, /joins back/]) expect(text).toMatch(value);
+      for (const value of [/memory: 512M/, /period: 1m\b/, /joins the network back/]) expect(text).toMatch(value);
     }
     const services = Array.from({ length: 3_000 }, () => found.services![0]!);
     const long = planMarkdown({ ...found, services });
@@ -209,7 +209,7 @@ describe('the verdict of a plan', () => {
       web({ environment: { LICENCE: `${word}a` }, command: `serve --password ${word}b`, ...more });
     const cluster = await swarmAfter(stack('Zq7-old'));
     const found = await plan(stack('Zq7-new'), cluster);
-    expect(planText(found)).toContain('environment.LICENCE: changed (hidden)');
+    expect(planText(found)).toContain('gets a new value for environment.LICENCE (hidden)');
     const printed = await plan(stack('Zq7-new', { command: ['sh', '-c', 'echo bad $$LICENCE; exit 1'] }), cluster);
     expect(printed.pending[0]!.message).toContain('bad (hidden)');
     expect(JSON.stringify([found, printed])).not.toContain('Zq7');

@@ -6,18 +6,18 @@ import { changesOf, fieldText, rolloutLines, waitingEntries } from './changes';
 import { newTask, oldTask, planWith, rollout, service } from './testing/plans';
 
 it.each<[string, FieldChange]>([
-  ['joins back', { path: ['networks', 'back'], new: null }],
-  ['leaves default', { path: ['networks', 'default'], old: null }],
-  ['networks.back: added x', { path: ['networks', 'back'], new: 'x' }],
-  ['networks.back: removed x', { path: ['networks', 'back'], old: 'x' }],
-  ['networks.back.aliases: added (empty)', { path: ['networks', 'back', 'aliases'], new: null }],
-  ['environment.DEBUG: added (empty)', { path: ['environment', 'DEBUG'], new: null }],
-  ['environment.DEBUG: removed (empty)', { path: ['environment', 'DEBUG'], old: null }],
+  ['joins the network back', { path: ['networks', 'back'], new: null }],
+  ['leaves the network default', { path: ['networks', 'default'], old: null }],
+  ['gets the setting networks.back: x', { path: ['networks', 'back'], new: 'x' }],
+  ['loses the setting networks.back: x', { path: ['networks', 'back'], old: 'x' }],
+  ['gets the setting networks.back.aliases: (empty)', { path: ['networks', 'back', 'aliases'], new: null }],
+  ['gets the variable DEBUG=(empty)', { path: ['environment', 'DEBUG'], new: null }],
+  ['loses the variable DEBUG=(empty)', { path: ['environment', 'DEBUG'], old: null }],
   ['deploy.replicas: 2 → 3', { path: ['deploy', 'replicas'], old: 2, new: 3 }],
   ['user: (empty) → app', { path: ['user'], old: null, new: 'app' }],
   ['user: app → (empty)', { path: ['user'], old: 'app', new: null }],
-  ['user: changed hidden', { path: ['user'], old: 'hidden', new: 'hidden' }],
-  ['user: changed (empty)', { path: ['user'], old: null, new: null }],
+  ['gets a new value for user hidden', { path: ['user'], old: 'hidden', new: 'hidden' }],
+  ['gets a new value for user (empty)', { path: ['user'], old: null, new: null }],
   ['dns (another order, or a value that no stack file can set)', { path: ['dns'] }],
 ])('words a changed field as "%s"', (text, change) => {
   expect(english(fieldText(change))).toBe(text);

@@ -21,7 +21,7 @@ const specPrefix = /^TaskTemplate\.(ContainerSpec\.)?/;
 /** Formats milliseconds as a Go duration, rounded to a tenth of a second. */
 export const seconds = (milliseconds: number): string => formatDuration(Math.round(milliseconds / 100) * 100e6);
 
-/** Words a changed field, such as `deploy.replicas: 2 → 3` or "joins back". `shorten` gets each value. */
+/** Words a changed field, such as `deploy.replicas: 2 → 3` or "joins the network back". `shorten` gets each value. */
 export function fieldText(
   { path, old, new: now }: FieldChange,
   shorten = (value: string) => value,
@@ -31,15 +31,21 @@ export function fieldText(
 
   const [key, network] = path;
   if (key === 'networks' && network !== undefined && path.length === 2) {
-    if (before === undefined && after === '') return say('joins {0}', network);
-    if (after === undefined && before === '') return say('leaves {0}', network);
+    if (before === undefined && after === '') return say('joins the network {0}', network);
+    if (after === undefined && before === '') return say('leaves the network {0}', network);
   }
 
   if (before === undefined && after === undefined)
     return say('{0} (another order, or a value that no stack file can set)', name);
-  if (before === undefined) return say('{0}: added {1}', name, after || '(empty)');
-  if (after === undefined) return say('{0}: removed {1}', name, before || '(empty)');
-  if (before === after) return say('{0}: changed {1}', name, after || '(empty)');
+
+  const value = after || before || '(empty)';
+  const setting =
+    key === 'environment' && path.length > 1
+      ? say('the variable {0}={1}', path.slice(1).join('.'), value)
+      : say('the setting {0}: {1}', name, value);
+  if (before === undefined) return say('gets {0}', [setting]);
+  if (after === undefined) return say('loses {0}', [setting]);
+  if (before === after) return say('gets a new value for {0} {1}', name, value);
   return say('{0}: {1} → {2}', name, before || '(empty)', after || '(empty)');
 }
 

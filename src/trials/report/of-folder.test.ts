@@ -50,7 +50,9 @@ it('gives each stack a note, the worst first', () => {
 it.each<[string[], Partial<Plan>[]]>([
   [[], [{ services: [service('web', 'update')] }]],
   [['1 service would start.'], [{}]],
-  [['All 2 services would start.'], [{}, { services: [service('db', 'replace')] }]],
+  [['No service would start.'], [fails]],
+  [['All 3 services would start.'], [{}, {}, {}]],
+  [['Both services would start.'], [{}, { services: [service('db', 'replace')] }]],
   [['1 of 2 services would start.'], [{}, fails]],
   [['2 services would start.'], [{}, {}, { refusal: 'no' }]],
   [['2 services would start.'], [{}, {}, { isUntried: true }]],

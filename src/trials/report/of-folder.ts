@@ -148,8 +148,10 @@ function serviceCount(plans: readonly Plan[]): string | undefined {
   if (services.length === 0) return undefined;
 
   const starting = services.filter(({ service }) => !failing.has(service)).length;
+  if (starting === 0) return 'No service would start.';
   if (starting < services.length) return `${starting} of ${counted(services.length, 'service')} would start.`;
 
   const isAll = starting > 1 && tried.length === plans.length;
+  if (isAll && starting === 2) return 'Both services would start.';
   return `${isAll ? 'All ' : ''}${counted(starting, 'service')} would start.`;
 }
