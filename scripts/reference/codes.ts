@@ -9,8 +9,8 @@ import type { ShortPage } from '../../src/program/explain/short-page';
 import { meaningOf } from '../../src/program/explain/short-page';
 import { pages as checkPages } from '../../src/stack/checks/pages';
 import type { Page } from '../../src/stack/checks/pages/page';
+import type { Level } from '../../src/trials/plan/codes';
 import { objectionPages } from '../../src/trials/plan/objection-pages';
-import type { Level } from '../../src/trials/plan/objections';
 import { remarkPages } from '../../src/trials/plan/remark-pages';
 import { code, codeBlock, linkTo, table } from './markdown';
 

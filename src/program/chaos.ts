@@ -1,14 +1,18 @@
 import { oneLineIn } from '../formats/one-line';
 import { withImageRecords } from '../simulation/daemon/images/images-text';
+import { completeProject } from '../trials/analysis/complete';
+import { profileOf } from '../trials/analysis/trial';
 import { defaultChaosLimits } from '../trials/chaos/chaos';
 import { tryChaos } from '../trials/chaos/stack-chaos';
 import { chaosText } from '../trials/chaos/text';
 import { assumedLines } from '../trials/fitting/assumption';
+import { hasMissingInputs } from '../trials/fitting/complete-stack';
 import { assumptionLines } from '../trials/plan/text';
 import { parseDurationOption, wholeNumber } from './arguments';
+import { openOneStack } from './open';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
-import { tryStack } from './try-stack';
+import { missingHelp, printTrial, readRequest } from './try-stack';
 import { UsageError } from './usage';
 
 export async function chaos(args: readonly string[]): Promise<number> {
@@ -28,21 +32,39 @@ export async function chaos(args: readonly string[]): Promise<number> {
       failed,
     },
   };
-  return tryStack(
-    'chaos',
-    values,
-    positionals,
-    async ({ cluster, disk, host, profile, assumptions, missing, ...stack }, hidden) => {
-      const images = withImageRecords(stack.images, stack.imageRecords);
-      const assumed = assumedLines(assumptions);
-      const report = await hidden(
-        await tryChaos({ cluster, stack, disk, host, profile, images, assumed, missing }, disturbance),
-      );
-      return {
-        report,
-        text: [...assumptionLines(report), chaosText(oneLineIn(report))].join('\n'),
-        status: report.violations.length === 0 ? 0 : 1,
-      };
-    },
-  );
+  return printTrial(values, async () => {
+    const opened = await openOneStack('chaos', values, positionals);
+    const { request, outside } = await readRequest(opened, values);
+    const {
+      stacks: [stack],
+      unread,
+      settings,
+    } = await completeProject(opened, request);
+    if (!stack) throw new Error(unread[0]?.error);
+
+    const { cluster, imagesFile, trial } = settings;
+    const { missing } = stack;
+    const inputs = {
+      cluster,
+      missing,
+      stack: { ...stack, name: stack.stack },
+      disk: trial.disk,
+      host: trial.host,
+      profile: profileOf(settings),
+      images: withImageRecords(imagesFile?.text, stack.imageRecords),
+      assumed: assumedLines(stack.assumptions),
+    };
+    const shown = { stacks: [stack], project: opened.own.project, known: cluster };
+    const whole = await tryChaos(inputs, disturbance).catch(async (error: Error) => {
+      const hint = hasMissingInputs(missing) ? `\n${missingHelp.trimEnd()}` : '';
+      throw new Error((await outside.hiddenIn(error.message, shown)) + hint);
+    });
+
+    const report = await outside.hiddenIn(whole, shown);
+    return {
+      report,
+      text: [...assumptionLines(report), chaosText(oneLineIn(report))].join('\n'),
+      status: report.violations.length === 0 ? 0 : 1,
+    };
+  });
 }

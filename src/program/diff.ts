@@ -8,10 +8,10 @@ import { guessStackName } from '../stack/language';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { shownRefusal, withFileValues } from '../trials/plan/credentials';
 import { variablesCausingRefusal } from '../trials/plan/unset-variables';
+import { openOneStack } from './open';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
 import { OutsideFiles } from './outside-files';
-import { fileTarget } from './plans/target';
 import { clusterOf, withSwarm } from './real-swarm';
 import { stackFiles, variablesOf, withProjectVariables } from './stack-files';
 import { isUsageError, printError } from './usage';
@@ -21,8 +21,9 @@ export async function diff(args: readonly string[]): Promise<number> {
   if (values.help) return printHelp('diff');
 
   try {
-    const { target, project } = await fileTarget('diff', values, positionals);
-    const { files, name: stack, variables } = target;
+    const { own, shownPath } = await openOneStack('diff', values, positionals);
+    const { name: stack, variables, project } = own;
+    const files = own.files.map(shownPath);
     const env = withProjectVariables(variablesOf(values), variables);
     const outside = new OutsideFiles(values['show-values']);
     const loaded = await readStack(files, { ...stackFiles.from(env), read: outside.read });

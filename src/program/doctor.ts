@@ -20,8 +20,8 @@ import { reportOfSnapshot, withFailure, withoutIgnored, withProbe, withWhatIf } 
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import { whatIf } from '../trials/doctor/what-if';
 import { logReader } from '../trials/logs/read';
-import type { Gate } from '../trials/plan/objections';
-import { gateOf } from '../trials/plan/objections';
+import type { Gate } from '../trials/problems/gate';
+import { gateOf } from '../trials/problems/gate';
 import { parseDurationOption } from './arguments';
 import { waitWithProgress } from './doctor-wait';
 import { readIgnoredCodes } from './explain/codes';

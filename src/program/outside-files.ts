@@ -23,6 +23,8 @@ export interface ReadStacks {
 export class OutsideFiles {
   readonly #texts = new Map<string, () => string>();
   readonly #outputs = new Map<string, QuotedOutput>();
+  /** True once `hiddenIn` has found a stack file that links out of its repository. */
+  hasOutsideStack = false;
 
   /** `reachesProxyFiles` tells whether a trial gives the stacks a proxy's files from a real manager. */
   constructor(
@@ -61,7 +63,7 @@ export class OutsideFiles {
       ...stacks.flatMap(({ loaded, stack = '' }) => [
         stack,
         loaded.folder,
-        ...loaded.sources.map(({ document }) => document.text),
+        ...loaded.sources.map(({ name, document }) => (outside.includes(path.resolve(name)) ? '' : document.text)),
       ]),
       ...outside,
       jsonOf(known),
@@ -83,8 +85,9 @@ export class OutsideFiles {
 
     const outside: string[] = [];
     for (const file of this.#texts.keys()) {
-      if (!chosen.has(file) && !(await isInAny(roots, file))) outside.push(file);
+      if (chosen.has(file) ? await linksOut(file) : !(await isInAny(roots, file))) outside.push(file);
     }
+    this.hasOutsideStack = outside.some((file) => chosen.has(file));
     return outside;
   }
 }
@@ -95,6 +98,12 @@ async function rootOf(folder: string): Promise<string> {
   if (repository !== undefined) return repository;
 
   return (await staysInRepository(process.cwd(), folder, projectDisk)) ? process.cwd() : folder;
+}
+
+/** The user may name a stack file anywhere, but a pull request may have turned the repository's file into a link. */
+async function linksOut(file: string): Promise<boolean> {
+  const repository = await repositoryOf(path.dirname(file), projectDisk);
+  return repository !== undefined && !(await staysInRepository(repository, file, projectDisk));
 }
 
 async function isInAny(roots: ReadonlySet<string>, file: string): Promise<boolean> {

@@ -1,35 +1,35 @@
 import { english } from '../formats/message';
 import { stackLabel } from '../stack/convert/namespace';
-import type { Project } from '../stack/project/types';
+import type { OpenedProject } from '../stack/project/open';
 import { touchedMap } from '../trials/map/plan-map';
-import type { Gate } from '../trials/plan/objections';
-import { blockingObjections, gateMessages, gateOf } from '../trials/plan/objections';
 import type { Plan } from '../trials/plan/plan';
 import { jsonVerdict, planReport } from '../trials/plan/report';
 import { hasChanges } from '../trials/plan/verdict';
+import type { Gate } from '../trials/problems/gate';
+import { gateMessages, gateOf, isBlocking } from '../trials/problems/gate';
+import { problemsOfPlan } from '../trials/problems/of-plan';
 import type { UnreadStack } from '../trials/project/complete-stacks';
 import { reportMarkdown } from '../trials/report/markdown';
 import { assumedIn, reportOfFolder } from '../trials/report/of-folder';
 import { reportOfPlan } from '../trials/report/of-plan';
 import type { Report } from '../trials/report/report';
 import { reportText } from '../trials/report/text';
+import { openAsDocker, openForTrial } from './open';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
 import { paletteOf } from './palette';
-import { skippedFiles, swarmSentences } from './plans/basis';
-import type { PlanRequest } from './plans/plan-together';
-import { planTogether } from './plans/plan-together';
-import { selectStacks } from './plans/select-stacks';
-import { targetOf } from './plans/target';
-import { shownPath, withProjectCluster } from './project';
+import { skippedFiles } from './plans/basis';
+import { askRegistries } from './plans/registries';
+import { shownPath } from './project';
 import type { Outcome } from './try-stack';
-import { printTrial } from './try-stack';
+import { isSeveral, printTrial, tryOpened } from './try-stack';
 import { printError, UsageError } from './usage';
 
 type Values = OptionValues<'plan'>;
 
-interface Call extends PlanRequest {
+interface Call extends Awaited<ReturnType<typeof tryOpened>> {
+  readonly values: Values;
   readonly gate: Gate;
 }
 
@@ -43,9 +43,19 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
   if (values.help) return printHelp('plan');
 
   const gate = readGate(values);
-  const attempt = async (noteStack: Call['noteStack']) => {
-    const call = { ...(await selectStacks('plan', values, positionals, usesProject)), values, gate, noteStack };
-    return call.folder ? planFolder(call.folder, call) : planOne(call);
+  const attempt = async () => {
+    const opened = usesProject ? await openForTrial(values, positionals) : openAsDocker(values.stack, positionals);
+    const result = await tryOpened(opened, values, {
+      prune: values.prune,
+      resolveImage: values['resolve-image'],
+      withRegistryAuth: values['with-registry-auth'],
+      showValues: values['show-values'],
+      askRegistries: (stacks, cluster) => askRegistries(stacks, values, cluster),
+    });
+
+    const call = { ...result, values, gate };
+    const [only] = isSeveral(opened, values) ? [] : result.plans;
+    return { ...(only ? reportOne(only, call) : reportFolder(opened, call)), tried: result.tried };
   };
   return printTrial(values, attempt, unreadableStatus(values));
 }
@@ -58,21 +68,14 @@ function readGate({ 'fail-on': failOn, strict, accept }: Values): Gate {
   }
 }
 
-async function planOne(call: Call): Promise<Outcome> {
-  const { gate, wanted } = call;
-  const { plans, nodeCount } = await planTogether(call);
-
-  const found = plans[0]!;
-  const basis = { swarm: await swarmOf(call, nodeCount), stacks: wanted.map(({ stack, files }) => ({ stack, files })) };
+function reportOne(found: Plan, call: Call): Outcome {
+  const { gate, plans, basis } = call;
   return {
     report: planReport(found, gate),
     ...drawn((isVerbose) => reportOfPlan(found, { gate, basis, isVerbose }), plans, call),
     status: passGate(plans, call),
   };
 }
-
-const swarmOf = ({ values, project, surroundings }: Call, nodeCount: number | undefined) =>
-  swarmSentences(withProjectCluster(values, project), { ...surroundings, nodeCount });
 
 /** A comment has the unfolded report in its details, since its reader can't add --verbose. */
 function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly Plan[], { values }: Call) {
@@ -82,31 +85,29 @@ function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly Plan[
   return { text: reportMarkdown(report, reportText(reportWith(true)), touchedMap(plans)) };
 }
 
-async function planFolder(project: Project, call: Call): Promise<Outcome> {
-  const { values, gate, neighbours, surroundings } = call;
-  const { plans, unread, nodeCount } = await planTogether(call);
+function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outcome {
+  const { values, gate, plans, unread, basis, cluster } = call;
+  const filesAt = (index: number) => basis.stacks[index]?.files ?? [];
+  const all = [...plans, ...unread.map((stack, index) => refusedPlan(stack, filesAt(plans.length + index)[0]))];
+  const stacks = all.map((plan, index) => ({ plan, files: filesAt(index) }));
 
-  const files = new Map([...project.stacks, ...neighbours].map((stack) => [stack.name, targetOf(stack).files]));
-  const refused = unread.map((stack) => refusedPlan(stack, files.get(stack.stack)?.[0]));
-  const stacks = [...plans, ...refused].map((plan) => ({ plan, files: files.get(plan.stack) ?? [] }));
-  const running = new Set(surroundings.cluster?.services?.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []));
-  const runningWithoutFile = [...running].filter((name) => !files.has(name)).sort();
-
-  const all = stacks.map(({ plan }) => plan);
-  const rows = stacks.map(({ plan, files }) => ({ stack: plan.stack, files }));
-  const basis = { swarm: await swarmOf(call, nodeCount), stacks: rows };
-  const options = { gate, basis, skipped: skippedFiles(project), runningWithoutFile };
+  const withFile = new Set([...all.map(({ stack }) => stack), ...neighbours.map(({ name }) => name)]);
+  const running = new Set(cluster?.services?.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []));
+  const runningWithoutFile = [...running].filter((name) => !withFile.has(name)).sort();
+  const options = { gate, basis, skipped: skippedFiles(folders), runningWithoutFile };
 
   const status = passGate(plans, call);
   return {
     report: {
       verdict: jsonVerdict(all),
       stacks: stacks.map(({ plan, files }) => ({ ...planReport({ ...plan, assumed: undefined }, gate), files })),
-      leftOut: project.leftOut.map(({ path, kind, reason }) => ({
-        path: shownPath(path),
-        kind,
-        reason: english(reason),
-      })),
+      leftOut: folders
+        .flatMap(({ leftOut }) => leftOut)
+        .map(({ path, kind, reason }) => ({
+          path: shownPath(path),
+          kind,
+          reason: english(reason),
+        })),
       runningWithoutFile,
       assumed: assumedIn(all),
     },
@@ -124,8 +125,9 @@ const unreadableStatus = (values: Values): number => (values['detailed-exitcode'
 
 /** Prints why the gate stops the plans, and returns the exit status. */
 function passGate(plans: readonly Plan[], { values, gate }: Call): number {
-  for (const message of gateMessages(plans, gate)) printError(message);
+  const problems = plans.flatMap(problemsOfPlan);
+  for (const message of gateMessages(problems, gate)) printError(message);
 
-  if (plans.some((found) => blockingObjections(found, gate).length > 0)) return 1;
+  if (problems.some((problem) => isBlocking(problem, gate))) return 1;
   return values['detailed-exitcode'] && plans.some(hasChanges) ? 2 : 0;
 }

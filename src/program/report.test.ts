@@ -106,11 +106,7 @@ it('the progress of several stacks takes one line of a terminal, and none of a l
   const written = async (isTTY: boolean) => {
     let text = '';
     const progress = new Progress(2, { isTTY, write: (more) => (text += more) });
-    const stacks = [
-      { stack: 'a', onDeploy() {} },
-      { stack: 'b', onDeploy() {} },
-    ];
-    await progress.during(async () => progress.following(stacks)[0]?.onDeploy());
+    await progress.during(async () => progress.onDeploy('a', 1, 2));
     return text.split('\r\x1b[K').slice(-2);
   };
 

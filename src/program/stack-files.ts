@@ -1,21 +1,17 @@
 import { createReadStream } from 'node:fs';
-import { runToCompletion } from '../formats/steps';
+import { resolve } from 'node:path';
 import { decodeStrictText } from '../formats/text';
-import { parseCatalogue as readImages } from '../simulation/daemon/images/catalogue-file';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/checks/cluster/read-cluster';
 import { parseDotEnv } from '../stack/compose/dotenv';
 import { lookupIn } from '../stack/compose/template';
 import type { StackFiles } from '../stack/deploy/read';
-import { sizeProblem } from '../stack/yaml/size';
+import { checkImagesFile } from '../trials/analysis/settings';
 import { maxMegabytes, readFileUpTo } from './read-limited';
 import { fileErrorText, printError } from './usage';
 
 export const environment = (): Record<string, string> =>
   Object.fromEntries(Object.entries(process.env).map(([key, value]) => [key, value ?? '']));
-
-/** Caches the standard input, which can be read only once. */
-let input: Promise<Uint8Array> | undefined;
 
 /**
  * Returns the variables for stack files: the `--variables` file, overridden by the environment. Throws if the file
@@ -60,12 +56,11 @@ async function readLimited(stream: AsyncIterable<Uint8Array>, subject: string): 
 export const readInput = (): Promise<Uint8Array> => readLimited(process.stdin, 'the standard input');
 
 export const stackFiles = {
-  from: (env: StackFiles['env']): StackFiles => ({
-    folder: process.cwd(),
-    env,
-    read: stackFiles.read,
-    stdin: () => (input ??= readInput()),
-  }),
+  from(env: StackFiles['env']): StackFiles {
+    // The standard input can be read only once.
+    let input: Promise<Uint8Array> | undefined;
+    return { folder: process.cwd(), env, read: stackFiles.read, stdin: () => (input ??= readInput()) };
+  },
   read: (path: string): Promise<Uint8Array> => readLimited(createReadStream(path), 'the file'),
 };
 
@@ -83,17 +78,13 @@ function readEnvFile(file: string, known = environment()): Readonly<Record<strin
 }
 
 /** Reads the image descriptions for `--images`. Throws if the file is unreadable or invalid. */
-export function readImagesFile(file: string): string {
+export function readImagesFile(file: string) {
   const text = readTextFile(file);
   try {
-    const tooLarge = runToCompletion(sizeProblem(text));
-    if (tooLarge) throw new Error(tooLarge.message);
-
-    readImages(text);
+    return checkImagesFile(text, resolve(file));
   } catch (error) {
     throw new Error(`${file}: ${(error as Error).message}`);
   }
-  return text;
 }
 
 function readTextFile(file: string, megabytes?: number): string {

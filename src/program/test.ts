@@ -43,7 +43,7 @@ export async function test(args: readonly string[]): Promise<number> {
   let env: Record<string, string>;
   try {
     env = variablesOf(values);
-    images = values.images === undefined ? undefined : readImagesFile(values.images);
+    images = values.images === undefined ? undefined : readImagesFile(values.images).text;
     swarm = await clusterOf(values);
   } catch (error) {
     if (isUsageError(error)) throw error;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readCluster } from '../../stack/snapshot/read-swarm';
+import { planAndCheck } from '../../trials/analysis/testing/loaded';
 import type { Services } from '../../trials/connections/testing/stacks';
 import { client, openSwarm, stackOf, whoami } from '../../trials/connections/testing/stacks';
-import { planAndCheck } from '../../trials/prepared/plan-and-check';
 import { forecastText, isDangerous } from './forecast-text';
 
 /** Deploys `before`, changes the container of `s_api` by hand, and returns the dialog for the deployment of `after`. */

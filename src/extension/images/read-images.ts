@@ -1,4 +1,5 @@
 // The editor's form of `swarmscope images`.
+
 import * as vscode from 'vscode';
 import { readRegistries } from '../../client/node/registry/read-registries';
 import { platformsOfNodes } from '../../client/registry/platforms';
@@ -11,8 +12,9 @@ import type { WritableDisk } from '../../trials/recording/images-file';
 import type { Recording } from '../../trials/recording/record-images';
 import { recordingLines, recordingSummary } from '../../trials/recording/text';
 import { t } from '../../views/model/l10n';
+import { sourcesOf } from '../analysis/inputs';
+import { openAroundFile } from '../analysis/open';
 import type { App } from '../app';
-import { stacksAround } from '../preview/stacks-around';
 import type { StackDocuments } from '../stack-files/documents';
 import { projectDiskOf } from '../stack-files/projects';
 import type { StackCall } from '../stacks/call';
@@ -25,7 +27,8 @@ export async function readImages(app: App, documents: StackDocuments, file: vsco
   if (!vscode.workspace.isTrusted)
     throw new Error(t('Trust this workspace first, because its stack files decide which registries are contacted.'));
 
-  const { sources, project } = await stacksAround(documents, file, call.stack);
+  const sources = await sourcesOf(documents, await openAroundFile(documents, file, call.stack));
+  const project = sources[0]?.project;
   const workspace = vscode.workspace.getWorkspaceFolder(file);
   const folder = workspace ? pathOfUri(workspace.uri) : folderOf(pathOfUri(file));
 

@@ -1,9 +1,9 @@
 // Counts the workspace's stacks for the empty Services view.
 import * as vscode from 'vscode';
+import { workspaceStacks } from '../analysis/open';
 import type { App } from '../app';
 import { mostCountedStacks } from '../manifest/views';
 import type { StackDocuments } from '../stack-files/documents';
-import { workspaceStacks } from '../stacks/workspace-stacks';
 
 /** Changes of files within this many milliseconds cause one search. */
 const searchDelay = 500;

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
+import { workspaceStacks } from '../analysis/open';
 import type { App } from '../app';
 import { registerRepair } from '../repair';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import { readCall } from '../stacks/call';
 import { chooseFile } from '../stacks/choose-stack';
-import { workspaceStacks } from '../stacks/workspace-stacks';
 import { showError } from '../ui/errors';
 import { notifyProgress } from '../ui/notify';
 import { countStacks, isEmptySimulation } from './found-stacks';

@@ -1,18 +1,22 @@
 import * as vscode from 'vscode';
 import type { FileLine } from '../../formats/file-line';
+import type { DeclaredConnection } from '../../trials/analysis/connections';
 import type { TriedConnection } from '../../trials/connections/connection';
-import type { DeclaredConnection } from '../../trials/project/stack-connections';
 import { RepairOffers } from '../../views/connections/repair-offers';
 import { t } from '../../views/model/l10n';
 import { topologyHtml } from '../../views/topology/html';
 import { MapHost } from '../../views/topology/map/map-host';
 import { readFromPage } from '../../views/topology/protocol';
+import { editorInputs, sourcesOf } from '../analysis/inputs';
+import type { EditorStack } from '../analysis/model/request';
+import { openAroundFile } from '../analysis/open';
 import type { App } from '../app';
 import type { FileOffer } from '../repair/file-offer';
 import { fileOffer } from '../repair/file-offer';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import { FileWatch } from '../stack-files/file-watch';
+import type { ChosenStack } from '../stacks/choose-stack';
 import { baseName, fileBeside, placeOf } from '../stacks/files';
 import { openLine } from '../stacks/open-place';
 import { backgroundTrials, trials } from '../thread/trials';
@@ -20,13 +24,10 @@ import { savePicture } from '../topology/save';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
-import { previewInputs } from './inputs';
 import { problemLines } from './model/preview-map';
 import { PreviewRuns } from './model/preview-runs';
 import type { Preview, PreviewInputs } from './model/try-preview';
 import { RepairActions } from './repair-actions';
-import type { StacksAround } from './stacks-around';
-import { stacksAround } from './stacks-around';
 import { ConnectionUnderlines } from './underlines';
 
 /** An idle thread ends, and a new one needs longer than an edit may take. So the preview calls on it this often. */
@@ -48,8 +49,8 @@ export class PreviewPanel implements vscode.Disposable {
   readonly #watch = new FileWatch(() => this.#touch());
   readonly #subscriptions: vscode.Disposable[];
   #lines: readonly FileLine[] = [];
-  #search: Promise<StacksAround> | undefined;
-  #stacks: StacksAround['stacks'] = [];
+  #search: Promise<EditorStack[]> | undefined;
+  #stacks: readonly ChosenStack[] = [];
 
   constructor(
     app: App,
@@ -144,13 +145,15 @@ export class PreviewPanel implements vscode.Disposable {
 
   async #inputs(signal: AbortSignal): Promise<PreviewInputs> {
     const { file, stack, isProject } = this.subject;
-    this.#search ??= stacksAround(this.documents, file, stack);
-    const around = await this.#search;
-    this.#stacks = around.stacks;
+    this.#search ??= openAroundFile(this.documents, file, stack).then((stacks) => {
+      this.#stacks = stacks;
+      return sourcesOf(this.documents, stacks);
+    });
+    const sources = await this.#search;
     signal.throwIfAborted();
 
-    const inputs = previewInputs(around, file, signal, (path) => this.#watch.add(fileBeside(file, path)));
-    return isProject ? { ...inputs, own: undefined } : inputs;
+    const inputs = editorInputs(sources, file, signal, (path) => this.#watch.add(fileBeside(file, path)));
+    return { ...inputs, own: isProject ? undefined : sources[0]?.stack };
   }
 
   /** The search has the background thread, so that the preview never waits for it. */

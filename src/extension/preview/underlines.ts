@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { groupBy } from '../../formats/collections';
 import { scopedName } from '../../stack/convert/namespace';
+import type { DeclaredConnection } from '../../trials/analysis/connections';
 import { connectionLine } from '../../trials/connections/words';
 import type { Declaration } from '../../trials/project/declaration';
-import type { DeclaredConnection } from '../../trials/project/stack-connections';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
 import { say } from '../stack-files/diagnostics';
 import type { ChosenStack } from '../stacks/choose-stack';

@@ -8,10 +8,10 @@ import { repairTitle } from '../../trials/repair/steps';
 import type { RepairOffer } from '../../views/connections/repair-offers';
 import { listChangedServices } from '../../views/connections/send-steps';
 import { t } from '../../views/model/l10n';
+import { editorInputs, sourcesOf } from '../analysis/inputs';
+import { openAroundFile } from '../analysis/open';
 import type { App } from '../app';
 import { timers } from '../cluster/simulation';
-import { previewInputs } from '../preview/inputs';
-import { stacksAround } from '../preview/stacks-around';
 import type { StackDocuments } from '../stack-files/documents';
 import { filesOfRunningStack } from '../stacks/open-place';
 import { backgroundTrials } from '../thread/trials';
@@ -43,7 +43,8 @@ async function searchFiles(app: App, documents: StackDocuments, connection: Trie
   if (!origin) return undefined;
 
   const { file } = origin;
-  const inputs = previewInputs(await stacksAround(documents, file, stack), file, signal);
+  const sources = await sourcesOf(documents, await openAroundFile(documents, file, stack));
+  const inputs = { ...editorInputs(sources, file, signal), own: sources[0]?.stack };
   const { isInFiles, repair } = await backgroundTrials.run('repairInFiles', inputs, connection);
   if (!repair) return { isInFiles };
 

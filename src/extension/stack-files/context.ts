@@ -1,24 +1,9 @@
 import * as path from 'node:path';
-import * as vscode from 'vscode';
-import { decodeTextFile } from '../../formats/text';
-import type { DotEnv, LoadedStack } from '../../stack';
-import { readDotEnv } from '../../stack';
+import type * as vscode from 'vscode';
+import type { LoadedStack } from '../../stack';
 import type { ClusterView } from '../../stack/checks';
 import type { App } from '../app';
 import { pathOfUri } from '../stacks/files';
-
-export async function dotEnvBeside(
-  document: vscode.TextDocument,
-  read: (path: string) => Promise<Uint8Array>,
-): Promise<DotEnv | undefined> {
-  const file = vscode.Uri.joinPath(document.uri, '..', '.env');
-  try {
-    const text = decodeTextFile(await read(pathOfUri(file)));
-    return readDotEnv(text, (name) => process.env[name]);
-  } catch {
-    return undefined;
-  }
-}
 
 /** Returns the folder against which the file's relative paths resolve. */
 export function folderOf(document: vscode.TextDocument): string {

@@ -1,20 +1,25 @@
 import * as vscode from 'vscode';
+import type { LoadedStack } from '../../stack';
 import type { Diagnostic, Message } from '../../stack/checks';
-import { checkStacksInSteps, formatMessage, groupDiagnostics } from '../../stack/checks';
-import { isTraefik } from '../../stack/checks/discovery/traefik';
+import { formatMessage, groupDiagnostics } from '../../stack/checks';
+import { distinctFindings } from '../../stack/checks/check';
+import type { OpenedStack } from '../../stack/project/open';
+import type { Project } from '../../stack/project/types';
+import { analyse } from '../../trials/analysis/analyse';
 import { t } from '../../views/model/l10n';
+import { asChosen } from '../analysis/open';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
-import { fileBeside, readerFor } from '../stacks/files';
-import { activeClusterView, dotEnvBeside } from './context';
+import { fileBeside, pathOfUri, readerFor } from '../stacks/files';
+import { activeClusterView } from './context';
 import type { StackDocuments } from './documents';
 import { FileWatch } from './file-watch';
 import { severityOf } from './model/severity';
+import type { OtherStacks } from './other-stacks';
 import { pageLink } from './pages';
 import { projectNodes } from './project-nodes';
-import type { TraefikStacks } from './traefik';
-import { contentsOf } from './traefik';
+import { projectDiskOf } from './projects';
 
 /** The debounce delays before a file is checked, after a keystroke and after a cluster change, in milliseconds. */
 const typingDelay = 250;
@@ -46,7 +51,7 @@ export interface FixOffer {
 export class StackDiagnostics implements vscode.Disposable {
   readonly #app: App;
   readonly #documents: StackDocuments;
-  readonly #traefikStacks: TraefikStacks;
+  readonly #otherStacks: OtherStacks;
   readonly #collection = vscode.languages.createDiagnosticCollection('swarmscope');
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #offers = new Map<string, { readonly version: number; readonly offers: readonly FixOffer[] }>();
@@ -61,8 +66,8 @@ export class StackDiagnostics implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
 
-  constructor(app: App, documents: StackDocuments, traefikStacks: TraefikStacks) {
-    this.#traefikStacks = traefikStacks;
+  constructor(app: App, documents: StackDocuments, otherStacks: OtherStacks) {
+    this.#otherStacks = otherStacks;
     this.#app = app;
     this.#documents = documents;
     this.#subscriptions = [
@@ -76,7 +81,7 @@ export class StackDiagnostics implements vscode.Disposable {
       }),
       vscode.extensions.onDidChange(() => this.#scheduleAll(typingDelay)),
       documents.names.onDidChange(() => this.#scheduleAll(typingDelay)),
-      traefikStacks.onDidChange(() => this.#scheduleAll(0)),
+      otherStacks.onDidChange(() => this.#scheduleAll(0)),
       documents.variables.onDidChange(() => this.#scheduleAll(0)),
       new vscode.Disposable(
         app.model.onDidChange(({ nodes, services, networks }) => {
@@ -152,44 +157,67 @@ export class StackDiagnostics implements vscode.Disposable {
     const turn = Symbol();
     this.#turns.set(document.uri.toString(), turn);
     const isWanted = () => document.version === version && this.#turns.get(document.uri.toString()) === turn;
-    const read = this.#readerFor(document);
-    const alone = (await this.#documents.read(document))?.stack;
-    if (!alone) return;
-    const stack = (await this.#documents.withBase(document, alone, read)) ?? alone;
-    const dotEnv = await dotEnvBeside(document, read);
-    const name = this.#documents.names.known(document.uri);
-    const project = await this.#documents.projects.of(document.uri);
-    const active = setting('stackFiles.compareWithCluster', document)
-      ? await activeClusterView(this.#app, stack)
-      : undefined;
-    // A real swarm says more than the project's description, and that says more than the simulation.
-    const nodes = active && !this.#app.model.simulated ? undefined : await projectNodes(project, read);
-    const cluster = nodes ? { ...active, nodes } : active;
-    const proxies = await this.#proxiesBeside(document);
-    const contents = await contentsOf([stack, ...proxies.map((proxy) => proxy.stack)], read);
-    const found = await inSlices(
-      checkStacksInSteps([{ stack, name, isBaseAssumed: stack !== alone, ...(dotEnv && { dotEnv }) }, ...proxies], {
-        cluster,
-        contents,
-        ignore: [...setting('stackFiles.ignore', document), ...(project?.ignore ?? [])],
-      }),
-      isWanted,
-    );
+
+    const found = await this.#analyse(document, isWanted).catch((error: unknown) => {
+      if (isWanted()) throw error;
+    });
     if (found && isWanted() && this.#documents.isStackDocument(document)) this.#show(document, found);
   }
 
-  /** Returns the project's other stacks that run a Traefik, whose version decides which labels are right. */
-  async #proxiesBeside(document: vscode.TextDocument) {
-    const views = document.getText().includes('traefik.') ? await this.#traefikStacks.beside(document) : [];
-    return views
-      .filter(({ services }) => services.some(([, { image }]) => isTraefik(image)))
-      .map(({ loaded, name }) => ({ stack: loaded, name, isNeighbour: true }));
+  async #analyse(document: vscode.TextDocument, isWanted: () => boolean): Promise<Diagnostic[] | undefined> {
+    const { uri } = document;
+    const opened = await this.#otherStacks.open(uri);
+    const parsed = (await this.#documents.read(document))?.stack;
+    const source = parsed?.sources[0]?.document;
+    if (!parsed || !source || !isWanted()) return undefined;
+
+    const readOther = this.#readerFor(document);
+    const read = async (path: string) =>
+      path === pathOfUri(uri) ? new TextEncoder().encode(source.text) : readOther(path);
+    const chosenOf = (stack: OpenedStack) =>
+      asChosen(this.#documents, stack, stack.isNamed ? uri : fileBeside(uri, stack.files[0]));
+    const files = {
+      disk: { ...projectDiskOf(uri), read },
+      folder: parsed.folder,
+      documents: new Map([[source.text, source]]),
+      variablesOf: async (stack: OpenedStack) => (await this.#documents.variables.of(chosenOf(stack))).env,
+    };
+
+    // The project file's own checks report a mistake in its description of the swarm.
+    const named = (stack: OpenedStack) => ({
+      ...stack,
+      name: stack.isUnlisted ? this.#documents.names.known(uri) : chosenOf(stack).stack,
+      project: stack.project && { ...stack.project, cluster: undefined },
+    });
+    const { stacks, unread } = await analyse(
+      { ...opened, stacks: opened.stacks.map(named), neighbours: opened.neighbours.map(named) },
+      {
+        files,
+        cluster: await this.#clusterFor(document, parsed, opened.stacks[0]?.project),
+        ignore: setting('stackFiles.ignore', document),
+        runSteps: async (steps) =>
+          (await inSlices(steps, isWanted)) ?? Promise.reject(new Error('the text has changed')),
+      },
+    );
+
+    for (const { error } of unread) this.#app.log.error(error);
+    return distinctFindings(stacks.flatMap(({ diagnostics }) => diagnostics));
+  }
+
+  /** A real swarm says more than the project's description, and that says more than the simulation. */
+  async #clusterFor(document: vscode.TextDocument, stack: LoadedStack, project: Project | undefined) {
+    const compares = setting('stackFiles.compareWithCluster', document);
+    const active = compares ? await activeClusterView(this.#app, stack) : undefined;
+    const isReal = active && !this.#app.model.simulated;
+
+    const nodes = isReal ? undefined : await projectNodes(project, this.#readerFor(document));
+    return nodes ? { ...active, nodes } : active;
   }
 
   #show(document: vscode.TextDocument, found: readonly Diagnostic[]): void {
     const isDoubled = composeLinters.some((id) => vscode.extensions.getExtension(id) !== undefined);
     // Omit a base file's findings, which appear when that file is open.
-    const shown = found.filter(({ file, isGeneral }) => file === document.uri.toString() && !(isDoubled && isGeneral));
+    const shown = found.filter(({ file, isGeneral }) => file === pathOfUri(document.uri) && !(isDoubled && isGeneral));
     const offers = groupDiagnostics(shown).flatMap((merged) => {
       const diagnostic = this.#toEditor(document, merged);
       return [merged, ...merged.repeats].map((finding) => ({

@@ -1,16 +1,13 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
-import { decodeTextFile } from '../../formats/text';
 import type { LoadedStack } from '../../stack';
 import { loadStack, SourceDocument } from '../../stack';
-import { baseFileOf } from '../../stack/checks';
 import { StackView } from '../../stack/checks/stack-view';
 import type { StackFile } from '../../stack/compose/load';
 import { StackSymbols } from '../../stack/language';
 import { isStackFile } from '../../stack/project/stack-file';
 import { setting } from '../cluster/settings';
 import { inSlices } from '../slices';
-import { pathOfUri } from '../stacks/files';
 import { folderOf } from './context';
 import type { StackProjects } from './projects';
 import { originInProject } from './projects';
@@ -99,25 +96,6 @@ export class StackDocuments implements vscode.Disposable {
   async readable(document: vscode.TextDocument): Promise<ParsedStack | undefined> {
     const now = await this.read(document);
     return now?.isReadable ? now : (this.#lastValid.get(document.uri.toString()) ?? now);
-  }
-
-  /** Loads an override file's stack together with the base file beside it. Returns undefined for other files. */
-  async withBase(
-    document: vscode.TextDocument,
-    stack: LoadedStack,
-    readFile: (path: string) => Promise<Uint8Array>,
-  ): Promise<LoadedStack | undefined> {
-    const { uri } = document;
-    const read = (name: string) => readFile(pathOfUri(vscode.Uri.joinPath(uri, '..', name))).then(decodeTextFile);
-    const base = await baseFileOf(stack, uri.path.split('/').at(-1)!, read);
-    const own = stack.sources[0]!;
-    return (
-      base &&
-      this.#load(document, await this.#variablesOf(uri), [
-        base,
-        { name: own.name, text: own.document.text, document: own.document },
-      ])
-    );
   }
 
   async #read(document: vscode.TextDocument): Promise<ParsedStack | undefined> {

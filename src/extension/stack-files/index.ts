@@ -30,7 +30,7 @@ export function registerStackFiles(app: App): StackDocuments {
   const documents = new StackDocuments(names, variables, projects, () => app.model.objects.services.values());
   const otherStacks = new OtherStacks(documents);
   const traefikStacks = new TraefikStacks(otherStacks);
-  const diagnostics = new StackDiagnostics(app, documents, traefikStacks);
+  const diagnostics = new StackDiagnostics(app, documents, otherStacks);
   registerPages(context);
   registerSnippets(context, documents, traefikStacks);
   registerPreview(app, documents, diagnostics);

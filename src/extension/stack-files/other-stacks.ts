@@ -1,20 +1,21 @@
 // Reads the other stacks of a file's project, for checks, completion and snippets.
+
 import * as vscode from 'vscode';
 import { decodeTextFile } from '../../formats/text';
 import { loadStack } from '../../stack';
 import { StackView } from '../../stack/checks/stack-view';
-import { searchProject } from '../../stack/project/project';
-import type { Project, ProjectStack } from '../../stack/project/types';
-import { fileBeside, pathOfUri, placeOf, readerFor } from '../stacks/files';
+import type { OpenedProject, OpenedStack } from '../../stack/project/open';
+import { asChosen } from '../analysis/open';
+import { fileBeside, pathOfUri, readerFor } from '../stacks/files';
 import type { StackDocuments } from './documents';
-import { originInProject, projectDiskOf } from './projects';
+import { openInWorkspace } from './projects';
 
 /** The milliseconds for which the files must rest before the open ones are checked again. */
 const settleTime = 500;
 
 /** Caches the stacks of the workspace. */
 export class OtherStacks implements vscode.Disposable {
-  readonly #searches = new Map<string, Promise<Project | undefined>>();
+  readonly #searches = new Map<string, Promise<OpenedProject>>();
   readonly #views = new Map<string, Promise<StackView | undefined>>();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
@@ -23,23 +24,20 @@ export class OtherStacks implements vscode.Disposable {
 
   constructor(private readonly documents: StackDocuments) {
     const watcher = vscode.workspace.createFileSystemWatcher('**/*.{yml,yaml,toml}');
-    const searchAgain = () => {
-      this.#searches.clear();
-      this.#forget();
-    };
     this.#subscriptions = [
       watcher,
       this.#changed,
-      watcher.onDidCreate(searchAgain),
-      watcher.onDidDelete(searchAgain),
+      watcher.onDidCreate(() => this.#forget()),
+      watcher.onDidDelete(() => this.#forget()),
       watcher.onDidChange(() => this.#forget()),
       documents.variables.onDidChange(() => this.#forget()),
     ];
   }
 
   #forget(): void {
-    if (this.#views.size === 0) return;
+    if (this.#searches.size === 0) return;
 
+    this.#searches.clear();
     this.#views.clear();
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#changed.fire(), settleTime);
@@ -48,13 +46,12 @@ export class OtherStacks implements vscode.Disposable {
   /** Returns the other stacks of a file's project whose text matches `mention`. It parses no others. */
   async beside(document: vscode.TextDocument, mention: RegExp): Promise<StackView[]> {
     const { uri } = document;
-    const project = (await this.documents.projects.of(uri)) ?? (await this.#search(uri));
-    const stacks = project ? [...project.stacks, ...project.neighbours] : [];
+    const { neighbours } = await this.open(uri);
 
     const views: StackView[] = [];
-    for (const stack of stacks.filter(({ files }) => !files.includes(pathOfUri(uri)))) {
+    for (const stack of neighbours.filter(({ files }) => !files.includes(pathOfUri(uri)))) {
       const key = [mention, stack.name, ...stack.files].join('\n');
-      const loading = this.#views.get(key) ?? this.#load(uri, project, stack, mention).catch(() => undefined);
+      const loading = this.#views.get(key) ?? this.#load(uri, stack, mention).catch(() => undefined);
       this.#views.set(key, loading);
 
       const view = await loading;
@@ -63,23 +60,17 @@ export class OtherStacks implements vscode.Disposable {
     return views;
   }
 
-  #search(file: vscode.Uri): Promise<Project | undefined> | undefined {
-    const folder = vscode.workspace.getWorkspaceFolder(placeOf(file))?.uri;
-    if (!folder) return undefined;
+  /** Opens a file's project. A mistake in the project file is underlined there, and the file then stands alone. */
+  open(file: vscode.Uri): Promise<OpenedProject> {
+    const files = [pathOfUri(file)] as const;
+    const alone = { stacks: [{ files, variables: [], isUnlisted: true }], neighbours: [], folders: [] };
 
-    const key = folder.toString();
-    const search =
-      this.#searches.get(key) ?? searchProject(pathOfUri(folder), projectDiskOf(folder)).catch(() => undefined);
-    this.#searches.set(key, search);
+    const search = this.#searches.get(file.toString()) ?? openInWorkspace(file, { files }).catch(() => alone);
+    this.#searches.set(file.toString(), search);
     return search;
   }
 
-  async #load(
-    near: vscode.Uri,
-    project: Project | undefined,
-    stack: ProjectStack,
-    mention: RegExp,
-  ): Promise<StackView | undefined> {
+  async #load(near: vscode.Uri, stack: OpenedStack, mention: RegExp): Promise<StackView | undefined> {
     const read = readerFor(near);
     const files = [];
     for (const path of stack.files)
@@ -87,7 +78,7 @@ export class OtherStacks implements vscode.Disposable {
     if (!files.some(({ text }) => mention.test(text))) return undefined;
 
     const base = fileBeside(near, stack.files[0]);
-    const { env } = await this.documents.variables.of(originInProject(project, base, stack.name));
+    const { env } = await this.documents.variables.of(asChosen(this.documents, stack, base));
     const folder = pathOfUri(vscode.Uri.joinPath(base, '..'));
     return new StackView(loadStack({ files, folder, env, keepUnset: true }), stack.name);
   }

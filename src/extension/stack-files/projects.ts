@@ -1,12 +1,15 @@
 // The projects of the workspace. Commands read them anew each time, and the language features use a cache.
+
 import * as vscode from 'vscode';
 import { disk, nativePath, shownPath } from '../../client/user-files/node/disk';
 import type { FolderEntry, ProjectDisk } from '../../stack/project/disk';
+import type { OpenedProject, OpenRequest } from '../../stack/project/open';
 import { projectOfFile, stacksWithFiles } from '../../stack/project/project';
 import type { Project, ProjectStack } from '../../stack/project/types';
 import { projectFileNames } from '../../stack/project/types';
 import type { StackOrigin } from '../stacks/files';
 import { fileBeside, pathOfUri, placeOf, readerFor } from '../stacks/files';
+import { trials } from '../thread/trials';
 
 export const projectFilePattern = `**/{${projectFileNames.join(',')}}`;
 
@@ -38,6 +41,17 @@ export function projectDiskOf(uri: vscode.Uri, signal?: AbortSignal): ProjectDis
     },
     realPath: async (path) => (placeOf(uri).scheme === 'file' ? nativePath(disk.resolve(shownPath(path))) : path),
   };
+}
+
+/** Opens paths beside all folders of the workspace. The search parses many files, so it runs in the trials' thread. */
+export async function openInWorkspace(
+  near: vscode.Uri,
+  request: OpenRequest,
+  signal?: AbortSignal,
+): Promise<OpenedProject> {
+  const folders = vscode.workspace.getWorkspaceFolder(placeOf(near)) ? vscode.workspace.workspaceFolders : [];
+  const workspace = folders?.filter(({ uri }) => uri.scheme === placeOf(near).scheme).map(({ uri }) => pathOfUri(uri));
+  return trials.run('openProject', { ...request, workspace }, projectDiskOf(near, signal));
 }
 
 /** Reads the project file in or above a file's folder. Throws if it has a mistake. */

@@ -1,4 +1,4 @@
-// Finds the project's Traefik and the names that other stacks define for it, for checks, completion and definitions.
+// Finds the project's Traefik and the names that other stacks define for it, for completion and definitions.
 import * as vscode from 'vscode';
 import type { LoadedStack } from '../../stack';
 import { readContents } from '../../stack/checks';
@@ -13,11 +13,7 @@ const mentionsTraefik = /traefik/i;
 
 /** The stacks of the workspace that mention Traefik. */
 export class TraefikStacks {
-  readonly onDidChange: vscode.Event<void>;
-
-  constructor(private readonly others: OtherStacks) {
-    this.onDidChange = others.onDidChange;
-  }
+  constructor(private readonly others: OtherStacks) {}
 
   /** Returns the other stacks of a file's project that mention Traefik. */
   beside(document: vscode.TextDocument): Promise<StackView[]> {
@@ -34,7 +30,7 @@ export class TraefikStacks {
 }
 
 /** Reads the files that several stacks refer to. */
-export async function contentsOf(stacks: readonly LoadedStack[], read: (path: string) => Promise<Uint8Array>) {
+async function contentsOf(stacks: readonly LoadedStack[], read: (path: string) => Promise<Uint8Array>) {
   const all = await Promise.all(stacks.map((stack) => readContents(stack, read)));
   return new Map(all.flatMap((contents) => [...contents]));
 }

@@ -1,13 +1,21 @@
 // Finds out which stack a command means: its name and its files.
+
 import * as vscode from 'vscode';
 import { decodeTextFile } from '../../formats/text';
 import { checkStackName, SourceDocument } from '../../stack';
 import { baseFileOf } from '../../stack/checks';
+import type { OpenedStack } from '../../stack/project/open';
 import { projectFileNames } from '../../stack/project/types';
 import { t } from '../../views/model/l10n';
 import { inSlices } from '../slices';
 import type { StackDocuments } from '../stack-files/documents';
-import { declaredStacks, originInProject, projectAbove, workspaceProjects } from '../stack-files/projects';
+import {
+  declaredStacks,
+  openInWorkspace,
+  originInProject,
+  projectAbove,
+  workspaceProjects,
+} from '../stack-files/projects';
 import { notify } from '../ui/notify';
 import type { StackCall } from './call';
 import type { StackOrigin } from './files';
@@ -35,7 +43,10 @@ export async function chooseStack(
   const declared = declaredStacks(project, file).map(({ name }) => name);
   let stack = call.stack;
   if (declared.length > 0) stack ??= await chooseDeclared(declared, file, call);
-  else stack ??= asksName ? await nameStack(documents, file) : documents.names.of(file);
+
+  const deployed = declared.length > 0 ? undefined : await deployedStackOf(file);
+  const suggested = documents.names.known(file) ?? deployed?.name ?? documents.names.of(file);
+  if (declared.length === 0) stack ??= asksName ? await nameStack(documents, file, suggested) : suggested;
   if (stack === undefined) return undefined;
 
   const origin = originInProject(project, file, stack);
@@ -45,7 +56,16 @@ export async function chooseStack(
   const lastFiles = last && (await withBase(last));
   const isPart = lastFiles?.some((part) => part.toString() === file.toString());
   // A base file keeps the override with which its stack runs on this swarm.
-  return { ...origin, stack, files: lastFiles && isPart ? lastFiles : await withBase(file) };
+  if (lastFiles && isPart && lastFiles.length > 1) return { ...origin, stack, files: lastFiles };
+
+  const files = deployed?.name === stack ? originInProject(deployed.project, file, stack).files : await withBase(file);
+  return { ...origin, stack, files };
+}
+
+/** Returns a file's stack if the repository says what it is called, as a deploy command does. */
+async function deployedStackOf(file: vscode.Uri): Promise<OpenedStack | undefined> {
+  const opened = await openInWorkspace(file, { files: [pathOfUri(file)] }).catch(() => undefined);
+  return opened?.stacks.find(({ isNameGuessed }) => !isNameGuessed);
 }
 
 async function chooseDeclared(names: string[], file: vscode.Uri, call: StackCall): Promise<string | undefined> {
@@ -148,11 +168,15 @@ async function filesOfStack(
 }
 
 /** Returns a file's stack name on the current swarm. Prompts the first time, then remembers it. */
-export async function nameStack({ names }: StackDocuments, file: vscode.Uri): Promise<string | undefined> {
+export async function nameStack(
+  { names }: StackDocuments,
+  file: vscode.Uri,
+  suggested = names.of(file),
+): Promise<string | undefined> {
   const known = names.known(file);
   if (known !== undefined) return known;
 
-  const stack = await askName(file, names.of(file));
+  const stack = await askName(file, suggested);
   if (stack !== undefined) await names.rememberName(file, stack);
   return stack;
 }

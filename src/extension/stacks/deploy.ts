@@ -3,6 +3,7 @@ import type { EngineClient } from '../../client/engine-client';
 import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy, deployStack } from '../../stack';
 import type { DeployedService } from '../../stack/deploy/deploy';
+import { readingOnce } from '../../trials/analysis/read-stacks';
 import { imagesOf } from '../../trials/plan/registry';
 import { defaultedValues, unsetVariables } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
@@ -18,7 +19,7 @@ import type { StackCall } from './call';
 import { chooseStack } from './choose-stack';
 import { settleVariables } from './choose-variables';
 import type { Deployment, DeployResult } from './deployment';
-import { deploymentClient, deploymentIntent, readingOnce } from './deployment';
+import { deploymentClient, deploymentIntent } from './deployment';
 import { baseName, loadFile, readerFor, throwRefusal, usesVariables } from './files';
 import { snapshotStack } from './restore';
 

@@ -3,7 +3,6 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { decodeTextFile } from '../../formats/text';
 import type { LoadedStack, StackHost } from '../../stack';
 import { shortName, stackLabel } from '../../stack';
 import type { DeployedService } from '../../stack/deploy/deploy';
@@ -15,15 +14,13 @@ import { deploymentChanges } from '../../trials/prepared/changes';
 import { prepareDeployment } from '../../trials/prepared/deployment';
 import type { Step } from '../../trials/prepared/prepare';
 import { t } from '../../views/model/l10n';
+import { editorInputs, sourceOf } from '../analysis/inputs';
 import type { App } from '../app';
-import { setting } from '../cluster/settings';
-import { timers } from '../cluster/simulation';
 import { userFilesFor } from '../cluster/user-files';
 import { isComplete, stoppedText, throwUnlessComplete } from '../commands/change-texts';
 import type { Intent } from '../commands/confirm-write';
 import { undoWrite } from '../commands/confirm-write';
 import type { CopyOptions, Proposal } from '../commands/forecast-change';
-import { projectDiskOf } from '../stack-files/projects';
 import type { Variables } from '../stack-files/variables';
 import { trials } from '../thread/trials';
 import { showProgress } from '../ui/convergence';
@@ -57,16 +54,6 @@ export interface Deployment extends StackInputs {
   readonly onUndone?: () => Promise<void>;
 }
 
-/** Returns a reader that gives the change and its forecast the same bytes, even if a file is edited between them. */
-export function readingOnce(read: StackHost['read']): StackHost['read'] {
-  const files = new Map<string, Promise<Uint8Array>>();
-  return (name) => {
-    const bytes = files.get(name) ?? read(name);
-    files.set(name, bytes);
-    return bytes;
-  };
-}
-
 /** Returns a client that is bound to this swarm: another one that is active later may run a stack of the same name. */
 export function deploymentClient(app: App, { files }: ChosenStack): EngineClient {
   const client = app.session.clientForCommand();
@@ -77,30 +64,22 @@ export const servicesOfStack = (client: EngineClient, stack: string): Promise<Se
   client.services.list({ filters: { label: [`${stackLabel}=${stack}`] } });
 
 /** Returns the plan that both the dialog and the page present. */
-export async function planDeployment(
-  { file, stack, loaded, variables, read, prune, project }: StackInputs,
+export function planDeployment(
+  inputs: StackInputs,
   registry: RegistryAnswers | undefined,
   copy: CopyOptions,
 ): Promise<Plan> {
-  const imagesFile = project?.images
-    ? { path: project.images, text: decodeTextFile(await read(project.images)) }
-    : undefined;
-  const options = {
+  const { file, variables, read, prune } = inputs;
+  return trials.run('planForPage', {
+    ...editorInputs([sourceOf(inputs, variables)], file),
     ...copy,
-    stack,
-    loaded,
     read,
     prune,
     registry,
-    env: variables.env,
-    images: imagesFile?.text,
     // The registries were asked with the logins that the deployment sends.
     withRegistryAuth: true,
     translations: vscode.l10n.bundle,
-    host: timers,
-  };
-  const ignore = [...setting('stackFiles.ignore', file), ...(project?.ignore ?? [])];
-  return trials.run('planAndCheck', options, ignore, { disk: projectDiskOf(file), project, imagesFile });
+  });
 }
 
 export async function proposeDeployment(

@@ -11,8 +11,7 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { inspectUri } from '../documents/inspect';
 import type { StackDocuments } from '../stack-files/documents';
-import { originInProject, projectDiskOf } from '../stack-files/projects';
-import { trials } from '../thread/trials';
+import { openInWorkspace, originInProject } from '../stack-files/projects';
 import { chooseStack } from './choose-stack';
 import type { StackOrigin } from './files';
 import { fileBeside, loadFile, pathOfUri, readerFor } from './files';
@@ -93,9 +92,9 @@ async function inStackFiles(documents: StackDocuments, stack: string, connection
 /** Finds a stack that wasn't deployed from the editor by its name. */
 async function inWorkspace(stack: string): Promise<StackOrigin | undefined> {
   for (const { uri } of vscode.workspace.workspaceFolders ?? []) {
-    const project = await trials.run('projectOfFolder', pathOfUri(uri), projectDiskOf(uri));
-    const found = project.stacks.find(({ name }) => name === stack);
-    if (found) return originInProject(project, fileBeside(uri, found.files[0]), stack);
+    const { stacks } = await openInWorkspace(uri, { folders: [pathOfUri(uri)] });
+    const found = stacks.find(({ name }) => name === stack);
+    if (found) return originInProject(found.project, fileBeside(uri, found.files[0]), stack);
   }
   return undefined;
 }

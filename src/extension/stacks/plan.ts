@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { beforeDeploy, stackLabel } from '../../stack';
+import { readingOnce } from '../../trials/analysis/read-stacks';
 import type { Plan } from '../../trials/plan/plan';
 import { imagesOf, resolveImages } from '../../trials/plan/registry';
 import { planData } from '../../trials/plan/report';
@@ -20,7 +21,7 @@ import { chooseVariables } from './choose-variables';
 import type { PlannedDeployment } from './deploy';
 import { deployPlanned } from './deploy';
 import type { Deployment, StackInputs } from './deployment';
-import { deploymentClient, planDeployment, proposeDeployment, readingOnce } from './deployment';
+import { deploymentClient, planDeployment, proposeDeployment } from './deployment';
 import { baseName, fileBeside, loadFile, usesVariables } from './files';
 import type { PlanLayout } from './model/plan-layout';
 import { planPage } from './model/plan-page';
@@ -65,8 +66,9 @@ export class StackPlans implements vscode.Disposable {
         : undefined;
     }
     const inputs = new PlanInputs(this.app, this.documents.variables, chosen, variables, target);
-    const loaded = await loadFile(chosen, variables.env, inputs.read);
-    const files = { ...chosen, loaded, variables, read: readingOnce(inputs.read), prune: call.prune };
+    const read = readingOnce(inputs.read);
+    const loaded = await loadFile(chosen, variables.env, read);
+    const files = { ...chosen, loaded, variables, read, prune: call.prune };
     const title = t('Testing the stack {0} on a copy of the swarm', stack);
     const planned = await notifyProgress({ title, cancellable: true }, async (_, signal) => {
       const found = await this.#try(files, inputs, call, signal);

@@ -1,30 +1,21 @@
 // Tries the stacks of *Run All Stacks* as a plan does, and offers the plan's version of Docker if that matters.
+
 import * as vscode from 'vscode';
 import type { ProfileName } from '../../api';
 import { shortList } from '../../diagnosis/finding';
-import type { Project } from '../../stack/project/types';
 import { t } from '../../views/model/l10n';
+import { editorInputs, sourcesOf } from '../analysis/inputs';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
-import { timers } from '../cluster/simulation';
 import type { Rehearsal } from '../preview/model/rehearse';
-import { sourceOf } from '../preview/stacks-around';
 import type { StackDocuments } from '../stack-files/documents';
-import { projectDiskOf } from '../stack-files/projects';
 import { trials } from '../thread/trials';
 import { notifyProgress } from '../ui/notify';
 import type { ChosenStack } from './choose-stack';
-import { readingOnce } from './deployment';
-import { readerFor } from './files';
 
 export interface RehearsedStacks extends Rehearsal {
   /** The stacks that fare differently on the swarm's version of Docker. */
   readonly differing: readonly string[];
-}
-
-/** Stacks from several folders of a workspace have no common project. */
-export function commonProject([first, ...others]: readonly ChosenStack[]): Project | undefined {
-  return others.every(({ project }) => project?.root === first?.project?.root) ? first?.project : undefined;
 }
 
 /** With `swarmProfile`, it also compares the versions. Returns undefined if the user cancels. */
@@ -39,16 +30,7 @@ export async function rehearseStacks(
   return notifyProgress(
     { title: t('Trying the stacks on a copy'), cancellable: true, delay: 500 },
     async (_, signal) => {
-      const inputs = {
-        sources: await Promise.all(chosen.map((stack) => sourceOf(documents, stack))),
-        project: commonProject(chosen),
-        projectDisk: projectDiskOf(file, signal),
-        unsaved: file.scheme === 'file' && vscode.workspace.isTrusted ? new Map() : undefined,
-        read: readingOnce(readerFor(file)),
-        host: timers,
-        signal,
-      };
-
+      const inputs = editorInputs(await sourcesOf(documents, chosen), file, signal);
       const planned = await trials.run('rehearse', inputs);
       const isOther = swarmProfile !== undefined && swarmProfile !== planned.profile && !signal.aborted;
       const here = isOther ? await trials.run('rehearse', { ...inputs, profile: swarmProfile }) : planned;

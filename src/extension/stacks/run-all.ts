@@ -1,20 +1,24 @@
 // *Run All Stacks*: deploys the stacks of the workspace to the simulated swarm, after one form for what is missing.
+
 import * as vscode from 'vscode';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { disk } from '../../client/user-files/node/disk';
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
-import { decodeTextFile } from '../../formats/text';
 import { combinedConfig } from '../../stack/project/together';
+import type { CompletedStack } from '../../trials/analysis/analysis';
+import { completeProject } from '../../trials/analysis/complete';
 import { withExpandedPaths } from '../../trials/fitting/path-templates';
 import { missingPrerequisites } from '../../trials/fitting/prerequisites';
 import type { SentStep } from '../../trials/prepared/apply';
 import { applyChange } from '../../trials/prepared/apply';
 import { prepareDeployment } from '../../trials/prepared/deployment';
-import { completeInRepository } from '../../trials/project/complete-in-repository';
 import type { UnreadStack } from '../../trials/project/complete-stacks';
 import { t } from '../../views/model/l10n';
+import { editorInputs, sourcesOf } from '../analysis/inputs';
+import { requestFor, withoutDescribedSwarm } from '../analysis/model/request';
+import { workspaceStacks } from '../analysis/open';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import { userFilesFor } from '../cluster/user-files';
@@ -32,13 +36,11 @@ import { rememberAnswers } from './answers';
 import type { StackCall } from './call';
 import type { ChosenStack } from './choose-stack';
 import { servicesOfStack } from './deployment';
-import { readerFor, throwRefusal } from './files';
+import { throwRefusal } from './files';
 import { removeWithRetry } from './restore';
-import { chooseVersion, commonProject, rehearseStacks } from './run-all-rehearsal';
+import { chooseVersion, rehearseStacks } from './run-all-rehearsal';
 import { askInForm } from './run-form/panel';
 import type { Field } from './run-form/protocol';
-import { loadCompleted } from './run-here';
-import { workspaceStacks } from './workspace-stacks';
 
 export interface RunAllResult {
   /** The deployed stacks, in their order. */
@@ -109,17 +111,30 @@ export async function runAll(app: App, documents: StackDocuments, call: StackCal
 
 const failureText = ({ stack, error }: UnreadStack): string => t('The stack {0} can’t run: {1}', stack, error);
 
-async function readStacks({ variables }: StackDocuments, chosen: readonly ChosenStack[]) {
-  const repository = commonProject(chosen);
-  const read = readerFor(chosen[0]?.file ?? vscode.Uri.file('/'));
-  const images = repository?.images && decodeTextFile(await read(repository.images));
+/** Completes the stacks as the analysis does. One whose variables or files are wrong doesn't stop the others. */
+async function readStacks(documents: StackDocuments, chosen: readonly ChosenStack[]) {
+  const unread: UnreadStack[] = [];
+  const fail = (stack: string, error: unknown) => {
+    unread.push({ stack, error: messageOf(error) });
+    return [];
+  };
+  const sources = [];
+  for (const one of chosen)
+    sources.push(...(await sourcesOf(documents, [one]).catch((error) => fail(one.stack, error))));
 
-  return completeInRepository(chosen, { repository, read, exists: disk.exists, images }, async (stack, examples) => {
-    const { env } = await variables.usable(stack, simulationIdentity);
-    const complete = await loadCompleted(stack, env, true, examples);
-    await throwRefusal(complete.loaded, complete.env);
-    return complete;
-  });
+  const inputs = withoutDescribedSwarm(editorInputs(sources, chosen[0]?.file ?? vscode.Uri.file('/')));
+  const completed = await completeProject(...requestFor({ ...inputs, assumesAll: true }));
+  for (const { stack, error } of completed.unread) fail(stack, error);
+
+  const stacks: (ChosenStack & CompletedStack)[] = [];
+  for (const complete of completed.stacks) {
+    const origin = chosen.find(({ stack }) => stack === complete.stack);
+    await throwRefusal(complete.loaded, complete.env).then(
+      () => origin && stacks.push({ ...origin, ...complete }),
+      (error) => fail(complete.stack, error),
+    );
+  }
+  return { stacks, unread, rivalries: completed.rivalries };
 }
 
 /** A plan reads neither an empty folder nor hidden files. */

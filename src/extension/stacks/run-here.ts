@@ -4,7 +4,6 @@ import { stackLabel } from '../../stack';
 import type { CompleteStack } from '../../trials/fitting/complete-stack';
 import { completeStack, hasMissingInputs, missingText } from '../../trials/fitting/complete-stack';
 import { missingPrerequisites } from '../../trials/fitting/prerequisites';
-import type { RepositoryExamples } from '../../trials/project/complete-in-repository';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
@@ -110,16 +109,15 @@ export async function deployOrUpdate(
 /**
  * Loads a stack file and fills in its missing parts. With `fillsAll`, everything that is missing gets an example value.
  */
-export function loadCompleted(
+function loadCompleted(
   { file, files }: StackOrigin,
   env: CompleteStack['env'],
   fillsAll: boolean,
-  examples?: RepositoryExamples,
 ): Promise<CompleteStack> {
   const name = pathOfUri(file);
   return completeStack(
     files.map(pathOfUri),
     { folder: path.dirname(name), env, read: readerFor(file) },
-    { fillsGaps: true, fillsAll, readsDotEnv: false, ...examples },
+    { fillsGaps: true, fillsAll, readsDotEnv: false },
   );
 }

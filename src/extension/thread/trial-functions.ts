@@ -1,4 +1,4 @@
-import { projectOfFolder } from '../../stack/project/project';
+import { openProject } from '../../stack/project/open';
 import { tryChaos } from '../../trials/chaos/stack-chaos';
 import { copySwarm } from '../../trials/copy/copy-swarm';
 import { tryUpdate } from '../../trials/copy/try-update';
@@ -8,10 +8,10 @@ import { probeCopy } from '../../trials/doctor/probe-copy';
 import { withTriedRepairs } from '../../trials/doctor/try-repairs';
 import { whatIf } from '../../trials/doctor/what-if';
 import { forecastRequests } from '../../trials/forecast/forecast-requests';
-import { planAndCheck } from '../../trials/prepared/plan-and-check';
 import { recordImages } from '../../trials/recording/record-images';
 import { runTest } from '../../trials/scenario/run-scenario';
 import { tryLiveConnections, tryLiveRepair } from '../../views/connections/live-trial';
+import { planForPage } from '../analysis/model/plan';
 import { rehearse } from '../preview/model/rehearse';
 import { repairInFiles } from '../preview/model/repair-files';
 import { tryPreview } from '../preview/model/try-preview';
@@ -24,9 +24,9 @@ export const trialFunctions = {
   forecastRequests,
   fullReport,
   layOutPlan,
-  planAndCheck,
+  openProject,
+  planForPage,
   probeCopy,
-  projectOfFolder,
   recordImages,
   rehearse,
   repairInFiles,

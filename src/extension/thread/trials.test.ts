@@ -5,7 +5,7 @@ import esbuild from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readStack } from '../../stack';
-import { planAndCheck } from '../../trials/prepared/plan-and-check';
+import { inputsOf, planAndCheck } from '../../trials/analysis/testing/loaded';
 import { TrialThread } from './trials';
 
 let folder: string;
@@ -46,7 +46,7 @@ describe('a trial in a worker thread', () => {
       asked.push(name);
       return new TextEncoder().encode('secret');
     });
-    const there = await trials.run('planAndCheck', given);
+    const there = await trials.run('planForPage', inputsOf([given]));
     expect(there).toEqual(await planAndCheck(given));
     expect(there.flaws).not.toEqual([]);
     expect(there.rollouts[0]?.tasks).toHaveLength(3);
@@ -56,7 +56,7 @@ describe('a trial in a worker thread', () => {
   it('a trial in the worker thread receives file read errors, and stops when aborted', async () => {
     const missing = Object.assign(new Error('no such file'), { code: 'ENOENT' });
     const given = await options(() => Promise.reject(missing));
-    const plan = await trials.run('planAndCheck', given);
+    const plan = await trials.run('planForPage', inputsOf([given]));
     expect(plan.refusal).toBe((await planAndCheck(given)).refusal);
     expect(plan.refusal).toContain('key.txt');
     const abort = new AbortController();

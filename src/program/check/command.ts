@@ -1,118 +1,98 @@
+import { messageOf } from '../../api/errors';
+import { english } from '../../formats/message';
 import { escapeCiCommands } from '../../formats/one-line';
-import type { Diagnostic, StackToCheck } from '../../stack/checks';
-import { checkStacks, readContents } from '../../stack/checks';
-import type { CheckOptions } from '../../stack/checks/check';
 import { distinctFindings } from '../../stack/checks/check';
-import type { FileContents } from '../../stack/checks/rules/files';
-import { isIgnoredByGit } from '../../stack/project/git-ignore';
-import type { SourceDocument } from '../../stack/yaml/source';
+import type { OpenedProject, OpenRequest } from '../../stack/project/open';
+import { openProject } from '../../stack/project/open';
+import { analyse } from '../../trials/analysis/analyse';
+import { gateOf, isBlocking } from '../../trials/problems/gate';
+import { problemsOfRules } from '../../trials/problems/of-rules';
 import { engineOf, engineVersionOf } from '../arguments';
 import { readIgnoredCodes } from '../explain/codes';
+import { machineFiles, readPaths, requireNamedStack } from '../open';
 import { printHelp } from '../options/help';
+import type { OptionValues } from '../options/read';
 import { readCommandLine } from '../options/read';
 import { OutsideFiles } from '../outside-files';
 import { paletteOf } from '../palette';
-import { projectDisk, shownPath } from '../project';
+import { foundText, noStackText, projectDisk } from '../project';
 import { clusterOf } from '../real-swarm';
-import { readClusterFile, variablesOf } from '../stack-files';
+import { variablesOf } from '../stack-files';
 import { isUsageError, printError } from '../usage';
 import { checkFormats } from './formats';
-import { StackLoader } from './load';
-import type { Selection } from './selection';
-import { selectStacks } from './selection';
+
+type Values = OptionValues<'check'>;
 
 export async function check(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('check', args);
   if (values.help) return printHelp('check');
 
+  try {
+    return await checkPaths(values, positionals);
+  } catch (error) {
+    if (isUsageError(error)) throw error;
+    printError(messageOf(error));
+    return 2;
+  }
+}
+
+async function checkPaths(values: Values, positionals: readonly string[]): Promise<number> {
   const engine = engineOf(values) && engineVersionOf(values);
   const ignore = readIgnoredCodes(values.ignore);
 
-  // An unreadable file gives the status 2, but doesn't hide the findings in the others.
-  const errors = new Set<string>();
-  const onError = (error: unknown) => {
-    if (isUsageError(error)) throw error;
-    const { message } = error as Error;
-    if (!errors.has(message)) printError(message);
-    errors.add(message);
-  };
+  const { request, shownPath } = readPaths(values, positionals);
+  const { opened, errors } = await openEach(request);
+  for (const error of errors) printError(error);
+  if (opened.stacks.length === 0 && errors.length > 0) return 2;
 
-  const selections = await selectStacks(values, positionals, onError);
-  if (selections.length === 0) return 2;
+  const outside = new OutsideFiles(values['show-values']);
+  const files = machineFiles(variablesOf(values), { read: outside.read, shownPath });
+  const analysis = await analyse(opened, { files, cluster: await clusterOf(values), engine, ignore });
+  const { stacks, unread, notices } = analysis;
+  for (const line of new Set([...notices.map(english), ...unread.map(({ error }) => error)])) printError(line);
 
-  const results: Diagnostic[][] = [];
-  const documents = new Map<string, SourceDocument>();
-  try {
-    const selectedFiles = selections.flatMap(({ stacks }) => stacks).flatMap(({ files }) => files);
-    const loader = new StackLoader(variablesOf(values), selectedFiles);
-    const cluster = await clusterOf(values);
+  const shown = { stacks: analysis.loaded, project: opened.stacks[0]?.project, known: analysis.cluster };
+  const found = await outside.hiddenIn(distinctFindings(stacks.flatMap(({ diagnostics }) => diagnostics)), shown);
+  const sources = stacks.flatMap(({ written }) => written.sources);
+  const documents = new Map(sources.map(({ name, document }) => [name, document]));
 
-    for (const selection of selections) {
-      const stacks = await loadSelection(selection, loader, onError);
-      const outside = new OutsideFiles(values['show-values']);
-      const found = await checkSelection(selection, stacks, { cluster, engine, ignore }, outside);
-      const read = stacks.map(({ stack, name }) => ({ loaded: stack, stack: name }));
-      results.push(await outside.hiddenIn(found, { stacks: read, project: selection.project, known: cluster }));
-
-      const sources = stacks.filter(({ isNeighbour }) => !isNeighbour).flatMap(({ stack }) => stack.sources);
-      for (const { name, document } of sources) documents.set(name, document);
-    }
-  } catch (error) {
-    onError(error);
-    return 2;
-  }
-
-  const found = distinctFindings(results.flat());
-  const summaries = escapeCiCommands(selections.map(({ summary = '' }) => summary).join(''));
-  (values.format === 'text' ? process.stdout : process.stderr).write(summaries);
   const { isTTY } = process.stdout;
-  const style = { hidesNotes: isTTY && !values.notes, showsLines: isTTY, palette: paletteOf() };
+  const style = {
+    hidesNotes: isTTY && !values.notes,
+    showsLines: isTTY && !outside.hasOutsideStack,
+    joinsNodeData: isTTY,
+    silenced: isTTY ? distinctFindings(stacks.flatMap(({ silenced }) => silenced)).length : 0,
+    palette: paletteOf(),
+  };
+  (values.format === 'text' ? process.stdout : process.stderr).write(escapeCiCommands(searchSummary(opened)));
   process.stdout.write(checkFormats[values.format](found, documents, style));
 
-  if (errors.size > 0) return 2;
-  return found.some(({ severity }) => severity === 'error' || severity === values['fail-on']) ? 1 : 0;
+  // An unreadable file gives the status 2, but doesn't hide the findings in the others.
+  if (errors.length + unread.length > 0) return 2;
+
+  const gate = gateOf({ failOn: values['fail-on'] === 'warning' ? 'doubt' : 'failure' });
+  return Number(stacks.flatMap(problemsOfRules).some((problem) => isBlocking(problem, gate)));
 }
 
-async function loadSelection(
-  { stacks, neighbours }: Selection,
-  loader: StackLoader,
-  onError: (error: unknown) => void,
-): Promise<StackToCheck[]> {
-  const loaded: StackToCheck[] = [];
-  for (const stack of stacks) await loader.load(stack).then((found) => loaded.push(found), onError);
+/** Opens what it can. A folder without a stack, or a project file with a mistake, gives an error. */
+async function openEach(request: OpenRequest) {
+  const errors = new Set<string>();
+  const onError = (error: unknown) => void errors.add(messageOf(error));
+  const opened = await openProject({ ...request, includesVariants: true, onError }, projectDisk);
+  requireNamedStack(opened, request.name);
 
-  for (const stack of neighbours) {
-    // An unreadable neighbour is a matter for its own check.
-    const found = await loader.load(stack).catch(() => undefined);
-    if (found) loaded.push({ ...found, isNeighbour: true });
-  }
-  return loaded;
+  const empty = opened.folders.flatMap((project) => noStackText(project, project.folder) ?? []);
+  return { opened, errors: [...errors, ...empty] };
 }
 
-/** Checks loaded stacks with the settings of their project, which the options override. */
-async function checkSelection(
-  { project, isFolder }: Selection,
-  stacks: readonly StackToCheck[],
-  { cluster, engine, ignore = [] }: CheckOptions,
-  { read }: OutsideFiles,
-): Promise<Diagnostic[]> {
-  const contents = new Map<string, string | null>();
-  for (const { stack } of stacks) for (const [file, data] of await readContents(stack, read)) contents.set(file, data);
+/** Says what the search of each folder has found and left out. */
+function searchSummary({ folders, stacks }: OpenedProject): string {
+  const summaries = folders.map((project) => {
+    if (noStackText(project, project.folder)) return '';
 
-  if (project?.cluster !== undefined) cluster ??= readClusterFile(shownPath(project.cluster));
-  return checkStacks(stacks, {
-    cluster,
-    contents,
-    engine,
-    ignore: [...ignore, ...(project?.ignore ?? [])],
-    isProject: project !== undefined,
-    gitIgnored: project && isFolder ? await missingAndIgnored(contents, project.root) : undefined,
+    const own = stacks.filter((stack) => stack.project === project);
+    const main = own.filter(({ replaces }) => replaces === undefined);
+    return foundText(project, main) + (main.length < own.length ? 'Each variant is checked separately.\n' : '');
   });
-}
-
-async function missingAndIgnored(contents: FileContents, root: string): Promise<Set<string>> {
-  const files = new Set<string>();
-  for (const [file, data] of contents)
-    if (data === null && (await isIgnoredByGit(root, file, projectDisk))) files.add(file);
-  return files;
+  return summaries.join('');
 }

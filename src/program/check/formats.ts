@@ -1,8 +1,10 @@
+import { say } from '../../formats/message';
 import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
 import type { Diagnostic, Fix } from '../../stack/checks';
 import { english, groupDiagnostics, pages, pageText } from '../../stack/checks';
+import { isAboutNodeData, nodeDataMessage, oneNodeAdvice } from '../../stack/checks/node-data';
 import { redactedFix } from '../../stack/checks/redacted-fix';
 import type { SourceDocument } from '../../stack/yaml/source';
 import { excerptLines } from './excerpt';
@@ -15,6 +17,10 @@ export interface TextStyle {
   readonly hidesNotes?: boolean;
   /** If true, each error shows its line of the file. */
   readonly showsLines?: boolean;
+  /** If true, the warnings about data on one node are one problem. */
+  readonly joinsNodeData?: boolean;
+  /** The number of silenced findings to mention. */
+  readonly silenced?: number;
   readonly palette?: Palette;
 }
 
@@ -33,7 +39,7 @@ const severityStyles = { error: 'bad', warning: 'warn', information: 'quiet' } a
 /** Formats each diagnostic on one line, as compilers do, followed by its first fix. */
 function text(all: readonly Diagnostic[], files: Documents, style: TextStyle = {}): string {
   const { hidesNotes = false, palette = plainPalette } = style;
-  const found = groupDiagnostics(all);
+  const found = style.joinsNodeData ? joinNodeData(all, files) : groupDiagnostics(all);
   const isHidden = ({ severity }: Diagnostic) => hidesNotes && severity === 'information';
   const lines = found.filter((one) => !isHidden(one)).flatMap((one) => diagnosticLines(one, files, style));
 
@@ -43,11 +49,27 @@ function text(all: readonly Diagnostic[], files: Documents, style: TextStyle = {
     return number > 0 ? palette[severityStyles[severity]](counted) : counted;
   };
   const where = `${files.size} file${files.size === 1 ? '' : 's'}`;
-  lines.push(`${count('error', 'error')}, ${count('warning', 'warning')}, ${count('information', 'note')} in ${where}`);
+  const silenced = style.silenced ? ` (${style.silenced} silenced)` : '';
+  lines.push(
+    `${count('error', 'error')}, ${count('warning', 'warning')}, ${count('information', 'note')} in ${where}${silenced}`,
+  );
 
   const codes = [...new Set(found.filter(isHidden).map(({ code }) => code))];
   if (codes.length > 0) lines.push(`Notes: ${codes.join(', ')}. Add --notes to see them.`);
   return escapeCiCommands(`${lines.join('\n')}\n`);
+}
+
+function joinNodeData(all: readonly Diagnostic[], files: Documents): Diagnostic[] {
+  const isJoined = (finding: Diagnostic) => finding.severity === 'warning' && isAboutNodeData(finding);
+  const others = groupDiagnostics(all.filter((finding) => !isJoined(finding)));
+  const joined = all.filter(isJoined);
+
+  const [first, second] = joined;
+  if (!first) return others;
+  if (!second) return [...others, { ...first, message: say('{0} {1}', [first.message], [oneNodeAdvice]) }];
+
+  const places = joined.map(({ file, range }) => `${file}:${region(files, file, range).line}`);
+  return [...others, { ...first, message: nodeDataMessage(places), fixes: [] }];
 }
 
 function diagnosticLines(diagnostic: Diagnostic, files: Documents, style: TextStyle): string[] {

@@ -15,9 +15,8 @@ export async function connections(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('connections', args);
   if (values.help) return printHelp('connections');
 
-  return printTrial(values, async (noteStack) => {
-    const found =
-      (await ofRunningServices(values, positionals)) ?? (await connectionsOfFiles(values, positionals, noteStack));
+  return printTrial(values, async () => {
+    const found = (await ofRunningServices(values, positionals)) ?? (await connectionsOfFiles(values, positionals));
 
     const isPicture = values.format === 'mermaid';
     if (isPicture) for (const stack of found.refused) printError(`${refusalText(stack)}: ${stack.error}`);
@@ -26,6 +25,7 @@ export async function connections(args: readonly string[]): Promise<number> {
       report: connectionsData(found),
       text: isPicture ? mermaidChart(mapOf(found)) : connectionsText(found, values.verbose === true),
       status: exitStatus(found),
+      tried: found.tried,
     };
   });
 }

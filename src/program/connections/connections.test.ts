@@ -51,7 +51,11 @@ it('a stack that the swarm refuses is reported with its file', async () => {
   const web = 'services:\n  web: {image: nginx, ports: ["80:80"]}\n';
   const { out } = await run(
     connections,
-    folderWith({ 'a/stack.yml': web, 'b/stack.yml': web, 'swarmscope.yml': 'ignore: []' }),
+    folderWith({
+      'a/stack.yml': web,
+      'b/stack.yml': web,
+      'swarmscope.yml': 'stacks: {a: {files: [a/stack.yml]}, b: {files: [b/stack.yml]}}',
+    }),
   );
   expect(out).toMatch(/b.stack\.yml:2 +The stack b can't be deployed/);
   expect(out).not.toContain("The stack a can't");

@@ -6,26 +6,25 @@ import { stackOf } from '../../diagnosis/observation';
 import { english } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
+import type { StackConnections } from '../../trials/analysis/connections';
+import { joinConnections } from '../../trials/analysis/connections';
 import { connectionsIn, readForReport } from '../../trials/doctor/examine';
-import { assumedLines } from '../../trials/fitting/assumption';
 import type { ReadLogs } from '../../trials/logs/read';
 import { logReader } from '../../trials/logs/read';
-import type { StackConnections } from '../../trials/project/stack-connections';
-import { connectionsOfStacks } from '../../trials/project/stack-connections';
 import type { SkippedFiles } from '../../trials/report/of-folder';
 import type { Basis } from '../../trials/report/report';
 import { engineOf } from '../arguments';
+import { openForTrial } from '../open';
 import type { OptionValues } from '../options/read';
 import { skippedFiles, swarmSentences } from '../plans/basis';
-import { Progress } from '../plans/progress';
-import { readStacks, selectStacks } from '../plans/select-stacks';
-import { leftOutText, withProjectCluster } from '../project';
+import { leftOutText } from '../project';
 import { clusterOf, withSwarm } from '../real-swarm';
-import type { TrialStack } from '../try-stack';
+import type { Outcome } from '../try-stack';
+import { isSeveral, tryOpened } from '../try-stack';
 
 export type Values = OptionValues<'connections'>;
 
-export interface FoundConnections extends StackConnections {
+export interface FoundConnections extends StackConnections, Pick<Outcome, 'tried'> {
   readonly source: 'files' | 'swarm';
   /** The stacks that the user asked for. Undefined for a whole swarm. */
   readonly stacks: readonly string[] | undefined;
@@ -40,40 +39,24 @@ export const namesSwarm = ({ cluster, context, host }: Values): boolean => (clus
 export const stacksOf = ({ services = [] }: ClusterView): string[] =>
   services.flatMap((service) => stackOf(service) ?? []).sort();
 
-export async function connectionsOfFiles(
-  given: Values,
-  positionals: readonly string[],
-  noteStack: (stack: TrialStack) => void,
-): Promise<FoundConnections> {
+export async function connectionsOfFiles(values: Values, positionals: readonly string[]): Promise<FoundConnections> {
+  const opened = await openForTrial(values, positionals);
   // Without a swarm, examples fill all gaps, as they do in the editor's preview.
-  const values = { ...given, assume: given.assume || !namesSwarm(given) };
-  const selection = await selectStacks('connections', values, positionals);
-  const { stacks, unread, ofNeighbours } = await readStacks(selection, values);
-  for (const stack of stacks) noteStack(stack);
+  const depth = { listsConnections: true, assumesAll: values.assume || !namesSwarm(values) };
+  const { connections: found = joinConnections([]), unread, basis, tried } = await tryOpened(opened, values, depth);
 
-  const { surroundings, wanted, project, folder } = selection;
-  const progress = new Progress(wanted.length);
-  const tried = await progress.during(() =>
-    connectionsOfStacks(progress.following(stacks).map((stack) => ({ ...surroundings, ...stack }))),
-  );
-
-  const found = await surroundings.outside.hiddenIn(tried, { stacks, project, known: surroundings.cluster });
-  const swarm = await swarmSentences(withProjectCluster(values, project), {
-    ...surroundings,
-    nodeCount: found.nodeCount,
-  });
-  const starts = wanted.map(({ stack, files: [file = ''] }) => [stack, { file, line: 1 }] as const);
+  const folders = isSeveral(opened, values) ? opened.folders : [];
+  const starts = basis.stacks.map(({ stack, files: [file = ''] }) => [stack, { file, line: 1 }] as const);
   return {
     ...found,
     source: 'files',
-    stacks: wanted.map(({ stack }) => stack),
+    stacks: basis.stacks.map(({ stack }) => stack),
     refused: [...found.refused, ...unread],
     stackLines: new Map([...starts, ...(found.stackLines ?? [])]),
-    assumed: [...found.assumed, ...assumedLines(ofNeighbours)],
-    assumptions: [...(found.assumptions ?? []), ...ofNeighbours],
-    leftOut: folder ? leftOutText(folder) : [],
-    skipped: skippedFiles(folder),
-    basis: { swarm, stacks: wanted.map(({ stack, files }) => ({ stack, files })) },
+    leftOut: folders.flatMap(leftOutText),
+    skipped: skippedFiles(folders),
+    basis,
+    tried,
   };
 }
 
@@ -119,7 +102,7 @@ export async function connectionsOfSwarm(
     failures: [],
     assumed: [],
     leftOut: [],
-    skipped: skippedFiles(undefined),
+    skipped: skippedFiles([]),
     basis: {
       swarm: await swarmSentences(values, { cluster, profile: engineOf(values) ?? defaultProfile }),
       stacks: [],

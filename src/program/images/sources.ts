@@ -1,13 +1,13 @@
 // Turns the arguments of `swarmscope images` into the stacks whose images it reads.
 import path from 'node:path';
 import { isInFolder, repositoryOf } from '../../stack/project/disk';
+import type { OpenedStack } from '../../stack/project/open';
 import type { Project } from '../../stack/project/types';
 import type { ImageSource } from '../../trials/recording/named-images';
 import { stackArguments } from '../arguments';
+import { openForTrial, openOneStack } from '../open';
 import type { OptionValues } from '../options/read';
-import type { StackTarget } from '../plans/target';
-import { fileTarget } from '../plans/target';
-import { isFolder, openFolder, projectDisk, withOnlyStack } from '../project';
+import { isFolder, projectDisk } from '../project';
 import { variablesOf, withProjectVariables } from '../stack-files';
 import { UsageError } from '../usage';
 
@@ -30,22 +30,23 @@ export async function selectSources(
     throw new UsageError('--prune needs all stacks of the project, so give a folder and no --stack');
 
   const env = variablesOf(values);
-  const sourceOf = ({ name, files, variables }: StackTarget): ImageSource => ({
+  const sourceOf = ({ name, files, variables }: OpenedStack): ImageSource => ({
     stack: name ?? path.parse(first).name,
-    files: files.map((file) => path.resolve(file)),
+    files,
     env: withProjectVariables(env, variables),
   });
 
   if (isFolder(first)) {
-    const project = withOnlyStack(await openFolder(first), values.stack);
-    const stacks = values.stack === undefined ? [...project.stacks, ...project.neighbours] : project.stacks;
-    return { sources: stacks.map(sourceOf), project, folder: path.resolve(first) };
+    const { stacks, neighbours, folders } = await openForTrial(values, positionals);
+    const [project] = folders;
+    const wanted = values.stack === undefined && project?.file !== undefined ? [...stacks, ...neighbours] : stacks;
+    return { sources: wanted.map(sourceOf), project, folder: path.resolve(first) };
   }
 
-  const { target, project } = await fileTarget('images', values, positionals);
-  for (const file of target.files)
-    if (!(await projectDisk.stat(file))) throw new Error(`open ${file}: no such file or directory`);
-  return { sources: [sourceOf(target)], project, folder: await homeOf(path.resolve(first)) };
+  const { own, shownPath } = await openOneStack('images', values, positionals);
+  for (const file of own.files)
+    if (!(await projectDisk.stat(file))) throw new Error(`open ${shownPath(file)}: no such file or directory`);
+  return { sources: [sourceOf(own)], project: own.project, folder: await homeOf(path.resolve(first)) };
 }
 
 /** A project file beside the stack would hide that folder from a search of the current folder. */

@@ -7,7 +7,7 @@ import type { ClusterView } from '../../stack/checks';
 import type { Project } from '../../stack/project/types';
 import { counted } from '../../trials/report/counts';
 import type { SkippedFiles } from '../../trials/report/of-folder';
-import { leftOutText, withoutWorkflows } from '../project';
+import { leftOutText, mayBeStack, withoutWorkflows } from '../project';
 
 interface SwarmOptions extends Partial<Record<'cluster' | 'context' | 'host' | 'engine' | 'profile', string>> {
   readonly format: string;
@@ -56,10 +56,11 @@ async function ownSwarmAdvice(): Promise<string> {
   return `To use the swarm of your current context, add --context ${quoteIfNeeded(chosen.name)}.`;
 }
 
-export function skippedFiles(project: Project | undefined): SkippedFiles {
-  if (!project) return { lines: [], stacks: 0 };
-
-  const { leftOut } = withoutWorkflows(project);
-  const stacks = leftOut.filter(({ kind }) => kind !== 'other' && kind !== 'ignored' && kind !== 'excluded');
-  return { lines: leftOutText({ ...project, leftOut }), stacks: stacks.length };
+export function skippedFiles(folders: readonly Project[]): SkippedFiles {
+  const projects = folders.map(withoutWorkflows);
+  const stacks = projects
+    .flatMap(({ leftOut }) => leftOut)
+    .filter(({ kind }) => kind !== 'other' && kind !== 'ignored' && kind !== 'excluded');
+  const undecided = projects.flatMap((one) => leftOutText({ ...one, leftOut: one.leftOut.filter(mayBeStack) }));
+  return { lines: projects.flatMap(leftOutText), undecided, stacks: stacks.filter((one) => !mayBeStack(one)).length };
 }

@@ -13,7 +13,7 @@ export class Progress {
   readonly #isShown: boolean;
 
   constructor(
-    stackCount: number,
+    private readonly stackCount: number,
     private readonly terminal: Terminal = process.stderr,
   ) {
     this.#isShown = stackCount > 1 && terminal.isTTY === true && process.env.TERM !== 'dumb';
@@ -24,22 +24,14 @@ export class Progress {
     if (this.#isShown) this.terminal.write(clearLine + oneLine(text).slice(0, width));
   }
 
-  /** Returns the stacks with the callbacks that show their deployment. */
-  following<Stack extends { readonly stack: string }>(stacks: readonly Stack[]): Stack[] {
-    this.show(`Preparing a simulated swarm for ${stacks.length} stacks…`);
-
-    return stacks.map((stack, index) => {
-      const isLast = index === stacks.length - 1;
-      const next = isLast ? ', then waiting for the tasks and trying the connections' : '';
-      return {
-        ...stack,
-        onDeploy: () => this.show(`Deploying ${stack.stack} (${index + 1} of ${stacks.length})${next}…`),
-      };
-    });
-  }
+  readonly onDeploy = (stack: string, position: number, count: number): void => {
+    const next = position === count ? ', then waiting for the tasks and trying the connections' : '';
+    this.show(`Deploying ${stack} (${position} of ${count})${next}…`);
+  };
 
   /** Runs `work`, and then clears the line. */
   async during<Result>(work: () => Promise<Result>): Promise<Result> {
+    this.show(`Preparing a simulated swarm for ${this.stackCount} stacks…`);
     try {
       return await work();
     } finally {

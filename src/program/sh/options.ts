@@ -68,7 +68,7 @@ export function readShellOptions(args: readonly string[]): ShellCommandOptions |
       init: !values['no-init'],
       profile: profile ?? defaultProfile,
       seed: wholeNumber(values.seed ?? '1', '--seed', 0, 2 ** 31 - 1),
-      ...(values.images === undefined ? {} : { images: readImagesFile(values.images) }),
+      ...(values.images === undefined ? {} : { images: readImagesFile(values.images).text }),
     },
     limit,
     ...(speed === undefined ? {} : { speed }),

@@ -1,5 +1,4 @@
 import { defaultProfile, profileFor, profiles } from '../../api';
-import { causeCodesFor } from '../../diagnosis/causes';
 import { compareNatural } from '../../formats/natural';
 import { runToCompletion } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
@@ -58,7 +57,7 @@ import { checkUpdates } from './rules/updates';
 import { checkVariables } from './rules/variables';
 import { checkVolumes } from './rules/volumes';
 import { checkWatchers } from './rules/watchers';
-import { silencerOf } from './silencing';
+import { silencedCodes, silencerOf } from './silencing';
 import { StackView } from './stack-view';
 
 export interface StackToCheck {
@@ -99,10 +98,22 @@ export function checkStacks(stacks: readonly StackToCheck[], options: CheckOptio
 type Rule = (view: StackView, report: Report) => void;
 
 /** Runs `checkStacks` as a generator that yields after each rule, so that the editor stays responsive. */
-export function* checkStacksInSteps(
+export function* checkStacksInSteps(stacks: readonly StackToCheck[], options: CheckOptions = {}) {
+  const results = yield* checkEachStack(stacks, options);
+  return distinctFindings(results.flatMap(({ diagnostics }) => diagnostics));
+}
+
+export interface StackFindings {
+  readonly diagnostics: readonly Diagnostic[];
+  /** The findings that a comment or `ignore` has silenced. */
+  readonly silenced: readonly Diagnostic[];
+}
+
+/** Returns the findings of each stack that isn't a neighbour. Yields after each rule. */
+export function* checkEachStack(
   stacks: readonly StackToCheck[],
   { cluster, contents = new Map(), engine: chosen, ignore = [], showsNote, isProject, gitIgnored }: CheckOptions = {},
-): Generator<void, Diagnostic[]> {
+): Generator<void, StackFindings[]> {
   const release = chosen ?? newestEngineOf(cluster);
   const engine = profileFor(release);
   const views = stacks.map(({ stack, name }) => new StackView(stack, name));
@@ -110,8 +121,8 @@ export function* checkStacksInSteps(
   const named = stacks.map(({ stack, name = '' }) => ({ stack: name, loaded: stack }));
   const project = isProject && stacks.length > 1 ? combinedConfig(named) : undefined;
   const misspelt = project && misspeltNetworks(project);
-  const ignored = new Set(ignore.flatMap((code) => causeCodesFor('check', code)));
-  const found: Diagnostic[] = [];
+  const ignored = new Set(ignore.flatMap(silencedCodes));
+  const results: StackFindings[] = [];
   for (const [index, view] of views.entries()) {
     if (view.loaded.sources.length === 0 || stacks[index]?.isNeighbour) continue;
     const report = new Report(showsNote);
@@ -186,12 +197,12 @@ export function* checkStacksInSteps(
     const silencers = new Map<string, (finding: Diagnostic) => boolean>();
     for (const { name, document } of isReadable ? view.loaded.sources : [])
       silencers.set(name, yield* silencerOf(document.text));
-    const isShown = (finding: Diagnostic) =>
-      !ignored.has(finding.code) && !silencers.get(finding.file)?.(finding) && !dependsOnUnreadEntries(view, finding);
-    const shown = [...refusals, ...report.found.slice(refusals.length).filter(isShown)];
-    found.push(...sorted(view, shown));
+    const isSilenced = (finding: Diagnostic) => ignored.has(finding.code) || silencers.get(finding.file)?.(finding);
+    const found = report.found.slice(refusals.length).filter((finding) => !dependsOnUnreadEntries(view, finding));
+    const shown = [...refusals, ...found.filter((finding) => !isSilenced(finding))];
+    results.push({ diagnostics: distinctFindings(sorted(view, shown)), silenced: found.filter(isSilenced) });
   }
-  return distinctFindings(found);
+  return results;
 }
 
 /** Removes duplicates: an anchor repeats a mistake in several services, and a base file in several stacks. */

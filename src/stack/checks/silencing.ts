@@ -1,5 +1,7 @@
 // The comments that silence findings: `# swarmscope-ignore CODE` for a file, `# swarmscope-ignore-line CODE` for a line.
+
 import { causeCodesFor } from '../../diagnosis/causes';
+import { codesOfConnections } from '../../diagnosis/connection-codes';
 import { isScalarLexeme, lexemesOf } from '../yaml/lexemes';
 import type { Diagnostic, Fix, TextEdit, TextRange } from './diagnostic';
 import { say } from './diagnostic';
@@ -10,10 +12,16 @@ const betweenCodes = /[\s,]+/;
 const lineBreak = /\r\n?|\n/;
 const indentation = /^ */;
 
+/** Returns a code that the user has silenced, with the codes that `check` has for the same problem. */
+export function silencedCodes(code: string): string[] {
+  const causes = code === 'broken-connection' ? codesOfConnections : [code];
+  return [code, ...causes.flatMap((cause) => causeCodesFor('check', cause))];
+}
+
 function codesIn(text: string, comment: RegExp): string[] {
   return [...text.matchAll(comment)]
     .flatMap(([, codes = '']) => codes.toLowerCase().split(betweenCodes))
-    .flatMap((code) => causeCodesFor('check', code));
+    .flatMap(silencedCodes);
 }
 
 /** A line of YAML. A text that begins on it belongs to it, however many lines that text has. */
@@ -47,7 +55,7 @@ export function* linesOf(text: string): Generator<void, Line[]> {
   return lines;
 }
 
-type Finding = Pick<Diagnostic, 'code' | 'range'>;
+type Finding = Pick<Diagnostic, 'range'> & { readonly code: string };
 
 const startsOn = ({ start, end }: TextRange, { range }: Finding): boolean => start <= range.start && range.start < end;
 

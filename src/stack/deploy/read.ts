@@ -41,6 +41,9 @@ export async function readStack(
   const input = { files, folder, env: from.env, ...options };
   const envFiles = new Map<string, string | undefined>();
   const loaded = loadStack(input);
+  // The rules read the env files themselves, so that they know where each variable stands.
+  if (options.keepUnset) return loaded;
+
   for (const { env_file: own = [] } of Object.values(loaded.config.services)) {
     for (const name of own) {
       const path = toAbsolutePath(folder, name);

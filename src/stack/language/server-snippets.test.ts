@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import type { ProfileName } from '../../api';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { objectionsTo } from '../../trials/plan/objections';
+import { connectionsOfStacks } from '../../trials/analysis/testing/loaded';
 import { planStacks } from '../../trials/plan/plan-stacks';
-import { connectionsOfStacks } from '../../trials/project/stack-connections';
+import { objectionsTo } from '../../trials/problems/objections';
 import { checkStacks, english } from '../checks';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { openSwarm } from '../connections/testing/stacks';
 import type { RolloutRecorder } from '../copy/rollout';
-import { objectionsTo } from '../plan/objections';
 import { planStack } from '../plan/plan-stacks';
+import { objectionsTo } from '../problems/objections';
 import { isOnlyPolling } from './polling';
 import { stackOptions } from './testing/swarm';
 

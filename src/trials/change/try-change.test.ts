@@ -5,10 +5,10 @@ import type { ClusterView } from '../../stack/checks';
 import { stackOf } from '../connections/testing/stacks';
 import type { ForecastOptions } from '../forecast/forecast-requests';
 import { forecastRequests } from '../forecast/forecast-requests';
-import { objectionsTo } from '../plan/objections';
 import type { Plan } from '../plan/plan';
 import { planStack, planStacks } from '../plan/plan-stacks';
 import { isPartial, outagesOf, planSucceeds } from '../plan/verdict';
+import { objectionsTo } from '../problems/objections';
 import { stackOptions, swarmAfter } from './testing/swarm';
 
 const codesOf = (plan: Plan) => objectionsTo(plan).map(({ code }) => code);

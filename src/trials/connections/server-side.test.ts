@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { connectionsOfStacks } from '../project/stack-connections';
+import { connectionsOfStacks } from '../analysis/testing/loaded';
 import { groupByCause } from './causes';
 import type { TriedConnection } from './connection';
 import type { Services } from './testing/stacks';

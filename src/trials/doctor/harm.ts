@@ -2,8 +2,8 @@
 import type { Finding } from '../../diagnosis';
 import type { FindingCode } from '../../diagnosis/causes';
 import { bySeverity } from '../../diagnosis/finding';
-import type { Gate } from '../plan/objections';
-import { accepts } from '../plan/objections';
+import type { Gate } from '../problems/gate';
+import { accepts } from '../problems/gate';
 import type { Report } from './report';
 
 const harmCodes: ReadonlySet<string> = new Set<FindingCode>([

@@ -96,7 +96,7 @@ export async function completeStack(
     samples = [],
   } = options;
   const fillsRequired = fillsAll || fillsUncommitted;
-  const from: StackFiles = { ...disk, documents: new Map() };
+  const from: StackFiles = { documents: new Map(), ...disk };
   const assumptions: Assumption[] = [];
   const first = await readStack(names, from, { skipInterpolation: true });
   const folder = names[0] === '-' ? from.folder : folderOf(toAbsolutePath(from.folder, names[0] ?? '-'));

@@ -6,10 +6,10 @@ import { checkStacks } from '../../stack/checks';
 import { emptyConfig } from '../../stack/compose/load';
 import { completeStack } from '../fitting/complete-stack';
 import { fittingCluster } from '../fitting/fitting-cluster';
-import { objectionsTo } from '../plan/objections';
 import { planStack } from '../plan/plan-stacks';
 import { planText } from '../plan/text';
 import { planFails, planSucceeds } from '../plan/verdict';
+import { objectionsTo } from '../problems/objections';
 
 const configs = { external: { external: true }, real: { file: 'empty.conf' }, absent: { file: 'absent.conf' } };
 const networks = { shared: { external: true } };

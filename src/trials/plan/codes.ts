@@ -5,6 +5,10 @@ import type { ObjectionPage } from './objection-pages';
 import { objectionPages } from './objection-pages';
 import type { remarkPages } from './remark-pages';
 
+/** The levels of problems, worst first. `failure` and `harm` rest on evidence, and `doubt` on its lack. */
+export const levels = ['failure', 'harm', 'doubt'] as const;
+export type Level = (typeof levels)[number];
+
 export type ObjectionCode = keyof typeof objectionPages;
 
 /** The code of anything that a plan reports. Failing tasks and errors in the files have those of `doctor` and `check`. */

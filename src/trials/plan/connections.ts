@@ -114,7 +114,7 @@ function groupOf(connection: TriedConnection, groups: readonly ReadonlySet<strin
   return group ?? groups[0];
 }
 
-function plannedConnections(
+export function plannedConnections(
   { connections, changes }: ComparedConnections,
   words: (message: Message) => string,
 ): PlannedConnections {

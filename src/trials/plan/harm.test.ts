@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { checkStacks, english } from '../../stack/checks';
+import { newErrors, withFlaws } from '../analysis/flaws';
 import { stackOptions, swarmAfter } from '../change/testing/swarm';
-import { newErrors, withFlaws } from './flaws';
-import { objectionsTo } from './objections';
+import { objectionsTo } from '../problems/objections';
 import { planStack } from './plan-stacks';
 
 useShellLibrary();

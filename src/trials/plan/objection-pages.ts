@@ -1,4 +1,4 @@
-import type { Level } from './objections';
+import type { Level } from './codes';
 
 export interface ObjectionPage {
   readonly level: Level;

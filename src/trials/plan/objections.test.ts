@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { checkStacks, english } from '../../stack/checks';
+import { newErrors, withFlaws } from '../analysis/flaws';
 import { stackOptions, swarmAfter } from '../change/testing/swarm';
+import { gateMessages, gateOf } from '../problems/gate';
+import { objectionsTo } from '../problems/objections';
+import { problemsOfPlan } from '../problems/of-plan';
 import { headlineOf, planMarkdown } from '../report/testing/drawn';
-import { newErrors, withFlaws } from './flaws';
-import type { Level } from './objections';
-import { blockingObjections, gateMessages, gateOf, levels, objectionsTo } from './objections';
+import type { Level } from './codes';
+import { levels } from './codes';
 import type { Plan } from './plan';
 import { planStack } from './plan-stacks';
 import { planReport } from './report';
@@ -62,14 +65,14 @@ describe.each<[Level, string, Partial<Plan>]>([
   it('is accepted only by its own code and service', () => {
     for (const text of [code, `${code}:db`, `${code}:shop_db`]) {
       const gate = gateOf({ strict: true, accept: [text] });
-      expect([blockingObjections(plan, gate), gateMessages([plan], gate)]).toEqual([[], []]);
+      expect([blockingObjections(plan, gate), gateMessages(problemsOfPlan(plan), gate)]).toEqual([[], []]);
       expect(planText(plan, gate)).toContain(`The trouble.  [accepted: ${code}:shop_db]`);
     }
 
     for (const text of [`${code}:api`, 'host-port:db']) {
       const gate = gateOf({ strict: true, accept: [text] });
       expect(blockingObjections(plan, gate)).toHaveLength(1);
-      expect(gateMessages([plan], gate)).toContain(`--accept ${text} matches no objection`);
+      expect(gateMessages(problemsOfPlan(plan), gate)).toContain(`--accept ${text} matches no objection`);
     }
   });
 });
@@ -118,3 +121,7 @@ it("each broken connection is one objection, and takes only its own host's findi
   ]);
   expect(planText(plan)).toContain('stores2');
 });
+
+function blockingObjections(...args: Parameters<typeof objectionsTo>) {
+  return objectionsTo(...args).filter(({ isBlocking }) => isBlocking);
+}

@@ -41,6 +41,8 @@ export interface Plan extends PlannedConnections {
   readonly refusalNotes?: readonly string[];
   /** True if Docker refuses one of the plan's example values, so that the plan knows nothing about the deployment. */
   readonly isUntried?: boolean;
+  /** True if only the search suspects that these files are a stack, so that its problems are at most doubts. */
+  readonly isGuess?: boolean;
   readonly leftData?: readonly LeftData<string>[];
   /** Data that stays on a node while no new task needs it, as after a removal. It is no objection. */
   readonly unusedData?: readonly LeftData<string>[];
@@ -77,6 +79,10 @@ export interface Plan extends PlannedConnections {
   /** The plan that results from using examples for the missing inputs. */
   readonly withExamples?: Plan;
   readonly flaws?: readonly PlanFlaw[];
+  /** The number of problems that comments or `ignore` have silenced. */
+  readonly silencedCount?: number | undefined;
+  /** The identities of the silenced problems that the plan still lists. No output includes this field. */
+  readonly silenced?: readonly string[];
   /** The unchecked assumptions behind the verdict, and the parts of the cluster that couldn't be copied. */
   readonly doubts: readonly string[];
   /** The unchecked assumptions with their kinds and services. Those specific to this deployment come first. */

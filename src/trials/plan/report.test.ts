@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { stackOptions } from '../change/testing/swarm';
+import { accepts } from '../problems/gate';
 import { failing, failure, line, planWith, quorum } from '../report/testing/plans';
-import { accepts } from './objections';
 import { planStack, planStacks } from './plan-stacks';
 import { planData } from './report';
 import { losesQuorum } from './verdict';

@@ -1,7 +1,8 @@
 import type { FileLine } from '../../formats/file-line';
 import { fileLineText } from '../../formats/file-line';
-import type { Gate } from './objections';
-import { defaultGate, rulingsOn } from './objections';
+import type { Gate } from '../problems/gate';
+import { defaultGate } from '../problems/gate';
+import { objectionsTo } from '../problems/objections';
 import type { Plan } from './plan';
 import { outagesOf, planFails, planSucceeds } from './verdict';
 
@@ -13,7 +14,7 @@ const withPlaceText = <Entry extends object>(entry: Entry & { readonly place?: F
 
 /** Returns a plan as programs get it: with places as text, and without the fields that only reports and maps need. */
 export function planData(plan: Plan) {
-  const { compared: _, lookups: __, places: ___, assumptions: ____, withExamples, ...rest } = plan;
+  const { compared: _, lookups: __, places: ___, assumptions: ____, silenced: _____, withExamples, ...rest } = plan;
   const examples: { withExamples?: object } = withExamples ? { withExamples: planData(withExamples) } : {};
 
   return {
@@ -28,7 +29,7 @@ export function planData(plan: Plan) {
 
 /** Returns the `verdict` of one plan's JSON, or of a folder's. */
 export function jsonVerdict(plans: readonly Plan[]): 'works' | 'fails' | 'not checked' {
-  if (plans.some(planFails)) return 'fails';
+  if (plans.some((plan) => planFails(plan) && !plan.isGuess)) return 'fails';
 
   return plans.every(planSucceeds) ? 'works' : 'not checked';
 }
@@ -49,11 +50,7 @@ export function planReport(plan: Plan, gate: Gate = defaultGate): object {
   const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
   const verdict = jsonVerdict([plan]);
   const outages = outagesOf(plan);
-  const objections = rulingsOn(plan, gate).map(({ objection, isAccepted, isBlocking }) => ({
-    ...withPlaceText(objection),
-    isAccepted,
-    isBlocking,
-  }));
+  const objections = objectionsTo(plan, gate).map(withPlaceText);
 
   return {
     stack,

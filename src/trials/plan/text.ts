@@ -1,6 +1,6 @@
+import type { Gate } from '../problems/gate';
 import { reportOfPlan } from '../report/of-plan';
 import { reportText } from '../report/text';
-import type { Gate } from './objections';
 import type { Plan } from './plan';
 
 /** Formats the whole report of a plan, with nothing folded. */

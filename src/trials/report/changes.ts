@@ -10,7 +10,8 @@ import type { RolloutTask } from '../copy/rollout';
 import type { ObjectChange } from '../plan/changes';
 import type { Plan, PlannedRollout } from '../plan/plan';
 import type { ServicePlan } from '../plan/services';
-import type { ChangeRow, Entry, Report, Words } from './report';
+import type { Entry } from '../problems/problem';
+import type { ChangeRow, Report, Words } from './report';
 
 const maxSlots = 20;
 /** A slot that ran more tasks than this is summarized instead of listed. */

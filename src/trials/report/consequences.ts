@@ -4,14 +4,14 @@ import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
-import { defaultGate } from '../plan/objections';
 import type { Plan } from '../plan/plan';
 import { isPartial, losesQuorum, otherConnectionChanges, outagesOf } from '../plan/verdict';
+import { defaultGate } from '../problems/gate';
+import { isOldFault } from '../problems/problem';
 import { briefOutages, quorumTexts, taskCountText } from './effects';
 import type { PlanReport } from './of-plan';
 import { specificDoubts, standingDoubts } from './open-questions';
-import type { Mood, Problem, Words } from './report';
-import { isOldFault } from './report';
+import type { Mood, ReportedProblem, Words } from './report';
 
 /** One kind of effect: its first case, and a note that counts the others. */
 export interface Consequence {
@@ -75,7 +75,7 @@ export function consequencesOf(plan: Plan, { problems, verdict }: PlanReport, wo
 }
 
 /** The message of a failure names only the first of its services. */
-function factsOf({ kind, code, message, summary = message, services }: Problem): Fact[] {
+function factsOf({ kind, code, message, summary = message, services }: ReportedProblem): Fact[] {
   const isShared = kind === 'failure' && code !== 'wrong-service' && services.length > 1;
   return (isShared ? services : [services[0]]).map((service) => ({ text: summary, service }));
 }

@@ -34,6 +34,9 @@ export function connectionCount(connections: readonly Pick<Outcome, 'result' | '
   return `Of ${total}, ${listed(counts.map(({ count, verb }) => `${count} ${verb}`))}.`;
 }
 
+export const silencedSentence = (count = 0): string | undefined =>
+  count > 0 ? `${counted(count, 'problem is', 'problems are')} silenced.` : undefined;
+
 /** The kinds that are counted by name. A lone one of those in `named` is called by its name. */
 const assumptionNouns: Readonly<Partial<Record<AssumptionKind, readonly [one: string, several?: string]>>> = {
   variable: ['variable'],
@@ -51,7 +54,7 @@ const named: readonly AssumptionKind[] = ['network', 'plugin'];
 /** These kinds decide results, so each gets its own sentence. */
 const spelledOut: readonly AssumptionKind[] = ['ordinary-proxy', 'proxy', 'rival'];
 
-/** Counts assumptions by kind. */
+/** Counts assumptions by kind, in one line. */
 export function assumptionSentences(assumptions: readonly Assumption[]): string[] {
   const sentences = assumptions.filter(({ kind }) => spelledOut.includes(kind)).flatMap(({ text }) => text ?? []);
   const byKind = groupBy(assumptions, ({ kind }): string => kind);
@@ -67,7 +70,15 @@ export function assumptionSentences(assumptions: readonly Assumption[]): string[
   if (others > 0) counts.push(counted(others, counts.length > 0 ? 'other prerequisite' : 'prerequisite'));
 
   const summary = `Assumed: ${listed(counts)}. --verbose shows the commands that create them.`;
-  return [...new Set(sentences), ...(counts.length > 0 ? [summary] : [])];
+  const line = [...(counts.length > 0 ? [summary] : []), ...firstSentences([...new Set(sentences)])].join(' ');
+  return line ? [line] : [];
+}
+
+const maxSentences = 2;
+
+function firstSentences(sentences: readonly string[]): string[] {
+  const rest = sentences.length - maxSentences;
+  return [...sentences.slice(0, maxSentences), ...(rest > 0 ? [`--verbose lists ${rest} more.`] : [])];
 }
 
 const maxStacks = 6;

@@ -3,7 +3,8 @@ import { fileLineText } from '../../formats/file-line';
 import { oneLineIn } from '../../formats/one-line';
 import type { ConnectionMap } from '../map/connection-map';
 import { mermaidBlock } from '../map/mermaid';
-import type { Basis, ChangeRow, Entry, Problem, Report } from './report';
+import type { Entry } from '../problems/problem';
+import type { Basis, ChangeRow, Report, ReportedProblem } from './report';
 import { markOf } from './report';
 import { changeSigns, moodSigns, paragraphs } from './text';
 
@@ -64,7 +65,7 @@ function firstOf<Item>(items: readonly Item[], most: number, draw: (item: Item) 
   return items.length > most ? [...lines, '', `and ${items.length - most} more`] : lines;
 }
 
-function item(entry: Entry & Partial<Problem>, most: number): string[] {
+function item(entry: Entry & Partial<ReportedProblem>, most: number): string[] {
   const { message, mood, gate, isCommand, places = [], evidence = [], affects = [], fix } = entry;
   const mark = markOf(entry);
   const head = [

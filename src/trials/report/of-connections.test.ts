@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { DeclaredConnection, StackConnections } from '../project/stack-connections';
+import type { DeclaredConnection, StackConnections } from '../analysis/connections';
 import { reportOfConnections } from './of-connections';
 import { broken, connection, line } from './testing/plans';
 

@@ -1,18 +1,19 @@
 // Builds the report of `swarmscope connections`: one line for each connection, and each reason once.
 import type { FileLine } from '../../formats/file-line';
 import { english } from '../../formats/message';
+import type { DeclaredConnection, StackConnections } from '../analysis/connections';
 import type { CauseGroup } from '../connections/causes';
 import { groupByCause, nextStepText } from '../connections/causes';
 import { connectionTitle } from '../connections/words';
 import { addressText, statusOf } from '../map/connection-map';
+import type { Entry } from '../problems/problem';
 import type { UnreadStack } from '../project/complete-stacks';
-import type { DeclaredConnection, StackConnections } from '../project/stack-connections';
-import { assumptionSentences, connectionCount, withFirstStacks } from './counts';
+import { assumptionSentences, connectionCount, silencedSentence, withFirstStacks } from './counts';
 import type { SkippedFiles } from './of-folder';
 import { foldedSentence, skippedSection } from './of-folder';
 import { assumedSection } from './of-plan';
-import type { Basis, Entry, Problem, Report } from './report';
-import { withEntries } from './report';
+import type { Basis, Report, ReportedProblem } from './report';
+import { entriesOf, withEntries } from './report';
 
 export interface ConnectionsReportOptions {
   readonly title: string;
@@ -64,15 +65,20 @@ export function reportOfConnections(found: StackConnections, options: Connection
 
   const remarked = having('works').filter(({ cause }) => cause);
   const working = having('works').filter(({ cause }) => !cause);
+  const unread = entriesOf((found.unreadInputs ?? []).map(english));
   const sections = [
-    { title: 'Not checked', entries: groupByCause(having('not checked')).map(causeEntry) },
+    { title: 'Not checked', entries: [...unread, ...groupByCause(having('not checked')).map(causeEntry)] },
     { title: 'Partly checked', entries: groupByCause(having('partly checked')).map(causeEntry) },
     { title: 'Working', entries: [...working.map(lineOf), ...groupByCause(remarked).map(causeEntry)] },
     ...(isVerbose ? [assumedSection(found.assumed), skippedSection(skipped)] : []),
   ];
 
   const steps = new Set(connections.flatMap(({ nextStep }) => (nextStep ? english(nextStepText(nextStep)) : [])));
-  const folded = [...assumptionSentences(found.assumptions ?? []), ...foldedSentence(0, skipped)];
+  const folded = [
+    ...(skipped.undecided ?? []),
+    ...assumptionSentences(found.assumptions ?? []),
+    ...foldedSentence(skipped),
+  ];
   return {
     title,
     basis: isVerbose ? basis : withFirstStacks(basis),
@@ -83,10 +89,15 @@ export function reportOfConnections(found: StackConnections, options: Connection
   };
 }
 
-const asProblem = (kind: Problem['kind'], entry: Entry): Problem => ({ ...entry, kind, mood: 'bad', services: [] });
+const asProblem = (kind: ReportedProblem['kind'], entry: Entry): ReportedProblem => ({
+  ...entry,
+  kind,
+  mood: 'bad',
+  services: [],
+});
 
-function countsOf({ connections, refused }: StackConnections): string[] {
-  const count = connectionCount(connections);
+function countsOf({ connections, refused, silencedCount }: StackConnections): string[] {
+  const count = [connectionCount(connections), silencedSentence(silencedCount)].filter(Boolean).join(' ');
   if (count) return [count];
 
   return refused.length > 0 ? [] : ['No service publishes a port, has a route, or names another service.'];

@@ -64,13 +64,13 @@ it('names the running stacks that have no file', () => {
   expect(report([{}], { runningWithoutFile: ['old'] }).counts).toContain('Running, but without a file here: old.');
 });
 
-it('counts warnings and skipped files, and lists them only when it is verbose', () => {
+it('shows warnings, and lists the skipped files only when it is verbose', () => {
   const plans = [{ warnings: [{ code: 'held-port', message: 'A port is held.' } as const] }];
   const skipped = { lines: ['Git ignores a.yml and b.yml.'], stacks: 2 };
 
   expect(report(plans, { skipped })).toMatchObject({
-    sections: [],
-    advice: [expect.stringContaining('--verbose lists 1 warning and 2 skipped stack files.')],
+    sections: [{ title: 'Warnings', entries: [{ code: 'held-port' }] }],
+    advice: [expect.stringContaining('--verbose lists 2 skipped stack files.')],
   });
   expect(report(plans, { skipped, isVerbose: true })).toMatchObject({
     sections: [{ title: 'Warnings' }, { title: 'Skipped' }],

@@ -1,25 +1,30 @@
 // Builds the report of a folder's plans: problems get the room, and the rest gets a count.
+
 import { groupBy } from '../../formats/collections';
 import { english } from '../../formats/message';
 import { distinctAssumptions } from '../fitting/assumption';
-import type { Gate } from '../plan/objections';
-import { defaultGate } from '../plan/objections';
 import type { Plan } from '../plan/plan';
 import { outagesOf, planFails } from '../plan/verdict';
+import type { Gate } from '../problems/gate';
+import { defaultGate } from '../problems/gate';
+import { sumOfSilenced } from '../problems/of-plan';
 import { rolloutLines } from './changes';
-import { assumptionSentences, connectionCount, counted, listed, withFirstStacks } from './counts';
+import { assumptionSentences, connectionCount, counted, silencedSentence, withFirstStacks } from './counts';
 import type { ReportOptions } from './of-plan';
 import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, warningEntries } from './of-plan';
 import { openQuestionSummary, openQuestions } from './open-questions';
 import { problemsOf } from './problems';
-import type { Problem, Report, Section, Verdict } from './report';
+import type { Report, ReportedProblem, Section, Verdict } from './report';
 import { entriesOf, noBasis, withEntries } from './report';
+import { foldWarnings } from './warnings';
 
 /** What a search has found beside the stacks. */
 export interface SkippedFiles {
   /** A sentence for each reason why files were left out. */
   readonly lines: readonly string[];
-  /** The number of those files that look like stacks. */
+  /** The sentences about files that may be stacks, but that the search can't judge. Every report has them. */
+  readonly undecided?: readonly string[];
+  /** The number of the other files that look like stacks. */
   readonly stacks: number;
 }
 
@@ -32,20 +37,25 @@ export const assumedIn = (plans: readonly Plan[]): string[] => [
   ...new Set(plans.flatMap(({ assumed = [] }) => assumed)),
 ];
 
+/** The basis lists the stacks in the order of the plans. */
 export function reportOfFolder(plans: readonly Plan[], options: FolderReportOptions): Report {
   const { gate = defaultGate, basis = noBasis, isVerbose, skipped, runningWithoutFile } = options;
   const problems = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
   const troubled = plans.filter((plan) => needsAttention(plan, gate));
 
-  const rows = new Map(basis.stacks.map((row) => [row.stack, row]));
+  const rows = new Map(plans.map((plan, index) => [plan, basis.stacks[index]]));
   const stacks = [...new Set([...plans.filter(planFails), ...troubled, ...plans])].flatMap((plan) => {
-    const row = rows.get(plan.stack);
+    const row = rows.get(plan);
     return row ? { ...row, note: noteOn(plan, troubled.includes(plan)) } : [];
   });
 
   const warnings = plans.flatMap((plan) => warningEntries(plan, english));
   const counts = [
-    [serviceCount(plans), connectionCount(plans.flatMap(({ connections = [] }) => connections))]
+    [
+      serviceCount(plans),
+      connectionCount(plans.flatMap(({ connections = [] }) => connections)),
+      silencedSentence(sumOfSilenced(plans)),
+    ]
       .filter(Boolean)
       .join(' '),
   ];
@@ -78,35 +88,38 @@ export function reportOfFolder(plans: readonly Plan[], options: FolderReportOpti
   }
 
   const assumptions = distinctAssumptions(plans.flatMap((plan) => plan.assumptions ?? []));
-  const more = [...foldedSentence(warnings.length, skipped), 'For the whole plan of one stack, add --stack NAME.'];
+  const more = [...foldedSentence(skipped), 'For the whole plan of one stack, add --stack NAME.'];
   return {
     ...report,
     basis: withFirstStacks({ ...basis, stacks }),
-    sections: withEntries([...effects, { title: 'Not checked', entries: openQuestionSummary(plans, gate, english) }]),
-    advice: [...assumptionSentences(assumptions), more.join(' '), ...acceptAdvice(problems)],
+    sections: withEntries([...effects, { title: 'Warnings', entries: foldWarnings(warnings, english) }]),
+    advice: [
+      ...(skipped.undecided ?? []),
+      ...openQuestionSummary(plans, gate),
+      ...assumptionSentences(assumptions),
+      more.join(' '),
+      ...acceptAdvice(problems),
+    ],
   };
 }
 
 export const skippedSection = ({ lines }: SkippedFiles): Section => ({ title: 'Skipped', entries: entriesOf(lines) });
 
-/** Counts the warnings and the skipped stack files that only `--verbose` lists. */
-export function foldedSentence(warnings: number, { stacks }: SkippedFiles): string[] {
-  const counts = [];
-  if (warnings > 0) counts.push(counted(warnings, 'warning'));
-  if (stacks > 0) counts.push(counted(stacks, 'skipped stack file'));
-
-  return counts.length > 0 ? [`--verbose lists ${listed(counts)}.`] : [];
-}
+/** Counts the skipped stack files that only `--verbose` lists. */
+export const foldedSentence = ({ stacks }: SkippedFiles): string[] =>
+  stacks > 0 ? [`--verbose lists ${counted(stacks, 'skipped stack file')}.`] : [];
 
 function needsAttention(plan: Plan, gate: Gate): boolean {
   const problems = problemsOf([plan], { gate, words: english, maxAffected: 0 });
-  const isMinor = ({ kind, level, gate }: Problem) => kind === 'revert' || (level === 'doubt' && !gate);
+  const isMinor = ({ kind, level, gate }: ReportedProblem) => kind === 'revert' || (level === 'doubt' && !gate);
 
   return !problems.every(isMinor) || outagesOf(plan).length > 0;
 }
 
-function folderVerdict(plans: readonly Plan[], troubled: number, problems: readonly Problem[]): Verdict {
-  const failing = plans.filter(planFails).length;
+function folderVerdict(plans: readonly Plan[], troubled: number, problems: readonly ReportedProblem[]): Verdict {
+  if (plans.length === 0) return { mood: 'warn', headline: 'nothing was checked' };
+
+  const failing = plans.filter((plan) => planFails(plan) && !plan.isGuess).length;
   const others = troubled - failing;
   const attention = `${others === 1 ? 'needs' : 'need'} attention`;
   if (failing > 0) {
@@ -114,7 +127,7 @@ function folderVerdict(plans: readonly Plan[], troubled: number, problems: reado
     return { mood: 'bad', headline: `${failing} would fail${more}` };
   }
 
-  const untried = plans.filter(({ isUntried }) => isUntried).length;
+  const untried = plans.filter(isUndecided).length;
   if (untried > 0) return { mood: 'warn', headline: `${counted(untried, 'stack')} couldn’t be checked` };
   if (others === 0) return { mood: 'good', headline: 'the deployment would work, as far as it was checked' };
 
@@ -124,10 +137,12 @@ function folderVerdict(plans: readonly Plan[], troubled: number, problems: reado
   };
 }
 
+const isUndecided = (plan: Plan): boolean => plan.isUntried === true || (plan.isGuess === true && planFails(plan));
+
 const changeWords = { create: 'new', replace: 'replaced', update: 'updated', remove: 'removed', leave: 'obsolete' };
 
 function noteOn(plan: Plan, isTroubled: boolean): string {
-  if (plan.isUntried) return 'not checked';
+  if (isUndecided(plan)) return 'not checked';
   if (planFails(plan)) return 'would fail';
 
   const services = groupBy(plan.services ?? [], ({ change }): string => change);

@@ -74,7 +74,7 @@ describe('the advice to accept a problem', () => {
 
 describe('the open questions', () => {
   const summary = (...notChecked: ReturnType<typeof doubt>[]) =>
-    openQuestionSummary([planWith({ notChecked })], gate('harm'), english).map(({ message }) => message);
+    openQuestionSummary([planWith({ notChecked })], gate('harm'));
 
   it('have the doubts that are no problems', () => {
     const plans = [planWith({ notChecked: [doubt('job', 'The job may fail.')] })];
@@ -88,14 +88,12 @@ describe('the open questions', () => {
     expect(openQuestions([plan], gate('harm'), english)).toEqual([{ message: expect.stringMatching(/^web → api/) }]);
   });
 
-  it('take one line for each kind in a summary, without those of every plan', () => {
-    expect(summary(doubt('job', 'A'), doubt('job', 'B'), doubt('programs', 'C', 'standing'))).toEqual([
-      'A (and 1 more of this kind)',
+  it('take one line in a summary, without those of every plan', () => {
+    const usual = doubt('programs', 'C.', 'standing');
+    expect(summary(doubt('job', 'A.'), doubt('name', 'B.'), usual)).toEqual([
+      'Not checked: A. --verbose lists 1 more open question.',
     ]);
-  });
-
-  it('are counted after the third kind', () => {
-    const kinds = (['job', 'name', 'history', 'program', 'host-port'] as const).map((code) => doubt(code, code));
-    expect(summary(...kinds)).toEqual(['job', 'name', 'history', 'and 2 more, which --verbose lists']);
+    expect(summary(doubt('job', 'A.'))).toEqual(['Not checked: A.']);
+    expect(summary(usual)).toEqual([]);
   });
 });

@@ -1,11 +1,10 @@
 // Builds the report of one stack's plan, or of a forecast.
+
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { english, say } from '../../formats/message';
 import { connectionLine, sharedNameConnections } from '../connections/words';
 import { objectionPageOf } from '../plan/codes';
-import type { Gate } from '../plan/objections';
-import { defaultGate, rulingsOn } from '../plan/objections';
 import type { Plan } from '../plan/plan';
 import {
   flawsOf,
@@ -15,15 +14,20 @@ import {
   unexplainedNames,
   unexplainedTasks,
 } from '../plan/verdict';
+import type { Gate } from '../problems/gate';
+import { defaultGate } from '../problems/gate';
+import { problemsOfPlan } from '../problems/of-plan';
+import type { Entry } from '../problems/problem';
 import { changesOf, rolloutLines, seconds, waitingEntries } from './changes';
-import { connectionCount } from './counts';
+import { connectionCount, silencedSentence } from './counts';
 import { briefOutages, quorumTexts } from './effects';
 import { openQuestions } from './open-questions';
 import { flawEntry, problemsOf, worstFirst } from './problems';
-import type { Basis, Entry, Problem, Report, Section, Words } from './report';
+import type { Basis, Report, ReportedProblem, Section, Words } from './report';
 import { entriesOf, noBasis, withEntries } from './report';
 import type { PlanVerdict } from './verdict';
 import { verdictOf } from './verdict';
+import { foldWarnings } from './warnings';
 
 export interface ReportOptions {
   readonly gate?: Gate;
@@ -55,13 +59,15 @@ export function reportOfPlan(plan: Plan, options: PlanReportOptions = {}): PlanR
   const counts = [
     isReady && `All services would be ready after ${seconds(plan.settledAt ?? 0)}.`,
     connectionCount(plan.connections ?? []),
+    silencedSentence(plan.silencedCount),
   ];
 
+  const warnings = warningEntries(plan, words);
   const sections = [
     ...effectSections([plan], words),
     { title: words(say('Not checked')), entries: openQuestions([plan], gate, words) },
     assumedSection(plan.assumed ?? []),
-    { title: words(say('Warnings')), entries: warningEntries(plan, words) },
+    { title: words(say('Warnings')), entries: isVerbose ? warnings : foldWarnings(warnings, words) },
     { title: words(say('Tasks that would not run')), entries: waitingEntries(unexplainedTasks(plan), words) },
   ];
   if (plan.withExamples) sections.push(exampleSection(plan.withExamples));
@@ -80,7 +86,12 @@ export function reportOfPlan(plan: Plan, options: PlanReportOptions = {}): PlanR
   };
 }
 
-const deletionProblem = (message: string): Problem => ({ kind: 'deletion', mood: 'bad', services: [], message });
+const deletionProblem = (message: string): ReportedProblem => ({
+  kind: 'deletion',
+  mood: 'bad',
+  services: [],
+  message,
+});
 
 /** Returns the effects that are no problems, but that the user may not expect. */
 export function effectSections(plans: readonly Plan[], words: Words): Section[] {
@@ -104,7 +115,7 @@ export const assumedSection = (lines: readonly string[]): Section => ({
 
 /** Returns the warnings that are no problems. */
 export function warningEntries(plan: Plan, words: Words): Entry[] {
-  const objected = new Set(rulingsOn(plan).map(({ entry }) => entry));
+  const objected = new Set(problemsOfPlan(plan).map(({ source }) => source));
   const remarks = (plan.warnings ?? []).filter(({ code }) => !objectionPageOf(code) && code !== 'reverted-change');
   const flaws = flawsOf(plan, 'warning').filter((flaw) => !objected.has(flaw));
   const texts = [
@@ -138,7 +149,7 @@ function exampleSection({ refusal, pending, settledAt, isUntried }: Plan): Secti
 }
 
 /** Says how to accept a problem, unless the deployment fails anyway. */
-export function acceptAdvice(problems: readonly Problem[]): string[] {
+export function acceptAdvice(problems: readonly ReportedProblem[]): string[] {
   const [worst] = problems.filter(({ kind, gate }) => kind === 'refusal' || (gate && !gate.isAccepted));
   if (!worst?.gate || worst.level === 'failure') return [];
 

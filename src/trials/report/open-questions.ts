@@ -1,31 +1,25 @@
 // Lists what plans couldn't check.
 
-import { groupBy } from '../../formats/collections';
+import { english } from '../../formats/message';
 import { nextStepText } from '../connections/causes';
 import type { NextStep } from '../connections/connection';
 import { reasonLines } from '../connections/words';
-import type { PlanCode } from '../plan/codes';
-import type { Gate } from '../plan/objections';
-import { rulingsOn } from '../plan/objections';
 import type { Plan } from '../plan/plan';
-import { isAboutData } from './problems';
-import type { Entry, Words } from './report';
+import type { Gate } from '../problems/gate';
+import { problemsOfPlan } from '../problems/of-plan';
+import type { Entry } from '../problems/problem';
+import { counted } from './counts';
+import { isOpenQuestion } from './problems';
+import type { Words } from './report';
 
 /** These doubts hold for nearly every plan, so a summary leaves them out. */
-const usualDoubts: readonly (PlanCode | undefined)[] = [
-  'programs',
-  'new-images',
-  'moved-tags',
-  'contents',
-  'no-digest',
-];
+const usualDoubts: readonly Entry['code'][] = ['programs', 'new-images', 'moved-tags', 'contents', 'no-digest'];
 
 /** Returns the doubts about this change that the gate neither stops nor accepts. Those are problems. */
-export function specificDoubts(plan: Plan, gate: Gate): (Entry & { readonly code: PlanCode })[] {
-  return rulingsOn(plan, gate)
-    .filter(({ objection, isBlocking, isAccepted }) => objection.level === 'doubt' && !isBlocking && !isAccepted)
-    .filter(({ objection }) => !isAboutData(objection))
-    .map(({ objection: { code, message, fix, service } }) => ({ code, message, fix, service }));
+export function specificDoubts(plan: Plan, gate: Gate): Entry[] {
+  return problemsOfPlan(plan)
+    .filter((problem) => isOpenQuestion(problem, gate))
+    .map(({ code, message, fix, service }) => ({ code, message, fix, service }));
 }
 
 export const standingDoubts = ({ notChecked = [] }: Plan) => notChecked.filter(({ kind }) => kind === 'standing');
@@ -60,19 +54,18 @@ export function openQuestions(plans: readonly Plan[], gate: Gate, words: Words):
   ];
 }
 
-const maxKinds = 3;
+/** Returns one line with the first open question and the number of the others, or none. */
+export function openQuestionSummary(plans: readonly Plan[], gate: Gate): string[] {
+  const questions: Entry[] = [
+    ...plans.flatMap((plan) => specificDoubts(plan, gate)),
+    ...openConnections(plans, english),
+    ...plans.flatMap(standingDoubts),
+  ];
+  const unusual = questions.filter(({ code }) => !usualDoubts.includes(code));
+  const [first, ...others] = new Set(unusual.map(({ message }) => message));
+  if (first === undefined) return [];
 
-/** Gives the first kinds of open question one line each. */
-export function openQuestionSummary(plans: readonly Plan[], gate: Gate, words: Words): Entry[] {
-  const doubts = [...plans.flatMap((plan) => specificDoubts(plan, gate)), ...plans.flatMap(standingDoubts)];
-  const kinds = [...groupBy(doubts, ({ code }) => code)].flatMap(([code, same]) => {
-    const [first = '', ...others] = new Set(same.map(({ message }) => message));
-    const message = others.length > 0 ? `${first} (and ${others.length} more of this kind)` : first;
-    return usualDoubts.includes(code) ? [] : { message };
-  });
-
-  const all = [...openConnections(plans, words), ...kinds];
-  const rest = all.length - maxKinds;
-  const shown = rest > 1 ? [...all.slice(0, maxKinds), { message: `and ${rest} more, which --verbose lists` }] : all;
-  return [...shown, ...stepEntries(plans, words)];
+  const more = others.length > 0 ? [`--verbose lists ${counted(others.length, 'more open question')}.`] : [];
+  const steps = stepEntries(plans, english).map(({ message }) => message);
+  return [['Not checked:', first, ...more, ...steps].join(' ')];
 }

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { colourPalette } from '../../formats/palette';
 import { connectionMap } from '../map/connection-map';
 import { reportMarkdown } from './markdown';
-import type { Problem, Report } from './report';
+import type { Report, ReportedProblem } from './report';
 import { entriesOf, noBasis } from './report';
 import { connection, line } from './testing/plans';
 import { reportText } from './text';
 
 const empty: Report = { title: 'Plan', basis: noBasis, problems: [], counts: [], sections: [], advice: [] };
-const problem: Problem = {
+const problem: ReportedProblem = {
   kind: 'data',
   mood: 'bad',
   level: 'harm',

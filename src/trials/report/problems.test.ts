@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import type { TriedConnection } from '../connections/connection';
-import { defaultGate } from '../plan/objections';
 import type { Plan } from '../plan/plan';
+import { defaultGate } from '../problems/gate';
 import { problemsOf } from './problems';
 import {
   broken,
@@ -78,9 +78,9 @@ describe('the gate', () => {
   });
 
   it.each([
-    ['bad-image', []],
+    ['bad-image:shop', []],
     ['bad-image:a,bad-image:b', ['a', 'b']],
-    ['bad-image', ['a', 'b', 'c', 'd']],
+    ['bad-image:a,bad-image:b,bad-image:c,bad-image:d', ['a', 'b', 'c', 'd']],
   ])('offers --accept %s for the services %j', (acceptance, services) => {
     const [found] = problems({ flaws: [flaw('bad-image', { isNew: true, services })] }, gate('harm'));
     expect(found?.gate?.acceptance).toBe(acceptance);

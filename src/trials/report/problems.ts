@@ -1,19 +1,21 @@
-// Finds the problems of plans, gives each cause one entry, and ranks them.
+// Words the problems of plans, gives each cause one entry, and ranks them.
+
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { filePages } from '../../stack/checks/pages/file';
 import { causeKey, groupByCause } from '../connections/causes';
 import { connectionTitle } from '../connections/words';
-import type { BrokenConnection } from '../plan/connections';
-import type { Gate, Objection, Ruling } from '../plan/objections';
-import { rulingsOn } from '../plan/objections';
 import { lineOfConnection, lineOfService } from '../plan/places';
 import type { Plan, PlanFlaw } from '../plan/plan';
-import { brokenConnectionsOf, flawsOf, isLostValue, losesQuorum } from '../plan/verdict';
+import { flawsOf, losesQuorum } from '../plan/verdict';
+import type { Gate } from '../problems/gate';
+import { acceptanceOf, isAccepted, isBlocking } from '../problems/gate';
+import { problemsOfPlan } from '../problems/of-plan';
+import type { Entry, Problem, ProblemKind } from '../problems/problem';
+import { problemKinds } from '../problems/problem';
 import { lastingOutages, quorumTexts } from './effects';
-import type { Entry, Problem, ProblemKind, Words } from './report';
-import { problemKinds } from './report';
+import type { ReportedProblem, Words } from './report';
 
 export interface ProblemOptions {
   readonly gate: Gate;
@@ -22,48 +24,43 @@ export interface ProblemOptions {
   readonly maxAffected: number;
 }
 
-/** A problem of one plan, before those with the same cause are joined. */
-interface Found extends Omit<Problem, 'mood' | 'gate'> {
-  readonly plan: Plan;
-  readonly ruling?: Ruling;
-  /** Equal for the problems of one kind that share a cause. */
-  readonly cause?: string | undefined;
-  readonly isConnection?: boolean;
-}
-
-/** A problem of more services than this is accepted by its code alone. */
-const maxServices = 3;
+type ProblemInPlan = Problem & { readonly plan: Plan };
 
 const mildKinds: readonly ProblemKind[] = ['revert', 'doubt', 'error', 'old-connection'];
 
 /** Returns the problems, the worst first. A doubt is a problem only if the gate stops it or accepts it. */
-export function problemsOf(plans: readonly Plan[], options: ProblemOptions): Problem[] {
+export function problemsOf(plans: readonly Plan[], options: ProblemOptions): ReportedProblem[] {
   const found = plans.flatMap((plan) => [...foundIn(plan, options)]);
-  const sameCause = groupBy(found, (one) => (one.cause ? `${one.kind} ${one.ruling?.isAccepted} ${one.cause}` : one));
+  const sameCause = groupBy(found, (one) =>
+    one.cause ? `${one.kind} ${isAccepted(one, options.gate)} ${one.cause}` : one,
+  );
 
   return worstFirst([...sameCause.values()].flatMap(([first, ...rest]) => (first ? joined(first, rest, options) : [])));
 }
 
-export function worstFirst(problems: readonly Problem[]): Problem[] {
-  const rankOf = ({ kind, gate }: Problem) => problemKinds.indexOf(kind) + (gate?.isAccepted ? problemKinds.length : 0);
+export function worstFirst(problems: readonly ReportedProblem[]): ReportedProblem[] {
+  const rankOf = ({ kind, gate }: ReportedProblem) =>
+    problemKinds.indexOf(kind) + (gate?.isAccepted ? problemKinds.length : 0);
   return problems.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-function* foundIn(plan: Plan, { gate, words }: ProblemOptions): Generator<Found> {
-  const rulings = rulingsOn(plan, gate);
+function* foundIn(plan: Plan, { gate, words }: ProblemOptions): Generator<ProblemInPlan> {
   const outages = lastingOutages(plan);
-  const refusing = refusingErrors(plan);
-  const reported = new Set<object>([...refusing, ...rulings.map(({ entry }) => entry)]);
+  const refusing = new Set<object | undefined>(refusingErrors(plan));
 
-  for (const ruling of rulings) {
-    const { objection, entry, isBlocking, isAccepted } = ruling;
-    const isMinor = objection.level === 'doubt' && !isBlocking && !isAccepted && !isAboutData(objection);
-    if (isMinor || refusing.some((error) => error === entry)) continue;
+  for (const problem of problemsOfPlan(plan)) {
+    if (isOpenQuestion(problem, gate) || refusing.has(problem.source)) continue;
 
     // A failing service's outage has the same cause, and so is no problem of its own.
-    const found = foundByRuling(ruling, plan, words);
-    const outage = plan.failures?.some((failure) => failure === entry) && outages.get(objection.service ?? '');
-    yield outage ? { ...found, message: `${found.message} ${words(outage)}` } : found;
+    const { kind, message, service = '', summary = '', isConnection } = problem;
+    const outage = kind === 'failure' && !isConnection && outages.get(service);
+    yield {
+      ...problem,
+      ...(outage && { message: `${message} ${words(outage)}` }),
+      ...(kind === 'refusal' && refusalFacts(plan, words)),
+      ...(kind === 'data' && { summary: words(say('Data stays behind: {0}', summary)) }),
+      plan,
+    };
   }
 
   if (losesQuorum(plan)) {
@@ -74,19 +71,11 @@ function* foundIn(plan: Plan, { gate, words }: ProblemOptions): Generator<Found>
   const failing = new Set(plan.failures?.map(({ service }) => service));
   for (const [service, text] of outages)
     if (!failing.has(service)) yield { plan, kind: 'outage', message: words(text), ...about([service], plan) };
-
-  for (const { code, message, fix, services = [] } of plan.warnings ?? [])
-    if (code === 'reverted-change') yield { plan, kind: 'revert', code, message, fix, ...about(services, plan) };
-
-  for (const flaw of flawsOf(plan, 'error'))
-    if (!reported.has(flaw)) yield { plan, kind: 'error', services: flaw.services ?? [], ...flawEntry(flaw) };
-
-  for (const broken of brokenConnectionsOf(plan, false))
-    yield { plan, kind: 'old-connection', code: 'broken-connection', ...connectionFacts(broken) };
 }
 
-/** Data that may stay behind is too serious for the list of open questions. */
-export const isAboutData = ({ code }: Objection): boolean => code === 'data-left-behind';
+/** True for a doubt that the gate neither stops nor accepts. Data that may stay behind is too serious for that list. */
+export const isOpenQuestion = (problem: Problem, gate: Gate): boolean =>
+  problem.level === 'doubt' && problem.kind !== 'data' && !isBlocking(problem, gate) && !isAccepted(problem, gate);
 
 const about = (services: readonly string[], plan: Plan) => ({
   services,
@@ -106,32 +95,6 @@ function refusingErrors(plan: Plan): PlanFlaw[] {
   return errors.filter(({ code }) => errors.length === 1 || Object.hasOwn(filePages, code));
 }
 
-function foundByRuling(ruling: Ruling, plan: Plan, words: Words): Found {
-  const { code, level, message, fix, service, services, place } = ruling.objection;
-  const found = { plan, ruling, code, level, message, fix, service, services, places: place ? [place] : [] };
-  const entryIn = <Listed>(list: readonly Listed[] = []) => list.find((entry) => entry === ruling.entry);
-
-  if (ruling.entry === plan) return { ...found, ...refusalFacts(plan, words), kind: 'refusal' };
-
-  const broken = entryIn(plan.brokenConnections);
-  if (broken) return { ...found, ...connectionFacts(broken), kind: level === 'failure' ? 'failure' : 'connection' };
-
-  const failure = entryIn(plan.failures);
-  if (failure) {
-    const { evidence } = failure;
-    const cause = evidence.length > 0 ? JSON.stringify([code, evidence, fix]) : undefined;
-    return { ...found, kind: 'failure', evidence, cause };
-  }
-
-  const data = entryIn(plan.leftData);
-  if (data) return { ...found, kind: 'data', summary: words(say('Data stays behind: {0}', data.summary)) };
-
-  const warning = entryIn(plan.warnings);
-  if (warning && isLostValue(warning)) return { ...found, kind: 'value' };
-
-  return { ...found, kind: level, question: entryIn(plan.connectionChanges)?.question };
-}
-
 function refusalFacts(plan: Plan, words: Words) {
   const { stack, refusal = '', refusalNotes = [] } = plan;
   const lines = refusal.split('\n').filter((line) => line.trim() !== '');
@@ -147,41 +110,37 @@ function refusalFacts(plan: Plan, words: Words) {
   };
 }
 
-function connectionFacts({ service, message, fix, question, place, causeKey }: BrokenConnection) {
-  const places = place ? [place] : [];
-  return { service, services: [service], message, fix, question, places, cause: causeKey, isConnection: true };
-}
-
 /** A plan lists only one of a service's connections for each cause. */
 const connectionsBehind = (cause: string | undefined, service: string | undefined, { compared }: Plan) =>
   (compared?.connections ?? []).filter(
     (connection) => connection.result === 'fails' && connection.service === service && causeKey(connection) === cause,
   );
 
-function joined(first: Found, rest: readonly Found[], options: ProblemOptions): Problem {
-  const { plan: _, ruling, cause: __, isConnection, ...problem } = first;
+function joined(first: ProblemInPlan, rest: readonly ProblemInPlan[], options: ProblemOptions): ReportedProblem {
+  const { plan: _, source: __, isConnection, ...problem } = first;
   const all = [first, ...rest];
   const services = [...new Set(all.flatMap((found) => found.services))];
   const others = rest.map(({ message, places, service }) => ({ message, places, service }));
 
   const whole = { ...problem, services, affects: [...(problem.affects ?? []), ...others] };
   const entry = isConnection ? { ...whole, ...sharedCause(first, all, options.words) } : whole;
-  const isAccepted = ruling?.isAccepted ?? false;
+  const isPassed = isAccepted(first, options.gate);
+  const isStopped = isBlocking(first, options.gate);
   const isMild = mildKinds.includes(first.kind) || first.level === 'doubt';
-  const isDecided = ruling && (ruling.isBlocking || isAccepted) && first.kind !== 'refusal';
+  const isDecided = (isStopped || isPassed) && first.kind !== 'refusal';
 
   return {
     ...entry,
     message:
       first.kind === 'old-connection' ? options.words(say('Already failing: {0}', entry.message)) : entry.message,
     affects: firstEntries(entry.affects ?? [], options),
-    mood: isAccepted || (isMild && !ruling?.isBlocking) ? 'warn' : 'bad',
-    gate: isDecided ? { isAccepted, acceptance: acceptanceOf({ ...ruling.objection, services }) } : undefined,
+    mood: isPassed || (isMild && !isStopped) ? 'warn' : 'bad',
+    gate: isDecided ? { isAccepted: isPassed, acceptance: acceptanceOf(all) } : undefined,
   };
 }
 
 /** Words a cause for all the connections that it breaks, and points to the service that has to change. */
-function sharedCause(first: Found, all: readonly Found[], words: Words): Partial<Problem> {
+function sharedCause(first: ProblemInPlan, all: readonly ProblemInPlan[], words: Words): Partial<Problem> {
   const members = new Map(
     all.flatMap(({ cause, service, plan }) =>
       connectionsBehind(cause, service, plan).map((one) => [one, plan] as const),
@@ -220,10 +179,4 @@ function firstEntries(entries: readonly Entry[], { maxAffected, words }: Problem
       ? say('… and {0} more for these services: {1}', rest.length, shortList(services))
       : say('… and {0} more', rest.length);
   return [...entries.slice(0, maxAffected), { message: words(more) }];
-}
-
-/** Returns the value for `--accept` that accepts an objection. */
-function acceptanceOf({ code, services }: Objection): string {
-  if (services.length === 0 || services.length > maxServices) return code;
-  return services.map((service) => `${code}:${service}`).join(',');
 }

@@ -1,64 +1,16 @@
 // What people read about a trial. A report decides the order and what is folded, and a presenter only draws it.
-import type { FileLine } from '../../formats/file-line';
+
 import type { Message } from '../../formats/message';
-import type { ConnectionQuestion, OutcomeCode } from '../connections/connection';
-import type { ArrowStatus } from '../map/connection-map';
-import type { PlanCode } from '../plan/codes';
-import type { Level } from '../plan/objections';
+import type { Entry, Problem } from '../problems/problem';
 
 export type Mood = 'good' | 'warn' | 'bad';
 
 /** Puts a message into the reader's language. */
 export type Words = (message: Message) => string;
 
-/** One fact. Its texts contain the user's words unescaped. */
-export interface Entry {
-  readonly message: string;
-  /** The line to look at comes first. */
-  readonly places?: readonly FileLine[];
-  readonly evidence?: readonly string[] | undefined;
-  /** The connections, services or lines that share this entry's cause. */
-  readonly affects?: readonly Entry[];
-  readonly fix?: string | undefined;
-  readonly code?: PlanCode | OutcomeCode | undefined;
-  /** The result, if the entry is a connection in a list of results. */
-  readonly status?: ArrowStatus;
-  readonly isCommand?: boolean;
-  /** The service in whose containers the paths in the texts are. */
-  readonly service?: string | undefined;
-  readonly question?: ConnectionQuestion | undefined;
-}
-
-/** The kinds of problem, the worst first. `harm` and `doubt` take every objection that has no kind of its own. */
-export const problemKinds = [
-  'refusal',
-  'quorum',
-  'failure',
-  'deletion',
-  'data',
-  'outage',
-  'value',
-  'connection',
-  'harm',
-  'revert',
-  'doubt',
-  'error',
-  'old-connection',
-] as const;
-export type ProblemKind = (typeof problemKinds)[number];
-
-/** True for the problems that the swarm has without the change too. */
-export const isOldFault = (kind: ProblemKind): boolean => kind === 'error' || kind === 'old-connection';
-
-/** One cause, with one fix. */
-export interface Problem extends Entry {
-  readonly kind: ProblemKind;
+/** A problem, with the gate's decision. */
+export interface ReportedProblem extends Problem {
   readonly mood: Mood;
-  readonly services: readonly string[];
-  /** A shorter form of the message, for a dialog. */
-  readonly summary?: string;
-  /** The level, if the problem is an objection. */
-  readonly level?: Level;
   /** Set if the gate stops the deployment for this problem, or accepts it. `acceptance` is the value for `--accept`. */
   readonly gate?: { readonly isAccepted: boolean; readonly acceptance: string } | undefined;
 }
@@ -100,7 +52,7 @@ export interface Report {
   readonly verdict?: Verdict;
   readonly basis: Basis;
   /** The worst comes first. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly ReportedProblem[];
   /** Sentences that count what needs no attention. */
   readonly counts: readonly string[];
   readonly sections: readonly Section[];
@@ -119,6 +71,6 @@ export const withEntries = (sections: readonly Section[]): Section[] =>
 export const entriesOf = (messages: readonly string[]): Entry[] => messages.map((message) => ({ message }));
 
 /** Returns an entry's code as a report prints it in brackets, with the gate's decision if there is one. */
-export function markOf({ code, level, gate }: Entry & Partial<Problem>): string | undefined {
+export function markOf({ code, level, gate }: Entry & Partial<ReportedProblem>): string | undefined {
   return gate ? `${gate.isAccepted ? 'accepted' : level}: ${gate.acceptance}` : code;
 }

@@ -4,7 +4,8 @@ import { oneLineIn } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
 import type { ArrowStatus } from '../map/connection-map';
-import type { Basis, ChangeRow, Entry, Mood, Problem, Report } from './report';
+import type { Entry } from '../problems/problem';
+import type { Basis, ChangeRow, Mood, Report, ReportedProblem } from './report';
 import { markOf } from './report';
 
 export const moodSigns: Readonly<Record<Mood, string>> = { good: '✓', warn: '!', bad: '✗' };
@@ -68,7 +69,7 @@ function basisLines({ swarm, stacks, moreStacks }: Basis, palette: Palette): str
   return [...swarm, ...table, ...(moreStacks ? [moreStacks] : [])];
 }
 
-function problemLines(problem: Problem, palette: Palette): string[] {
+function problemLines(problem: ReportedProblem, palette: Palette): string[] {
   const [first, ...details] = entryLines(problem, palette);
   return [`${palette.strong(palette[problem.mood](moodSigns[problem.mood]))} ${first}`, ...indented(details)];
 }

@@ -3,13 +3,14 @@
 import { shortList } from '../../diagnosis/finding';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Gate } from '../plan/objections';
-import { rulingsOn } from '../plan/objections';
 import type { Plan } from '../plan/plan';
 import { brokenConnectionsOf, flawsOf, hasChanges, isPartial, isRefusedByChance, planFails } from '../plan/verdict';
+import type { Gate } from '../problems/gate';
+import { isBlocking } from '../problems/gate';
+import { problemsOfPlan } from '../problems/of-plan';
+import { isOldFault } from '../problems/problem';
 import { seconds } from './changes';
-import type { Mood, Problem, Verdict } from './report';
-import { isOldFault } from './report';
+import type { Mood, ReportedProblem, Verdict } from './report';
 
 export interface PlanVerdict extends Verdict {
   /** The worst that happens, as a sentence for the editor. */
@@ -19,7 +20,7 @@ export interface PlanVerdict extends Verdict {
 }
 
 /** `problems` are the plan's own, the worst first. The headline says "would work" only if nothing harms. */
-export function verdictOf(plan: Plan, problems: readonly Problem[], gate: Gate): PlanVerdict {
+export function verdictOf(plan: Plan, problems: readonly ReportedProblem[], gate: Gate): PlanVerdict {
   const unsafe = (mood: Mood, headline: string, sentence: Message) => ({ mood, headline, sentence, isSafe: false });
 
   if (plan.isUntried) {
@@ -82,14 +83,15 @@ function drawbacksOf(plan: Plan, gate: Gate): string[] {
   // An error of check that the plan shows as a warning is a drawback only if it stops the deployment.
   const named = new Set(counted.flatMap(([entries]) => entries));
   const warnings = new Set<object>(flawsOf(plan, 'warning'));
-  for (const { entry, objection, summary, isBlocking } of rulingsOn(plan, gate)) {
-    const isHarm = objection.level === 'harm' && !warnings.has(entry);
-    if ((isBlocking || isHarm) && !named.has(entry)) drawbacks.push(summary);
+  for (const problem of problemsOfPlan(plan)) {
+    const { source = problem, level, clause } = problem;
+    const isHarm = level === 'harm' && !warnings.has(source);
+    if (clause && (isBlocking(problem, gate) || isHarm) && !named.has(source)) drawbacks.push(clause);
   }
   return [...new Set(drawbacks)];
 }
 
-function problemSentence(worst: Problem, problems: readonly Problem[], plan: Plan): Message {
+function problemSentence(worst: ReportedProblem, problems: readonly ReportedProblem[], plan: Plan): Message {
   switch (worst.kind) {
     case 'data':
       return plan.leftData?.some(({ isCertain }) => isCertain)

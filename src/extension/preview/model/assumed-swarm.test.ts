@@ -87,8 +87,8 @@ it("the simulated swarm gets the facts of the project's images, which decide its
   const { read } = projectDisk;
   const lists = { stacks: [], neighbours: [], leftOut: [], variables: [], ignore: [] };
   const project = { ...lists, root: '/repo', images: '/repo/images.yml' };
-  const sources = [{ stack: 'lab', files: ['/repo/lab.yml'], env: {} }];
-  const rehearsal = await rehearse({ sources, project, projectDisk, read, host: nodeTimers });
+  const sources = [{ stack: 'lab', files: ['/repo/lab.yml'], env: {}, project }];
+  const rehearsal = await rehearse({ sources, projectDisk, read, host: nodeTimers });
   const { config } = loadStack({ files: [{ name: 'lab.yml', text: ownImages['lab.yml'] }], folder: '/repo', env: {} });
 
   async function workingConnections(images: typeof rehearsal.images) {

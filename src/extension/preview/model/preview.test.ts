@@ -13,11 +13,14 @@ import { tryPreview } from './try-preview';
 import { underlinesFor } from './underlined';
 
 /** Previews `shop.yml` among the other YAML files. */
-function previewOf(files: Readonly<Record<string, string>>, more: Partial<PreviewInputs> = {}) {
+function previewOf(
+  files: Readonly<Record<string, string>>,
+  { project, ...more }: Partial<PreviewInputs & PreviewInputs['sources'][0]> = {},
+) {
   const names = Object.keys(files).filter((name) => name.endsWith('.yml'));
   return tryPreview({
     own: 'shop',
-    sources: names.map((name) => ({ stack: path.parse(name).name, files: [`/p/${name}`], env: {} })),
+    sources: names.map((name) => ({ stack: path.parse(name).name, files: [`/p/${name}`], env: {}, project })),
     read: async (file) => new TextEncoder().encode(files[path.basename(file)]),
     host: nodeTimers,
     ...more,
@@ -84,7 +87,7 @@ configs: {site: {file: site.conf}}`,
 
     expect(preview.refused).toEqual([]);
     expect(preview.rivalries.map(rivalNote)).toEqual([
-      'The stacks a and shop can’t run together, because both publish 80. Here, shop publishes 20000.',
+      'The stacks shop and a can’t run together, because both publish 80. Here, a publishes 20000.',
     ]);
   });
 

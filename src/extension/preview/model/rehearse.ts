@@ -1,13 +1,17 @@
 // Runs the preview's trial for *Run All Stacks*, and lists what the trial had to assume.
+
 import type { ProfileName, ServiceSpec } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import { imagesTextsFor } from '../../../simulation/daemon/images/catalogue-file';
 import type { Outcome } from '../../../simulation/swarm/precedent';
 import { isFailure } from '../../../simulation/swarm/precedent';
 import { imageLabel, stackLabel } from '../../../stack/convert/namespace';
+import { readSettings } from '../../../trials/analysis/settings';
+import { profileOf } from '../../../trials/analysis/trial';
 import { connectionKey } from '../../../trials/connections/connection';
 import type { TrialCluster } from '../../../trials/copy/trial-cluster';
 import { culpritOf } from '../../../trials/map/connection-map';
+import { requestFor, withoutDescribedSwarm } from '../../analysis/model/request';
 import type { Preview, PreviewInputs } from './try-preview';
 import { tryPreview } from './try-preview';
 
@@ -34,7 +38,9 @@ export async function rehearse(inputs: PreviewInputs): Promise<Rehearsal> {
     assumed = { services: await addedServices(trial, stacks), standIns: standInsOf(trial), images: imagesOf(trial) };
   };
 
-  const preview = await tryPreview({ ...inputs, ignoresCluster: true, afterTrial });
+  const [, request] = requestFor(inputs);
+  const profile = profileOf(await readSettings(inputs.sources[0]?.project, request));
+  const preview = await tryPreview({ ...withoutDescribedSwarm(inputs), profile, afterTrial });
   return { ...assumed, profile: preview.profile, faults: faultsOf(preview) };
 }
 

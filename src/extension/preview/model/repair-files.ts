@@ -1,6 +1,7 @@
 // Searches for the edit of a project's files that repairs a connection. Each trial is the preview's own.
+
 import { nativePath } from '../../../client/user-files/node/disk';
-import { scopedName } from '../../../stack/convert/namespace';
+import { ownersOfServices } from '../../../trials/analysis/places';
 import type { TriedConnection } from '../../../trials/connections/connection';
 import { connectionKey } from '../../../trials/connections/connection';
 import type { FileChange } from '../../../trials/repair/file-steps';
@@ -42,9 +43,7 @@ export async function repairInFiles(inputs: PreviewInputs, connection: TriedConn
 }
 
 async function tryStep(inputs: PreviewInputs, state: FilesState, step: RepairStep): Promise<FilesState | undefined> {
-  const owner = state.stacks.find(({ stack, loaded }) =>
-    Object.keys(loaded.config.services).some((key) => scopedName(stack, key) === step.service),
-  );
+  const owner = ownersOfServices(state.stacks).get(step.service);
   const made = owner ? await fileChangesOf(step, owner) : [];
   // A stand-in for a missing file is ours, and not the user's.
   if (made.length === 0 || made.some(({ file }) => owner?.examples.files.includes(file))) return undefined;

@@ -1,10 +1,10 @@
 // Chooses the broken connections that the preview underlines.
 import { groupBy } from '../../../formats/collections';
 import type { Diagnostic } from '../../../stack/checks';
+import type { DeclaredConnection } from '../../../trials/analysis/connections';
+import { reportsConnection } from '../../../trials/analysis/flaws';
 import { connectionCodes } from '../../../trials/connections/words';
-import { reportsConnection } from '../../../trials/plan/flaws';
 import type { Declaration } from '../../../trials/project/declaration';
-import type { DeclaredConnection } from '../../../trials/project/stack-connections';
 
 /** A finding of `check` that the editor underlines. `service` is the full name of its subject. */
 export interface CheckUnderline {

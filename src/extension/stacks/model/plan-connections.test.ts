@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { readCluster } from '../../../stack/snapshot/read-swarm';
+import { planAndCheck } from '../../../trials/analysis/testing/loaded';
 import type { Services } from '../../../trials/connections/testing/stacks';
 import { client, nginx, openSwarm, postgres, stackOf, whoami } from '../../../trials/connections/testing/stacks';
 import { touchedMap } from '../../../trials/map/plan-map';
 import { planReport } from '../../../trials/plan/report';
-import { planAndCheck } from '../../../trials/prepared/plan-and-check';
 import { planPage } from './plan-page';
 
 async function planned(before: Services, after: Services) {
@@ -33,7 +33,7 @@ it('the map has new, lost and broken arrows, and Ask DNS answers for the planned
     /class="bad">After this deployment, db doesn’t resolve from s_web.*s_default: has no DNS record for db/,
   );
   expect(page).toContain('After this deployment, s_web resolves api to s_api.');
-  expect(page).toContain('<a href="open:s.yml#1"><code>s.yml:1</code></a>');
+  expect(page).toContain('/s.yml#1"><code>s.yml:1</code></a>');
   expect(JSON.stringify(planReport(plan))).not.toMatch(/"(compared|lookups|mountedLines)"/);
 });
 

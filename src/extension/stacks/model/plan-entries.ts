@@ -1,5 +1,6 @@
 // Draws the problems and the sections of a report as HTML.
-import type { Entry, Problem, Section } from '../../../trials/report/report';
+import type { Entry } from '../../../trials/problems/problem';
+import type { ReportedProblem, Section } from '../../../trials/report/report';
 import { t } from '../../../views/model/l10n';
 import { htmlList, htmlText, section } from './html';
 import type { AskDns } from './plan-connections';
@@ -10,13 +11,13 @@ export interface EntryLinks {
   readonly askDns: AskDns;
 }
 
-export const problemPart = (problem: Problem, links: EntryLinks): string =>
+export const problemPart = (problem: ReportedProblem, links: EntryLinks): string =>
   `<div class="problem ${problem.mood}-edge">${entryPart(problem, links, true)}</div>`;
 
 export const sectionPart = ({ title, entries }: Section, links: EntryLinks): string =>
   section(title, entries.length, htmlList(entries.map((entry) => entryPart(entry, links, false))));
 
-function entryPart(entry: Entry & Partial<Problem>, entryLinks: EntryLinks, isProblem: boolean): string {
+function entryPart(entry: Entry & Partial<ReportedProblem>, entryLinks: EntryLinks, isProblem: boolean): string {
   const { message, service = '', places = [], evidence = [], affects = [], fix, question } = entry;
   const { links, askDns } = entryLinks;
 
@@ -32,7 +33,7 @@ function entryPart(entry: Entry & Partial<Problem>, entryLinks: EntryLinks, isPr
 }
 
 /** Returns the level and code of an objection. */
-function markPart({ level, code }: Partial<Problem>): string {
+function markPart({ level, code }: Partial<ReportedProblem>): string {
   if (!level) return '';
 
   const word = { failure: t('failure'), harm: t('harm'), doubt: t('doubt') }[level];

@@ -74,6 +74,7 @@ export const dataPages = {
     example: 'image: traefik:v3.6',
   },
   'missing-file': {
+    isHarmful: true,
     title: 'A file that the stack needs is missing or empty',
     what: 'docker stack deploy stops with an error. It doesn’t remove the networks that it has already created.',
     rule: 'Docker reads the files of `env_file`, `secrets` and `configs` on the machine that you deploy from. Secrets and configs must have contents.',

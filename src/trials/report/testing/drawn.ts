@@ -1,6 +1,6 @@
-import type { Gate } from '../../plan/objections';
 import type { Plan } from '../../plan/plan';
 import { planText } from '../../plan/text';
+import type { Gate } from '../../problems/gate';
 import { reportMarkdown } from '../markdown';
 import { reportOfPlan } from '../of-plan';
 

@@ -10,9 +10,9 @@ import type { RolloutTask } from '../../copy/rollout';
 import type { LeftData } from '../../data/left-data';
 import type { PlanCode } from '../../plan/codes';
 import type { Doubt } from '../../plan/doubts';
-import type { Gate } from '../../plan/objections';
 import type { Plan, PlanFailure, PlanFlaw, PlannedRollout } from '../../plan/plan';
 import type { ServicePlan } from '../../plan/services';
+import type { Gate } from '../../problems/gate';
 
 export const service = (name: string, change: ServicePlan['change'] = 'create'): ServicePlan => ({
   service: name,

@@ -8,7 +8,7 @@ import type { TriedConnection } from '../connections/connection';
 import type { Plan } from '../plan/plan';
 import { broken, connection, failing, failure, line, planWith, withConnections } from '../report/testing/plans';
 import { PlaceFinder } from './places';
-import { planAndCheck } from './plan-and-check';
+import { planAndCheck } from './testing/loaded';
 
 const shop = `services:
   web:
@@ -85,10 +85,10 @@ it('links the lines of mounted files that a plan mentions, and nothing else', as
 it("gives the editor's plan its places, and the facts of the repository's Dockerfiles", async () => {
   const files = filesOf('shop', 'stack.yml', 'services: {api: {image: acme/api, build: .}}');
   const disk = memoryDisk({ Dockerfile: 'FROM node:22-alpine\nHEALTHCHECK CMD curl localhost' });
-  const { doubts, places } = await planAndCheck({ ...files, host }, [], { disk });
+  const { doubts, places } = await planAndCheck({ ...files, host }, disk);
 
   expect(doubts.join()).toContain('no step of Dockerfile installs it');
-  expect(places).toMatchObject({ stack: line(1), mounted: [] });
+  expect(places).toMatchObject({ stack: { file: '/repo/stack.yml', line: 1 }, mounted: [] });
 });
 
 it('points a refusal to the mistake in the file, or else to the service that Docker names', () => {

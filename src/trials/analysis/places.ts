@@ -1,15 +1,17 @@
 // Finds the lines of the user's files that a plan's problems point to.
+
 import type { FileLine } from '../../formats/file-line';
 import { filePlacesIn, placeText } from '../../formats/place';
 import { StackView } from '../../stack/checks/stack-view';
-import { scopedName } from '../../stack/convert/namespace';
+import { scopedName, shortName } from '../../stack/convert/namespace';
+import type { NamedStack } from '../../stack/project/together';
 import { causeKey } from '../connections/causes';
 import type { Connection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
-import { objectionsTo } from '../plan/objections';
 import type { MountedLine } from '../plan/places';
 import type { Plan, PlanOptions } from '../plan/plan';
 import { outagesOf } from '../plan/verdict';
+import { problemsOfPlan } from '../problems/of-plan';
 import { declarationOf } from '../project/declaration';
 
 type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
@@ -17,18 +19,23 @@ type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
 /** Captures the service in Docker's refusal, by its full or its short name. */
 const refusedService = /\bservice "?([\w.-]+)/;
 
+/** Maps the full name of each service to its stack. */
+export function ownersOfServices<Stack extends NamedStack>(stacks: readonly Stack[]): Map<string, Stack> {
+  return new Map(
+    stacks.flatMap((own) => Object.keys(own.loaded.config.services).map((key) => [scopedName(own.stack, key), own])),
+  );
+}
+
 /** Finds lines in the files of several stacks, since a change to one stack can break the connections of another. */
 export class PlaceFinder {
-  readonly #owners = new Map<string, { readonly files: StackFiles; readonly key: string }>();
+  readonly #owners: ReadonlyMap<string, StackFiles>;
 
   /** `shownPath` gets the absolute path of a mounted file. */
   constructor(
     private readonly stacks: readonly StackFiles[],
     private readonly shownPath = (path: string) => path,
   ) {
-    for (const files of stacks)
-      for (const key of Object.keys(files.loaded.config.services))
-        this.#owners.set(scopedName(files.stack, key), { files, key });
+    this.#owners = ownersOfServices(stacks);
   }
 
   /** Returns the first line of each of these services that the files have. */
@@ -38,8 +45,8 @@ export class PlaceFinder {
       const owner = this.#owners.get(name ?? '');
       if (!name || !owner) continue;
 
-      const path = ['services', owner.key];
-      const view = new StackView(owner.files.loaded, owner.files.stack);
+      const path = ['services', shortName(owner.stack, name)];
+      const view = new StackView(owner.loaded, owner.stack);
       const { name: file, document } = view.sourceOf(path);
       lines.set(name, { file, line: document.position(view.keyRange(path).start).line });
     }
@@ -79,7 +86,7 @@ export class PlaceFinder {
 
     const declared = new Map<string, FileLine>();
     for (const connection of [...failing, ...changes.map((change) => change.connection)]) {
-      const line = await this.#declaration(connection);
+      const line = await this.declarationLine(connection);
       if (line) declared.set(connectionKey(connection), line);
     }
     const lineOf = (connection: Connection | undefined) => connection && declared.get(connectionKey(connection));
@@ -96,7 +103,7 @@ export class PlaceFinder {
     });
 
     const services = this.serviceLines([
-      ...objectionsTo(plan).map(({ service }) => service),
+      ...problemsOfPlan(plan).map(({ service }) => service),
       ...outagesOf(plan).map(({ service }) => service),
       ...(plan.warnings ?? []).map((warning) => warning.services?.[0]),
       ...failing.map(({ fault }) => fault?.service),
@@ -122,14 +129,14 @@ export class PlaceFinder {
       const key = `${service} ${mention}`;
       if (declaredIn.kind !== 'file' || declaredIn.line === undefined || lines.has(key)) continue;
 
-      const place = await this.#declaration({ kind: 'upstream', service, declaredIn, host: '' });
+      const place = await this.declarationLine({ kind: 'upstream', service, declaredIn, host: '' });
       if (place && !stackFiles.has(place.file)) lines.set(key, { service, mention, place });
     }
     return [...lines.values()];
   }
 
-  async #declaration(connection: Connection): Promise<FileLine | undefined> {
-    const files = this.#owners.get(connection.service)?.files;
+  async declarationLine(connection: Connection): Promise<FileLine | undefined> {
+    const files = this.#owners.get(connection.service);
     const found = files && (await declarationOf(connection, files));
     if (!found) return undefined;
 

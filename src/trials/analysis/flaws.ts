@@ -11,10 +11,10 @@ import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { scopedName } from '../../stack/convert/namespace';
 import { exportStack, stackText } from '../../stack/export/export-stack';
-import type { BrokenConnection } from './connections';
-import { withFileValues } from './credentials';
-import type { Plan, PlanFlaw, PlanOptions } from './plan';
-import { hasChanges, planSucceeds } from './verdict';
+import type { BrokenConnection } from '../plan/connections';
+import { withFileValues } from '../plan/credentials';
+import type { Plan, PlanFlaw, PlanOptions } from '../plan/plan';
+import { hasChanges, planSucceeds } from '../plan/verdict';
 
 const pageOf = (code: string) => (pages as Readonly<Record<string, Page | undefined>>)[code];
 

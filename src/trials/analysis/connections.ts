@@ -1,20 +1,20 @@
 // The connections of stack files, for `swarmscope connections` and the editor's preview.
 
 import type { FileLine } from '../../formats/file-line';
-import { scopedName } from '../../stack/convert/namespace';
+import type { Message } from '../../formats/message';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
-import type { TrialCluster } from '../copy/trial-cluster';
 import type { Assumption } from '../fitting/assumption';
 import { distinctAssumptions } from '../fitting/assumption';
+import { unreadInputDoubts } from '../fitting/unread-inputs';
 import type { MapService } from '../map/connection-map';
 import type { Plan, PlanFailure, PlanOptions } from '../plan/plan';
-import { planStacks } from '../plan/plan-stacks';
-import { PlaceFinder } from '../prepared/places';
-import type { UnreadStack } from './complete-stacks';
-import { connectionsOfCrashed } from './crashed-clients';
-import type { Declaration } from './declaration';
-import { declarationOf } from './declaration';
+import { problemsOfPlan, sumOfSilenced } from '../problems/of-plan';
+import type { UnreadStack } from '../project/complete-stacks';
+import type { Declaration } from '../project/declaration';
+import { declarationOf } from '../project/declaration';
+import { ownersOfServices, PlaceFinder } from './places';
+import type { Silencer } from './silence';
 
 export interface DeclaredConnection extends TriedConnection {
   readonly declaration?: Declaration | undefined;
@@ -30,50 +30,46 @@ export interface StackConnections {
   /** The first lines of the services that wouldn't run, or that make connections fail. */
   readonly serviceLines?: ReadonlyMap<string, FileLine>;
   readonly stackLines?: ReadonlyMap<string, FileLine>;
-  /** The nodes of the simulated swarm. */
-  readonly nodeCount?: number | undefined;
+  readonly silencedCount?: number;
+  /** A sentence for each input that the trial had to go without, such as a mounted folder above the limit. */
+  readonly unreadInputs?: readonly Message[];
   readonly assumed: readonly string[];
   /** The same assumptions as data. */
   readonly assumptions?: readonly Assumption[];
 }
 
-/** Deploys stacks to one copy of a swarm, as a plan does, and returns their connections afterwards. */
-export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promise<StackConnections> {
-  const owners = new Map(
-    stacks.flatMap((own) =>
-      Object.keys(own.loaded.config.services).map((key) => [scopedName(own.stack, key), own] as const),
-    ),
-  );
-
-  let ofCrashed: TriedConnection[] = [];
-  let nodeCount: number | undefined;
-  const afterTrial = async (trial: TrialCluster, plans: readonly Plan[]) => {
-    await stacks[0]?.afterTrial?.(trial, plans);
-    nodeCount = trial.all('node').length;
-    ofCrashed = await connectionsOfCrashed(trial, owners);
-  };
-  const plans = await planStacks(stacks.map((stack) => ({ ...stack, afterTrial })));
-
+/** Lists the connections of the plans and of the crashing services, each with the line that declares it. */
+export async function listConnections(
+  plans: readonly Plan[],
+  ofCrashed: readonly TriedConnection[],
+  stacks: readonly PlanOptions[],
+  silencer: Silencer,
+): Promise<StackConnections> {
   const compared = plans.flatMap((plan) => plan.compared ?? []);
   const services = new Map(compared.flatMap((part) => part.services).map((service) => [service.name, service]));
-  const tried = [
-    ...compared.flatMap((part) => part.connections),
-    ...ofCrashed.filter(({ service }) => services.has(service)),
-  ];
+  const tried = compared.flatMap((part) => part.connections);
+  for (const connection of ofCrashed)
+    if (services.has(connection.service) && !(await silencer.silences(connection))) tried.push(connection);
 
+  const owners = ownersOfServices(stacks);
   const connections: DeclaredConnection[] = [];
   for (const { before: _, ...connection } of new Map(tried.map((one) => [connectionKey(one), one])).values()) {
     const owner = owners.get(connection.service);
     connections.push({ ...connection, declaration: owner && (await declarationOf(connection, owner)) });
   }
 
-  const failures = plans.flatMap((plan) => plan.failures ?? []);
+  const problems = new Set(plans.flatMap(problemsOfPlan).map(({ source }) => source));
+  const failures = plans.flatMap((plan) => plan.failures ?? []).filter((failure) => problems.has(failure));
   const culprits = [...failures.map(({ service }) => service), ...tried.map(({ fault }) => fault?.service)];
   const places = new PlaceFinder(stacks);
 
   return {
     connections,
-    nodeCount,
+    silencedCount: sumOfSilenced(plans),
+    unreadInputs: stacks
+      .filter(({ isNeighbour }) => !isNeighbour)
+      .flatMap(unreadInputDoubts)
+      .map(({ message }) => message),
     serviceLines: places.serviceLines(culprits),
     stackLines: places.stackLines(plans),
     services: [...services.values()],
@@ -83,6 +79,19 @@ export async function connectionsOfStacks(stacks: readonly PlanOptions[]): Promi
     assumptions: distinctAssumptions(plans.flatMap(({ assumptions = [] }) => assumptions)),
   };
 }
+
+export const joinConnections = (parts: readonly StackConnections[]): StackConnections => ({
+  connections: parts.flatMap(({ connections }) => connections),
+  services: parts.flatMap(({ services }) => services),
+  refused: parts.flatMap(({ refused }) => refused),
+  failures: parts.flatMap(({ failures }) => failures),
+  serviceLines: new Map(parts.flatMap(({ serviceLines = [] }) => [...serviceLines])),
+  stackLines: new Map(parts.flatMap(({ stackLines = [] }) => [...stackLines])),
+  silencedCount: sumOfSilenced(parts),
+  unreadInputs: parts.flatMap(({ unreadInputs = [] }) => unreadInputs),
+  assumed: [...new Set(parts.flatMap(({ assumed }) => assumed))],
+  assumptions: distinctAssumptions(parts.flatMap(({ assumptions = [] }) => assumptions)),
+});
 
 function refusalOf({ stack, refusal, isUntried, doubts }: Plan): UnreadStack[] {
   const error = isUntried ? `Not checked: ${doubts.join(' ')}` : refusal?.trim();

@@ -1,0 +1,48 @@
+// Collects what the analysis needs from the editor: unsaved texts, variables and settings.
+import * as vscode from 'vscode';
+import { readingOnce } from '../../trials/analysis/read-stacks';
+import { setting } from '../cluster/settings';
+import { timers } from '../cluster/simulation';
+import type { StackDocuments } from '../stack-files/documents';
+import { projectDiskOf } from '../stack-files/projects';
+import { simulationIdentity } from '../stack-files/variables';
+import type { ChosenStack } from '../stacks/choose-stack';
+import { pathOfUri, placeOf, readerFor } from '../stacks/files';
+import type { EditorInputs, EditorStack } from './model/request';
+
+/** Gives stacks the variables that they have for the simulated swarm. Throws for a wrong file of variables. */
+export function sourcesOf({ variables }: StackDocuments, stacks: readonly ChosenStack[]): Promise<EditorStack[]> {
+  return Promise.all(
+    stacks.map(async (chosen) => sourceOf(chosen, await variables.usable(chosen, simulationIdentity))),
+  );
+}
+
+export function sourceOf({ stack, files, project }: ChosenStack, { env }: Pick<EditorStack, 'env'>): EditorStack {
+  return { stack, files: files.map(pathOfUri), env, project };
+}
+
+/** `near` is any file or folder on the stacks' file system. */
+export function editorInputs(
+  sources: readonly EditorStack[],
+  near: vscode.Uri,
+  signal?: AbortSignal,
+  onRead?: (path: string) => void,
+): EditorInputs {
+  return {
+    sources,
+    projectDisk: projectDiskOf(near, signal),
+    unsaved: placeOf(near).scheme === 'file' && vscode.workspace.isTrusted ? unsavedTexts() : undefined,
+    read: readingOnce((path) => {
+      onRead?.(path);
+      return readerFor(near)(path);
+    }),
+    ignore: [...setting('stackFiles.ignore', near)],
+    host: timers,
+    signal,
+  };
+}
+
+function unsavedTexts(): Map<string, string> {
+  const edited = vscode.workspace.textDocuments.filter(({ isDirty, uri }) => isDirty && uri.scheme === 'file');
+  return new Map(edited.map((document) => [document.uri.fsPath, document.getText()]));
+}

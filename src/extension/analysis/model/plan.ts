@@ -1,0 +1,21 @@
+import { analyse } from '../../../trials/analysis/analyse';
+import { PlaceFinder } from '../../../trials/analysis/places';
+import type { Plan } from '../../../trials/plan/plan';
+import { plannedLookups } from '../../../trials/prepared/lookups';
+import type { EditorInputs } from './request';
+import { requestFor } from './request';
+
+/** Plans one stack, and adds what the editor's page links to. Throws if its files can't be read. */
+export async function planForPage(inputs: EditorInputs): Promise<Plan> {
+  let lookups: Plan['lookups'];
+  const afterTrial: EditorInputs['afterTrial'] = async (copy, [tried]) => {
+    lookups = tried && (await plannedLookups(copy, tried));
+  };
+  const { stacks, unread, trial } = await analyse(...requestFor({ ...inputs, afterTrial }));
+
+  const plan = stacks[0]?.plan;
+  if (!plan) throw new Error(unread[0]?.error);
+
+  const mounted = await new PlaceFinder(trial?.completed ?? []).mountedLines(plan);
+  return { ...plan, lookups, places: plan.places && { ...plan.places, mounted } };
+}

@@ -1,0 +1,67 @@
+// Turns the editor's inputs, which can cross to the trials' thread, into a request for the analysis.
+import { disk, nativePath } from '../../../client/user-files/node/disk';
+import type { Files } from '../../../simulation/unix/files';
+import { folderOf } from '../../../stack/compose/paths';
+import type { ProjectDisk } from '../../../stack/project/disk';
+import type { OpenedProject, OpenedStack } from '../../../stack/project/open';
+import type { Project } from '../../../stack/project/types';
+import type { AnalysisRequest, TrialRequest, Variables } from '../../../trials/analysis/analysis';
+import type { RequestWithTrial } from '../../../trials/analysis/complete';
+
+/** A stack with the name and the variables that the user has chosen in the editor. */
+export interface EditorStack {
+  readonly stack: string;
+  readonly files: readonly string[];
+  readonly env: Variables;
+  readonly project?: Project | undefined;
+}
+
+export interface EditorInputs extends TrialRequest, Pick<AnalysisRequest, 'cluster' | 'ignore'> {
+  readonly sources: readonly EditorStack[];
+  readonly read: ProjectDisk['read'];
+  /** Without this, the analysis finds only the files that the stacks name. */
+  readonly projectDisk?: ProjectDisk | undefined;
+  /** The unsaved texts by path. If this is absent, the trial reads no bind mounts from this machine. */
+  readonly unsaved?: ReadonlyMap<string, string> | undefined;
+}
+
+const emptyDisk = { list: async () => [], stat: async () => undefined, realPath: async (path: string) => path };
+
+/** `mounted` collects the paths of the bind-mounted files that the trial reads. */
+export function requestFor(inputs: EditorInputs, mounted = new Set<string>()): [OpenedProject, RequestWithTrial] {
+  const { sources, read, projectDisk = emptyDisk, unsaved, cluster, ignore, ...trial } = inputs;
+  const variables = new Map<OpenedStack, Variables>();
+  for (const { stack, files, env, project } of sources) {
+    const [first = '', ...overrides] = files;
+    variables.set({ name: stack, files: [first, ...overrides], variables: [], project }, env);
+  }
+
+  const files = {
+    disk: { ...projectDisk, read },
+    folder: sources[0]?.project?.root ?? folderOf(sources[0]?.files[0] ?? ''),
+    variablesOf: (stack: OpenedStack) => variables.get(stack) ?? {},
+  };
+  return [
+    { stacks: [...variables.keys()], neighbours: [], folders: [] },
+    { files, cluster, ignore, trial: { ...trial, readsDotEnv: false, disk: unsaved && editedDisk(unsaved, mounted) } },
+  ];
+}
+
+/** *Run All Stacks* uses the simulated swarm's own nodes, whatever swarm the project describes. */
+export const withoutDescribedSwarm = (inputs: EditorInputs): EditorInputs => ({
+  ...inputs,
+  sources: inputs.sources.map(({ project, ...source }) => ({
+    ...source,
+    project: project && { ...project, cluster: undefined },
+  })),
+});
+
+function editedDisk(unsaved: ReadonlyMap<string, string>, opened: Set<string>): Files {
+  return {
+    ...disk,
+    read(path) {
+      opened.add(nativePath(path));
+      return unsaved.get(nativePath(path)) ?? disk.read(path);
+    },
+  };
+}

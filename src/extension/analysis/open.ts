@@ -1,0 +1,64 @@
+// Opens the workspace's projects, and applies the names and choices that the editor remembers.
+import * as vscode from 'vscode';
+import { formatMessage } from '../../formats/message';
+import type { OpenedStack } from '../../stack/project/open';
+import { leftOutLines } from '../../stack/project/text';
+import { t } from '../../views/model/l10n';
+import type { StackDocuments } from '../stack-files/documents';
+import { openInWorkspace, originInProject } from '../stack-files/projects';
+import type { ChosenStack } from '../stacks/choose-stack';
+import { withBase } from '../stacks/choose-stack';
+import { fileBeside, pathOfUri } from '../stacks/files';
+
+/** Returns a file's stack, and then all others. `name` chooses among those that share the file. */
+export async function openAroundFile(
+  documents: StackDocuments,
+  file: vscode.Uri,
+  name?: string,
+): Promise<readonly [ChosenStack, ...ChosenStack[]]> {
+  const { names } = documents;
+  const { stacks, neighbours } = await openInWorkspace(file, { files: [pathOfUri(file)] });
+  const opened = stacks.find((stack) => stack.name === (name ?? names.known(file))) ?? stacks[0];
+
+  const own =
+    opened && !opened.isUnlisted
+      ? asChosen(documents, opened, file)
+      : { file, files: await withBase(file), project: opened?.project, stack: name ?? names.of(file) };
+  const others = [...stacks, ...neighbours].filter((other) => other !== opened);
+  return [own, ...chooseAmong(documents, others, file, own).chosen];
+}
+
+/** Finds the stacks in all folders of the workspace, with a sentence for whatever it leaves out. */
+export async function workspaceStacks(documents: StackDocuments, signal: AbortSignal) {
+  const uris = vscode.workspace.workspaceFolders?.map(({ uri }) => uri) ?? [];
+  const [near] = uris;
+  if (!near) return { chosen: [], leftOut: [] };
+
+  const { stacks, folders } = await openInWorkspace(near, { folders: uris.map(pathOfUri) }, signal);
+  const { chosen, leftOut } = chooseAmong(documents, stacks, near);
+  const skipped = folders.flatMap((project) => leftOutLines(project, project.folder));
+  return { chosen, leftOut: [...skipped.map((line) => formatMessage(line, t)), ...leftOut] };
+}
+
+/** A file that already runs under a name of the user's choice keeps it, unless the project file gives one. */
+export function asChosen({ names }: StackDocuments, opened: OpenedStack, file: vscode.Uri): ChosenStack {
+  const { project, name = names.of(file) } = opened;
+  const stack = project?.file === undefined ? (names.known(file) ?? name) : name;
+  return { ...originInProject(project, file, name), stack };
+}
+
+function chooseAmong(documents: StackDocuments, stacks: readonly OpenedStack[], near: vscode.Uri, own?: ChosenStack) {
+  const chosen = new Map<string, ChosenStack>();
+  const leftOut: string[] = [];
+
+  for (const opened of stacks) {
+    const one = asChosen(documents, opened, fileBeside(near, opened.files[0]));
+    const leave = (reason: string) =>
+      leftOut.push(t('Left out {0}: {1}.', vscode.workspace.asRelativePath(one.file), reason));
+
+    if (documents.names.choiceFor(one.file) === false) leave(t('you chose "This Isn’t a Stack File" for it'));
+    else if (chosen.has(one.stack) || one.stack === own?.stack) leave(t('another stack has the name {0}', one.stack));
+    else chosen.set(one.stack, one);
+  }
+  return { chosen: [...chosen.values()], leftOut };
+}

@@ -1,0 +1,99 @@
+// What a command or view asks of the analysis, and what it gets.
+import type { Message } from '../../formats/message';
+import type { ClusterView, Diagnostic } from '../../stack/checks';
+import type { LoadedStack } from '../../stack/compose/load';
+import type { ProjectDisk } from '../../stack/project/disk';
+import type { OpenedStack } from '../../stack/project/open';
+import type { SourceDocument } from '../../stack/yaml/source';
+import type { CompleteStack } from '../fitting/complete-stack';
+import type { Plan, PlanOptions } from '../plan/plan';
+import type { UnreadStack } from '../project/complete-stacks';
+import type { Rivalry } from '../project/rival-stacks';
+import type { StackConnections } from './connections';
+
+export type Variables = Readonly<Record<string, string>>;
+
+/** The analysis reads nothing but these, so they may show unsaved texts or a Git revision. */
+export interface AnalysisFiles {
+  readonly disk: ProjectDisk;
+  /** Reads the stack files and the files that they name. The default is the disk's reader. */
+  readonly read?: ProjectDisk['read'];
+  /** Returns a stack's variables. If it throws, the stack is unread. */
+  readonly variablesOf: (stack: OpenedStack) => Variables | Promise<Variables>;
+  /** The user's current folder. Without Git, it stands for the repository. */
+  readonly folder: string;
+  /** Returns the name that results use for a file: absolute, relative to `folder`, or `-`. */
+  readonly shownPath?: (path: string) => string;
+  readonly stdin?: () => Promise<Uint8Array>;
+  /** The parsed files by their text, for a caller that analyses them often. */
+  readonly documents?: Map<string, SourceDocument>;
+}
+
+export interface AnalysisRequest {
+  readonly files: AnalysisFiles;
+  /** The swarm. The default is the one that the project file describes, and then an invented one. */
+  readonly cluster?: ClusterView | undefined;
+  /** The path and the text of the images file. The default is the project's. */
+  readonly imagesFile?: { readonly path: string; readonly text: string } | undefined;
+  /** The version of Docker, if the user has chosen one. */
+  readonly engine?: string | undefined;
+  /** The codes to silence, besides those of the project file. */
+  readonly ignore?: readonly string[];
+  /** Runs the steps of the rules, for a caller whose thread must not stall. */
+  readonly runSteps?: <Result>(steps: Generator<void, Result>) => Promise<Result>;
+  /** Without this, the analysis stops after the rules. */
+  readonly trial?: TrialRequest;
+}
+
+export type CompletedStack = CompleteStack & Pick<PlanOptions, 'stack' | 'isNeighbour'>;
+
+export interface TrialRequest extends Omit<PlanOptions, keyof CompletedStack | 'cluster' | 'images' | 'onDeploy'> {
+  /** If true, examples replace all missing variables and files. */
+  readonly assumesAll?: boolean | undefined;
+  /** False if `variablesOf` has decided about the `.env` beside a stack. */
+  readonly readsDotEnv?: boolean;
+  /** If true, the result lists all connections with their lines, also those of services that crash. */
+  readonly listsConnections?: boolean;
+  /** Asks the registries about the stacks' images. */
+  readonly askRegistries?: (
+    stacks: readonly CompletedStack[],
+    cluster: ClusterView | undefined,
+  ) => Promise<Pick<PlanOptions, 'registry' | 'logins'>>;
+  readonly onProgress?: (stack: string, position: number, count: number) => void;
+}
+
+export interface AnalysedStack {
+  readonly opened: OpenedStack;
+  readonly stack: string;
+  /** The files as they are written, with unset variables left open. */
+  readonly written: LoadedStack;
+  /** The findings of the rules, without the silenced ones. */
+  readonly diagnostics: readonly Diagnostic[];
+  readonly silenced: readonly Diagnostic[];
+  /** The result of the trial, with the findings of the rules. */
+  readonly plan?: Plan;
+}
+
+export interface Analysis {
+  /** The reported stacks. After a trial, they are in the order of deployment. */
+  readonly stacks: readonly AnalysedStack[];
+  /** The reported stacks without a result. */
+  readonly unread: readonly (UnreadStack & { readonly opened: OpenedStack })[];
+  /** All stacks that were read, also the neighbours. */
+  readonly loaded: readonly { readonly stack: string; readonly loaded: LoadedStack }[];
+  /** Sentences about the inputs, such as a name that comes from the running swarm. */
+  readonly notices: readonly Message[];
+  readonly cluster: ClusterView | undefined;
+  readonly trial?: TrialResult | undefined;
+}
+
+export interface TrialResult {
+  /** The stacks as the copy got them, also the neighbours. */
+  readonly completed: readonly CompletedStack[];
+  readonly profile: NonNullable<PlanOptions['profile']>;
+  /** Undefined if no stack got as far as the copy. */
+  readonly nodeCount: number | undefined;
+  readonly rivalries: readonly Rivalry[];
+  /** Set if the request has `listsConnections`. */
+  readonly connections?: StackConnections | undefined;
+}

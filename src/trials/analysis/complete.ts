@@ -1,0 +1,144 @@
+// Fills the gaps of the stacks for a trial: from the repository where it can, and otherwise with examples.
+
+import { isUtf16, utf16WithoutBomError } from '../../formats/text';
+import { quoteIfNeeded } from '../../formats/words';
+import { beforeDeploy } from '../../stack/deploy/read';
+import { OwnImages } from '../../stack/images/own-images';
+import type { OpenedProject } from '../../stack/project/open';
+import { filesOfProject } from '../../stack/project/project';
+import type { NamedStack } from '../../stack/project/together';
+import { sharedObjects } from '../../stack/project/together';
+import type { Project } from '../../stack/project/types';
+import { writtenByScripts } from '../../stack/project/written-files';
+import type { Assumption } from '../fitting/assumption';
+import { statedAssumption } from '../fitting/assumption';
+import type { CompletionOptions } from '../fitting/complete-stack';
+import { completeStack } from '../fitting/complete-stack';
+import { completeInRepository } from '../project/complete-in-repository';
+import type { UnreadStack } from '../project/complete-stacks';
+import { rivalAssumption } from '../project/rival-stacks';
+import { traefikServicesOf } from '../project/traefik-services';
+import type { AnalysisRequest, CompletedStack, TrialRequest } from './analysis';
+import type { ReadStack } from './read-stacks';
+import { readStacks } from './read-stacks';
+import type { Round } from './rules';
+import { isIgnoredFile } from './rules';
+import { readSettings } from './settings';
+
+export type RequestWithTrial = AnalysisRequest & { readonly trial: TrialRequest };
+
+/** Returns the stacks in the order of deployment, and the assumptions about those that aren't reported. */
+export async function completeRound(round: Round, request: RequestWithTrial) {
+  const { files, cluster, imagesFile, trial } = request;
+  const project = await joinProjects(round, request);
+  const ownImages = new OwnImages({ disk: files.disk, project, imagesFile, workspace: files.folder });
+
+  // Without a swarm, the repository is all that there is to read.
+  const repository = cluster ? undefined : project;
+  const isWritten = writtenByScripts(repository?.root ?? '', repository?.files ?? [], files.disk);
+  const isIgnored = async (path: string) => (await isIgnoredFile(path, files, project)) || isWritten(path);
+  const exists = (path: string) => trial.disk?.exists(path) ?? false;
+
+  // The neighbours come first, so that a clash with one of them shows in a plan.
+  const sources = [
+    ...neighboursToDeploy(round, request).map((source) => ({ source, stack: source.stack, isNeighbour: true })),
+    ...round.stacks.map((source) => ({ source, stack: source.stack, isNeighbour: false })),
+  ];
+  const inputs = { repository, read: files.read ?? files.disk.read, exists, images: imagesFile?.text };
+  const { stacks, unread, rivalries } = await completeInRepository(sources, inputs, async (one, examples) => {
+    const filling = one.isNeighbour ? { fillsGaps: true, fillsAll: true } : {};
+    const complete = await completeOne(one.source, request, { ...filling, ...examples, isIgnored });
+    return { ...complete, imageRecords: await ownImages.recordsOf(complete.loaded) };
+  });
+
+  const reported = new Map(round.stacks.map(({ stack, opened }) => [stack, opened]));
+  const assumptions = [
+    ...rivalries.map(rivalAssumption),
+    ...stacks.filter(({ isNeighbour }) => isNeighbour).map(neighbourAssumption),
+    ...unread.filter(({ stack }) => !reported.has(stack)).map(absentStack),
+  ];
+  const ownUnread = unread.flatMap((one) => {
+    const opened = reported.get(one.stack);
+    return opened ? { ...one, opened } : [];
+  });
+  return { stacks, unread: ownUnread, rivalries, assumptions };
+}
+
+/** Runs the analysis only until the stacks are complete, for a caller that deploys them itself. */
+export async function completeProject(opened: OpenedProject, request: RequestWithTrial) {
+  const settings = { ...(await readSettings(opened.stacks[0]?.project, request)), trial: request.trial };
+  const read = await readStacks(opened, settings);
+  const { stacks, unread, rivalries } = await completeRound({ stacks: read.stacks, neighbours: [] }, settings);
+
+  return { stacks, unread: [...read.unread, ...unread], rivalries, settings };
+}
+
+export function completeOne(read: ReadStack, { cluster, trial }: RequestWithTrial, more: Partial<CompletionOptions>) {
+  const { sources } = read.written;
+  const garbled = sources.find(({ document }) => isUtf16(document.text));
+  if (garbled) throw new Error(`${garbled.name}: ${utf16WithoutBomError}`);
+
+  const names = sources.map(({ name }) => name);
+  return completeStack(names, read.from, {
+    fillsGaps: !cluster,
+    fillsAll: trial.assumesAll,
+    fillsUncommitted: read.isSearched && !cluster,
+    readsDotEnv: trial.readsDotEnv,
+    ...more,
+  });
+}
+
+/** Returns the first stack's project, with the files of the others. */
+async function joinProjects({ stacks, neighbours }: Round, request: AnalysisRequest): Promise<Project | undefined> {
+  const projects = [...new Set([...stacks, ...neighbours].flatMap(({ opened }) => opened.project ?? []))];
+  const [first] = projects;
+  if (!first) return undefined;
+
+  const lists = await Promise.all(projects.map((project) => filesOfProject(project, request.files.disk)));
+  const named = new Set(stacks.filter(({ opened }) => opened.isNamed).map(({ stack }) => stack));
+  return {
+    ...first,
+    files: [...new Set(lists.flat())],
+    undeployed: projects.flatMap(({ undeployed = [] }) => undeployed).filter((stack) => !named.has(stack)),
+  };
+}
+
+/** A swarm that lists its services has its own neighbours. On an invented one, only those matter that touch a stack. */
+function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: AnalysisRequest): readonly ReadStack[] {
+  if (cluster) return cluster.services ? [] : neighbours;
+
+  const named = ({ stack, written }: ReadStack): NamedStack => ({ stack, loaded: written });
+  const touched = new Set(stacks.flatMap((read) => contactsOf(named(read))));
+  const chosen = new Set(
+    neighbours.filter(
+      (other) =>
+        traefikServicesOf(other.written).length > 0 || contactsOf(named(other)).some((contact) => touched.has(contact)),
+    ),
+  );
+
+  for (const user of chosen) {
+    const needed = sharedObjects(named(user), 'needs');
+    for (const other of neighbours)
+      if (sharedObjects(named(other), 'creates').some((object) => needed.includes(object))) chosen.add(other);
+  }
+  return neighbours.filter((other) => chosen.has(other));
+}
+
+/** Returns what a stack can share with another: networks, secrets, configs, published ports and the address space. */
+function contactsOf(named: NamedStack): string[] {
+  const { services, networks } = named.loaded.config;
+  const ports = Object.values(services).flatMap(({ ports = [] }) => ports.flatMap(({ published }) => published || []));
+  const subnets = Object.values(networks).some(({ ipam }) => ipam?.config?.length) ? ['subnets'] : [];
+
+  return [...sharedObjects(named, 'needs'), ...sharedObjects(named, 'creates'), ...ports.map(String), ...subnets];
+}
+
+export const absentStack = ({ stack, error }: UnreadStack): Assumption =>
+  statedAssumption('setting', stack, `the stack ${stack} is absent: ${error}`);
+
+function neighbourAssumption({ stack, loaded }: CompletedStack): Assumption {
+  if (beforeDeploy(loaded).refusal !== undefined) return absentStack({ stack, error: 'Docker refuses its files' });
+
+  const options = loaded.sources.map(({ name }) => `-c ${quoteIfNeeded(name)}`).join(' ');
+  return { kind: 'neighbour', name: stack, line: `docker stack deploy ${options} ${quoteIfNeeded(stack)}` };
+}

@@ -1,0 +1,113 @@
+// Names the stacks that neither the user nor the repository names: by the running swarm, their contents, or their paths.
+import { stackOf } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { isImageReference, parseReference } from '../../formats/reference';
+import type { Files } from '../../simulation/unix/files';
+import type { ClusterView } from '../../stack/checks';
+import type { LoadedStack } from '../../stack/compose/load';
+import { toAbsolutePath } from '../../stack/compose/paths';
+import { shortName } from '../../stack/convert/namespace';
+import type { StackFiles } from '../../stack/deploy/read';
+import { guessStackName, statedStackName } from '../../stack/language/stack-name';
+import { baseName } from '../../stack/project/disk';
+import type { AnalysisRequest } from './analysis';
+import type { ReadStack, ReadStacks } from './read-stacks';
+
+/** Returns the name that a stack's files mention, or else guesses one from the path. */
+export async function guessName({ config, sources }: LoadedStack, from: StackFiles, disk?: Files): Promise<string> {
+  const { mountedFiles } = await import('../copy/mounted-files');
+  const configs = Object.values(config.configs).flatMap(({ file }) => file ?? []);
+  const contents = await Promise.all(configs.map((file) => from.read(file).catch(() => new Uint8Array())));
+  const mounted = [...mountedFiles(config, disk).values()].flatMap((files) => Object.values(files));
+
+  const texts = [
+    ...sources.map(({ document }) => document.text),
+    ...contents.map((bytes) => new TextDecoder().decode(bytes)),
+    ...mounted.filter((file) => typeof file === 'string'),
+  ];
+  const path = toAbsolutePath(from.folder, sources[0]?.name ?? '');
+  return statedStackName(texts, config) ?? guessStackName(path, Object.keys(config.services));
+}
+
+/** Maps the short name of each service to the last part of its image's name, if that is known. */
+type Services = ReadonlyMap<string, string | undefined>;
+
+const programOf = (image = ''): string | undefined =>
+  isImageReference(image) ? baseName(parseReference(image).repository) : undefined;
+
+function servicesOf({ written: { config, unset } }: ReadStack): Services {
+  const isOpen = (key: string) => unset.some(({ path }) => path[1] === key && path[2] === 'image');
+  return new Map(
+    Object.entries(config.services).map(([key, { image }]) => [key, isOpen(key) ? undefined : programOf(image)]),
+  );
+}
+
+function runningStacks({ services = [] }: ClusterView): (readonly [string, Services])[] {
+  return [...groupBy(services, stackOf)].flatMap(([stack, own]) => {
+    if (stack === undefined) return [];
+
+    const pairs = own.map(
+      ({ Spec }) => [shortName(stack, Spec.Name), programOf(Spec.TaskTemplate.ContainerSpec?.Image)] as const,
+    );
+    return [[stack, new Map(pairs)] as const];
+  });
+}
+
+/** Returns the share of two stacks' services that are the same, from 0 to 1. */
+function likeness(one: Services, other: Services): number {
+  const same = [...one].filter(([key, program]) => {
+    const theirs = other.get(key);
+    return other.has(key) && (program === undefined || theirs === undefined || program === theirs);
+  });
+  return same.length / (one.size + other.size - same.length || 1);
+}
+
+/** An edit may add or remove a service, so this share is enough. */
+const leastLikeness = 0.5;
+
+export const isSameStack = (one: ReadStack, other: ReadStack): boolean =>
+  likeness(servicesOf(one), servicesOf(other)) > leastLikeness;
+
+/**
+ * Gives a stack with a guessed name the name of the running stack that has its services and no file. Under another
+ * name it would be planned as new, and no harm to the running one would show.
+ */
+export function takeRunningNames(
+  reported: readonly ReadStack[],
+  neighbours: readonly ReadStack[],
+  { cluster = {}, trial }: AnalysisRequest,
+): Pick<ReadStacks, 'stacks' | 'unread' | 'notices'> {
+  const all = [...reported, ...neighbours];
+  const running = runningStacks(cluster);
+  const withoutFile = running.filter(([name]) => !all.some(({ stack }) => stack === name));
+  const nameless = all.filter(({ opened, stack }) => opened.isNameGuessed && !running.some(([name]) => name === stack));
+
+  const pairs = nameless
+    .flatMap((read) => withoutFile.map(([name, own]) => ({ read, name, share: likeness(servicesOf(read), own) })))
+    .filter(({ share }) => share >= leastLikeness);
+  const best = pairs.filter(
+    ({ read, name, share }) =>
+      !pairs.some((other) => other.share > share && (other.read === read || other.name === name)),
+  );
+
+  const stacks: ReadStack[] = [];
+  const unread = [];
+  const notices: Message[] = [];
+  for (const read of reported) {
+    const names = best.filter((pair) => pair.read === read).map(({ name }) => name);
+    const [name] = names;
+    const file = read.written.sources[0]?.name ?? '';
+    const isClear = names.length === 1 && best.every((pair) => pair.name !== name || pair.read.stack === read.stack);
+
+    if (name !== undefined && isClear) {
+      stacks.push({ ...read, stack: name, knownName: name });
+      notices.push(say('{0} counts as the running stack {1}, which has the same services.', file, name));
+    } else if (name !== undefined && trial) {
+      const error = `${file} may be the running stack ${names.join(' or ')}. Give its name with --stack NAME or in swarmscope.yml.`;
+      unread.push({ opened: read.opened, stack: read.stack, error });
+    } else stacks.push(read);
+  }
+  return { stacks, unread, notices };
+}

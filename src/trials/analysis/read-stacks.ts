@@ -1,0 +1,120 @@
+// Reads the opened stacks as they are written, and settles their names.
+import { messageOf } from '../../api/errors';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { decodeTextFile } from '../../formats/text';
+import { baseFileOf } from '../../stack/checks';
+import type { DotEnv } from '../../stack/compose/dotenv';
+import { readDotEnv } from '../../stack/compose/dotenv';
+import type { LoadedStack } from '../../stack/compose/load';
+import { toAbsolutePath } from '../../stack/compose/paths';
+import { lookupIn } from '../../stack/compose/template';
+import { readProblem } from '../../stack/deploy/errors';
+import type { StackFiles } from '../../stack/deploy/read';
+import { readStack } from '../../stack/deploy/read';
+import { guessStackName } from '../../stack/language/stack-name';
+import { baseName } from '../../stack/project/disk';
+import type { OpenedProject, OpenedStack } from '../../stack/project/open';
+import type { Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
+import { guessName, isSameStack, takeRunningNames } from './names';
+
+export interface ReadStack {
+  readonly opened: OpenedStack;
+  readonly stack: string;
+  /** The name for the rules. Without a project, a trial or a swarm, any name may be the right one. */
+  readonly knownName: string | undefined;
+  readonly from: StackFiles;
+  readonly written: LoadedStack;
+  readonly isBaseAssumed: boolean;
+  /** True if a search has found the stack, so that the user hasn't said where its uncommitted inputs are. */
+  readonly isSearched: boolean;
+  readonly dotEnv?: DotEnv | undefined;
+  /** The missing files about which the rules say nothing. */
+  readonly assumedFiles?: readonly string[];
+}
+
+export interface ReadStacks extends Pick<Analysis, 'unread' | 'notices'> {
+  readonly stacks: readonly ReadStack[];
+  readonly neighbours: readonly ReadStack[];
+  /** The neighbours that can't be read. */
+  readonly absent: Analysis['unread'];
+}
+
+const maxDotEnvMegabytes = 8;
+
+export async function readStacks(project: OpenedProject, request: AnalysisRequest): Promise<ReadStacks> {
+  const { files } = request;
+  const { folder, stdin, documents = new Map() } = files;
+  const shared = { folder, stdin, documents, read: readingOnce(files.read ?? files.disk.read) };
+  const isSearched = project.folders.length > 0 || project.stacks.length > 1;
+
+  const readAll = async (all: readonly OpenedStack[]) => {
+    const stacks: ReadStack[] = [];
+    const unread = [];
+    for (const opened of all) {
+      try {
+        const from = { ...shared, env: await files.variablesOf(opened) };
+        stacks.push({ ...(await readOne(opened, from, request)), isSearched });
+      } catch (error) {
+        unread.push({ opened, stack: opened.name ?? guessStackName(opened.files[0]), error: messageOf(error) });
+      }
+    }
+    return { stacks, unread };
+  };
+  const reported = await readAll(project.stacks);
+  const others = await readAll(project.neighbours);
+
+  const unlisted = reported.stacks.filter(({ opened }) => opened.isUnlisted);
+  const neighbours = others.stacks.filter((other) => !unlisted.some((own) => isSameStack(own, other)));
+  const named = takeRunningNames(reported.stacks, neighbours, request);
+
+  const notices = [...named.notices];
+  const stacks: ReadStack[] = [];
+  for (const read of named.stacks) stacks.push({ ...read, dotEnv: await dotEnvBeside(read, files, notices) });
+
+  return { stacks, neighbours, notices, unread: [...reported.unread, ...named.unread], absent: others.unread };
+}
+
+/** Returns a reader that gives every step the same bytes. A pipe can't be read twice, and a user may edit a file. */
+export function readingOnce(read: StackFiles['read']): StackFiles['read'] {
+  const files = new Map<string, Promise<Uint8Array>>();
+  return (path) => {
+    const bytes = files.get(path) ?? read(path);
+    files.set(path, bytes);
+    return bytes;
+  };
+}
+
+async function readOne(opened: OpenedStack, from: StackFiles, { files, trial }: AnalysisRequest) {
+  const { shownPath = String } = files;
+  const names = opened.files.map((path) => shownPath(path));
+  const alone = await readStack(names, from, { keepUnset: true });
+
+  // A trial deploys what the user would, while the rules can also judge a part of it.
+  const mayHaveBase = opened.isUnlisted && names.length === 1 && names[0] !== '-' && !(trial && opened.isExact);
+  const readBeside = (name: string) => from.read(toAbsolutePath(alone.folder, name)).then(decodeTextFile);
+  const base = mayHaveBase ? await baseFileOf(alone, baseName(opened.files[0]), readBeside) : undefined;
+  const written = base
+    ? await readStack([shownPath(toAbsolutePath(alone.folder, base.name)), ...names], from, { keepUnset: true })
+    : alone;
+
+  const knownName = opened.name ?? (trial && (await guessName(written, from, trial.disk)));
+  const stack = knownName ?? guessStackName(opened.files[0]);
+  return { opened, stack, knownName, from, written, isBaseAssumed: base !== undefined };
+}
+
+/** Docker doesn't need a `.env`, so an unreadable one only gets a notice. */
+async function dotEnvBeside({ written, from }: ReadStack, { disk }: AnalysisFiles, notices: Message[]) {
+  const path = toAbsolutePath(written.folder, '.env');
+  const stat = await disk.stat(path);
+  if (!stat) return undefined;
+
+  try {
+    if (stat.size > maxDotEnvMegabytes * 2 ** 20)
+      throw new Error(`the file is larger than the limit of ${maxDotEnvMegabytes} MB`);
+    return readDotEnv(decodeTextFile(await disk.read(path)), lookupIn(from.env));
+  } catch (error) {
+    notices.push(say('{0}', readProblem(path, error)));
+    return undefined;
+  }
+}

@@ -1,0 +1,130 @@
+// Applies the rules of `stack/checks` to the stacks that were read.
+
+import { messageOf } from '../../api/errors';
+import { groupBy } from '../../formats/collections';
+import { runToCompletion } from '../../formats/steps';
+import type { Diagnostic, StackToCheck } from '../../stack/checks';
+import { readContents } from '../../stack/checks';
+import type { CheckOptions } from '../../stack/checks/check';
+import { checkEachStack } from '../../stack/checks/check';
+import { folderOf } from '../../stack/compose/paths';
+import { repositoryOf } from '../../stack/project/disk';
+import { isIgnoredByGit } from '../../stack/project/git-ignore';
+import { isGuess } from '../../stack/project/open';
+import type { Project } from '../../stack/project/types';
+import type { Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
+import type { ReadStack } from './read-stacks';
+import { readSettings } from './settings';
+
+/** Stacks that share a swarm. The neighbours only tell which names and networks exist. */
+export interface Round {
+  readonly stacks: readonly ReadStack[];
+  readonly neighbours: readonly ReadStack[];
+}
+
+export type Checked = Pick<Analysis, 'stacks' | 'unread'>;
+
+export const joinResults = (parts: readonly Checked[]): Checked => ({
+  stacks: parts.flatMap(({ stacks }) => stacks),
+  unread: parts.flatMap(({ unread }) => unread),
+});
+
+/** Checks each stack with the settings of its own project file. */
+export async function applyRules(rounds: readonly Round[], request: AnalysisRequest): Promise<Checked> {
+  const parts: Checked[] = [];
+  for (const round of rounds) {
+    const shared = await readNamedFiles(round, request.files);
+
+    for (const stacks of groupBy(round.stacks, ({ opened }) => opened.project?.file).values()) {
+      const project = stacks[0]?.opened.project;
+      const { cluster, engine, ignore } = await readSettings(project, request);
+      const isProject = project !== undefined || request.trial !== undefined;
+      parts.push(await checkSafely(focusOn(stacks, round), { ...shared, cluster, engine, ignore, isProject }, request));
+    }
+  }
+  return joinResults(parts);
+}
+
+const focusOn = (stacks: readonly ReadStack[], round: Round): Round => ({
+  stacks,
+  neighbours: [...round.stacks.filter((other) => !stacks.includes(other)), ...round.neighbours],
+});
+
+/** A fault of ours in one stack costs only that stack's result. */
+async function checkSafely(round: Round, options: CheckOptions, request: AnalysisRequest): Promise<Checked> {
+  const { stacks, neighbours } = round;
+  const { runSteps = runToCompletion } = request;
+
+  const all = [...stacks.map((read) => toCheck(read, false)), ...neighbours.map((read) => toCheck(read, true))];
+  const found = await runSteps(catching(checkEachStack(all, options)));
+  if (typeof found !== 'string') {
+    const results = stacks.map(({ opened, stack, written }, index) => {
+      const { diagnostics = [], silenced = [] } = found[index] ?? {};
+      return {
+        opened,
+        stack,
+        written,
+        diagnostics: isGuess(opened) ? diagnostics.map(asWarning) : diagnostics,
+        silenced,
+      };
+    });
+    return { stacks: results, unread: [] };
+  }
+
+  if (stacks.length > 1) {
+    const parts: Checked[] = [];
+    for (const read of stacks) parts.push(await checkSafely(focusOn([read], round), options, request));
+    return joinResults(parts);
+  }
+  if (neighbours.length > 0) return checkSafely({ stacks, neighbours: [] }, options, request);
+
+  const unread = stacks.map(({ opened, stack, written }) => {
+    const files = written.sources.map(({ name }) => name).join(' + ');
+    return { opened, stack, error: `${files} is not checked, because of an internal error in Swarmscope: ${found}` };
+  });
+  return { stacks: [], unread };
+}
+
+const asWarning = (finding: Diagnostic): Diagnostic =>
+  finding.severity === 'error' ? { ...finding, severity: 'warning' } : finding;
+
+/** Returns the message of an error in the steps. An error of their runner, such as a cancellation, passes. */
+function* catching<Result>(steps: Generator<void, Result>): Generator<void, Result | string> {
+  try {
+    return yield* steps;
+  } catch (error) {
+    return messageOf(error);
+  }
+}
+
+const toCheck = ({ written, knownName, dotEnv, isBaseAssumed }: ReadStack, isNeighbour: boolean): StackToCheck => ({
+  stack: written,
+  name: knownName,
+  dotEnv,
+  isBaseAssumed,
+  isNeighbour,
+});
+
+async function readNamedFiles({ stacks, neighbours }: Round, files: AnalysisFiles) {
+  const contents = new Map<string, string | null>();
+  const gitIgnored = new Set<string>();
+
+  for (const { opened, written, from, isSearched, assumedFiles } of [...neighbours, ...stacks]) {
+    for (const [path, data] of await readContents(written, from.read)) {
+      if (assumedFiles?.includes(path)) continue;
+
+      contents.set(path, data);
+      if (data === null && isSearched && (await isIgnoredFile(path, files, opened.project))) gitIgnored.add(path);
+    }
+  }
+  return { contents, gitIgnored };
+}
+
+/** Without a repository, as in an exported archive, the `.gitignore` files below the project's folder count. */
+export async function isIgnoredFile(
+  path: string,
+  { disk, folder }: AnalysisFiles,
+  project?: Project,
+): Promise<boolean> {
+  return isIgnoredByGit((await repositoryOf(folderOf(path), disk)) ?? project?.root ?? folder, path, disk);
+}

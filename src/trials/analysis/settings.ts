@@ -1,0 +1,51 @@
+import { messageOf } from '../../api/errors';
+import { runToCompletion } from '../../formats/steps';
+import { decodeStrictText } from '../../formats/text';
+import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
+import { readCluster } from '../../stack/checks';
+import type { Project } from '../../stack/project/types';
+import { sizeProblem } from '../../stack/yaml/size';
+import type { AnalysisFiles, AnalysisRequest } from './analysis';
+
+const known = new WeakMap<AnalysisRequest, Map<string | undefined, Promise<AnalysisRequest>>>();
+
+/** Adds the swarm, the images and the silenced codes of a project file to a request, whose own settings win. */
+export function readSettings(project: Project | undefined, request: AnalysisRequest): Promise<AnalysisRequest> {
+  const byFile = known.get(request) ?? new Map<string | undefined, Promise<AnalysisRequest>>();
+  known.set(request, byFile);
+
+  const settings = byFile.get(project?.file) ?? readAnew(project, request);
+  byFile.set(project?.file, settings);
+  return settings;
+}
+
+async function readAnew(project: Project | undefined, request: AnalysisRequest): Promise<AnalysisRequest> {
+  const { files, ignore = [] } = request;
+  const cluster = request.cluster ?? (await parseFile(project?.cluster, files, readCluster));
+  const imagesFile = request.imagesFile ?? (await parseFile(project?.images, files, checkImagesFile));
+
+  return { ...request, cluster, imagesFile, ignore: [...ignore, ...(project?.ignore ?? [])] };
+}
+
+/** Throws if the text is too large, or has a mistake. */
+export function checkImagesFile(text: string, path: string): NonNullable<AnalysisRequest['imagesFile']> {
+  const tooLarge = runToCompletion(sizeProblem(text));
+  if (tooLarge) throw new Error(tooLarge.message);
+
+  parseCatalogue(text);
+  return { path, text };
+}
+
+async function parseFile<Parsed>(
+  path: string | undefined,
+  { disk, shownPath }: AnalysisFiles,
+  parse: (text: string, path: string) => Parsed,
+): Promise<Parsed | undefined> {
+  if (path === undefined) return undefined;
+
+  try {
+    return parse(decodeStrictText(await disk.read(path)), path);
+  } catch (error) {
+    throw new Error(`${shownPath?.(path) ?? path}: ${messageOf(error)}`);
+  }
+}

@@ -1,0 +1,133 @@
+// Deploys the stacks to a copy of the swarm, and joins that result with the findings of the rules.
+
+import type { ProfileName } from '../../api';
+import { defaultProfile, profileFor } from '../../api';
+import { stackOf } from '../../diagnosis/observation';
+import { isGuess } from '../../stack/project/open';
+import { wordsFor } from '../change/result';
+import type { TriedConnection } from '../connections/connection';
+import { assumedLines } from '../fitting/assumption';
+import type { Plan, PlanOptions } from '../plan/plan';
+import { planStack, planStacks } from '../plan/plan-stacks';
+import type { UnreadStack } from '../project/complete-stacks';
+import { rivalWarning } from '../project/rival-stacks';
+import type { AnalysedStack, AnalysisRequest, CompletedStack, TrialResult } from './analysis';
+import type { RequestWithTrial } from './complete';
+import { absentStack, completeOne, completeRound } from './complete';
+import { joinConnections, listConnections } from './connections';
+import { connectionsOfCrashed } from './crashed-clients';
+import { assumedHosts, newErrors, withFlaws } from './flaws';
+import { ownersOfServices, PlaceFinder } from './places';
+import type { ReadStack } from './read-stacks';
+import type { Checked, Round } from './rules';
+import { applyRules, joinResults } from './rules';
+import { Silencer } from './silence';
+
+/** By default, a trial simulates the version of Docker that the swarm runs. */
+export const profileOf = ({ trial, cluster }: AnalysisRequest): ProfileName =>
+  trial?.profile ?? (cluster?.engine === undefined ? defaultProfile : profileFor(cluster.engine));
+
+/** `absent` has the neighbours that couldn't be read. */
+export async function tryRounds(
+  rounds: readonly Round[],
+  absent: readonly UnreadStack[],
+  request: RequestWithTrial,
+): Promise<Checked & { readonly trial: TrialResult }> {
+  const parts = [];
+  for (const round of rounds) parts.push(await tryRound(round, request.cluster?.services ? [] : absent, request));
+
+  const lists = parts.flatMap(({ connections }) => connections ?? []);
+  const trial = {
+    profile: profileOf(request),
+    nodeCount: parts[0]?.nodeCount,
+    completed: parts.flatMap(({ completed }) => completed),
+    rivalries: parts.flatMap(({ rivalries }) => rivalries),
+    connections: request.trial.listsConnections ? joinConnections(lists) : undefined,
+  };
+  return { ...joinResults(parts), trial };
+}
+
+async function tryRound(round: Round, absent: readonly UnreadStack[], request: RequestWithTrial) {
+  const { cluster, files, trial } = request;
+  const { stacks: completed, unread, rivalries, assumptions } = await completeRound(round, request);
+  const { plans, options, ofCrashed, nodeCount } = await deploy(completed, request);
+
+  const reported = completed.filter(({ isNeighbour }) => !isNeighbour);
+  const forRules = reported.map((stack) => withAssumedInputs(stack.source, stack, request));
+  const neighbours = cluster?.services ? [] : round.neighbours;
+  const checked = await applyRules([{ stacks: forRules, neighbours }], request);
+
+  const finder = new PlaceFinder(completed, files.shownPath);
+  const silencer = new Silencer(checked.stacks, finder, request);
+  const ofNeighbours = [...assumptions, ...absent.map(absentStack)];
+  const isAlone = completed.length === 1;
+
+  const stacks: AnalysedStack[] = [];
+  for (const [index, stack] of reported.entries()) {
+    const tried = plans[index];
+    const result = checked.stacks.find(({ opened }) => opened === stack.source.opened);
+    if (!tried || !result) continue;
+
+    const { written, diagnostics } = result;
+    const clashes = rivalries.filter((rivalry) => rivalry.stack === stack.stack).map(rivalWarning);
+    const hosts = isAlone && !cluster ? assumedHosts(written, tried) : [];
+    const examples = reported.length === 1 && tried.missing && (await completeOne(stack.source, request, allExamples));
+    const isRunning = cluster?.services?.some((service) => stackOf(service) === stack.stack);
+    const whole: Plan = {
+      ...tried,
+      ...(isGuess(result.opened) && !isRunning && { isGuess: true }),
+      ...(clashes.length > 0 && { warnings: [...clashes, ...(tried.warnings ?? [])] }),
+      ...(examples && { withExamples: await planStack({ ...options, ...stack, ...examples }) }),
+      assumed: [...(tried.assumed ?? []), ...hosts, ...assumedLines(ofNeighbours)],
+      assumptions: [...(tried.assumptions ?? []), ...ofNeighbours],
+    };
+
+    // A silenced connection must not take the place of a finding that isn't silenced.
+    const kept = await silencer.dropConnections(whole, result.silenced);
+    const explained = withFlaws(kept, written, diagnostics, wordsFor(trial), newErrors(diagnostics, stack, cluster));
+    stacks.push({ ...result, plan: silencer.markProblems(await finder.withPlaces(explained)) });
+  }
+
+  const inputs = completed.map((stack) => ({ ...options, ...stack }));
+  const judged = stacks.flatMap(({ plan }) => plan ?? []);
+  const connections = trial.listsConnections ? await listConnections(judged, ofCrashed, inputs, silencer) : undefined;
+  return { stacks, unread: [...unread, ...checked.unread], completed, rivalries, nodeCount, connections };
+}
+
+const allExamples = { fillsAll: true };
+
+async function deploy(stacks: readonly CompletedStack[], request: RequestWithTrial) {
+  const { askRegistries, onProgress, afterTrial, ...settings } = request.trial;
+  const options = {
+    ...settings,
+    ...(await askRegistries?.(stacks, request.cluster)),
+    cluster: request.cluster,
+    images: request.imagesFile?.text,
+    profile: profileOf(request),
+  };
+
+  let nodeCount: number | undefined;
+  let ofCrashed: TriedConnection[] = [];
+  const examine: PlanOptions['afterTrial'] = async (copy, plans) => {
+    await afterTrial?.(copy, plans);
+    nodeCount = copy.all('node').length;
+    if (settings.listsConnections) ofCrashed = await connectionsOfCrashed(copy, ownersOfServices(all));
+  };
+  const all: PlanOptions[] = stacks.map((stack, index) => ({
+    ...options,
+    ...stack,
+    afterTrial: examine,
+    onDeploy: () => onProgress?.(stack.stack, index + 1, stacks.length),
+  }));
+
+  const plans = await planStacks(all);
+  return { plans, options, ofCrashed, nodeCount };
+}
+
+/** A missing file is no mistake if the user has asked for an example, or if a checkout is meant to lack it. */
+const withAssumedInputs = (read: ReadStack, complete: CompletedStack, request: RequestWithTrial): ReadStack => ({
+  ...read,
+  assumedFiles: request.trial.assumesAll ? complete.examples.files : complete.ignoredFiles,
+  // On an invented swarm, the trial assumes that the user exports this file.
+  dotEnv: request.cluster && read.dotEnv,
+});
