@@ -17,7 +17,7 @@ export function taskCredentialContext(task: Task, swarm: Observation): Credentia
     [{ ...task, Status: task.Status.ContainerStatus }, byID(swarm.services, task.ServiceID)?.Spec],
     {
       names,
-      values: new Set(),
+      values: new Set(swarm.imageCredentials),
     },
   );
 }

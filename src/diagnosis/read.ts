@@ -1,7 +1,7 @@
 import type { NetworkResource, Node, Service, Swarm, SystemInfo, Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { isBrokenAnswer, refusalOf } from '../client/transport';
-import { shownOutput } from '../formats/credentials';
+import { credentialContextOf, shownOutput } from '../formats/credentials';
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
@@ -28,7 +28,7 @@ export interface ReadOptions {
 }
 
 /**
- * Reads a swarm with seven GET requests, plus one per overlay network and one per crashing service. A request that
+ * Reads a swarm with seven GET requests, plus one per overlay network and two per crashing service. A request that
  * fails or hangs is listed in `unread`. Throws if the engine answers no request, or if a list doesn't come from a
  * Docker engine.
  */
@@ -181,10 +181,13 @@ async function failedCheckOf(client: EngineClient, task: Task, swarm: Observatio
   const id = local?.Status.ContainerStatus?.ContainerID;
   if (!id) return undefined;
 
-  const check = (await client.containers.inspect(id)).State.Health?.Log.at(-1);
+  const { State, Config } = await client.containers.inspect(id);
+  const check = State.Health?.Log.at(-1);
   if (!check?.ExitCode) return undefined;
 
-  const lines = check.Output.split('\n').map((line) => shownOutput(line, taskCredentialContext(task, swarm)));
+  // The container also has its image's variables.
+  const known = credentialContextOf({ Env: Config?.Env }, taskCredentialContext(task, swarm));
+  const lines = check.Output.split('\n').map((line) => shownOutput(line, known));
   return errorLine(lines) ?? '';
 }
 

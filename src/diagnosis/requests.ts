@@ -66,5 +66,18 @@ export async function logOf(
   signal: AbortSignal,
   known: CredentialContext = credentialContextOf(task.Spec),
 ): Promise<string[]> {
-  return (await rawLogOf(client, task, tail, signal)).map((line) => shownOutput(line, known));
+  const [lines, Env] = await Promise.all([rawLogOf(client, task, tail, signal), readImageVariables(client, task)]);
+  const context = credentialContextOf({ Env }, known);
+  return lines.map((line) => shownOutput(line, context));
+}
+
+/** In milliseconds. A log is still shown if its image can't be read. */
+const imageTimeout = 2_000;
+
+/** Returns the variables of a task's image, if the engine has that image. */
+async function readImageVariables(client: EngineClient, { Spec }: Task): Promise<unknown> {
+  const image = Spec.ContainerSpec?.Image;
+  if (!image) return undefined;
+
+  return withTimeout(imageTimeout, async () => (await client.images.inspect(image)).Config?.Env).catch(() => undefined);
 }

@@ -5,7 +5,12 @@ import { managerImageLimits, readManagerImages } from './manager-images';
 
 const digest = (letter: string) => `sha256:${letter.repeat(64)}`;
 const image = (Id: string, RepoTags: string[], RepoDigests: string[] = []) => ({ Id, RepoTags, RepoDigests });
-const Config = { ExposedPorts: { '80/tcp': {} }, Env: ['API_TOKEN=hunter2hunter2'], Labels: { team: 'shop' } };
+const Config = {
+  ExposedPorts: { '80/tcp': {} },
+  Env: ['API_TOKEN=hunter2hunter2'],
+  Cmd: ['serve', 'hunter2hunter2'],
+  Labels: { team: 'shop' },
+};
 
 /** The engine fails to inspect the image with the ID `gone`. */
 function read(listed: readonly object[], used: readonly string[], onlyUsed = false) {

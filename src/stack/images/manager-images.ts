@@ -1,14 +1,12 @@
 // Reads what the images on a swarm's manager say about themselves.
 import type { ImageSummary, Service } from '../../api';
+import { attempt } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
+import { recordedConfig } from '../../client/registry/recorded-config';
 import { forEachConcurrently, withTimeout } from '../../diagnosis/requests';
-import { withoutCredentials } from '../../formats/credentials';
+import { credentialContextOf } from '../../formats/credentials';
 import { familiarName, isImageReference, parseReference } from '../../formats/reference';
-import {
-  readConfiguration,
-  stringsInArray,
-  writeConfiguration,
-} from '../../simulation/daemon/images/image-configuration';
+import { readConfiguration, stringsInArray } from '../../simulation/daemon/images/image-configuration';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 
 /** A build server has thousands of images. `milliseconds` is for all requests together. */
@@ -56,11 +54,11 @@ class UsedImages {
   }
 }
 
-/** Keeps the parts of an image's configuration that are facts, without credentials. */
-function factsIn(config: unknown): object {
-  const { labels: _, onBuild: __, ...facts } = readConfiguration(config);
-  const written = Object.entries(writeConfiguration(facts)).filter(([, value]) => value);
-  return withoutCredentials(Object.fromEntries(written));
+interface ImageReading {
+  readonly onlyUsed?: boolean;
+  readonly signal?: AbortSignal | undefined;
+  /** Gets the values that the records hide, which a container may still print. */
+  readonly onHidden?: (values: ReadonlySet<string>) => void;
 }
 
 /**
@@ -70,7 +68,7 @@ function factsIn(config: unknown): object {
 export async function readManagerImages(
   { images }: EngineClient,
   services: readonly Service[],
-  { onlyUsed = false, signal }: { readonly onlyUsed?: boolean; readonly signal?: AbortSignal | undefined } = {},
+  { onlyUsed = false, signal, onHidden }: ImageReading = {},
 ): Promise<ImageRecord[]> {
   const used = new UsedImages(services);
   const configs = new Map<ManagerImage, unknown>();
@@ -90,10 +88,12 @@ export async function readManagerImages(
   }
 
   await withTimeout(managerImageLimits.milliseconds, readAll, signal).catch(() => signal?.throwIfAborted());
+  onHidden?.(
+    credentialContextOf([...configs.values()].map((config) => ({ Env: readConfiguration(config).env }))).values,
+  );
+
   return wanted.flatMap((image) => {
-    const config = configs.get(image);
-    return config
-      ? image.names.map((name): ImageRecord => ({ ...name, source: 'manager', config: factsIn(config) }))
-      : [];
+    const config = configs.get(image) ? attempt(() => recordedConfig(configs.get(image))) : undefined;
+    return config ? image.names.map((name): ImageRecord => ({ ...name, source: 'manager', config })) : [];
   });
 }

@@ -18,6 +18,8 @@ export async function readForReport(
   const containers = (swarm.services ?? []).flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec ?? []);
   const listIf = async <T>(isNeeded: boolean, list: () => Promise<T>) =>
     isNeeded ? withTimeout(timeout, list, signal).catch(() => undefined) : undefined;
+  const imageCredentials: string[] = [];
+  const onHidden = (values: Iterable<string>) => imageCredentials.push(...values);
   const [configs, volumes, images] = await Promise.all([
     listIf(
       containers.some(({ Configs }) => Configs?.length),
@@ -27,11 +29,13 @@ export async function readForReport(
       containers.some(({ Mounts }) => Mounts?.some(({ Type }) => Type === 'volume')),
       () => client.volumes.list(),
     ),
-    containers.length > 0 ? readManagerImages(client, swarm.services ?? [], { onlyUsed: true, signal }) : undefined,
+    containers.length > 0
+      ? readManagerImages(client, swarm.services ?? [], { onlyUsed: true, signal, onHidden })
+      : undefined,
   ]);
 
   const { self, tasks, networks } = swarm;
   const onManager =
     self && tasks && networks && (await readManagerFacts(client, { ...swarm, configs }, self.NodeID, signal));
-  return { ...swarm, configs, volumes, images, onManager };
+  return { ...swarm, configs, volumes, images, imageCredentials, onManager };
 }

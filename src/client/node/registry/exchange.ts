@@ -1,18 +1,16 @@
 // One HTTP request to a registry or its token service. It follows no redirect.
-import fs from 'node:fs/promises';
 import http from 'node:http';
 import https from 'node:https';
-import path from 'node:path';
-import { rootCertificates } from 'node:tls';
 import { HttpProxyAgent } from 'http-proxy-agent';
 import { HttpsProxyAgent } from 'https-proxy-agent';
-import { dockerFolder } from '../docker-contexts';
 import type { Variables } from './proxy';
 import { proxyFor } from './proxy';
 
 export interface Request {
   readonly method: 'GET' | 'HEAD' | 'POST';
   readonly url: URL;
+  /** The host of the registry that the request is for. Its authorities also count for the servers that it names. */
+  readonly registry: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
 }
@@ -28,18 +26,17 @@ export interface Response {
 export interface ExchangeOptions {
   readonly env: Variables;
   readonly signal: AbortSignal;
-  /** True if the server's certificate needn't be valid. */
-  readonly isInsecure: boolean;
+  /** The certificates of the authorities to trust, or `any` if the server's certificate needn't be valid. */
+  readonly trusted: string[] | 'any';
 }
 
 const timeoutSeconds = 30;
 const maxMegabytes = 8;
 
 /** Rejects with an error that names the host. It never quotes the address, whose query may be a signature. */
-export async function exchange(request: Request, { env, signal, isInsecure }: ExchangeOptions): Promise<Response> {
+export async function exchange(request: Request, { env, signal, trusted }: ExchangeOptions): Promise<Response> {
   const { url } = request;
   const proxy = proxyFor(url, env);
-  const ca = await authoritiesFor(url, env);
   signal.throwIfAborted();
 
   const ending = new AbortController();
@@ -50,7 +47,8 @@ export async function exchange(request: Request, { env, signal, isInsecure }: Ex
   try {
     const Agent = url.protocol === 'https:' ? HttpsProxyAgent : HttpProxyAgent;
     const agent = proxy && new Agent(proxy, { signal: ending.signal });
-    return await send(request, { agent, ca, rejectUnauthorized: !isInsecure, signal: ending.signal });
+    const trust = trusted === 'any' ? { rejectUnauthorized: false } : { rejectUnauthorized: true, ca: trusted };
+    return await send(request, { agent, ...trust, signal: ending.signal });
   } catch (error) {
     signal.throwIfAborted();
     const { code, message } = error as NodeJS.ErrnoException;
@@ -100,18 +98,4 @@ function reasonOf(code: string | undefined, message: string, { host }: URL): str
   if (unknownAuthority.test(code ?? ''))
     return `its certificate is from an unknown authority. Save that authority's certificate as ~/.docker/certs.d/${host}/ca.crt`;
   return message || (code ?? 'no reason is known');
-}
-
-/** Returns the authorities to trust, if the user has added some for this host in one of Docker's `certs.d` folders. */
-async function authoritiesFor({ host, protocol }: URL, env: Variables): Promise<string[] | undefined> {
-  if (protocol !== 'https:') return undefined;
-
-  const added: string[] = [];
-  for (const settings of [dockerFolder({ env }), '/etc/docker']) {
-    const folder = path.join(settings, 'certs.d', process.platform === 'win32' ? host.replace(':', '') : host);
-    const names = await fs.readdir(folder).catch(() => []);
-    for (const name of names.filter((one) => one.endsWith('.crt')))
-      added.push(await fs.readFile(path.join(folder, name), 'utf8'));
-  }
-  return added.length > 0 ? [...rootCertificates, ...added] : undefined;
 }

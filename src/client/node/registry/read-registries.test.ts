@@ -275,13 +275,18 @@ describe('proxies', () => {
 
   const hasOpenssl = spawnSync('openssl', ['version']).status === 0;
 
-  it.skipIf(!hasOpenssl)('tunnels HTTPS, and trusts only the authorities of certs.d (needs openssl)', async () => {
+  it.skipIf(!hasOpenssl)('tunnels HTTPS, and trusts the same authorities as Docker (needs openssl)', async () => {
     const folder = folderWith({});
     const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key -out cert';
-    const subject = '-subj /CN=tests -addext subjectAltName=DNS:registry.localhost';
+    const subject = '-subj /CN=tests -addext subjectAltName=DNS:registry.localhost,DNS:login.localhost';
     spawnSync('openssl', `${request} ${subject}`.split(' '), { cwd: folder });
     const cert = fs.readFileSync(path.join(folder, 'cert'), 'utf8');
-    const { port } = await serve(open, { cert, key: fs.readFileSync(path.join(folder, 'key')) });
+    const challenge = { 'www-authenticate': 'Bearer realm="https://login.localhost/token"' };
+    const guarded: typeof open = (seen) => {
+      if (seen.url.pathname === '/token') return { body: '{"token":"t"}' };
+      return seen.headers.authorization ? open(seen) : { status: 401, headers: challenge };
+    };
+    const { port } = await serve(guarded, { cert, key: fs.readFileSync(path.join(folder, 'key')) });
 
     const proxy = await serve(() => ({ status: 400 }));
     proxy.server.on('connect', ({ headers }, client: net.Socket) => {
@@ -295,10 +300,18 @@ describe('proxies', () => {
     const through = (user: string, env = {}, insecure?: string[]) =>
       read([`${host}/shop:1`], { env: { HTTPS_PROXY: `http://${user}${proxy.host}`, ...env }, insecure });
     const DOCKER_CONFIG = folderWith({ [`certs.d/${host}/ca.crt`]: cert });
+    const ofOtherHost = { DOCKER_CONFIG: folderWith({ 'certs.d/login.localhost/ca.crt': cert }) };
+    const file = path.join(folder, 'cert');
 
-    expect((await through('me:pw@', { DOCKER_CONFIG })).record?.digest).toBe(shop.digest);
-    expect((await through('me:pw@')).failure).toMatch(/unknown authority.*certs\.d/);
-    expect((await through('me:pw@', {}, [host])).record?.digest).toBe(shop.digest);
+    for (const env of [
+      { DOCKER_CONFIG },
+      { SSL_CERT_FILE: file },
+      { SSL_CERT_DIR: folder },
+      { NODE_EXTRA_CA_CERTS: file },
+    ])
+      expect((await through('me:pw@', env)).record?.digest).toBe(shop.digest);
+    expect((await through('me:pw@', ofOtherHost)).failure).toMatch(/unknown authority.*certs\.d/);
+    expect((await through('me:pw@', {}, [host, 'login.localhost'])).record?.digest).toBe(shop.digest);
     expect((await through('')).failure).toMatch(/through the proxy 127\S+ failed: the proxy answered with status 407/);
   });
 });

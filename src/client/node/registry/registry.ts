@@ -85,7 +85,7 @@ export class RemoteRegistry {
       return authorization;
     };
 
-    const request = { method, url, headers: { accept: manifestTypes } };
+    const request = { method, url, registry: url.host, headers: { accept: manifestTypes } };
     const response = await this.requests.follow(request, authorize, this.#authorizations.get(repository));
     this.remaining = remainingPulls(response) ?? this.remaining;
     return response;
@@ -95,7 +95,7 @@ export class RemoteRegistry {
   async #findAddress(): Promise<URL> {
     const host = this.name === 'docker.io' ? 'registry-1.docker.io' : this.name;
     const reach = async (url: URL) => {
-      await this.requests.follow({ method: 'GET', url }, async () => undefined);
+      await this.requests.follow({ method: 'GET', url, registry: url.host }, async () => undefined);
       return url;
     };
 

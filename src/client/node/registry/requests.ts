@@ -1,5 +1,6 @@
 // Sends requests politely and safely: it waits when a server says so, and no login follows a redirect.
 import { setTimeout } from 'node:timers/promises';
+import { Authorities } from './authorities';
 import type { Request, Response } from './exchange';
 import { exchange } from './exchange';
 import type { Variables } from './proxy';
@@ -30,8 +31,11 @@ export class Requests {
   readonly #pauses = new Map<string, Promise<unknown>>();
   /** The answers of the origins that have asked for a longer wait than we make. */
   readonly #refusals = new Map<string, Response>();
+  readonly #authorities: Authorities;
 
-  constructor(private readonly options: RequestOptions) {}
+  constructor(private readonly options: RequestOptions) {
+    this.#authorities = new Authorities(options.env);
+  }
 
   isInsecure(url: URL): boolean {
     return isLoopbackUrl(url) || (this.options.insecure ?? []).includes(url.host);
@@ -80,6 +84,7 @@ export class Requests {
   async #patiently(request: Request): Promise<Response> {
     const { env, signal, onWait, sleep = (time) => setTimeout(time, undefined, { signal }) } = this.options;
     const { origin, host } = request.url;
+    const trusted = this.isInsecure(request.url) ? 'any' : await this.#authorities.trustedFor([request.registry, host]);
 
     for (let attempt = 1; ; attempt++) {
       await this.#pauses.get(origin);
@@ -87,12 +92,10 @@ export class Requests {
       if (refusal) return refusal;
 
       const isLast = attempt === maxAttempts;
-      const response = await exchange(request, { env, signal, isInsecure: this.isInsecure(request.url) }).catch(
-        (error: NodeJS.ErrnoException) => {
-          // A server may close a kept connection just as we use it again.
-          if (error.code !== 'ECONNRESET' || isLast) throw error;
-        },
-      );
+      const response = await exchange(request, { env, signal, trusted }).catch((error: NodeJS.ErrnoException) => {
+        // A server may close a kept connection just as we use it again.
+        if (error.code !== 'ECONNRESET' || isLast) throw error;
+      });
       if (!response) continue;
       if (!busy.includes(response.status)) return response;
 

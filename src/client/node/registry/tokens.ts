@@ -44,6 +44,7 @@ export function requestToken(
   if (!realm) throw new Error(`${server.host} asks for a token, but names no token service`);
 
   const url = requests.addressFrom(server, realm);
+  const registry = server.host;
   const service = parameters.get('service');
   const scopes = [...new Set([`repository:${repository}:pull`, ...(parameters.get('scope')?.split(' ') ?? [])])];
 
@@ -56,14 +57,14 @@ export function requestToken(
       ...(service && { service }),
     });
     const headers = { 'content-type': 'application/x-www-form-urlencoded' };
-    return requests.follow({ method: 'POST', url, headers, body: form.toString() }, async () => undefined);
+    return requests.follow({ method: 'POST', url, registry, headers, body: form.toString() }, async () => undefined);
   }
 
   if (service) url.searchParams.set('service', service);
   for (const scope of scopes.filter(Boolean)) url.searchParams.append('scope', scope);
   const basic = basicAuthorization(login);
   const onlyForService = async (refusal: Response) => (refusal.url.origin === url.origin ? basic : undefined);
-  return requests.follow({ method: 'GET', url }, onlyForService, basic);
+  return requests.follow({ method: 'GET', url, registry }, onlyForService, basic);
 }
 
 /** Returns the token in a token service's answer. Throws if there is none. */
