@@ -40,11 +40,11 @@ export default defineConfig({
     exclude: otherSuite,
     execArgv: laterCompiler,
     globalSetup: ['scripts/build/just-bash.mjs'],
-    setupFiles: ['test/seed.mjs', 'test/shell-library.mjs'],
-    testTimeout: 60_000,
-    // Vitest's default of one second is shorter than one garbage collection in a worker that has run many files.
-    expect: { poll: { timeout: 30_000 } },
-    hookTimeout: 60_000,
+    setupFiles: ['test/seed.mjs', 'test/patience.mjs', 'test/shell-library.mjs'],
+    // These limits only end a test that hangs. A busy machine is ten times as slow, so no test sets a limit of its own.
+    testTimeout: 240_000,
+    hookTimeout: 240_000,
+    expect: { poll: { timeout: 90_000 } },
     // Two workers: the project is developed on small machines, and a property test is CPU-bound.
     maxWorkers: 2,
     // A second run takes half the time, since it finds the modules as they were compiled for the first.

@@ -46,12 +46,12 @@ async function countedBeside(args) {
   console.log(`\n== ${args.join(' ')}\n${ended.output}`);
   return asCounted(ended);
 }
-const build = async () => asTest(await node(['build.mjs']));
+const build = async () => asTest(await node(['build.mjs', '--quiet']));
 
 async function unit(program = process.execPath, chosen = filters, env = {}) {
   const report = path.join(root, 'out/unit.json');
   fs.rmSync(report, { force: true });
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const reporters = ['--reporter=minimal', '--reporter=json', `--outputFile.json=${report}`];
   const { code } = await run(program, ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...chosen], { env });
   if (!fs.existsSync(report)) return { passed: 0, failed: 1 };
   const { numPassedTests, numFailedTests, testResults } = JSON.parse(fs.readFileSync(report, 'utf8'));

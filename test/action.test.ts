@@ -19,7 +19,11 @@ afterAll(() => fs.rmSync(folder, { recursive: true }));
 
 function run(inputs: Record<string, string>) {
   const env = { PATH: process.env.PATH, NODE_BIN: path.join(folder, 'bin'), SARIF: 'out.sarif', ...inputs };
-  const { status, stdout } = spawnSync('bash', ['-eo', 'pipefail', '-c', step], { cwd: folder, env, encoding: 'utf8' });
+  const { status, stdout } = spawnSync('bash', ['--norc', '-eo', 'pipefail', '-c', step], {
+    cwd: folder,
+    env,
+    encoding: 'utf8',
+  });
   return { status, lines: stdout.trimEnd().split('\n') };
 }
 
@@ -70,7 +74,10 @@ describe.runIf(process.platform === 'linux')('the GitHub action', () => {
     const script = steps.find(({ name }) => name === 'Plan')?.run.replace(/\$\{\{.*?\}\}/g, 'x');
     const env = { PATH: process.env.PATH, GITHUB_STEP_SUMMARY: 'summary' };
 
-    const result = spawnSync('bash', ['-ec', `swarmscope() { return ${status}; }; ${script}`], { cwd: folder, env });
+    const result = spawnSync('bash', ['--norc', '-ec', `swarmscope() { return ${status}; }; ${script}`], {
+      cwd: folder,
+      env,
+    });
     expect(result.status === 0).toBe(status === 0);
   });
 

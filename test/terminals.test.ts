@@ -65,7 +65,7 @@ function open(node = 'swarm-1'): (keys: string, wanted: RegExp) => Promise<unkno
   opened.push(terminal);
   return (keys, wanted) => {
     terminal.type(keys);
-    return vi.waitFor(() => expect(screen).toMatch(wanted), { timeout: 10_000, interval: 5 }).then(() => (screen = ''));
+    return vi.waitFor(() => expect(screen).toMatch(wanted), { interval: 5 }).then(() => (screen = ''));
   };
 }
 
@@ -114,7 +114,7 @@ it('docker inside a container still works after a reset while a terminal is idle
   await transport.request({ method: 'POST', path: '/containers/create?name=cli', body });
   await transport.request({ method: 'POST', path: '/containers/cli/start' });
   const state = async () => (await containers.inspect('cli')).State;
-  await expect.poll(state, { timeout: 10_000 }).toMatchObject({ Status: 'exited', ExitCode: 0 });
+  await expect.poll(state).toMatchObject({ Status: 'exited', ExitCode: 0 });
 });
 
 it('a pasted tutorial block runs without its output lines, and hints explain common mistakes', async () => {

@@ -79,7 +79,11 @@ function contentTypes() {
   return `<?xml version="1.0" encoding="utf-8"?>\n<Types xmlns="${schema}">${defaults.join('')}</Types>\n`;
 }
 
-const { code } = await node(['build.mjs', '--production']);
+// A failed build must leave no old package for the walks.
+const vsix = path.join(root, 'out/swarmscope.vsix');
+fs.rmSync(vsix, { force: true });
+
+const { code } = await node(['build.mjs', '--production', '--quiet']);
 if (code !== 0) process.exit(code);
 const content = { '[Content_Types].xml': contentTypes(), 'extension.vsixmanifest': vsixManifest() };
 for (const [file, data] of extensionFiles()) {
@@ -88,7 +92,6 @@ for (const [file, data] of extensionFiles()) {
   content[`extension/${file}`] = data;
 }
 const bytes = Object.fromEntries(Object.entries(content).map(([name, data]) => [name, Buffer.from(data)]));
-const vsix = path.join(root, 'out/swarmscope.vsix');
 fs.mkdirSync(path.dirname(vsix), { recursive: true });
 // A zip file stores local times, so a fixed local date gives the same bytes in every time zone.
 fs.writeFileSync(vsix, zipSync(bytes, { level: 9, mtime: new Date(1980, 0, 1) }));

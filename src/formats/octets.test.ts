@@ -12,11 +12,11 @@ it('arbitrary bytes survive conversion to a string and back, even when joined wi
   );
 });
 
-it('bytesOf converts 6 MB of binary content in under three seconds', () => {
+it('bytesOf converts 6 MB of binary content in under three seconds of processor time', () => {
   const bytes = Uint8Array.from({ length: 6e6 }, (_, index) => Math.imul(index, 2_654_435_761) >>> 24);
   const content = contentOf(bytes);
-  const began = performance.now();
+  const began = process.cpuUsage();
   const back = bytesOf(content);
-  expect(performance.now() - began).toBeLessThan(3_000);
+  expect(process.cpuUsage(began).user).toBeLessThan(3e6);
   expect(Buffer.compare(back, bytes)).toBe(0);
 });

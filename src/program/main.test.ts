@@ -31,7 +31,7 @@ async function swarmscope(...words: string[]) {
   process.exitCode = undefined;
   process.argv = ['node', 'swarmscope', ...words];
   await import('./main');
-  await vi.waitFor(() => expect(process.exitCode).toBeDefined(), 20_000);
+  await vi.waitFor(() => expect(process.exitCode).toBeDefined());
   return process.exitCode;
 }
 

@@ -25,53 +25,71 @@ const urls = [
 const passwords = ['x://%', 'a,%:5432', 'tasks.%'];
 
 const token = fc.noBias(fc.stringMatching(/^(?:[a-z][A-Z]\d[a-zA-Z]){4,7}$/));
-const tokens = fc.uniqueArray(token, { minLength: 30, maxLength: 30 });
+/** Each test takes other tokens. */
+const samples = fc.sample(fc.uniqueArray(token, { minLength: 30, maxLength: 30 }), 20);
 
-it('no output shows a planted credential, and the hosts beside the credentials stay readable', async () => {
-  const staysHidden = fc.asyncProperty(tokens, async (planted) => {
-    const unused = [...planted];
-    const fill = (text: string) => text.replace(/%/g, () => unused.pop()!);
-    const addresses = urls.map(fill);
-    const labels = Object.fromEntries(addresses.map((url, index) => [`notify.${index}`, url]));
-    const command = addresses.flatMap((url) => ['--url', url]);
-    const environment = [
-      ...addresses.map((url, index) => `API_${index}_URL=${url}`),
-      ...passwords.map((password, index) => `PASSWORD_${index}=${fill(password)}`),
-    ];
+/** Returns a swarm and a stack file that have the tokens in all places. */
+async function plant(planted: readonly string[]) {
+  const unused = [...planted];
+  const fill = (text: string) => text.replace(/%/g, () => unused.pop()!);
+  const addresses = urls.map(fill);
+  const labels = Object.fromEntries(addresses.map((url, index) => [`notify.${index}`, url]));
+  const command = addresses.flatMap((url) => ['--url', url]);
+  const environment = [
+    ...addresses.map((url, index) => `API_${index}_URL=${url}`),
+    ...passwords.map((password, index) => `PASSWORD_${index}=${fill(password)}`),
+  ];
 
-    const { client, write, outputOf } = await servedSwarm();
-    const app = { image: 'acme/app:1', environment, command, labels };
-    const text = addresses.map((url) => `url: ${url}`).join('\n');
-    const stack = {
-      services: { app: { ...app, configs: ['urls'] }, db: { image: 'acme/db:1', networks: ['back'] } },
-      configs: { urls: { file: write('urls.conf', text) } },
-      networks: { default: { internal: true }, back: {} },
-    };
-    const file = write('stack.yml', JSON.stringify(stack));
-    await client.services.create({
-      Name: 'shop_app',
-      Labels: { 'com.docker.stack.namespace': 'shop' },
-      TaskTemplate: { ContainerSpec: { Image: app.image, Env: environment, Args: command, Labels: labels } },
-    });
-    await client.lab.step({ milliseconds: 60_000 });
-
-    const outputs = [await outputOf(snapshot), await outputOf(diff, '--stack', 'shop', file)];
-    for (const format of ['text', 'json', 'sarif']) outputs.push(await outputOf(check, '--format', format, file));
-    for (const format of ['text', 'json', 'markdown']) {
-      outputs.push(await outputOf(doctor, '--format', format));
-      outputs.push(await outputOf(plan, '--stack', 'shop', '--format', format, file));
-    }
-    for (const format of ['text', 'json', 'mermaid']) {
-      for (const files of [[], [file]]) {
-        outputs.push(await outputOf(connections, '--stack', 'shop', '--format', format, ...files));
-        expect(outputs.at(-1)).toContain('hooks.example.com');
-      }
-    }
-
-    const lines = outputs.flatMap((output) => output.toLowerCase().split('\n'));
-    expect(lines.filter((line) => planted.some((secret) => line.includes(secret.toLowerCase())))).toEqual([]);
-    expect(outputs.join()).toContain('shop_app → db:5432');
-    expect(outputs.join()).toContain('shop_app → hooks.example.com');
+  const { client, write, outputOf } = await servedSwarm();
+  const app = { image: 'acme/app:1', environment, command, labels };
+  const text = addresses.map((url) => `url: ${url}`).join('\n');
+  const stack = {
+    services: { app: { ...app, configs: ['urls'] }, db: { image: 'acme/db:1', networks: ['back'] } },
+    configs: { urls: { file: write('urls.conf', text) } },
+    networks: { default: { internal: true }, back: {} },
+  };
+  const file = write('stack.yml', JSON.stringify(stack));
+  await client.services.create({
+    Name: 'shop_app',
+    Labels: { 'com.docker.stack.namespace': 'shop' },
+    TaskTemplate: { ContainerSpec: { Image: app.image, Env: environment, Args: command, Labels: labels } },
   });
-  await fc.assert(staysHidden, { numRuns: 3, endOnFailure: true });
+  await client.lab.step({ milliseconds: 60_000 });
+  return { file, outputOf };
+}
+
+const commands = { snapshot, diff, check, doctor, plan, connections };
+const inFormats = (line: string, ...formats: string[]) => formats.map((format) => `${line} --format ${format}`);
+
+/** Runs a command line, checks that it shows no token, and returns its output. */
+async function runWithPlanted(line: string): Promise<string> {
+  const [name, ...words] = line.split(' ');
+  const planted = samples.pop()!;
+  const { file, outputOf } = await plant(planted);
+
+  const args = words.map((word) => (word === 'FILE' ? file : word));
+  const output = await outputOf(commands[name as keyof typeof commands], ...args);
+  const lines = output.toLowerCase().split('\n');
+  expect(lines.filter((text) => planted.some((secret) => text.includes(secret.toLowerCase())))).toEqual([]);
+  return output;
+}
+
+it.each([
+  'snapshot',
+  'diff --stack shop FILE',
+  ...inFormats('check FILE', 'text', 'json', 'sarif'),
+  ...inFormats('doctor', 'text', 'json', 'markdown'),
+  ...inFormats('plan --stack shop FILE', 'text', 'json', 'markdown'),
+])('%s shows no planted credential', async (line) => {
+  expect(await runWithPlanted(line)).toContain('app');
+});
+
+it.each([
+  ...inFormats('connections --stack shop', 'text', 'json', 'mermaid'),
+  ...inFormats('connections --stack shop FILE', 'text', 'json', 'mermaid'),
+])('%s shows no planted credential, but the hosts beside them', async (line) => {
+  const output = await runWithPlanted(line);
+
+  expect(output).toContain('hooks.example.com');
+  expect(output).toContain('5432');
 });

@@ -44,7 +44,7 @@ describe('swarmscope serve', () => {
     const journal = path.join(folder, 'cluster.jsonl');
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
     const ended = serve(['--nodes', '1', '--host', host, '--journal', journal, '--log-level', 'debug']);
-    await vi.waitUntil(() => out.includes('"ready":true'), 20_000);
+    await vi.waitUntil(() => out.includes('"ready":true'));
     await expect(serve(['--journal', journal])).rejects.toThrow('another swarmscope keeps its swarm there');
     out = '';
     await lab(['--host', host, 'clock']);
@@ -63,7 +63,7 @@ describe('swarmscope serve', () => {
     const during = async <T>(act: () => Promise<T>): Promise<T> => {
       out = '';
       const ended = serve(options);
-      await vi.waitUntil(() => out.includes('"ready":true'), 20_000);
+      await vi.waitUntil(() => out.includes('"ready":true'));
       const result = await act();
       stop();
       await ended;
@@ -101,7 +101,7 @@ describe('swarmscope serve', () => {
     const touch = async (name: string, ...more: string[]) => {
       out = '';
       const ended = serve([...options, ...more]);
-      await vi.waitUntil(() => out.includes('"ready":true'), 20_000);
+      await vi.waitUntil(() => out.includes('"ready":true'));
       await post('/images/create?fromImage=alpine&tag=latest');
       const Cmd = ['sh', '-c', `sleep 5; touch /d/${name}`];
       await post(`/containers/create?name=${name}`, { Image: 'alpine', Cmd, HostConfig: { Binds: [`${files}:/d`] } });
@@ -121,7 +121,7 @@ describe('swarmscope serve', () => {
   it('serve opens a socket for a machine that is added while it runs', async () => {
     const host = `unix://${path.join(folder, 'swarm-1.sock')}`;
     const ended = serve(['--nodes', '1', '--no-init', '--host', host]);
-    await vi.waitUntil(() => out.includes('"ready":true'), 20_000);
+    await vi.waitUntil(() => out.includes('"ready":true'));
     const { lab } = new EngineClient(new HttpTransport(host));
     await lab.addNode({ name: 'late', join: false });
     const late = (await lab.nodes()).find(({ Hostname }) => Hostname === 'late');
@@ -136,7 +136,7 @@ describe('swarmscope serve', () => {
     const during = async (act: () => Promise<unknown>, ...more: string[]) => {
       [out, err] = ['', ''];
       const ended = serve(['--nodes', '1', '--host', host, '--journal', journal, ...more]);
-      await vi.waitUntil(() => out.includes('"ready":true'), 20_000);
+      await vi.waitUntil(() => out.includes('"ready":true'));
       const result = await act();
       stop();
       await ended;
@@ -162,7 +162,7 @@ describe('swarmscope serve', () => {
     const during = async <T>(act: () => Promise<T>): Promise<T> => {
       out = '';
       const ended = serve(['--nodes', '1', '--host', host, '--journal', journal]);
-      await vi.waitUntil(() => out.includes('"ready":true'), 20_000);
+      await vi.waitUntil(() => out.includes('"ready":true'));
       const result = await act();
       stop();
       await ended;
@@ -216,7 +216,7 @@ describe('swarmscope serve', () => {
     const again = async (...options: string[]) => {
       [out, err] = ['', ''];
       const ended = serve(['--journal', journal, ...options]);
-      await vi.waitUntil(() => out.includes('"ready":true'), 20_000);
+      await vi.waitUntil(() => out.includes('"ready":true'));
       stop();
       await ended;
       return err;

@@ -43,7 +43,7 @@ describe.skipIf(!docker)('the docker CLI (needs docker)', () => {
 
   for (const [index, { line, exit, out, err }] of typed.entries()) {
     it(`recorded command ${index + 1} behaves as on a real engine: ${line}`, async () => {
-      const outcome = await served.run('bash', ['-c', line], 15_000);
+      const outcome = await served.run('bash', ['--norc', '-c', line], 15_000);
       if (exit === undefined) return;
       const { exit: code, ...streams } = outcome;
       expect({ exit: code, out: mask(streams.out), err: mask(streams.err) }).toEqual({ exit, out, err });

@@ -63,7 +63,7 @@ async function udp(messages: readonly Uint8Array[], wanted = messages.length): P
     });
   });
   for (const message of messages) socket.send(message, port(), '127.0.0.1');
-  await Promise.race([all, new Promise((resolve) => setTimeout(resolve, wanted === 0 ? 200 : 5_000))]);
+  await (wanted > 0 ? all : new Promise((resolve) => setTimeout(resolve, 200)));
   socket.close();
   return replies;
 }

@@ -29,6 +29,6 @@ describe.skipIf(!there && !process.env.CI)('docker-py (needs python3-docker)', (
       const { exit, out, err } = await served.run(python, [program, `unix://${served.sockets[0]}`]);
       expect(out + err).toMatch(/^\d+ passed, 0 failed\n$/);
       expect(exit).toBe(0);
-    }, 180_000);
+    });
   }
 });

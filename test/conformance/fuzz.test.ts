@@ -161,7 +161,7 @@ describe('malformed API requests', () => {
           expect(await state()).toBe(before);
         }
       }
-    }, 120_000);
+    });
   }
 
   it('the API refuses a body of random bytes with an error message, and changes nothing', async () => {

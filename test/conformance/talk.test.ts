@@ -35,13 +35,7 @@ function run(node: number, ...args: string[]): Promise<Outcome> {
   });
 }
 
-async function eventually(check: () => Promise<boolean>): Promise<void> {
-  for (let attempt = 0; attempt < 150; attempt++) {
-    if (await check()) return;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-  throw new Error('it did not come to be');
-}
+const eventually = (check: () => Promise<boolean>) => expect.poll(check, { interval: 100 }).toBe(true);
 
 const part = docker ? describe : describe.skip;
 

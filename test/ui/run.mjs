@@ -18,6 +18,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { provideFreshPackage } from '../../scripts/test/fresh-package.mjs';
 import { runsInSuite, suiteOfWalk, walkNames } from '../../scripts/test/suites.mjs';
 import { exitOnSignals, installHost, repo } from '../host/host.mjs';
 import { runWalk } from './run-walk.mjs';
@@ -26,6 +27,7 @@ const chosen = process.argv.slice(2);
 const lanes = Number(process.env.UI_LANES ?? 2);
 
 exitOnSignals();
+if (!(await provideFreshPackage())) process.exit(1);
 installHost();
 const found = await Promise.all(
   walkNames().map(async (name) => {

@@ -79,7 +79,7 @@ async function choose(label: string, ...answers: (string | undefined)[]) {
   editor.list.selectedItems = [row(label)];
   editor.list.shown = false;
   editor.accept();
-  await vi.waitFor(() => expect(editor.list.shown).toBe(true), 20_000);
+  await vi.waitFor(() => expect(editor.list.shown).toBe(true));
 }
 
 it('the alias dialog adds, changes and removes aliases until the user closes it', async () => {
@@ -90,7 +90,7 @@ it('the alias dialog adds, changes and removes aliases until the user closes it'
   await choose('k', 'docker ps -a');
   expect(editor.aliases.k).toBe('docker ps -a');
   editor.remove({ item: row('k') });
-  await vi.waitFor(() => expect(row('k')).toBeUndefined(), 20_000);
+  await vi.waitFor(() => expect(row('k')).toBeUndefined());
   await choose('New alias…', undefined);
   expect(editor.aliases).toEqual({ drl: 'docker service logs' });
   editor.hide();
@@ -118,7 +118,7 @@ it('editing a built-in alias creates a user alias, and removing that restores th
   expect(editor.aliases).toEqual({ k: 'docker ps', drls: 'docker ps' });
   expect(editor.list.items.filter(({ label }) => label === 'drls')).toMatchObject([{ description: 'docker ps' }]);
   editor.remove({ item: row('drls') });
-  await vi.waitFor(() => expect(row('drls').description).toBe('Lists the services'), 20_000);
+  await vi.waitFor(() => expect(row('drls').description).toBe('Lists the services'));
 });
 
 it("the alias dialog never copies a workspace's aliases into the user's settings", async () => {

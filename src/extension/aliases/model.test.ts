@@ -17,7 +17,7 @@ function inBash(aliases: string, line: string): string {
     );
     chmodSync(path.join(folder, 'docker'), 0o755);
     const script = `shopt -s expand_aliases\n${aliases}\n${line}\n`;
-    return execFileSync('bash', ['-c', script], {
+    return execFileSync('bash', ['--norc', '-c', script], {
       encoding: 'utf8',
       env: { PATH: `${folder}:${process.env.PATH}` },
     }).trim();

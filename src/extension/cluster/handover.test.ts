@@ -53,5 +53,5 @@ describe('taking over a swarm from another window', () => {
     expect(await ownsLock(second!.fence)).toBe(true);
     expect(await ownsLock(first.fence)).toBe(false);
     await second!();
-  }, 15_000);
+  });
 });

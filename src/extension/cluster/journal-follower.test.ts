@@ -36,19 +36,19 @@ describe('a second window on the same swarm', () => {
     const names = async () => (await reader.services.list()).map(({ Spec }) => Spec.Name);
     expect(await names()).toEqual(['one']);
     await create('two');
-    await expect.poll(names, { timeout: 5_000 }).toEqual(['one', 'two']);
+    await expect.poll(names).toEqual(['one', 'two']);
     expect(changes).toEqual([false]);
 
     // The follower's clock advances too, once the journal records the time.
     await first.live.pacer.advanceTo(first.cluster.sim.now + 30 * second);
     await first.live.checkpoint();
-    await expect.poll(() => copy.cluster.sim.now, { timeout: 5_000 }).toBe(first.cluster.sim.now);
+    await expect.poll(() => copy.cluster.sim.now).toBe(first.cluster.sim.now);
     expect(await reader.tasks.list()).toEqual(await owner.tasks.list());
 
     // A snapshot replaces the journal, and the follower continues without reloading.
     await first.live.store();
     await create('three');
-    await expect.poll(names, { timeout: 5_000 }).toEqual(['one', 'two', 'three']);
+    await expect.poll(names).toEqual(['one', 'two', 'three']);
     expect(changes).not.toContain(true);
 
     await expect(reader.services.remove('one')).rejects.toThrow('look only');
@@ -56,7 +56,7 @@ describe('a second window on the same swarm', () => {
 
     // The owner resets its swarm, which replaces the file.
     await owner.lab.reset('swarm3');
-    await expect.poll(names, { timeout: 5_000 }).toEqual([]);
+    await expect.poll(names).toEqual([]);
     expect(changes.at(-1)).toBe(true);
     await second_.close();
     await first.close();

@@ -57,7 +57,7 @@ it('advice for a stack is a button, and names no command or option of swarmscope
   const { ID } = await client.services.inspect('s_web');
   await expect.poll(() => model.health.of(ID)?.suggestedImage).toBe('nginx:1.27');
   expect(await sicknessText(model, client, ID)).not.toContain('swarmscope');
-}, 60_000);
+});
 
 it('a line of a mounted file is a link, but a line of a file in the image and a URL are text', async () => {
   const { client, diagnose } = await open({ edge: nginx('location / { proxy_pass http://api:81; }'), api: whoami() });
@@ -72,7 +72,7 @@ it('a line of a mounted file is a link, but a line of a file in the image and a 
   expect(splitAtPlaces('http://api:81 in /app/main.js:3', services, 's_edge').join('')).toBe(
     'http://api:81 in /app/main.js:3',
   );
-}, 60_000);
+});
 
 it('a report is outdated by a change of a service or a node, but not by time or by a known crash loop', async () => {
   const services = { web: whoami(), loop: { image: 'alpine', command: 'false' } };
@@ -90,7 +90,7 @@ it('a report is outdated by a change of a service or a node, but not by time or 
   await client.lab.power('swarm-3', 'off');
   await pass();
   expect(second.watch.change()).toBe('The node swarm-3 has changed.');
-}, 60_000);
+});
 
 it('a report is outdated when a service begins to fail without any change', async () => {
   const deploy = { restart_policy: { condition: 'none' } };
@@ -100,4 +100,4 @@ it('a report is outdated when a service begins to fail without any change', asyn
 
   await pass();
   await expect.poll(() => watch.change()).toBe('The service s_late has begun to fail.');
-}, 60_000);
+});

@@ -51,7 +51,7 @@ it("the talk's connections lead from the outside to the database, and the last o
   await link()?.toggle();
   expect(await results()).toEqual(sound);
   expect(link()?.isBroken).toBe(false);
-}, 60_000);
+});
 
 it.each([
   [1, [5, 1]],

@@ -20,7 +20,7 @@ beforeAll(async () => {
   await client.services.create((await itemsOf('old nginx -p 81:80'))[0]!.choice.spec);
   await client.lab.step({ milliseconds: 1_000 });
   services = await client.services.list();
-}, 60_000);
+});
 afterAll(() => simulation.close());
 
 it.each(['', 'w', 'web nginx', 'util alpine', 'web nginx --endpoint-mode dnsrr -p 80:80'])(

@@ -185,7 +185,7 @@ const services = async () =>
   (await app.client.services.list())
     .map(({ Spec }) => `${Spec.Name} ${Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*/, '')}`)
     .sort();
-const told = (text: string) => vi.waitFor(() => expect(editor.told.join('\n')).toContain(text), 20_000);
+const told = (text: string) => vi.waitFor(() => expect(editor.told.join('\n')).toContain(text));
 const byHand = { file, isProgram: false };
 
 it('Deploy deploys a stack file, and reports when its services are ready', async () => {
@@ -204,7 +204,7 @@ it('Deploy offers to remove services that are no longer in the file, and Undo re
   expect(await services()).toEqual(['shop_web nginx:1.28']);
   editor.press = 'Undo';
   await told('The stack shop is deployed: its service is ready.');
-  await vi.waitFor(async () => expect(await services()).toEqual(before), 20_000);
+  await vi.waitFor(async () => expect(await services()).toEqual(before));
 });
 
 it('Deploy changes nothing if the user cancels or the file is invalid', async () => {
@@ -223,7 +223,7 @@ it('removing a stack asks for confirmation, then removes its services and networ
   expect(await services()).toEqual([]);
   // A node keeps its copy of a network until the last task there has stopped.
   const networks = async () => (await app.client.networks.list()).filter(({ Name }) => Name.startsWith('shop_'));
-  await vi.waitFor(async () => expect(await networks()).toEqual([]), 20_000);
+  await vi.waitFor(async () => expect(await networks()).toEqual([]));
   expect(editor.told).toContain('The stack shop is removed.');
 });
 
@@ -252,7 +252,7 @@ networks: {edge: {external: true}}
   expect(await services()).toEqual(['shop_web nginx:1.27']);
   await told('The stack shop is deployed');
   const networks = async () => (await app.client.networks.list()).map(({ Name }) => Name);
-  await vi.waitFor(async () => expect(await networks()).not.toContain('edge'), 20_000);
+  await vi.waitFor(async () => expect(await networks()).not.toContain('edge'));
 
   editor.press = undefined;
   await runHere(app, documents, byHand);
@@ -278,7 +278,7 @@ it('an example is reported as ready as soon as its tasks run, without the verifi
     await lab.step({ milliseconds: 100 });
     running = (await app.client.tasks.list({ service: ['shop_web'] })).some(({ Status }) => Status.State === 'running');
   }
-  await vi.waitFor(() => expect(ready).toHaveBeenCalled(), 5_000);
+  await vi.waitFor(() => expect(ready).toHaveBeenCalled());
 });
 
 it('a form or example step opened for the simulation sends nothing to a real swarm connected later', async () => {

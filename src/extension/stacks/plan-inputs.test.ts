@@ -79,7 +79,7 @@ async function planned(app = { model, context: { secrets: { get: async () => und
     last = changes;
   });
   onTestFinished(() => inputs.dispose());
-  const says = (...changes: string[]) => vi.waitFor(() => expect(last).toEqual(changes), 20_000);
+  const says = (...changes: string[]) => vi.waitFor(() => expect(last).toEqual(changes));
   await says();
   return { says, app };
 }

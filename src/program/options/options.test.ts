@@ -98,5 +98,5 @@ it.runIf(process.platform === 'linux').each([
   const script = `${completionScripts.get('bash')?.(['local-data'])}
     COMP_WORDS=(swarmscope ${line}); COMP_CWORD=${line.split(' ').length}; _swarmscope; printf '%s\\n' "\${COMPREPLY[@]}"`;
   const cwd = folderWith({ 'my stack.yml': '' });
-  expect(execFileSync('bash', ['-c', script], { cwd, encoding: 'utf8' }).trim()).toBe(offered);
+  expect(execFileSync('bash', ['--norc', '-c', script], { cwd, encoding: 'utf8' }).trim()).toBe(offered);
 });

@@ -35,7 +35,7 @@ function open(files: Readonly<Record<string, string>> = {}) {
     screen = '';
     const status = session.run(command);
     for (const [at, act] of acts.entries()) {
-      await vi.waitFor(() => expect(screen.split('ready\r\n').length).toBe(at + 2), { interval: 2, timeout: 10_000 });
+      await vi.waitFor(() => expect(screen.split('ready\r\n').length).toBe(at + 2), { interval: 2 });
       act();
     }
     const code = await status;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Choices } from '../../simulation/unix/line-editor/choices';
 import { History } from '../../simulation/unix/line-editor/history';
 import type { HostProgram } from '../host-process';
-import { testMachine } from '../shell/testing/testbed';
+import { passTurns, testMachine } from '../shell/testing/testbed';
 import { Session } from './session';
 
 const endless: HostProgram = async ({ signal, stdout }) => {
@@ -55,7 +55,7 @@ function open(
       ended: (code) => (ended = code),
     },
   );
-  const settled = () => new Promise<void>((resolve) => setTimeout(() => xterm.write('', resolve), 15));
+  const settled = () => passTurns(15).then(() => new Promise<void>((resolve) => xterm.write('', resolve)));
   const lines = (): string[] => {
     const { active } = xterm.buffer;
     const all = Array.from({ length: active.length }, (_, row) =>

@@ -2,7 +2,7 @@ import { compareSync } from 'bcryptjs';
 import { describe, expect, it } from 'vitest';
 import type { HostProgram } from '../host-process';
 import { openssl } from '../tools/openssl';
-import { runScript, testMachine } from './testing/testbed';
+import { passTurns, runScript, testMachine } from './testing/testbed';
 
 const upper: HostProgram = async ({ stdin, stdout }) => {
   for (;;) {
@@ -88,12 +88,14 @@ describe("the simulated shell on the user's machine", () => {
   });
 
   it('Ctrl-C lets a program clean up, and a second Ctrl-C ends one that ignores the first', async () => {
-    const stopped = await runScript(machine(), 'endless', { during: (shell) => setTimeout(() => shell.typed(2), 20) });
+    const stopped = await runScript(machine(), 'endless', {
+      during: (shell) => passTurns(10).then(() => shell.typed(2)),
+    });
     expect(stopped).toMatchObject({ code: 130, out: expect.stringMatching(/^(tick\n)+stopped\n$/) });
     const ended = await runScript(machine(), 'stubborn', {
       during: (shell) => {
         shell.typed(2);
-        setTimeout(() => shell.typed(2), 20);
+        return passTurns(10).then(() => shell.typed(2));
       },
     });
     expect(ended.code).toBe(130);
@@ -114,14 +116,10 @@ describe("the simulated shell on the user's machine", () => {
   });
 
   it('a busy shell loop yields to the event loop, so Ctrl-C can end it', async () => {
-    let turns = 0;
-    const timer = setInterval(() => turns++, 1);
     const outcome = await runScript(machine(), 'while :; do :; done', {
-      during: (shell) => setTimeout(() => shell.typed(2), 100),
+      during: (shell) => passTurns(5).then(() => shell.typed(2)),
     });
-    clearInterval(timer);
     expect(outcome.code).toBe(130);
-    expect(turns).toBeGreaterThan(2);
   });
 
   it('grep -r and find over many files yield to the event loop', async () => {

@@ -45,4 +45,4 @@ it("tries the routes in Docker Flow Proxy's variables, on an exact copy and on o
       's_proxy web works',
     ]);
   }
-}, 60_000);
+});

@@ -138,7 +138,7 @@ describe('all tools agree on where a mount keeps its data', () => {
         .flatMap(({ dataLeft }) => dataLeft.filter(({ service }) => service === `s_${name}`))
         .map((entry) => ['lost', 'mayBeShared'].find((key) => key in entry) ?? 'stays'),
     });
-  }, 120_000);
+  });
 
   it.each(table)('check, plan, the forecast, doctor and what-if judge "%s" as %s', (name, place) => {
     expect(answersFor(name)).toEqual(expected[place]);
@@ -205,7 +205,7 @@ describe('changes of a service that has data', () => {
   beforeAll(async () => {
     const [cluster = {}] = await deployed(Object.fromEntries(table.map(([name, , before]) => [name, before])));
     planned = await plan(Object.fromEntries(table.map(([name, , , after]) => [name, after])), cluster);
-  }, 120_000);
+  });
 
   it.each(table)('for the change "%s", plan finds %j', (name, objections) => {
     const doubts = planned.notChecked!.filter(({ services }) => services.includes(`s_${name}`)).map(({ code }) => code);

@@ -21,7 +21,6 @@ const sound = {
 const parted = { ...sound, web: web(['front']) };
 const withDb = (result: string) => ({ 's_web api': 'works', 's_web db': result });
 const exiting = (script: string) => ({ image: 'alpine', command: ['sh', '-c', script], networks: ['back'] });
-const patiently = { timeout: 20_000 };
 
 it.each([false, true])('a row names a broken connection until it is repaired (real: %s)', async (isReal) => {
   const { deploy, row, model, connections, requests } = await openLiveSwarm(isReal);
@@ -114,11 +113,11 @@ it('the results follow a fault and its healing by themselves, with one trial for
   const { id } = await client.lab.addFault({ kind: 'cut', node: 'swarm-2', plane: 'data' });
   await client.lab.addFault({ kind: 'registry down' });
   expect(connections.state.status).toBe('outdated');
-  await expect.poll(() => row('s_web').description, patiently).toContain("can't reach db");
+  await expect.poll(() => row('s_web').description).toContain("can't reach db");
   expect(runTrial).toHaveBeenCalledTimes(1);
 
   await client.lab.removeFault(id);
-  await expect.poll(() => row('s_web').icon.name, patiently).toBe('layers');
+  await expect.poll(() => row('s_web').icon.name).toBe('layers');
 });
 
 it('the results follow the gossip, which notices a fault later and without an event', async () => {
@@ -278,7 +277,7 @@ it('a failed trial is repeated without a change of the swarm', async () => {
   expect(await deploy(parted)).toEqual({});
 
   runTrial.mockImplementation(runInThisThread);
-  await expect.poll(() => row('s_web').description, patiently).toContain("can't reach db");
+  await expect.poll(() => row('s_web').description).toContain("can't reach db");
   expect(connections.state.status).toBe('current');
 });
 
@@ -289,7 +288,7 @@ it("the connections are tried again if the manager didn't list the configs", asy
   expect(row('s_site').description).not.toContain("can't reach");
 
   list.mockRestore();
-  await expect.poll(() => row('s_site').description, patiently).toContain("can't reach api");
+  await expect.poll(() => row('s_site').description).toContain("can't reach api");
 });
 
 it("a trial's failure isn't shown if the swarm changed during it", async () => {
@@ -303,7 +302,7 @@ it("a trial's failure isn't shown if the swarm changed during it", async () => {
     throw new Error('the request was cancelled');
   });
   connections.labChanged('/lab/faults');
-  await expect.poll(() => statuses, patiently).toEqual(['outdated', 'current']);
+  await expect.poll(() => statuses).toEqual(['outdated', 'current']);
 });
 
 it("an empty swarm's results don't count for its first services", async () => {

@@ -20,7 +20,7 @@ const settle = async (count: number) => {
   await model.refresh();
   // The model judges at least one service in each turn of the event loop. The count can be right before the last turn.
   for (const _ of model.objects.services.values()) await new Promise((resolve) => setTimeout(resolve));
-  await vi.waitFor(() => expect(model.health.sick).toBe(count), 20_000);
+  await vi.waitFor(() => expect(model.health.sick).toBe(count));
 };
 beforeAll(async () => {
   trial = await TrialCluster.open({ host: nodeTimers });
@@ -28,7 +28,7 @@ beforeAll(async () => {
   model = new ClusterModel(trial.client);
   await model.start();
   await settle(sick.length);
-}, 120_000);
+});
 afterAll(async () => {
   model.stop();
   await trial.close();
@@ -130,7 +130,7 @@ it("rows don't move when a service recovers, or when one fails while the pointer
   expect(labels(tree)).toEqual(before.with(before.indexOf('shop_checkout'), 'new'));
   tree.tidy();
   expect(labels(tree)).toEqual([...sick.filter((name) => name !== 'shop_checkout'), 'new'].sort().concat(stacks));
-}, 60_000);
+});
 
 it("a crashing service's hover shows the log's error line once, even if other lines follow it", async () => {
   const hoverOf = (name: string) => sicknessText(model, trial.client, service(name).ID);
@@ -139,4 +139,4 @@ it("a crashing service's hover shows the log's error line once, even if other li
   await settle(count + 1);
   expect(await hoverOf('pg')).toMatch(/Error in the log\*\* {2}\n`Error: Database is uninitialized.*Last lines/s);
   expect((await hoverOf('shop_payments')).match(/FATAL: DATABASE_URL/g)).toHaveLength(1);
-}, 60_000);
+});

@@ -90,7 +90,7 @@ describe('time travel', () => {
     const seen = new Set<string>();
     const stop = travel.onDidChange(() => seen.add(shown().join(' ')));
     travel.play();
-    await expect.poll(() => travel.moment, { timeout: 5_000 }).toBeUndefined();
+    await expect.poll(() => travel.moment).toBeUndefined();
     stop();
     expect([...seen].at(-1)).toBe('one two three');
     expect(travel.playing).toBe(false);

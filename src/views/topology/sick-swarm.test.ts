@@ -27,4 +27,4 @@ it('the topology receives the unhealthy services, correct task counts, and one c
   expect(services.find(({ name }) => name === 'mail_db')).toMatchObject({ running: 0, desired: 1 });
   expect(new Set(services.map(({ stack, colorScheme }) => `${stack} ${colorScheme}`)).size).toBe(8);
   expect(new Set(services.map(({ colorScheme }) => colorScheme)).size).toBe(8);
-}, 120_000);
+});

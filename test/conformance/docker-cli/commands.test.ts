@@ -129,7 +129,7 @@ describe.runIf(isReal)('our docker CLI compared with the real one (needs docker 
       };
       [real, ours] = await Promise.all([play(scenario, runReal), play(scenario, record)]);
       made[scenario.name] = real.map((outcome, index) => ({ ...outcome, tape: tapes[index]! }));
-    }, 120_000);
+    });
 
     it.each(numbered(scenario))('prints the same as the real docker CLI for: %s', (_line, index) => {
       expect(ours[index]).toEqual(real[index]);

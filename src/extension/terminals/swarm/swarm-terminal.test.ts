@@ -40,6 +40,8 @@ vi.mock('vscode', () => ({
 vi.mock('./edited-files', () => ({ editInTab: (file: EditedFile) => editor.edit(file) }));
 
 const { SwarmTerminal } = await import('./swarm-terminal');
+// The shell takes long to compile. Here, that time counts against no test's limit.
+await import('./shell-bundle');
 
 let simulation: OpenSimulation;
 let terminal: InstanceType<typeof SwarmTerminal>;
@@ -114,7 +116,7 @@ async function type(text: string, answer: RegExp): Promise<string> {
     const plain = shown.replace(/\x1b\][^\x07]*\x07|\x1b\[[0-9;?]*[@-~]/g, '');
     expect(plain).toMatch(answer);
     return plain;
-  }, 20_000);
+  });
 }
 const prompt = /\$ $/;
 
@@ -321,7 +323,7 @@ it('the docker CLI inside a container works after a reset, and while the editor 
   await terminal.run(`${run} -d docker:cli sh -c 'sleep 5; docker volume create late'`);
   past.isShown = true;
   const { volumes } = new EngineClient(simulation.transportFor('swarm-1'));
-  await vi.waitFor(async () => expect(await volumes.list()).toMatchObject([{ Name: 'late' }]), 5_000);
+  await vi.waitFor(async () => expect(await volumes.list()).toMatchObject([{ Name: 'late' }]));
   past.isShown = false;
 });
 

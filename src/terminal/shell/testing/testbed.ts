@@ -27,6 +27,11 @@ function quickClock(): HostClock {
   };
 }
 
+/** Lets a test machine make some steps. A fixed sleep would allow fewer of them on a busy computer. */
+export async function passTurns(count: number): Promise<void> {
+  for (let turn = 0; turn < count; turn++) await new Promise((resolve) => setTimeout(resolve, 0));
+}
+
 export interface TestMachine extends Partial<ShellMachine> {
   readonly programs?: Readonly<Record<string, HostProgram>>;
 }

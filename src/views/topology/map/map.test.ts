@@ -211,7 +211,7 @@ it("sends a map once, in slices and without a route's settings, and ignores the 
   const content = { connections: range(80).map((to) => ({ ...call(0, to), routeID: 'token' })), services: [] };
 
   host.show(content);
-  await vi.waitUntil(() => sent.at(-1)?.kind === 'map', { timeout: 10_000 });
+  await vi.waitUntil(() => sent.at(-1)?.kind === 'map');
   host.show({ ...content });
   expect(sent.map(({ kind }) => kind)).toEqual(['connections', 'connections', 'map']);
   expect(JSON.stringify(sent)).not.toContain('token');

@@ -84,7 +84,7 @@ beforeAll(async () => {
   expect(status, err).toBe(0);
   journals.requests = lines;
   journals.state = (await session('own', 'true')).lines;
-}, 60_000);
+});
 
 describe.each([
   [

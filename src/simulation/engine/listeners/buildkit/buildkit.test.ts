@@ -45,7 +45,6 @@ afterEach(async () => {
 
 const tags = async () => (await lab.get('/images/json')).flatMap(({ RepoTags }: { RepoTags: string[] }) => RepoTags);
 const containers = async () => (await lab.get('/containers/json?all=1')).length;
-const soon = (check: () => unknown) => vi.waitFor(check, 30_000);
 
 describe('a BuildKit build', () => {
   it('a BuildKit build becomes one POST /build, whose output is reported as BuildKit steps', async () => {
@@ -131,10 +130,10 @@ describe('a BuildKit build', () => {
     await start();
     await buildx.offer('own', offering({ Dockerfile: 'FROM alpine\nRUN echo on; sleep 1000000\nCMD true' }));
     const built = buildx.build().catch(() => {});
-    await soon(() => expect(buildx.shown).toContain('on\n'));
+    await vi.waitFor(() => expect(buildx.shown).toContain('on\n'));
     await buildx.close();
     await built;
-    await soon(async () => expect([await containers(), await lab.get('/images/json?all=1')]).toEqual([0, []]));
+    await vi.waitFor(async () => expect([await containers(), await lab.get('/images/json?all=1')]).toEqual([0, []]));
   });
 });
 
