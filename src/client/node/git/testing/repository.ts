@@ -1,0 +1,40 @@
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { onTestFinished } from 'vitest';
+
+/** Texts by path. Null removes a file. */
+export type Edits = Readonly<Record<string, string | null>>;
+
+/** Makes a Git repository `shop` with one commit on `main`. It lasts as long as the test. */
+export function makeRepository(files: Edits) {
+  const home = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'git-')));
+  const root = path.join(home, 'shop');
+  onTestFinished(() => fs.rmSync(home, { recursive: true }));
+
+  const at = (name: string) => path.join(root, name);
+  const env = { PATH: process.env.PATH, HOME: home, GIT_CONFIG_NOSYSTEM: '1' };
+  const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.com'];
+  const git = (...args: string[]) =>
+    String(execFileSync('git', [...author, ...args], { cwd: root, env, stdio: 'pipe' }));
+
+  function write(edits: Edits): void {
+    for (const [name, text] of Object.entries(edits)) {
+      fs.mkdirSync(path.dirname(at(name)), { recursive: true });
+      if (text === null) fs.rmSync(at(name), { recursive: true });
+      else fs.writeFileSync(at(name), text);
+    }
+  }
+
+  function commit(edits: Edits = {}): void {
+    write(edits);
+    git('add', '--all');
+    git('commit', '--allow-empty', '--message', 'Change');
+  }
+
+  fs.mkdirSync(root);
+  git('init', '--initial-branch', 'main');
+  commit(files);
+  return { root, at, git, write, commit };
+}

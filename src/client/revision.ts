@@ -1,0 +1,29 @@
+// A commit of the user's repository, as its differences from the work tree.
+import type { Message } from '../formats/message';
+import { english } from '../formats/message';
+
+export interface CommittedFile {
+  readonly kind: 'file' | 'link';
+  readonly mode: number;
+  readonly size: number;
+  /** The contents, or a link's target. They are absent if the file is too large. */
+  readonly bytes?: Uint8Array | undefined;
+}
+
+export interface Revision {
+  /** The name that the user gave, such as `origin/main`. */
+  readonly name: string;
+  /** The short ID of the merge base of that name and `HEAD`. */
+  readonly commit: string;
+  /** The real path of the work tree. */
+  readonly root: string;
+  /** The files that differ from the work tree, by Git's paths. The commit lacks those without a value. */
+  readonly files: ReadonlyMap<string, CommittedFile | undefined>;
+}
+
+/** Says why a commit can't be read, and what the user can do. */
+export class RevisionError extends Error {
+  constructor(readonly reason: Message) {
+    super(english(reason));
+  }
+}
