@@ -75,11 +75,19 @@ it.each<[string, (text: string) => string]>([
           const { key, value } = before.document.locate(path);
           return ranges.some(({ start }) => start >= (key ?? value).start && start <= value.end);
         };
-        // A fix may also add keys to its finding's service, declare a top-level object, and raise the file's version.
+        // A fix may also change a service that its title names, add keys to its finding's service or anchor,
+        // declare a top-level object, and raise the file's version.
         const isOwn = (path: string[]) => {
           const adds =
             !before.document.has(path) || /^(?:networks|volumes|secrets|configs|version)$/.test(path.at(-1)!);
-          return hasFinding(path) || (adds && (hasFinding(path.slice(0, 2)) || !/^(?:services|x-)/.test(path[0]!)));
+          const owner = path.slice(0, path[0] === 'services' ? 2 : 1);
+          const isOwner =
+            hasFinding(owner) ||
+            [finding, ...before.found.filter(({ range }) => ranges.includes(range))].some(
+              ({ subject }) => subject === path[1],
+            );
+          const isNamed = path[0] === 'services' && title.values.includes(path[1]!);
+          return hasFinding(path) || isNamed || (adds && (isOwner || !/^(?:services|x-)/.test(path[0]!)));
         };
         const first = before.found.find(({ range, code }) => range === finding.range && code === finding.code)!;
         const count = ({ found }: typeof before) =>

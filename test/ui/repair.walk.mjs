@@ -67,7 +67,7 @@ export default async function walk(workbench, step) {
     await shots('causes');
 
     await offer('Add shop_web to the network shop_back').click();
-    await page.locator('.view-line', { hasText: /\[back,\sedge,\sdefault\]/ }).waitFor();
+    await page.locator('.view-line', { hasText: /\[edge,\sdefault,\sback\]/ }).waitFor();
     await offer('shop_back').waitFor({ state: 'detached' });
     await problems(2);
     await workbench.shot('edited');
@@ -130,7 +130,7 @@ export default async function walk(workbench, step) {
 
     await workbench.rowMenu('Services', /^web\s*can't reach cache/, 'Repair Connection…');
     await workbench.pick('Choose a repair', /Add shop_web to the network shop_back/);
-    await page.locator('.view-line', { hasText: /\[back,\sedge,\sdefault\]/ }).waitFor();
+    await page.locator('.view-line', { hasText: /\[edge,\sdefault,\sback\]/ }).waitFor();
     await workbench.notification('Deploy the stack');
     await workbench.runCommand('File: Revert File');
     await workbench.runCommand('View: Close All Editors');

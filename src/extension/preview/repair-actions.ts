@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { withEdits } from '../../trials/repair/corrections';
+import { applyEdits } from '../../stack/fixes/text-edits';
 import type { RepairOffers } from '../../views/connections/repair-offers';
 import type { FileOffer } from '../repair/file-offer';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
@@ -41,7 +41,7 @@ export class RepairActions implements vscode.CodeActionProvider {
 
     const ofCheck = this.checks
       .offersIn(document, range)
-      .flatMap(({ finding }) => finding.fixes.map(({ edits }) => withEdits(document.getText(), edits)));
+      .flatMap(({ finding }) => finding.fixes.map(({ edits }) => applyEdits(document.getText(), edits)));
     const actions: vscode.CodeAction[] = [];
 
     for (const offer of distinct.values()) {

@@ -20,6 +20,7 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
     const actions = (isSecondChoice: boolean) =>
       offers.flatMap(({ diagnostic, finding }) =>
         finding.fixes
+          .filter(({ file = finding.file }) => file === finding.file)
           .filter((fix) => (fix.isSecondChoice ?? false) === isSecondChoice)
           .map((fix, index) => actionOf(document, diagnostic, fix, index === 0 && !isSecondChoice)),
       );

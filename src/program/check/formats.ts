@@ -102,10 +102,11 @@ function json(found: readonly Diagnostic[], files: Documents): string {
   return `${JSON.stringify({ diagnostics }, null, 2)}\n`;
 }
 
-function fixed(files: Documents, file: string, whole: Fix) {
+function fixed(files: Documents, own: string, whole: Fix) {
+  const { file = own, isSafe = false } = whole;
   const fix = redactedFix(files.get(file)!, whole);
   const edits = fix.edits.map((edit) => ({ ...region(files, file, edit), text: edit.text }));
-  return { title: english(fix.title), edits };
+  return { title: english(fix.title), file, isSafe, edits };
 }
 
 const levels = { error: 'error', warning: 'warning', information: 'note' } as const;

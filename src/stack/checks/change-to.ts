@@ -1,12 +1,11 @@
+import { replacementFix } from '../fixes/fix';
 import type { Path } from '../yaml/values';
 import type { Fix } from './diagnostic';
 import { say } from './diagnostic';
-import { replacementEdits, scalar } from './edits';
-import { fix } from './report';
 import type { StackView } from './stack-view';
 
 export function changeTo(view: StackView, path: Path, text: string): Fix {
-  return fix(view, path, say('Change to "{0}"', text), (file) => replacementEdits(file, path, scalar(text)));
+  return replacementFix(view, path, say('Change to "{0}"', text), text);
 }
 
 /**

@@ -164,13 +164,13 @@ describe('the checks of a stack file', () => {
     ],
     ['include', 'include: [b.yml]\nservices: {a: {image: x, networks: [n], environment: {DB_HOST: db}}}'],
     ['profiles', 'services: {a: {image: x, profiles: [debug]}}'],
-  ])('check reports "%s" once, and recommends `docker compose config` over removing the key', (key, text) => {
+  ])('check reports "%s" once, and recommends `convert` over removing the key', (key, text) => {
     const found = diagnose(text);
     expect(found.map(({ message }) => english(message))).toEqual([
-      expect.stringMatching(`"${key}".*: docker compose -p NAME config \\| sed .* \\| docker stack deploy -c - NAME$`),
+      expect.stringMatching(`"${key}".*: swarmscope convert stack.yml$`),
     ]);
     expect(found[0]!.fixes).toMatchObject([{ isSecondChoice: true }]);
-    expect(pageText(found[0]!.code)).toContain('docker compose -p NAME config');
+    expect(pageText(found[0]!.code)).toContain('swarmscope convert');
   });
 
   it('check reports a missing image only for a service without "extends", and each refused key once', () => {

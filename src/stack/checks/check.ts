@@ -137,7 +137,7 @@ export function* checkEachStack(
       () => checkVariables(view, report, stacks[index]!.dotEnv),
       () => stacks[index]!.isBaseAssumed && reportBaseFile(view, report),
       checkMerge,
-      checkIgnored,
+      () => checkIgnored(view, report, contents),
       checkOldForms,
       checkDescriptions,
       checkReferences,

@@ -22,8 +22,13 @@ export interface TextEdit extends TextRange {
 export interface Fix {
   readonly title: Message;
   readonly edits: readonly TextEdit[];
-  /** The file to edit, if it may differ from the diagnostic's file. */
+  /** The file to edit. The default is the diagnostic's file. */
   readonly file?: string;
+  /**
+   * True if the fix keeps what the author meant, so that `--fix` applies it. A fix is unsafe if it drops a meaning,
+   * chooses another server, joins an internal network, or changes what the outside can reach.
+   */
+  readonly isSafe?: boolean;
   /**
    * True if this fix isn't the preferred one, because the message recommends a better remedy that no edit can apply.
    */

@@ -72,11 +72,15 @@ function placeOf({ subject, message, file }: Diagnostic, first: Diagnostic): str
 /** Combines the fixes with the same title. Returns none if only one finding has the fix, or if two edits touch. */
 function fixForAll(fix: Fix, all: readonly Diagnostic[]): Fix[] {
   const title = english(fix.title);
-  const same = all.flatMap(({ fixes }) => fixes.filter((other) => english(other.title) === title));
+  const same = all.flatMap(({ fixes }) =>
+    fixes.filter((other) => english(other.title) === title && other.file === fix.file),
+  );
   // Drop duplicate edits, which occur when findings need the same declaration or come from one YAML anchor.
   const distinct = new Map(same.flatMap(({ edits }) => edits).map((edit) => [JSON.stringify(edit), edit]));
   const edits = [...distinct.values()].sort((a, b) => a.start - b.start);
   const touch = edits.some((edit, index) => index > 0 && edit.start <= edits[index - 1]!.end);
   if (touch || edits.length <= fix.edits.length) return [];
-  return [{ ...fix, title: say('{0} in {1} places', [fix.title], same.length), edits }];
+
+  const isSafe = same.every((other) => other.isSafe);
+  return [{ ...fix, title: say('{0} in {1} places', [fix.title], same.length), edits, isSafe }];
 }

@@ -1,12 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadStack } from '../compose/load';
-import { joinNetworkEdits, networksSource } from './join-network';
-import { StackView } from './stack-view';
+import { applyFirstFix } from '../fixes/testing/stacks';
 
-const viewOf = (...texts: string[]) => {
-  const files = texts.map((text, index) => ({ name: `${index}.yml`, text }));
-  return new StackView(loadStack({ files, folder: '/', env: {} }), 'shop');
-};
+const join = (...texts: string[]) => applyFirstFix('no-shared-network', ...texts);
 
 const start = `networks: {front: {}, back: {}}
 x-list: &list [front]
@@ -14,36 +9,83 @@ x-map: &map {front: {aliases: [site]}}
 x-listing: &listing {networks: *list}
 x-mapping: &mapping {networks: {front: {aliases: [site]}}}
 services:
+  db: {image: redis, networks: [back]}
   other: {image: nginx, networks: *list}
   web:
     image: nginx
+    environment: [URL=redis://db]
 `;
 
 it.each<[string, object]>([
   ['user: a', { default: null, back: null }],
   ['networks: []', { default: null, back: null }],
   ['networks: [front]', { front: null, back: null }],
-  ['networks: {front: {aliases: [site]}}', { front: { aliases: ['site'] }, back: {} }],
+  ['networks: {front: {aliases: [site]}}', { front: { aliases: ['site'] }, back: null }],
   ['networks: *list', { front: null, back: null }],
-  ['networks: *map', { front: { aliases: ['site'] }, back: {} }],
+  ['networks: *map', { front: { aliases: ['site'] }, back: null }],
   ['<<: *listing', { front: null, back: null }],
-  ['<<: *mapping', { front: { aliases: ['site'] }, back: {} }],
+  ['<<: *mapping', { front: { aliases: ['site'] }, back: null }],
 ])('a service with "%s" joins a network, keeps its others, and changes no other service', (line, networks) => {
-  const text = `${start}    ${line}\n`;
-  const edited = joinNetworkEdits(viewOf(text), 'web', 'back').reduceRight(
-    (whole, edit) => whole.slice(0, edit.start) + edit.text + whole.slice(edit.end),
-    text,
-  );
+  const { services, texts } = join(`${start}    ${line}\n`);
 
-  const { services } = viewOf(edited).config;
   expect(services.web?.networks).toEqual(networks);
-  expect(services.other?.networks).toEqual({ front: null });
-  expect(edited.startsWith(start.slice(0, start.indexOf('  web:')))).toBe(true);
+  expect(texts[0]?.startsWith(start)).toBe(true);
 });
 
-it('the edit belongs in the file that lists the service’s networks, or else in the last one', () => {
-  const override = 'services: {web: {user: a}}';
+const client = (networks: string, host = 'db') =>
+  `{image: a, environment: [URL=redis://${host}], networks: [${networks}]}`;
+const server = (networks: string) => `{image: redis, networks: [${networks}]}`;
+const stack = (services: Record<string, string>, back = '', front = '') =>
+  `services: {${Object.entries(services).map((pair) => pair.join(': '))}}\nnetworks: {front: {${front}}, back: {${back}}, side: {}}\n`;
 
-  expect(networksSource(viewOf(`${start}    networks: [front]\n`, override), 'web').name).toBe('0.yml');
-  expect(networksSource(viewOf(start, override), 'web').name).toBe('1.yml');
+it('the fix goes into the override that has caused the problem, and not into a later one', () => {
+  const base = `services: {web: ${client('')}, db: {image: redis}}`;
+  const later = 'services: {web: {user: a}}';
+  const { texts, services } = join(base, 'services: {db: {networks: [vault]}}\nnetworks: {vault: {}}\n', later);
+
+  expect([texts[0], texts[2]]).toEqual([base, later]);
+  expect(services.web?.networks).toEqual({ default: null, vault: null });
+});
+
+it.each<[string, Record<string, string>, string, string]>([
+  [
+    'a server that names no network',
+    { web: client('front, back'), a: server('front'), b: server('front, back'), db: server('') },
+    'db',
+    'back',
+  ],
+  ['a server that two clients miss', { web: client('back'), job: client('back'), db: server('side') }, 'db', 'back'],
+  [
+    'a server whose client is alone on a network',
+    { web: client('front, back'), a: server('front'), db: server('side') },
+    'db',
+    'back',
+  ],
+  [
+    'the one client that misses its server',
+    { web: client('front'), job: client(''), db: server('') },
+    'web',
+    'default',
+  ],
+  [
+    'the client of an alias',
+    { web: client('front', 'store'), db: '{image: redis, networks: {default: {aliases: [store]}}}' },
+    'web',
+    'default',
+  ],
+])('the fix changes %s', (_, services, service, network) => {
+  expect(join(stack(services)).title).toBe(`Add "${service}" to the network "${network}"`);
+});
+
+it.each([
+  ['', '', true],
+  ['internal: true', '', false],
+  ['', 'internal: true', false],
+  ['attachable: true', '', false],
+  ['external: true', 'external: true', false],
+])('joining a network with {%s} from one with {%s} is safe: %s', (back, front, isSafe) => {
+  const fixed = join(stack({ web: client('front'), db: server('back') }, back, front));
+
+  expect(fixed.isSafe).toBe(isSafe);
+  expect(fixed.title.includes('internal')).toBe(back.includes('internal'));
 });

@@ -1,47 +1,71 @@
-import type { StackSource } from '../compose/load';
-import type { Path } from '../yaml/values';
-import { isList, withBigints } from '../yaml/values';
-import type { TextEdit } from './diagnostic';
-import { entryBefore, itemBefore, replacementEdits } from './edits';
-import type { StackView } from './stack-view';
-import { valueAt } from './stack-view';
+// The fixes for two services of a stack that share no network.
 
-/** Returns the file that lists a service's networks, or else the last one that has the service. */
-export function networksSource(view: StackView, name: string): StackSource {
-  const path = ['services', name, 'networks'];
-  return view.sourceOf(view.has(path) ? path : path.slice(0, -1));
+import { groupBy } from '../../formats/collections';
+import { editFix, markSafe } from '../fixes/fix';
+import type { Topology } from '../fixes/networks';
+import { findJoinSource, indexPartners, joinNetwork, rankJoins } from '../fixes/networks';
+import type { Fix } from './diagnostic';
+import { say } from './diagnostic';
+import type { StackNames } from './discovery/names';
+import { bareName } from './discovery/names';
+import { referencesIn } from './discovery/references';
+import { serviceTexts } from './discovery/texts';
+
+const topologies = new WeakMap<StackNames, Topology>();
+
+function readTopology(names: StackNames): Topology {
+  const { view } = names;
+  const { services, networks } = view.config;
+  const networksOf = (service: string) => view.networksOf(services[service] ?? {});
+  const attachments = view.services.flatMap(([service]) =>
+    networksOf(service).map((network) => ({ service, network })),
+  );
+  const members = groupBy(attachments, ({ network }) => network);
+
+  const calls = view.services.flatMap(([client]) =>
+    serviceTexts(view, client)
+      .flatMap((text) => referencesIn(text, names))
+      .flatMap(({ host }) => names.find(host).map(({ service }) => [client, service] as const)),
+  );
+
+  return {
+    networksOf,
+    membersOf: (network) => members.get(network)?.map(({ service }) => service) ?? [],
+    partnersOf: indexPartners(calls),
+    kindOf(network) {
+      if (networks[network]?.external) return 'external';
+      return network === 'default' ? 'default' : 'own';
+    },
+  };
 }
 
-/**
- * Returns edits of that file which add a network to a service. A service that listed no networks also stays on the
- * default network.
- */
-export function joinNetworkEdits(view: StackView, name: string, network: string): TextEdit[] {
-  const service: Path = ['services', name];
-  const path = [...service, 'networks'];
-  const { document, raw } = networksSource(view, name);
-  const value = valueAt(raw, path);
-  const [first] = Object.keys(value ?? {});
+/** Returns the fixes that let `client` resolve `host`, the best one first. `isSure` says that it needs to. */
+export function joinFixes(names: StackNames, client: string, host: string, isSure: boolean): Fix[] {
+  const { view } = names;
+  const topology = topologies.get(names) ?? readTopology(names);
+  topologies.set(names, topology);
 
-  if (first === undefined) {
-    const list = `[default, ${network}]`;
-    if (value !== undefined) return replacementEdits(document, path, list);
+  const owners = names.find(host);
+  const server = owners[0]?.service ?? '';
+  // An alias, or a name that ends in its network, doesn't follow the server to another network.
+  const followsServer = owners.some(({ kind, called }) => kind !== 'alias' && called === bareName(host));
+  const joins = rankJoins(topology, client, server).filter(({ service, network }) =>
+    service === server ? followsServer : owners.some((owner) => owner.network === network),
+  );
 
-    const [firstKey = ''] = Object.keys(valueAt(raw, service) ?? {});
-    return entryBefore(document, [...service, firstKey], `networks: ${list}`);
-  }
+  const isInternal = (network: string) => view.config.networks[network]?.internal === true;
+  const hasOneServer = owners.every(({ service }) => service === server);
+  return joins.map((join) => {
+    const { service, network } = join;
+    const title = isInternal(network)
+      ? say('Add "{1}" to the internal network "{0}"', network, service)
+      : say('Add "{1}" to the network "{0}"', network, service);
+    const source = findJoinSource(view, join, service === server ? client : server);
+    const fix = editFix(source, title, (yaml) => joinNetwork(yaml, view, join));
 
-  // Networks from an anchor are shared with other services, so this service gets its own.
-  const { key, value: range } = document.locate(path);
-  const written = document.text.slice(range.start, range.end);
-  const isAlias = written.startsWith('*');
-  const isMerged = (key?.start ?? 0) < document.locate(service).value.start;
-  if (isAlias || isMerged) {
-    const entries = isAlias ? `<<: ${written}` : JSON.stringify(value, withBigints).slice(1, -1);
-    const own = isList(value) ? `[${[...value, network].join(', ')}]` : `{${entries}, ${network}: {}}`;
-    return isMerged ? entryBefore(document, path, `networks: ${own}`) : replacementEdits(document, path, own);
-  }
-
-  if (isList(value)) return itemBefore(document, [...path, 0], network);
-  return entryBefore(document, [...path, first], `${network}: {}`);
+    const { external, attachable, name } = view.config.networks[network] ?? {};
+    const isOpen = external || attachable || name;
+    const endsIsolation = isInternal(network) || topology.networksOf(service).every(isInternal);
+    return markSafe(fix, isSure && hasOneServer && !isOpen && !endsIsolation);
+  });
 }

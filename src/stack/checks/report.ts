@@ -1,11 +1,13 @@
 import { shownText } from '../../formats/credentials';
 import { unsetText } from '../compose/interpolate';
 import type { StackSource } from '../compose/load';
+import { losesVariable, nameServices } from '../fixes/fix';
+import { fitEdits } from '../fixes/text-edits';
+import { readOutline } from '../fixes/yaml/outline';
 import type { SourceDocument } from '../yaml/source';
 import type { Path } from '../yaml/values';
-import type { Diagnostic, Fix, Message, MessageValue, Severity, TextEdit, TextRange } from './diagnostic';
+import type { Diagnostic, Fix, Message, MessageValue, Severity, TextRange } from './diagnostic';
 import { english } from './diagnostic';
-import { adaptEdits } from './edits';
 import type { PageCode } from './pages';
 import type { StackView } from './stack-view';
 
@@ -52,8 +54,8 @@ export class Report {
       ...(details.host && { host: details.host }),
       ...(details.group && { group: details.group }),
       fixes: (details.fixes ?? [])
-        .map((fix) => ({ ...fix, edits: adaptEdits(document, fix.edits) }))
-        .filter((fix) => fix.edits.length > 0 && (fix.file ?? file) === file),
+        .filter(({ edits }) => edits.length > 0)
+        .flatMap((fix) => (fix.file === undefined ? completeTextFix(fix, document, path) : fix)),
       related: (details.related ?? []).map(({ view: other = view, path: where, message: note }) => ({
         file: other.sourceOf(where).name,
         range: other.keyRange(where),
@@ -66,12 +68,15 @@ export class Report {
   }
 }
 
-export function fix(
-  view: StackView,
-  path: Path,
-  title: Message,
-  edit: (document: SourceDocument) => readonly TextEdit[],
-): Fix {
-  const { name, document } = view.sourceOf(path);
-  return { title, edits: edit(document), file: name };
+/** Completes a fix that replaces characters of the value at `path`, which several services may share. */
+function completeTextFix(fix: Fix, document: SourceDocument, path: Path): Fix[] {
+  const { text } = document;
+  if (fix.edits.some((edit) => losesVariable(text.slice(edit.start, edit.end), edit.text))) return [];
+
+  const fitted = { ...fix, edits: fitEdits(text, fix.edits) };
+  if (path.length === 0 || !text.includes('*')) return [fitted];
+
+  const outline = readOutline(document);
+  const slot = outline.find(path);
+  return [nameServices(fitted, slot ? outline.findUsers(slot) : [])];
 }

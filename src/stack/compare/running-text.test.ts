@@ -39,16 +39,24 @@ it("runningText writes the swarm's current values into a stack file, and keeps c
   const text = runningText({ services }, load(file), 'shop');
   expect(text).toBe(`# The shop.
 services:
-  old: {command: [a, $$b], image: busybox}
   web: # in front
     image: nginx:1.28
-    ports: [{target: 80, published: 81}]
+    ports:
+      - target: 80
+        published: 81
     deploy:
-      labels: {a: "b: c"}
       replicas: 5 # enough
+      labels:
+        a: 'b: c'
   db:
-    environment: {A: "1"}
     image: redis
+    environment:
+      A: "1"
+  old:
+    command:
+      - a
+      - $$b
+    image: busybox
 `);
   expect(compareStack({ services }, load(text).config, 'shop')).toEqual([]);
 });

@@ -3,7 +3,6 @@
 import { traefikSettings } from '../../formats/proxies/traefik/table';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { say } from '../checks/diagnostic';
-import { scalar } from '../checks/edits';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import { unsetText } from '../compose/interpolate';
@@ -11,6 +10,7 @@ import { pairsAt } from '../proxies/pairs';
 import { traefikSetupsFor } from '../proxies/traefik-names';
 import type { TraefikSetup } from '../proxies/traefik-setup';
 import { settingOf } from '../proxies/traefik-setup';
+import { scalar } from '../yaml/flow';
 import type { Declaration, FileNames, StackSnippet } from './snippet-fields';
 import { externalObject, literal, unusedName, unusedNameField } from './snippet-fields';
 

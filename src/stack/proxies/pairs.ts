@@ -6,7 +6,7 @@ import type { Fix, TextRange } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
 import { goText } from '../yaml/scalars';
-import type { Path } from '../yaml/values';
+import type { Path, YamlValue } from '../yaml/values';
 import { isList, isMap } from '../yaml/values';
 
 /** A `key=value` in a list, an entry of a mapping, or a flag. */
@@ -25,22 +25,24 @@ export interface TextPart {
   readonly length: number;
 }
 
+/** Lists the labels or variables of one mapping or list, which is at `path`. */
+export function readPairs(content: YamlValue | undefined, path: Path): Omit<Pair, 'view'>[] {
+  if (isMap(content)) {
+    return Object.entries(content).map(([key, item]) => {
+      const value = item === null ? '' : goText(item);
+      return { path: [...path, key], key, value, keyOffset: undefined };
+    });
+  }
+
+  return (isList(content) ? content : []).map((item, index) => {
+    const [key = '', value = ''] = goText(item).split(/=(.*)/s);
+    return { path: [...path, index], key, value, keyOffset: 0 };
+  });
+}
+
 /** Returns the pairs at a path. A later file replaces the pair of an earlier one. */
 export function pairsAt(stack: StackView, path: Path): Pair[] {
-  const pairs = stack.layers.flatMap((view): Pair[] => {
-    const content = view.at(path) ?? null;
-    if (isMap(content)) {
-      return Object.entries(content).map(([key, item]) => {
-        const value = item === null ? '' : goText(item);
-        return { view, path: [...path, key], key, value, keyOffset: undefined };
-      });
-    }
-
-    return (isList(content) ? content : []).map((item, index) => {
-      const [key = '', value = ''] = goText(item).split(/=(.*)/s);
-      return { view, path: [...path, index], key, value, keyOffset: 0 };
-    });
-  });
+  const pairs = stack.layers.flatMap((view) => readPairs(view.at(path), path).map((pair) => ({ ...pair, view })));
   return [...new Map(pairs.map((pair) => [pair.key, pair])).values()];
 }
 

@@ -166,7 +166,7 @@ export function isMergeKey(key: Node): boolean {
   return key.kind === 'scalar' && key.text === '<<' && key.style === 'plain';
 }
 
-function readScalar({ text, tag, style }: Scalar): YamlValue {
+export function readScalar({ text, tag, style }: Scalar): YamlValue {
   const own = tag?.replace('tag:yaml.org,2002:', '');
   // With a tag that Go's parser doesn't know, a scalar stays a string: `!reset null` is "null".
   if (own === 'str' || own?.startsWith('!') || (style !== 'plain' && own === undefined)) return text;

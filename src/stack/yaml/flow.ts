@@ -14,6 +14,10 @@ export function flowYaml(value: YamlValue): string {
   return /[\n,[\]{}#]|: /.test(value) || plain.includes('\n') ? JSON.stringify(value) : plain;
 }
 
+/** Quotes a string if needed, so that it is the same YAML scalar in flow and block style. */
+export const scalar = (text: string): string =>
+  /[,[\]{}#\n]|:(?: |$)|^[\s!&*|>'"%@`-]|\s$/.test(text) ? JSON.stringify(text) : text;
+
 /** Formats a value for display: like `flowYaml`, but a one-line string isn't quoted. */
 export function printedValue(value: YamlValue): string {
   return typeof value === 'string' && value !== '' && !value.includes('\n') ? value : flowYaml(value);

@@ -23,7 +23,6 @@ export interface Located {
 interface Child {
   readonly key?: Node;
   readonly value: Node | null;
-  readonly siblings: number;
 }
 
 /** A mapping's entries by key, and its `<<` merge entries. */
@@ -128,6 +127,11 @@ export class SourceDocument {
     return { value: rangeOf(node), ...(key && { key: rangeOf(key) }), verbatim: this.#verbatim(node) };
   }
 
+  /** Returns a syntax tree in which all scalars have their ranges. */
+  locatedTree(): Node | null {
+    return this.#root && !hasRanges(this.#root) ? this.#thoroughly().#root : this.#root;
+  }
+
   /** Returns this document parsed again by `parseThoroughly`, which records every position. */
   #thoroughly(): SourceDocument {
     this.#thorough ??= new SourceDocument(this.text, runToCompletion(parseThoroughly(this.text)));
@@ -159,23 +163,16 @@ export class SourceDocument {
     return true;
   }
 
-  /** Returns true if an entry or item is the only one in the mapping or list that contains it. */
-  isAlone(path: Path): boolean {
-    let found: Child | undefined = { value: this.#root, siblings: 0 };
-    for (const part of path) found = found && this.#child(found.value, part);
-    return found?.siblings === 0;
-  }
-
   #child(parent: Node | null, part: string | number): Child | undefined {
     const node = this.#target(parent);
     if (node?.kind === 'list') {
       const item = node.items[Number(part)];
-      return item && { value: item, siblings: node.items.length - 1 };
+      return item && { value: item };
     }
     if (node?.kind !== 'mapping') return undefined;
     const { entries, merges } = this.#indexOf(node);
     const own = part === '<<' ? merges[0] : entries.get(String(part));
-    if (own) return { key: own.key, value: own.value, siblings: node.entries.length - 1 };
+    if (own) return { key: own.key, value: own.value };
     for (const { value } of merges) {
       const merged = this.#target(value);
       for (const source of merged?.kind === 'list' ? merged.items : [merged]) {
@@ -226,6 +223,12 @@ export class SourceDocument {
 }
 
 const problemOf = ({ message, kind, node }: EvaluationProblem): SyntaxProblem => ({ message, kind, ...rangeOf(node) });
+
+function hasRanges(node: Node): boolean {
+  if (node.kind === 'list') return node.items.every(hasRanges);
+  if (node.kind === 'mapping') return node.entries.every(({ value }) => !value || hasRanges(value));
+  return node.range !== undefined;
+}
 
 function rangeOf(node: Node | null): Range {
   return node?.range ?? { start: 0, end: 0 };

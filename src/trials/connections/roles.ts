@@ -1,11 +1,8 @@
 // Recognizes proxies and tunnels by their specs, where no copy can be asked yet.
+
 import type { Labels, Service } from '../../api';
-import { isTraefikKey } from '../../formats/proxies/traefik/labels';
 import { imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
-
-const labelOfOtherProxy = /^(?:caddy(?:_\d+)?(?:\.|$)|com\.df\.)/i;
-
-export const isRouteLabel = (key: string): boolean => isTraefikKey(key) || labelOfOtherProxy.test(key);
+import { isRouteLabel } from '../../stack/fixes/labels';
 
 const softwareOf = ({ Spec }: Pick<Service, 'Spec'>) =>
   likelySoftware(imageFacts(Spec.TaskTemplate.ContainerSpec?.Image));

@@ -30,10 +30,12 @@ export function correctSettings<S extends Setting>(step: Correction, settings: r
   return ways.find((found) => found.length > 0) ?? [];
 }
 
-/** In `postgres://db:secret@db`, only the last word is the host. */
+/** In `postgres://db:secret@db/db`, only the word behind the @ is the host. A word behind a slash is part of a path. */
 function nameWays<S extends Setting>({ from, to }: Correction, own: readonly S[]) {
-  const starts = ['(?<=@(?:tasks\\.)?)', '(?<=//(?:tasks\\.)?)', `(?:${wordStart}|(?<=tasks\\.))`];
-  return starts.map((start) => replaced(own, `${start}${literal(from)}${wordEnd}(?!://|=)`, to));
+  const name = `${literal(from)}${wordEnd}(?!://|=)`;
+  const word = `(?:${wordStart}(?<!/)|(?<=tasks\\.))${name}`;
+  const patterns = [`(?<=@(?:tasks\\.)?)${name}`, `(?<=//(?:tasks\\.)?)${name}|${word}(?=:\\d)`, word];
+  return patterns.map((pattern) => replaced(own, pattern, to));
 }
 
 function portWays<S extends Setting>({ host = '', from, to, place }: Correction, own: readonly S[], all: readonly S[]) {
@@ -60,16 +62,4 @@ function replaced<S extends Setting>(settings: readonly S[], pattern: string, te
     const edits = matches.map(({ 0: old, index }) => ({ start: index, end: index + old.length, text }));
     return edits.length > 0 ? { setting, edits } : [];
   });
-}
-
-/** The edits must not overlap. Those at the same offset keep their order. */
-export function withEdits(text: string, edits: readonly TextEdit[]): string {
-  let result = '';
-  let rest = 0;
-
-  for (const edit of edits.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
-    result += text.slice(rest, edit.start) + edit.text;
-    rest = edit.end;
-  }
-  return result + text.slice(rest);
 }

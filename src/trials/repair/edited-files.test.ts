@@ -30,7 +30,7 @@ describe('joining a network', () => {
     ['another key', 'outer', 'networks: {outer: {external: true, name: edge}}'],
   ])('uses the declaration that the file has under %s', async (_, key, networks) => {
     expect(await editedStack(step, stack('networks: [default]', networks))).toBe(
-      stack(`networks: [${key}, default]`, networks),
+      stack(`networks: [default, ${key}]`, networks),
     );
   });
 
@@ -127,6 +127,40 @@ describe('a port in a mounted file', () => {
   });
 });
 
+it('a host in a mounted file is corrected in each address, but in no path and no name of a site', async () => {
+  const step = { kind: 'name', service, place: inFile('/etc/app.conf', 1), from: 'order', to: 'orders' } as const;
+  const files = { 's.yml': stack('volumes: [./app.conf:/etc/app.conf]') };
+
+  for (const addresses of [
+    'server HOST;\nserver HOST check /order;',
+    'server order HOST:80;\npass http://HOST/order;',
+  ]) {
+    const text = (host: string) => `${addresses.replaceAll('HOST', host)}\nserver_name order;\nlocation /order/ {}\n`;
+    expect(await edited(step, { ...files, '/s/app.conf': text('order') })).toEqual({ '/s/app.conf': text('orders') });
+  }
+});
+
+it.each(['- KEY=VALUE', 'KEY: VALUE'])(
+  'a copied router and its service are renamed in labels like "%s"',
+  async (form) => {
+    const labelled = (name: string) => {
+      const labels = [
+        [`routers.${name}.service`, name],
+        [`services.${name}.loadbalancer.server.port`, '80'],
+        ['middlewares.old.compress', 'old'],
+      ];
+      const lines = labels.map(([key, value = '']) =>
+        form.replace('KEY', `traefik.http.${key}`).replace('VALUE', value),
+      );
+      return stack(['deploy:|  labels:', ...lines].join(' # why|    '));
+    };
+
+    expect(await editedStack({ kind: 'rename-router', service, from: 'old', to: 'web' }, labelled('old'))).toBe(
+      labelled('web'),
+    );
+  },
+);
+
 it('a published port is corrected in its target, wherever that key is', async () => {
   const step = { kind: 'port', service, place: { kind: 'ports' }, from: '81', to: '80' } as const;
   const withTarget = (port: number) => stack(`ports: [{target: ${port}, published: 81}]`);
@@ -141,8 +175,8 @@ describe('a new label', () => {
     ['no deploy', 'image: a', 'image: a|deploy:|  labels:|    - port=80'],
     ['an empty deploy', 'deploy: {}', 'deploy: {labels: [port=80]}'],
     ['an empty list', 'deploy: {labels: []}', 'deploy: {labels: [port=80]}'],
-    ['a flow list', 'deploy: {labels: [team=a]}', 'deploy: {labels: [port=80, team=a]}'],
-    ['a flow map', 'deploy: {labels: {team: a}}', 'deploy: {labels: {port: "80", team: a}}'],
+    ['a flow list', 'deploy: {labels: [team=a]}', 'deploy: {labels: [team=a, port=80]}'],
+    ['a flow map', 'deploy: {labels: {team: a}}', 'deploy: {labels: {team: a, port: "80"}}'],
     ['an alias', 'deploy:|  labels: *labels', 'deploy:|  labels: [team=a, port=80]'],
     [
       'a list with a gap',

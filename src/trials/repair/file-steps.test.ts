@@ -26,13 +26,13 @@ describe('a service joins a network', () => {
   const step = { kind: 'network', service, network: 's_back' } as const;
 
   it.each([
-    ['a list', '    networks:\n      - front # public', '    networks:\n      - back\n      - front # public'],
-    ['a flow list', '    networks: [front]', '    networks: [back, front]'],
-    ['a map', '    networks:\n      front:', '    networks:\n      back: {}\n      front:'],
-    ['no networks', '    image: a', '    networks: [default, back]\n    image: a'],
+    ['a list', '    networks:\n      - front # public', '    networks:\n      - front # public\n      - back'],
+    ['a flow list', '    networks: [front]', '    networks: [front, back]'],
+    ['a map', '    networks:\n      front:', '    networks:\n      front:\n      back:'],
+    ['no networks', '    image: a', '    image: a\n    networks: [default, back]'],
     ['an alias of a list', '    networks: *list # shared', '    networks: [front, back] # shared'],
-    ['an alias of a map', '    networks: *map', '    networks: {<<: *map, back: {}}'],
-    ['a merged list', '    <<: *base', '    networks: [front, back]\n    <<: *base'],
+    ['an alias of a map', '    networks: *map', '    networks:\n      <<: *map\n      back:'],
+    ['a merged list', '    <<: *base', '    <<: *base\n    networks: [front, back]'],
   ])('with %s', async (_, before, after) => {
     const top = 'x-a: &list [front]\nx-b: &map {front: {aliases: [w]}}\nx-c: &base\n  networks: [front]\n';
     expect(await edited(step, file(before, top))).toBe(file(after, top));
@@ -41,16 +41,16 @@ describe('a service joins a network', () => {
   it('declares an external network, under another key if the stack has its own of that name', async () => {
     const before = file('    networks: [front]');
     expect(await edited({ ...step, network: 'edge' }, before)).toBe(
-      file('    networks: [edge, front]').replace('  front:', '  edge: {external: true}\n  front:'),
+      file('    networks: [front, edge]').concat('  edge:\n    external: true\n'),
     );
     expect(await edited({ ...step, network: 'front' }, before)).toContain(
-      'front_external: {external: true, name: front}',
+      'front_external:\n    external: true\n    name: front',
     );
   });
 
-  it("doesn't edit a list that another service uses", async () => {
+  it("doesn't take along a service that uses its list", async () => {
     const shared = file('    networks: &own [front]').replace('image: redis', 'networks: *own');
-    expect(await edited(step, shared)).toBeUndefined();
+    expect(await edited(step, shared)).toBe(shared.replace('[front]', '[front, back]').replace('*own', '[front]'));
   });
 });
 
@@ -108,7 +108,7 @@ describe('labels move under deploy', () => {
     [
       'in flow style',
       'labels: [team=a, traefik.enable=true]|deploy: {replicas: 2}',
-      'labels: [team=a]|deploy: {labels: [traefik.enable=true], replicas: 2}',
+      'labels: [team=a]|deploy: {replicas: 2, labels: [traefik.enable=true]}',
     ],
     ['as an alias', 'image: a|labels: *routes', 'image: a|deploy:|  labels: *routes'],
     [
@@ -123,15 +123,18 @@ describe('labels move under deploy', () => {
 
   it('in a service on one line', async () => {
     expect(await edited(step, 'services:\n  web: {image: a, labels: [traefik.enable=true]}\n')).toBe(
-      'services:\n  web: {deploy: {labels: [traefik.enable=true]}, image: a}\n',
+      'services:\n  web: {image: a, deploy: {labels: [traefik.enable=true]}}\n',
     );
   });
 
-  it.each([
-    ['a comment would be lost', 'labels:|  - traefik.enable=true # yes|deploy: {replicas: 2}'],
-    ['another service shares the deploy block', 'labels: [traefik.enable=true]|deploy: &own|  replicas: 2'],
-  ])('not if %s', async (_, body) => {
-    const shared = body.includes('&own') ? 'deploy: *own' : 'image: redis';
-    expect(await edited(step, file(lines(body)).replace('image: redis', shared))).toBeUndefined();
+  it('and leave their comment behind if they move into brackets', async () => {
+    const before = file(lines('labels:|  - traefik.enable=true # yes|deploy: {replicas: 2}'));
+    expect(await edited(step, before)).toBe(file(lines('# yes|deploy: {replicas: 2, labels: [traefik.enable=true]}')));
+  });
+
+  it('but not into a service that shares the deploy block', async () => {
+    const before = file(lines('labels: [traefik.enable=true]|deploy: &own|  replicas: 2'));
+    const after = await edited(step, before.replace('image: redis', 'deploy: *own'));
+    expect(after).toContain('  db:\n    deploy:\n      replicas: 2\nnetworks:');
   });
 });

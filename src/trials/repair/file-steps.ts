@@ -1,22 +1,24 @@
 // Makes a repair's step in the text of a stack file, or of a file that the stack names.
+
 import { decodeTextFile } from '../../formats/text';
-import type { TextEdit } from '../../stack/checks/diagnostic';
-import { adaptEdits, declarationEdits, renamingEdits, replacementEdits } from '../../stack/checks/edits';
-import { joinNetworkEdits, networksSource } from '../../stack/checks/join-network';
 import { StackView, valueAt } from '../../stack/checks/stack-view';
 import type { StackSource } from '../../stack/compose/load';
 import { toAbsolutePath } from '../../stack/compose/paths';
 import { shortName } from '../../stack/convert/namespace';
-import { SourceDocument } from '../../stack/yaml/source';
+import { moveRouteLabels, setPair } from '../../stack/fixes/labels';
+import { findJoinSource, joinNetwork } from '../../stack/fixes/networks';
+import { applyEdits } from '../../stack/fixes/text-edits';
+import { YamlEditor } from '../../stack/fixes/yaml/editor';
+import { readOutline } from '../../stack/fixes/yaml/outline';
+import { readPairs } from '../../stack/proxies/pairs';
 import type { Path } from '../../stack/yaml/values';
-import { isList, isMap, withBigints } from '../../stack/yaml/values';
+import { isList, isMap } from '../../stack/yaml/values';
 import type { PlanOptions } from '../plan/plan';
 import { declarationOf } from '../project/declaration';
 import type { Setting } from './corrections';
-import { correctSettings, withEdits } from './corrections';
-import { addLabelEdits, moveLabelEdits, pairsAt } from './label-edits';
-import { isRouteLabel } from './misplaced-routes';
-import type { Correction, NetworkStep, RepairStep } from './steps';
+import { correctSettings } from './corrections';
+import { renameRouter } from './router-steps';
+import type { Correction, NetworkStep, Renaming, RepairStep } from './steps';
 
 type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
 
@@ -32,45 +34,42 @@ export async function fileChangesOf(step: RepairStep, files: StackFiles): Promis
   const view = new StackView(files.loaded, files.stack);
   const key = shortName(files.stack, step.service);
   const service = ['services', key];
+  const labels = [...service, 'deploy', 'labels'];
 
   switch (step.kind) {
     case 'network':
-      return step.replaces ? respellNetwork(view, step.replaces, step.network) : joinNetwork(view, key, step);
-    case 'add-label': {
-      const source = view.sourceOf([...service, 'deploy', 'labels']);
-      return ownChange(source, key, addLabelEdits(source, service, [step]));
-    }
+      return step.replaces ? respellNetwork(view, step.replaces, step.network) : addNetwork(view, key, step);
+    case 'add-label':
+      return change(view.sourceOf(view.has(labels) ? labels : service), (yaml) =>
+        setPair(yaml, labels, step.name, step.value),
+      );
     case 'move-labels':
-      return files.loaded.sources
-        .filter((source) => pairsAt(source, [...service, 'labels']).some(({ name }) => isRouteLabel(name)))
-        .flatMap((source) => ownChange(source, key, moveLabelEdits(source, service)));
+      return files.loaded.sources.flatMap((source) => change(source, (yaml) => moveRouteLabels(yaml, service)));
+    case 'rename-router':
+      return files.loaded.sources.flatMap((source) => change(source, (yaml) => renameLabels(yaml, labels, step)));
     default:
       return correct(step, files, key);
   }
 }
 
-const comment = /(?<=^|\s)#.*/gm;
+function change({ name, document }: StackSource, edit: (yaml: YamlEditor) => void): FileChange[] {
+  const yaml = new YamlEditor(document);
+  edit(yaml);
 
-/** Refuses edits that would lose a comment, a variable or an anchor. */
-function change({ name, document }: StackSource, edits: readonly TextEdit[]): FileChange[] {
-  const before = document.text;
-  const after = withEdits(before, adaptEdits(document, edits));
-  const keepsComments = (before.match(comment) ?? []).every((text) => after.includes(text));
-
-  return after !== before && keepsComments ? [{ file: name, before, after }] : [];
+  const after = yaml.text();
+  return after === document.text ? [] : [{ file: name, before: document.text, after }];
 }
 
-/** Also refuses edits that would reach other services through an anchor. */
-function ownChange(source: StackSource, key: string, edits: readonly TextEdit[]): FileChange[] {
-  const othersIn = (file: unknown) => {
-    const { [key]: _, ...others } = valueAt(file ?? {}, ['services']) as Record<string, unknown>;
-    return JSON.stringify(others, withBigints);
-  };
+function renameLabels(yaml: YamlEditor, labels: Path, step: Renaming): void {
+  const before = readPairs(yaml.get(labels), labels);
 
-  return change(source, edits).filter(({ after }) => {
-    const { value, problems } = new SourceDocument(after);
-    return problems.length === 0 && othersIn(value) === othersIn(source.document.value);
-  });
+  for (const [index, { key, value, path }] of renameRouter(before, step).entries()) {
+    const hasNewValue = value !== before[index]?.value;
+    if (isMap(yaml.get(labels))) {
+      if (hasNewValue) yaml.set(path, value);
+      yaml.move(path, [...labels, key]);
+    } else if (hasNewValue || key !== before[index]?.key) yaml.set(path, `${key}=${value}`);
+  }
 }
 
 function keyOfNetwork(view: StackView, network: string): string | undefined {
@@ -79,20 +78,19 @@ function keyOfNetwork(view: StackView, network: string): string | undefined {
   return [...Object.keys(networks), 'default'].find((key) => nameOf(key) === network);
 }
 
-function joinNetwork(view: StackView, key: string, { network, isNew }: NetworkStep): FileChange[] {
-  const source = networksSource(view, key);
-  const known = keyOfNetwork(view, network);
+function addNetwork(view: StackView, service: string, { network, isNew, partner = '' }: NetworkStep): FileChange[] {
   if (isNew) return [];
-  if (known !== undefined) return ownChange(source, key, joinNetworkEdits(view, key, known));
 
-  // The stack may have a network of its own under that name.
+  // The stack may have a network of its own under the external one's name.
+  const known = keyOfNetwork(view, network);
   const isTaken = network in view.config.networks;
-  const newKey = isTaken ? `${network}_external` : network;
-  const settings = isTaken ? `{external: true, name: ${network}}` : '{external: true}';
+  const join = { service, network: known ?? (isTaken ? `${network}_external` : network) };
 
-  const joining = joinNetworkEdits(view, key, newKey);
-  const declaring = declarationEdits(source.document, 'networks', `${newKey}: ${settings}`);
-  return joining.length > 0 && declaring.length > 0 ? ownChange(source, key, [...joining, ...declaring]) : [];
+  return change(findJoinSource(view, join, shortName(view.name ?? '', partner)), (yaml) => {
+    joinNetwork(yaml, view, join);
+    if (known === undefined)
+      yaml.set(['networks', join.network], { external: true, ...(isTaken && { name: network }) });
+  });
 }
 
 /** Corrects the name of an external network, for all services of the stack. */
@@ -104,23 +102,23 @@ function respellNetwork(view: StackView, from: string, to: string): FileChange[]
   const name = [['name'], ['external', 'name']].map((rest) => [...declaration, ...rest]).find((path) => view.has(path));
   if (name) {
     const source = view.sourceOf(name);
-    return change(source, replacementEdits(source.document, name, to));
+    return valueAt(source.raw, name) === from ? change(source, (yaml) => yaml.set(name, to)) : [];
   }
 
-  return view.loaded.sources.flatMap((source) => {
-    const { document, raw } = source;
-    const uses = view.services.flatMap(([service]) => {
-      const path = ['services', service, 'networks'];
-      const joined = valueAt(raw, path);
-      if (!isList(joined)) return document.has([...path, key]) ? renamingEdits(document, [...path, key], to) : [];
+  const respell = (yaml: YamlEditor, path: Path) => {
+    const index = yaml.items(path).indexOf(key);
+    for (const at of yaml.findSharers([...path, index < 0 ? key : index])) {
+      if (index < 0) yaml.move(at, at.with(-1, to));
+      else yaml.set(at, to);
+    }
+  };
 
-      return joined.includes(key) ? replacementEdits(document, [...path, joined.indexOf(key)], to) : [];
-    });
-
-    const declared = document.has(declaration) ? renamingEdits(document, declaration, to) : [];
-    // Services that share a list through an anchor yield the same edit.
-    return change(source, [...new Map([...uses, ...declared].map((edit) => [edit.start, edit])).values()]);
-  });
+  const lists = [['networks'], ...view.services.map(([service]) => ['services', service, 'networks'])];
+  return view.loaded.sources.flatMap((source) =>
+    change(source, (yaml) => {
+      for (const path of lists) respell(yaml, path);
+    }),
+  );
 }
 
 /** A setting as a file spells it, with its quotes and variables. */
@@ -147,7 +145,7 @@ async function correct(step: Correction, files: StackFiles, key: string): Promis
       .flatMap(({ setting: { start }, edits }) =>
         edits.map((edit) => ({ ...edit, start: start + edit.start, end: start + edit.end })),
       );
-    return { file, before, after: withEdits(before, edits) };
+    return { file, before, after: applyEdits(before, edits) };
   });
 }
 
@@ -157,8 +155,10 @@ function settingsIn(source: StackSource, service: Path, { place }: Correction): 
     if (isList(value)) return value.map((_, index) => [...path, index]);
     return value === undefined ? [] : [path];
   };
-  const pairs = (...rest: Path) =>
-    pairsAt(source, [...service, ...rest]).map(({ name, path }) => ({ ...written(source, path), name }));
+  const pairs = (...rest: Path) => {
+    const list = [...service, ...rest];
+    return readPairs(valueAt(source.raw, list), list).map(({ key, path }) => ({ ...written(source, path), name: key }));
+  };
 
   switch (place.kind) {
     case 'variable':
@@ -174,16 +174,12 @@ function settingsIn(source: StackSource, service: Path, { place }: Correction): 
   }
 }
 
-const anchoredValue = (alias: string) => new RegExp(`(?<=&${alias.slice(1).replace(/\W/g, '\\$&')}[ \\t]+)\\S+`);
-
 /** Returns the source text of a scalar. For an alias, that is the text at its anchor. */
 function written({ name: file, document }: StackSource, path: Path): WrittenSetting {
   const { text: whole } = document;
-  const { start, end } = document.locate(path).value;
-  const text = whole.slice(start, end);
-  const anchored = text.startsWith('*') ? anchoredValue(text).exec(whole) : null;
-
-  return anchored ? { file, whole, start: anchored.index, text: anchored[0] } : { file, whole, start, text };
+  const slot = readOutline(document).find(path);
+  const { valueStart: start = 0, end = 0 } = slot?.target ?? slot ?? {};
+  return { file, whole, start, text: whole.slice(start, end) };
 }
 
 /** In `80:80`, only the last number is the port in the container. */
@@ -210,12 +206,21 @@ async function variablesInFiles(files: StackFiles, key: string): Promise<Written
   return lines.flat().map((line) => ({ ...line, name: line.text.split('=')[0]?.trim() }));
 }
 
-/** Returns the lines of a mounted file that name the host, if this machine has the file. */
+const firstWord = (line = '') => line.trim().split(/\s/, 1)[0];
+
+/** Returns the lines of a mounted file that use the host as an address, if this machine has the file. */
 async function linesOfMount({ kind, service, place, from, host = from }: Correction, files: StackFiles) {
   const port = kind === 'port' ? Number(from) : undefined;
   const declaration = await declarationOf({ kind: 'upstream', service, declaredIn: place, host, port }, files);
   if (!declaration || files.loaded.sources.some(({ name }) => name === declaration.file)) return [];
 
   const lines = await linesOf(declaration.file, files);
-  return lines.filter(({ text }) => text.toLowerCase().includes(host.toLowerCase()));
+  const directive = firstWord(lines[0]?.whole.split('\n')[declaration.line - 1]);
+  const name = host.toLowerCase();
+
+  // Elsewhere the same word may be a path, a site's name or a label.
+  return lines.filter(({ text }) => {
+    const forms = firstWord(text) === directive ? [name] : [`//${name}`, `${name}:`];
+    return forms.some((form) => text.toLowerCase().includes(form));
+  });
 }

@@ -7,8 +7,6 @@ import { fails, notChecked } from '../connections/outcomes';
 import { declaresRoutes, mayBeTraefik } from '../connections/roles';
 import type { SwarmSpecs } from './swarm-specs';
 
-export const isRouteLabel = (name: string): boolean => declaresRoutes({ [name]: '' });
-
 const containerLabels = ({ Spec }: Service): Labels => Spec.TaskTemplate.ContainerSpec?.Labels ?? {};
 
 export const hasMisplacedLabels = (service: Service): boolean => declaresRoutes(containerLabels(service));

@@ -65,7 +65,11 @@ describe('a missing network', () => {
 
   it('is first joined by a server that several clients miss', () => {
     const firstBeside = (more: Partial<TriedConnection>) =>
-      proposals(cutOff, [web('s_front'), db('s_back')], [{ ...cutOff, service: 's_job', ...more }])[0];
+      proposals(
+        cutOff,
+        [web('s_front'), db('s_back'), serviceOn('s_job', ['s_front'])],
+        [{ ...cutOff, service: 's_job', ...more }],
+      )[0];
 
     expect(firstBeside({})).toBe(serverJoins);
     expect(firstBeside({ leadsTo: ['s_cache'] })).toBe(clientJoins);
@@ -74,9 +78,24 @@ describe('a missing network', () => {
   it.each([
     ['the server has a neighbour', [web('s_front'), serviceOn('s_job', ['s_default'])]],
     ['the client has several networks', [web('s_front', 's_more')]],
+  ])('is joined by the server that names none, even if %s', (_, services) => {
+    expect(proposals(cutOff, [db('s_default'), ...services])[0]).toBe(serverJoins);
+  });
+
+  it.each([
+    ['another client reaches the server', [web('s_front'), serviceOn('s_job', ['s_default'])]],
     ["the client's network is external", [web('edge')]],
   ])('is still joined by the client if %s', (_, services) => {
-    expect(proposals(cutOff, [db('s_default'), ...services])[0]).toBe('Add s_web to the network s_default');
+    const other = tried({ service: 's_job', result: 'works' });
+    expect(proposals(cutOff, [db('s_default'), ...services], [other])[0]).toBe('Add s_web to the network s_default');
+  });
+
+  it('is joined by a proxy that misses several of its routes', () => {
+    const services = [web('edge'), db('edge'), proxy('other')];
+    expect(proposals(cutOffRoute, services)[0]).toBe('Add s_web to the network other');
+    expect(proposals(cutOffRoute, services, [{ ...cutOffRoute, service: 's_db' }])[0]).toBe(
+      'Add p_proxy to the network edge',
+    );
   });
 
   it("is the labelled one, then the stack's own, an external one, and another stack's", () => {
@@ -206,7 +225,7 @@ describe('a name in a router', () => {
 
   function proposalsWith(option: string, value: string): string[] {
     const own = serviceOn('s_web', [], { [`traefik.http.routers.${option}`]: value });
-    return proposals(route({ code: 'proxy-error' }), [own, gate]);
+    return proposals(route({ code: 'proxy-error', fault: { kind: 'definition' } }), [own, gate]);
   }
 
   it.each([

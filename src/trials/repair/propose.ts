@@ -1,13 +1,18 @@
 // Proposes the steps that may repair a connection, the most natural one first. Only a trial says whether one does.
+
 import type { Service } from '../../api';
 import { attachmentsOf, stackOf } from '../../diagnosis/observation';
 import { inLabel } from '../../formats/place';
+import { isNetworkLabel, isPortLabel, parseTraefikKey, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { bareName } from '../../stack/checks/discovery/names';
 import { scopedName, shortName } from '../../stack/convert/namespace';
+import type { Topology } from '../../stack/fixes/networks';
+import { indexPartners, rankJoins } from '../../stack/fixes/networks';
 import { nearName } from '../../stack/project/proxy-networks';
 import type { TriedConnection } from '../connections/connection';
 import { hasMisplacedLabels } from './misplaced-routes';
+import { proposeRouterSteps } from './router-steps';
 import type { NetworkStep, RepairStep } from './steps';
 import type { SwarmSpecs } from './swarm-specs';
 
@@ -44,7 +49,7 @@ export function proposeSteps(
     case 'missing-port-label':
       return portLabelSteps(service, connection);
     case 'proxy-error':
-      return routerNameSteps(swarm, service, connection);
+      return proposeRouterSteps(swarm, service, connection);
     default:
       return [];
   }
@@ -64,67 +69,67 @@ function networkSteps(
   const shared = swarm.sharedNetworks(client, server);
   if (shared.length > 0) return kind === 'route' ? networkLabelSteps(server, shared) : [];
 
-  const ofClient = joiningSteps(swarm, client, server);
-  const ofServer = joiningSteps(swarm, server, client);
-  if (ofClient.length + ofServer.length === 0) {
+  const joins = rankJoins(readTopology(swarm, all), client.Spec.Name, server.Spec.Name, kind !== 'reference');
+  if (joins.length === 0) {
     const network = `${server.Spec.Name}-net`;
     return swarm.network(network) ? [] : [{ kind: 'network', service: server.Spec.Name, network, isNew: true }];
   }
 
-  // A service joins its proxy. Otherwise the client joins the server, so that a database doesn't move closer to the outside.
-  const isServerFirst = kind !== 'reference' || isLeftOut(swarm, server, client, all);
-  const steps = isServerFirst ? [...ofServer, ...ofClient] : [...ofClient, ...ofServer];
-  return steps.sort((a, b) => Number(b.replaces !== undefined) - Number(a.replaces !== undefined));
+  const steps = joins.flatMap(({ service, network }) =>
+    service === server.Spec.Name
+      ? joiningSteps(swarm, server, client, network)
+      : joiningSteps(swarm, client, server, network),
+  );
+
+  // A misspelt name, or the label that names a network, shows what the author meant.
+  const labelled = readTraefikLabels(server.Spec.Labels).find(isNetworkLabel)?.value;
+  const rankOf = ({ replaces, network }: NetworkStep) =>
+    replaces ? 2 : Number(kind === 'route' && network === labelled);
+  return steps.sort((a, b) => rankOf(b) - rankOf(a));
 }
 
-/**
- * Returns true if a server is alone on its networks, its client has one network of their stack, and the server has
- * either several such clients or only the default network.
- */
-function isLeftOut(swarm: SwarmSpecs, server: Service, client: Service, all: readonly TriedConnection[]): boolean {
-  const stack = stackOf(server);
-  const [network = '', another] = swarm.networksOf(client);
-  if (stack === undefined || another !== undefined || swarm.stackOfNetwork(network) !== stack) return false;
-  if (swarm.services.some((other) => other !== server && swarm.sharedNetworks(other, server).length > 0)) return false;
-
-  const cutOff = all.filter(({ code, leadsTo }) => code === 'no-shared-network' && leadsTo?.[0] === server.Spec.Name);
-  const isOnDefault = swarm.networksOf(server).every((own) => own === scopedName(stack, 'default'));
-  return isOnDefault || new Set(cutOff.map(({ service }) => service)).size > 1;
-}
-
-/** Lets a service join each network of another. The private networks of other stacks come last. */
-function joiningSteps(swarm: SwarmSpecs, joiner: Service, other: Service): NetworkStep[] {
-  const stack = stackOf(joiner);
-  const wanted = Object.entries(joiner.Spec.Labels ?? {}).find(([name]) => networkLabel.test(name))?.[1];
-  const rankOf = (network: string) => {
-    if (network === wanted) return 0;
-
-    const owner = swarm.stackOfNetwork(network);
-    if (owner === undefined) return 2;
-    return owner === stack ? 1 : 3;
+function readTopology(swarm: SwarmSpecs, all: readonly TriedConnection[]): Topology {
+  const networksOf = (name: string) => {
+    const service = swarm.service(name);
+    return service ? swarm.networksOf(service) : [];
   };
+  const calls = all.flatMap(({ kind, service, proxy, leadsTo = [] }) => {
+    const partners = kind === 'route' ? [proxy ?? service] : leadsTo;
+    return partners.map((partner) => [service, partner] as const);
+  });
 
-  const external = swarm.networksOf(joiner).filter((network) => swarm.stackOfNetwork(network) === undefined);
-  const isUnused = (network: string) =>
-    swarm.services.every((one) => stackOf(one) === stack || !swarm.networksOf(one).includes(network));
+  return {
+    networksOf,
+    membersOf: (network) =>
+      swarm.services.map(({ Spec }) => Spec.Name).filter((name) => networksOf(name).includes(network)),
+    partnersOf: indexPartners(calls),
+    kindOf(network, name) {
+      const owner = swarm.stackOfNetwork(network);
+      const service = swarm.service(name);
+      if (owner === undefined) return 'external';
+      if (!service || owner !== stackOf(service)) return 'foreign';
+      return network === scopedName(owner, 'default') ? 'default' : 'own';
+    },
+  };
+}
 
-  return swarm
-    .networksOf(other)
-    .sort((a, b) => rankOf(a) - rankOf(b))
-    .flatMap((network): NetworkStep[] => {
-      const step = { kind: 'network', service: joiner.Spec.Name, network } as const;
-      const replaces = nearName(network, external);
-      return replaces !== undefined && isUnused(replaces) ? [{ ...step, replaces }, step] : [step];
-    });
+/** Lets a service join a network, if possible in place of a misspelt one. */
+function joiningSteps(swarm: SwarmSpecs, joiner: Service, partner: Service, network: string): NetworkStep[] {
+  const external = swarm.networksOf(joiner).filter((own) => swarm.stackOfNetwork(own) === undefined);
+  const isUnused = (own: string) =>
+    swarm.services.every((one) => stackOf(one) === stackOf(joiner) || !swarm.networksOf(one).includes(own));
+
+  const step = { kind: 'network', service: joiner.Spec.Name, network, partner: partner.Spec.Name } as const;
+  const replaces = nearName(network, external);
+  return replaces !== undefined && isUnused(replaces) ? [{ ...step, replaces }, step] : [step];
 }
 
 /** Traefik has read the first label since 3.2.2, and the second before. */
 const networkLabels = ['traefik.swarm.network', 'traefik.docker.network'];
-const networkLabel = /^traefik\.(?:swarm|docker)\.network$/i;
 
 /** Tells Traefik which of a service's networks to use. */
 function networkLabelSteps({ Spec: { Name: service, Labels = {} } }: Service, shared: readonly string[]): RepairStep[] {
-  const [label, from] = Object.entries(Labels).find(([name]) => networkLabel.test(name)) ?? [];
+  const { key: label, value: from } = readTraefikLabels(Labels).find(isNetworkLabel) ?? {};
 
   return shared.flatMap((network): RepairStep[] => {
     if (label === undefined || from === undefined)
@@ -134,7 +139,7 @@ function networkLabelSteps({ Spec: { Name: service, Labels = {} } }: Service, sh
   });
 }
 
-const portLabel = /^(?:traefik\.(?:.+\.)?port|com\.df\.port(?:\.\d+)?)$/i;
+const flowProxyPort = /^com\.df\.port(?:\.\d+)?$/i;
 
 function portSteps({ Spec: { Labels = {} } }: Service, connection: TriedConnection): RepairStep[] {
   const { kind, service, host, declaredIn, hops = [], servedPorts = [], router = '' } = connection;
@@ -142,7 +147,10 @@ function portSteps({ Spec: { Labels = {} } }: Service, connection: TriedConnecti
 
   let places = [declaredIn];
   if (kind === 'route') {
-    const labels = Object.keys(Labels).filter((name) => portLabel.test(name));
+    const ofTraefik = readTraefikLabels(Labels)
+      .filter(isPortLabel)
+      .map(({ key }) => key);
+    const labels = [...ofTraefik, ...Object.keys(Labels).filter((name) => flowProxyPort.test(name))];
     const used = labels.filter((name) => labels.length === 1 || Labels[name] === from);
     // The label of the router's namesake comes first.
     used.sort((a, b) => Number(b.includes(`.${router}.`)) - Number(a.includes(`.${router}.`)));
@@ -155,10 +163,8 @@ function portSteps({ Spec: { Labels = {} } }: Service, connection: TriedConnecti
   });
 }
 
-const routerLabel = /^traefik\.(http|tcp|udp)\.routers\.([^.]+)\.(\w+)/i;
-
 function portLabelSteps({ Spec }: Service, { service, router = '', declaredIn }: TriedConnection): RepairStep[] {
-  const [, protocol] = (declaredIn.kind === 'label' && routerLabel.exec(declaredIn.name)) || [];
+  const protocol = declaredIn.kind === 'label' && parseTraefikKey(declaredIn.name)?.protocol;
   if (!protocol) return [];
 
   const named = Spec.Labels?.[`traefik.${protocol}.routers.${router}.service`] ?? router;
@@ -184,38 +190,4 @@ function hostSteps(swarm: SwarmSpecs, client: Service, connection: TriedConnecti
   // A service that lacks its short name as an alias still has its full name.
   const full = leadsTo.filter((name) => name !== from && names.includes(name));
   return [nearName(from, names) ?? [], full].flat().map((to) => ({ kind: 'name', service, place, from, to }));
-}
-
-const definitionLabel = /^traefik\.(?:http|tcp|udp)\.(middlewares|services)\.([^.]+)\./i;
-const entryPointSetting = /^(?:--entrypoints\.([^.=]+)|TRAEFIK_ENTRYPOINTS_([^_=]+))/i;
-/** Captures each name of a list without its provider, as in `auth@swarm, gzip`. */
-const listedName = /([^\s,@]+)(?:@\w+)?/g;
-
-/** Corrects the misspelt entry points, middlewares and services that a Traefik router names. */
-function routerNameSteps(swarm: SwarmSpecs, own: Service, { service, router, proxy }: TriedConnection): RepairStep[] {
-  const { Args = [], Env = [] } = swarm.service(proxy)?.Spec.TaskTemplate.ContainerSpec ?? {};
-  const definitions = swarm.services.flatMap(({ Spec }) =>
-    Object.keys(Spec.Labels ?? {}).map((label) => definitionLabel.exec(label) ?? []),
-  );
-  const defined = (kind: string) => definitions.flatMap(([, its, name]) => (its?.toLowerCase() === kind && name) || []);
-  const entryPoints = [...Args, ...Env].flatMap((setting) => {
-    const [, inFlag, inVariable] = entryPointSetting.exec(setting) ?? [];
-    return inFlag ?? inVariable?.toLowerCase() ?? [];
-  });
-  const known = new Map([
-    ['entrypoints', entryPoints],
-    ['middlewares', defined('middlewares')],
-    ['service', defined('services')],
-  ]);
-
-  return Object.entries(own.Spec.Labels ?? {}).flatMap(([label, value]) => {
-    const [, , name, option = ''] = routerLabel.exec(label) ?? [];
-    const names = known.get(option.toLowerCase());
-    if (name !== router || !names) return [];
-
-    return [...value.matchAll(listedName)].flatMap(([, from = '']): RepairStep[] => {
-      const to = names.includes(from) ? undefined : nearName(from, names);
-      return to === undefined ? [] : [{ kind: 'name', service, place: inLabel(label), from, to }];
-    });
-  });
 }

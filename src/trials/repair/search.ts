@@ -76,7 +76,7 @@ export async function searchRepair<State extends TriedState>(
 function isSuccessor(one: TriedConnection, target: TriedConnection, step: RepairStep): boolean {
   if (one.kind !== target.kind || one.service !== target.service) return false;
   if (step.kind === 'move-labels' || addressKey(one) === addressKey(target)) return true;
-  if (one.kind === 'route') return false;
+  if (one.kind === 'route') return step.kind === 'rename-router' && one.router === step.to;
 
   // A proxy that crashed for a name hasn't said its port.
   if (step.kind === 'name')

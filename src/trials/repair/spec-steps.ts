@@ -1,9 +1,12 @@
 // Makes a repair's step in the spec of a running service.
+
 import type { ContainerSpec, ServiceSpec } from '../../api';
 import { buildAttachment } from '../../stack/convert/attachment';
+import { isRouteLabel } from '../../stack/fixes/labels';
+import { applyEdits } from '../../stack/fixes/text-edits';
 import type { Setting } from './corrections';
-import { correctSettings, withEdits } from './corrections';
-import { isRouteLabel } from './misplaced-routes';
+import { correctSettings } from './corrections';
+import { renameRouter } from './router-steps';
 import type { Correction, NetworkStep, RepairStep } from './steps';
 
 type NetworkID = (name: string) => string | undefined;
@@ -17,6 +20,10 @@ export function specWithStep(spec: ServiceSpec, step: RepairStep, idOf: NetworkI
       return withMovedLabels(spec);
     case 'add-label':
       return { ...spec, Labels: { ...spec.Labels, [step.name]: step.value } };
+    case 'rename-router': {
+      const labels = Object.entries(spec.Labels ?? {}).map(([key, value]) => ({ key, value }));
+      return { ...spec, Labels: Object.fromEntries(renameRouter(labels, step).map(({ key, value }) => [key, value])) };
+    }
     default:
       return withCorrection(spec, step);
   }
@@ -49,7 +56,7 @@ function withMovedLabels(spec: ServiceSpec): ServiceSpec {
 /** Returns all texts after a correction, or undefined if it changes none. */
 function corrected(step: Correction, settings: readonly Setting[]): string[] | undefined {
   const edits = new Map(correctSettings(step, settings).map(({ setting, edits }) => [setting, edits]));
-  return edits.size > 0 ? settings.map((setting) => withEdits(setting.text, edits.get(setting) ?? [])) : undefined;
+  return edits.size > 0 ? settings.map((setting) => applyEdits(setting.text, edits.get(setting) ?? [])) : undefined;
 }
 
 function withCorrection(spec: ServiceSpec, step: Correction): ServiceSpec | undefined {

@@ -24,12 +24,22 @@ export interface NetworkStep {
   readonly replaces?: string;
   /** True if the network has to be created. */
   readonly isNew?: boolean;
+  /** The service that is then on the same network. */
+  readonly partner?: string;
+}
+
+export interface Renaming {
+  readonly kind: 'rename-router';
+  readonly service: string;
+  readonly from: string;
+  readonly to: string;
 }
 
 /** `service` is always the full name of the service that changes. */
 export type RepairStep =
   | Correction
   | NetworkStep
+  | Renaming
   | { readonly kind: 'move-labels'; readonly service: string }
   | { readonly kind: 'add-label'; readonly service: string; readonly name: string; readonly value: string };
 
@@ -45,6 +55,8 @@ function stepTitle(step: RepairStep): Message {
       return say('Change the port {0} to {1} in {2}', step.from, step.to, service);
     case 'name':
       return say('Change "{0}" to "{1}" in {2}', step.from, step.to, placeName(step.place));
+    case 'rename-router':
+      return say('Rename the router "{0}" of {1} to "{2}"', step.from, service, step.to);
     case 'move-labels':
       return say('Move the labels of {0} under "deploy"', service);
     case 'add-label':

@@ -64,10 +64,10 @@ networks: {${network}: {external: true}}
 
 describe('a repair of stack files is offered', () => {
   it.each([
-    ['a missing network', shop('redis://cache:6379', 'front'), shop('redis://cache:6379', 'back, front')],
+    ['a missing network', shop('redis://cache:6379', 'front'), shop('redis://cache:6379', 'front, back')],
     ['a wrong port', shop('redis://cache:6380'), shop('redis://cache:6379')],
     ['a misspelt name', shop('redis://cahce:6379'), shop('redis://cache:6379')],
-    ['three faults in a row', shop('redis://cahce:6380', 'front'), shop('redis://cache:6379', 'back, front')],
+    ['three faults in a row', shop('redis://cahce:6380', 'front'), shop('redis://cache:6379', 'front, back')],
   ])('for %s', async (_, before, after) => {
     expect(await repaired({ 'shop.yml': before })).toMatchObject({ 'shop.yml': after });
   });
@@ -99,11 +99,14 @@ describe('a repair of stack files is offered', () => {
       title: 'Move the labels of shop_web under "deploy". Add shop_web to the network edge',
       'shop.yml': `services:
   web:
-    networks: [default, edge]
     image: nginx:1.27
     deploy:
-${labels('      ')}networks:
-  edge: {external: true}
+${labels('      ')}    networks:
+      - default
+      - edge
+networks:
+  edge:
+    external: true
 `,
     });
   });
@@ -167,5 +170,30 @@ services:
       'proxy.yml': proxy().replaceAll('providers.swarm', 'providers.docker'),
     });
     expect(result).toMatch(/^no /);
+  });
+});
+
+describe('a route that Traefik drops', () => {
+  it('gets the label that enables it', async () => {
+    const result = await repaired({ 'proxy.yml': proxy(), 'shop.yml': site().replace(/.*traefik.enable.*\n/, '') });
+    expect(result).toMatchObject({ title: 'Add the label traefik.enable=true to shop_web' });
+  });
+
+  it('gets its own router in the service that has copied it', async () => {
+    const copy = site().replace('shop.test', 'blog.test');
+    expect(await repaired({ 'proxy.yml': proxy(), 'shop.yml': site(), 'blog.yml': copy })).toEqual({
+      title: 'Rename the router "shop" of blog_web to "web"',
+      'blog.yml': copy.replaceAll('.shop.', '.web.'),
+    });
+  });
+
+  it.each(['wbe', 'http'])('gets the entry point of Traefik’s file in place of "%s"', async (entry) => {
+    const mounted = proxy().replace(/command:.*/, 'configs: [{source: main, target: /etc/traefik/traefik.yaml}]');
+    const result = await repaired({
+      'proxy.yml': `${mounted}configs: {main: {file: ./traefik.yaml}}`,
+      'traefik.yaml': 'entryPoints: {web: {address: ":80"}}\nproviders: {swarm: {}}',
+      'shop.yml': site({ entry }),
+    });
+    expect(result).toMatchObject({ 'shop.yml': site() });
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withEdits } from '../../../trials/repair/corrections';
+import { applyEdits } from '../../../stack/fixes/text-edits';
 import { differenceOf } from './difference';
 
 it("a repair's edit gives the tested text with the editor's line ends, and splits none of them", () => {
@@ -12,7 +12,7 @@ it("a repair's edit gives the tested text with the editor's line ends, and split
       const shown = onWindows(before);
       const edit = differenceOf({ before, after }, shown);
 
-      expect(edit && withEdits(shown, [edit])).toBe(onWindows(after));
+      expect(edit && applyEdits(shown, [edit])).toBe(onWindows(after));
       expect([shown[(edit?.start ?? 0) - 1], shown[(edit?.end ?? 0) - 1]]).not.toContain('\r');
     }),
   );

@@ -1,8 +1,9 @@
 import type { ComposeService } from '../../compose/types';
+import { aliasFixes } from '../../fixes/container-names';
 import { changePartTo } from '../change-to';
 import type { Fix, Severity } from '../diagnostic';
 import { say } from '../diagnostic';
-import { joinNetworkEdits, networksSource } from '../join-network';
+import { joinFixes } from '../join-network';
 import type { Details, Report } from '../report';
 import type { StackView } from '../stack-view';
 import { checkIdle } from './idle';
@@ -118,11 +119,7 @@ class ServiceCheck {
     const theirs = [...new Set(found.map((entry) => entry.network))];
     const severity = reference.certainty === 'sure' && !isDoubtful && !this.#writesFile() ? 'error' : 'warning';
     const related = [{ path: ['services', target.service], message: say('"{0}" is defined here', target.service) }];
-    const fixes = theirs.map((network) => ({
-      title: say('Add "{1}" to the network "{0}"', network, this.name),
-      edits: joinNetworkEdits(this.view, this.name, network),
-      file: networksSource(this.view, this.name).name,
-    }));
+    const fixes = joinFixes(this.names, this.name, reference.host, severity === 'error');
     const own = this.#networks.join(', ');
     const bothPublish = this.service.ports?.length && this.view.config.services[target.service]?.ports?.length;
     const message = isDoubtful
@@ -166,7 +163,8 @@ class ServiceCheck {
               host,
               dead.service,
             );
-      const fixes = this.#rename(reference, dead.service);
+      const aliases = dead.by === 'container_name' ? aliasFixes(this.view, dead.service) : [];
+      const fixes = [...aliases, ...this.#rename(reference, dead.service)];
       this.#add(reference, 'error', 'ignored-name', message, { fixes });
       return;
     }

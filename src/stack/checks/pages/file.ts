@@ -1,24 +1,9 @@
 import type { Page } from './page';
 
-/**
- * The `sed` expressions that turn the output of `docker compose config` into a stack file. They match the indentation,
- * so that a variable named `mode` or `size` keeps its quotes.
- */
-const corrections = [
-  '/^name:/d',
-  String.raw`s/^( {8}(published|mode): | {10}size: )"([0-9]+)"$/\1\3/`,
-  String.raw`s/^( {10}cpus: )([0-9.]+)$/\1"\2"/`,
-  '/^    profiles:/,/^    [a-z]/{/^    (profiles:| )/d;}',
-  '/^    depends_on:/,/^    [a-z]/{/^    (depends_on:| )/d;}',
-].map((expression) => `-e '${expression}'`);
-
-/** The command that deploys a Compose file as a stack, on one line. */
-export const composeRecipe = `docker compose -p NAME config | sed -E ${corrections.join(' ')} | docker stack deploy -c - NAME`;
-
 const throughCompose = {
   about:
-    'For `extends`, `include` and `profiles`, let docker compose generate the stack file with the following command. The command also corrects the parts that docker stack deploy refuses: the top-level `name`, `depends_on`, `profiles`, and the quotes of ports, modes, `tmpfs.size` and `cpus`. `-p` keeps the names of volumes and networks, `-f` names a file other than `compose.yml`, and `--profile` adds the services of a profile.',
-  text: composeRecipe.replaceAll(" -e '", " \\\n  -e '").replace('| docker stack', '|\n  docker stack'),
+    'To make a stack file from a Compose file, convert it. The command resolves `extends`, `include` and `profiles`, translates the other keys, and lists what a swarm can’t do.',
+  text: 'swarmscope convert compose.yaml -o stack.yml',
 };
 
 export const filePages = {

@@ -2,12 +2,11 @@ import { closestSpelling } from '../../../formats/spelling';
 import type { Constraint } from '../../../simulation/swarm/constraint';
 import { parseConstraints } from '../../../simulation/swarm/constraint';
 import { unsetText } from '../../compose/interpolate';
+import { removalFix } from '../../fixes/fix';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
-import { removalEdits } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
 const keys = ['node.id', 'node.hostname', 'node.role', 'node.ip', 'node.platform.os', 'node.platform.arch'];
@@ -34,7 +33,7 @@ export function checkConstraints(view: StackView, report: Report): void {
       if (other) {
         const message = say('No node can satisfy both "{0}" and this constraint.', String(view.at(other.path)));
         const related = [{ path: other.path, message: say('The conflicting constraint is here') }];
-        const fixes = [fix(view, place, say('Remove this constraint'), (file) => removalEdits(file, place))];
+        const fixes = [removalFix(view, place, say('Remove this constraint'))];
         report.add(view, place, 'error', 'impossible-constraint', message, { related, fixes });
       }
       read.push({ constraint, path: place });

@@ -1,11 +1,10 @@
 import { isAtOrBelow } from '../../../formats/paths';
+import { editFix, replacementFix } from '../../fixes/fix';
 import { goText } from '../../yaml/scalars';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import { say } from '../diagnostic';
-import { entryBefore, itemBefore, replacementEdits, scalar } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
 export function checkEnvironment(view: StackView, report: Report): void {
@@ -37,9 +36,7 @@ function checkQuotes(view: StackView, report: Report, path: Path): void {
     const raw = view.sourceOf(place).document.locate(place).verbatim?.text;
     const plain = `${key}=${value}`;
     const isSimple = raw === item && !/[:#'"\\\n]/.test(plain);
-    const fixes = isSimple
-      ? [fix(view, place, say('Remove the quotes'), (file) => replacementEdits(file, place, scalar(plain)))]
-      : [];
+    const fixes = isSimple ? [replacementFix(view, place, say('Remove the quotes'), plain)] : [];
     report.add(view, place, 'warning', 'kept-quotes', message, { fixes });
   }
 }
@@ -57,7 +54,6 @@ function checkSecretFiles(view: StackView, report: Report, name: string): void {
     if (secret === undefined || !key.toUpperCase().endsWith('_FILE') || files.has(secret)) continue;
     if (mounted.some((target) => isAtOrBelow(`/run/secrets/${secret}`, target))) continue;
 
-    const place: Path = ['services', name, 'environment'];
     const path = placeOfVariable(view, name, key);
     const message = say(
       '"{0}" refers to the secret "{1}", which the service doesn’t have. Add the secret to the service’s "secrets".',
@@ -65,10 +61,8 @@ function checkSecretFiles(view: StackView, report: Report, name: string): void {
       secret,
     );
     const list: Path = ['services', name, 'secrets'];
-    const add = view.has([...list, 0])
-      ? fix(view, list, say('Add the secret'), (file) => itemBefore(file, [...list, 0], secret))
-      : fix(view, place, say('Add the secret'), (file) => entryBefore(file, place, `secrets: [${secret}]`));
-    const isCertain = Object.hasOwn(view.config.secrets, secret) && (view.has([...list, 0]) || !view.has(list));
+    const add = editFix(view.sourceOf(path), say('Add the secret'), (yaml) => yaml.append(list, secret));
+    const isCertain = Object.hasOwn(view.config.secrets, secret);
     report.add(view, path, 'warning', 'missing-secret', message, { fixes: isCertain ? [add] : [] });
   }
 }

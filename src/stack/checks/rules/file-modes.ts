@@ -1,9 +1,8 @@
 import type { ComposeService, FileReference } from '../../compose/types';
+import { editFix } from '../../fixes/fix';
 import { say } from '../diagnostic';
 import { describedImage } from '../discovery/served-ports';
-import { entryBefore, replacementEdits } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
 /** The account that a container runs as. An ID is undefined if only the image knows it. */
@@ -32,10 +31,8 @@ export function checkFileModes(stack: StackView, report: Report): void {
           reference.mode!.toString(8).padStart(4, '0'),
           reference.uid ?? 'root',
         );
-        const owner = `"${account.uid}"`;
-        const give = fix(view, mode, say('Make the user {0} the file’s owner', account.name), (file) =>
-          view.has(uid) ? replacementEdits(file, uid, owner) : entryBefore(file, mode, `uid: ${owner}`),
-        );
+        const title = say('Make the user {0} the file’s owner', account.name);
+        const give = editFix(view.sourceOf(mode), title, (yaml) => yaml.set(uid, String(account.uid)));
         const helps = account.uid !== undefined && (reference.mode! & 0o400) !== 0;
         report.add(view, mode, 'warning', 'unreadable-secret', message, { fixes: helps ? [give] : [] });
       }

@@ -1,10 +1,11 @@
+import { markSafe, replacementFix } from '../../fixes/fix';
+import { toItems } from '../../fixes/yaml/editor';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
-import { itemBefore, replacementEdits, scalar } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
+import { valueAt } from '../stack-view';
 
 const operators = new Set(['||', '&&', '|', ';']);
 
@@ -24,7 +25,9 @@ export function checkHealthCommands(view: StackView, report: Report): void {
       const message = say(
         'The health check never runs, and tasks stay "starting". Start its "test" list with CMD, CMD-SHELL or NONE.',
       );
-      const fixes = [fix(view, first, say('Add {0}', missing), (file) => itemBefore(file, first, missing))];
+      const list = first.slice(0, -1);
+      const written = toItems(valueAt(view.sourceOf(list).raw, list));
+      const fixes = [markSafe(replacementFix(view, list, say('Add {0}', missing), [missing, ...written]))];
       report.add(view, first, 'error', 'bad-health-check', message, { fixes });
     }
   }
@@ -49,9 +52,7 @@ function checkWords(view: StackView, report: Report, path: Path, words: readonly
   // The arguments can be joined into one shell command only if none needs quoting.
   const isPlain = words.every((word) => operators.has(word) || /^[\w./:=@%+,-]+$/.test(word));
   const line = words.join(' ');
-  const fixes = isPlain
-    ? [fix(view, path, say('Run the command in a shell'), (file) => replacementEdits(file, path, scalar(line)))]
-    : [];
+  const fixes = isPlain ? [replacementFix(view, path, say('Run the command in a shell'), line)] : [];
   report.add(view, [...path, at + 1], 'warning', 'bad-health-check', message, { fixes });
 }
 

@@ -1,17 +1,16 @@
 import { portWarning } from '../../../formats/ports';
-import { parseSize } from '../../../formats/size';
-import { versionOf } from '../../compose/load';
 import { deprecated, unsupported } from '../../compose/properties';
 import type { ComposeService } from '../../compose/types';
-import { knownEntries } from '../../schema/lookup';
+import { aliasFixes, wordsInSettings } from '../../fixes/container-names';
+import { removalFix } from '../../fixes/fix';
+import { translationFixes } from '../../fixes/translations';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import type { Fix, Message, Severity } from '../diagnostic';
 import { say } from '../diagnostic';
-import { itemBefore, removalEdits, renamingEdits, replacementEdits } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
+import type { FileContents } from './files';
 
 /**
  * The ignored keys that would change a container's privileges or behaviour. They get a warning; other ignored keys get
@@ -43,7 +42,15 @@ const ignoredKeyMessages: Readonly<Record<string, Message>> = {
 };
 
 /** Reports the keys that `docker stack deploy` ignores, with or without a message. */
-export function checkIgnored(view: StackView, report: Report): void {
+export function checkIgnored(view: StackView, report: Report, contents: FileContents): void {
+  let words: ReadonlySet<string> | undefined;
+  const keepMeaning = (path: Path): Fix[] => {
+    if (path.at(-1) !== 'container_name') return translationFixes(view, path);
+
+    words ??= wordsInSettings(view, contents);
+    return words.has(String(view.at(path)).toLowerCase()) ? aliasFixes(view, String(path[1])) : [];
+  };
+
   const keys = [...unsupported, ...Object.keys(deprecated), 'depends_on', 'oom_score_adj', 'tmpfs'];
   for (const [name, service] of view.services) {
     const own = view.entryNames(['services', name]);
@@ -65,9 +72,8 @@ export function checkIgnored(view: StackView, report: Report): void {
           ? restartMessage(service)
           : (ignoredKeyMessages[key] ?? say('docker stack deploy ignores "{0}".', key));
       if (!message) continue;
-      const remove = fix(view, path, say('Remove "{0}"', key), (file) => removalEdits(file, path));
       // No fix removes `build`, because users build their images from the same file.
-      const fixes = key === 'build' ? [] : key === 'tmpfs' ? [asVolumes(view, name), remove] : [remove];
+      const fixes = key === 'build' ? [] : [...keepMeaning(path), removalFix(view, path)];
       report.add(view, path, severityOf(key, service.restart), 'ignored-key', message, {
         key: true,
         fixes,
@@ -105,30 +111,6 @@ function networkModeLoss(name: string, mode: unknown): Message | undefined {
   );
 }
 
-/** Returns a quick fix that turns `tmpfs` entries into volumes of the type tmpfs, which a swarm supports. */
-function asVolumes(view: StackView, name: string): Fix {
-  const path = ['services', name, 'tmpfs'];
-  const volumes = ['services', name, 'volumes'];
-  const value = view.at(path);
-  const knowsSize = knownEntries(versionOf(view.sourceOf(path).raw), [...volumes, 0]).includes('tmpfs');
-  const mounts = (isList(value) ? value : [value]).map((entry) => {
-    const [target = '', options = ''] = String(entry).split(':');
-    const size = knowsSize && /(?:^|,)size=(\d+[kmg]?)(?:,|$)/i.exec(options)?.[1];
-    return `{type: tmpfs, target: ${target}${size ? `, tmpfs: {size: ${parseSize(size)}}` : ''}}`;
-  });
-  return fix(view, path, say('Mount as a volume of the type tmpfs'), (file) => {
-    if (file.has([...volumes, 0])) {
-      const added = mounts.flatMap((mount) => itemBefore(file, [...volumes, 0], mount));
-      return added.length > 0 ? [...added, ...removalEdits(file, path)] : [];
-    }
-    if (file.has(volumes)) return [];
-    const items = isList(value)
-      ? mounts.flatMap((mount, index) => replacementEdits(file, [...path, index], mount))
-      : replacementEdits(file, path, `[${mounts.join(', ')}]`);
-    return [...renamingEdits(file, path, 'volumes'), ...items];
-  });
-}
-
 /**
  * Returns the message for `restart`. Docker claims to ignore the key, but turns `on-failure` into a restart policy
  * (API-104, recorded). A swarm restarts ended tasks even with `restart: no`.
@@ -154,15 +136,14 @@ function checkAddresses(view: StackView, report: Report, name: string): void {
   for (const [index, entry] of (isList(entries) ? entries : []).entries()) {
     if (typeof entry !== 'string' || portWarning(entry) === undefined) continue;
     const address = entry.split(':').slice(0, -2).join(':');
-    const message = say('A swarm ignores the address {0}. It opens the port on every address of every node.', address);
+    const message = say(
+      'A swarm ignores the address {0}. It opens the port on every address of every node. Don’t publish the port, or close it with a firewall.',
+      address,
+    );
     const path = [...ports, index];
-    const edits = () => {
-      const range = view.rangeOf(path, { offset: 0, length: address.length + 1 });
-      return range.end - range.start === address.length + 1 ? [{ ...range, text: '' }] : [];
-    };
     report.add(view, path, 'warning', 'ignored-address', message, {
       part: { offset: 0, length: address.length },
-      fixes: [fix(view, path, say('Remove the address'), edits)],
+      fixes: [removalFix(view, path, say('Don’t publish the port {0}', entry))],
     });
   }
   for (const [network, attachment] of Object.entries(view.config.services[name]?.networks ?? {})) {
@@ -173,7 +154,7 @@ function checkAddresses(view: StackView, report: Report, name: string): void {
         'A swarm ignores "{0}" and gives each task its own address. Use the name of the service.',
         key,
       );
-      const fixes = [fix(view, path, say('Remove "{0}"', key), (file) => removalEdits(file, path))];
+      const fixes = [removalFix(view, path)];
       report.add(view, path, 'warning', 'ignored-address', message, { key: true, fixes });
     }
   }

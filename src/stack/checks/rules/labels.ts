@@ -1,5 +1,7 @@
 import { disablesTraefik, isNetworkLabel, isTraefikKey } from '../../../formats/proxies/traefik/labels';
 import { unsetText } from '../../compose/interpolate';
+import { editFix } from '../../fixes/fix';
+import { moveRouteLabels } from '../../fixes/labels';
 import { traefikPairsOf, valueOffsetOf } from '../../proxies/pairs';
 import { say } from '../diagnostic';
 import type { Neighbours } from '../discovery/neighbours';
@@ -58,6 +60,9 @@ export function checkLabelPlaces(view: StackView, report: Report, neighbours: Ne
       own,
       name,
     );
-    report.add(view, ['services', name, 'labels'], severity, 'misplaced-labels', message, { key: true });
+    const path = ['services', name, 'labels'];
+    const title = say('Move the labels of {0} under "deploy"', name);
+    const move = editFix(view.sourceOf(path), title, (yaml) => moveRouteLabels(yaml, ['services', name]));
+    report.add(view, path, severity, 'misplaced-labels', message, { key: true, fixes: [move] });
   }
 }

@@ -1,13 +1,12 @@
 // Reports entries that merging several files drops unexpectedly. `compose/merge.ts` has the merge rules.
 
 import type { ComposePort } from '../../compose/types';
+import { removalFix } from '../../fixes/fix';
 import type { Path, YamlValue } from '../../yaml/values';
 import { isList, isMap } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import { removalEdits } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 import { valueAt } from '../stack-view';
 import { placeOfVariable } from './environment';
@@ -186,7 +185,7 @@ function checkDeclarations({ merged, own, earlier, warn }: Layer): void {
         key,
         lost.map((entry) => `"${entry}"`).join(', '),
       );
-      const remove = fix(own, path, say('Remove "{0}"', key), (file) => removalEdits(file, path));
+      const remove = removalFix(own, path);
       warn(path, message, entries.size === 0 ? [remove] : []);
     }
   }

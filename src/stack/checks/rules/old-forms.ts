@@ -1,9 +1,8 @@
 import { versionOf } from '../../compose/load';
+import { editFix, markSafe } from '../../fixes/fix';
 import { isMap } from '../../yaml/values';
 import { say } from '../diagnostic';
-import { entryBefore, replacementEdits } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 import { entriesAt } from '../stack-view';
 
@@ -17,14 +16,11 @@ export function checkOldForms(view: StackView, report: Report): void {
       const name = isMap(value) && isMap(value.external) ? value.external.name : undefined;
       const minor = Number(versionOf(view.sourceOf(path).raw).split('.')[1]);
       if (typeof name !== 'string' || minor < (section === 'volumes' ? 4 : 5)) continue;
-      const fixes = view.has([section, key, 'name'])
-        ? []
-        : [
-            fix(view, path, say('Move "name" out of "external"'), (file) => [
-              ...entryBefore(file, path, `name: ${name}`),
-              ...replacementEdits(file, path, 'true'),
-            ]),
-          ];
+      const move = editFix(view.sourceOf(path), say('Move "name" out of "external"'), (yaml) => {
+        yaml.move([...path, 'name'], [section, key, 'name']);
+        yaml.set(path, true);
+      });
+      const fixes = view.has([section, key, 'name']) ? [] : [markSafe(move)];
       report.add(view, path, 'information', 'old-form', say('"external.name" is deprecated in favour of "name".'), {
         key: true,
         fixes,

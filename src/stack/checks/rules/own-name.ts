@@ -1,11 +1,10 @@
 import type { ComposeService } from '../../compose/types';
+import { editFix } from '../../fixes/fix';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
 import type { ServiceText } from '../discovery/texts';
 import { serviceTexts } from '../discovery/texts';
-import { entryBefore } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 import { gatingHealthTest } from './health';
 
@@ -73,9 +72,8 @@ export function checkOwnNames(view: StackView, report: Report, names: StackNames
       name,
       host,
     );
-    const place = path.slice(0, 3);
-    const setHostname = fix(view, place, say('Set "hostname: {0}"', host), (file) =>
-      entryBefore(file, place, `hostname: ${host}`),
+    const setHostname = editFix(view.sourceOf(path), say('Set "hostname: {0}"', host), (yaml) =>
+      yaml.set([...path.slice(0, 2), 'hostname'], host),
     );
     const fixes = service.hostname === undefined ? [setHostname] : [];
     report.add(view, path, 'warning', 'own-name-too-late', message, { part: { offset, length: host.length }, fixes });

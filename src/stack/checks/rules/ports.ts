@@ -1,6 +1,7 @@
 import { parseStackPorts } from '../../../formats/ports';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposePort } from '../../compose/types';
+import { replacementFix } from '../../fixes/fix';
 import type { Path } from '../../yaml/values';
 import { isList, isMap } from '../../yaml/values';
 import { changeTo } from '../change-to';
@@ -9,9 +10,7 @@ import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import { ownServices } from '../discovery/neighbours';
 import { isServed, usualPorts } from '../discovery/served-ports';
-import { replacementEdits } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
 interface PublishedPort {
@@ -65,15 +64,13 @@ export function checkRoundRobin(view: StackView, report: Report): void {
 
 function toHostMode(view: StackView, name: string, ports: readonly ComposePort[]): Fix[] {
   const path: Path = ['services', name, 'ports'];
-  const list = ports.map(({ target = 0, published, protocol = 'tcp' }) => {
-    const outside = published ? `published: ${published}, ` : '';
-    return `{target: ${target}, ${outside}protocol: ${protocol}, mode: host}`;
-  });
-  return [
-    fix(view, path, say('Publish the ports in host mode'), (file) =>
-      replacementEdits(file, path, `[${list.join(', ')}]`),
-    ),
-  ];
+  const list = ports.map(({ target = 0, published, protocol = 'tcp' }) => ({
+    target,
+    ...(published ? { published } : {}),
+    protocol,
+    mode: 'host',
+  }));
+  return [replacementFix(view, path, say('Publish the ports in host mode'), list)];
 }
 
 /** Reports ports that are published twice for one protocol. Only host-mode ports may share a number (ALLOC-53). */

@@ -4,11 +4,10 @@ import { fromBase64 } from '../../../simulation/runtime/base64';
 import { unsetText } from '../../compose/interpolate';
 import { toAbsolutePath } from '../../compose/paths';
 import type { ComposeService } from '../../compose/types';
+import { editFix } from '../../fixes/fix';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
-import { entryBefore, scalar } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { commandAndEnvText } from './watchers';
@@ -33,7 +32,9 @@ export function checkRabbitHostnames(view: StackView, report: Report, contents: 
     const path = ['services', name, hostname ? 'hostname' : 'image'];
     const set = hostname
       ? changeTo(view, path, fixed)
-      : fix(view, path, say('Set a fixed host name'), (file) => entryBefore(file, path, `hostname: ${scalar(fixed)}`));
+      : editFix(view.sourceOf(path), say('Set a fixed host name'), (yaml) =>
+          yaml.set(['services', name, 'hostname'], fixed),
+        );
     report.add(view, path, 'warning', 'changing-hostname', message, { fixes: [set] });
   }
 }

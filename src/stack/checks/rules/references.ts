@@ -1,12 +1,11 @@
 import { closestSpelling } from '../../../formats/spelling';
 import { imageProblem } from '../../deploy/image';
+import { editFix, replacementFix } from '../../fixes/fix';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
-import { declarationEdits, replacementEdits, scalar } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
 type Section = 'networks' | 'volumes' | 'secrets' | 'configs';
@@ -79,22 +78,18 @@ function checkDeclared(view: StackView, report: Report, section: Section, name: 
   const meant = closestSpelling(name, Object.keys(declared));
   const value = view.at(path) ?? '';
   const text = typeof value === 'object' ? '' : String(value);
-  const fixes = [
-    ...(meant
-      ? [
-          fix(view, path, say('Change to "{0}"', meant), (file) =>
-            text.includes(name) ? replacementEdits(file, path, scalar(text.replace(name, meant))) : [],
-          ),
-        ]
-      : []),
-    ...(section === 'secrets' || section === 'configs'
-      ? [
-          fix(view, path, say('Declare "{0}" as external', name), (file) =>
-            declarationEdits(file, section, `${scalar(name)}: {external: true}`),
-          ),
-        ]
-      : [fix(view, path, say('Declare "{0}"', name), (file) => declarationEdits(file, section, `${scalar(name)}:`))]),
-  ];
+
+  const isExternal = section === 'secrets' || section === 'configs';
+  const title = isExternal ? say('Declare "{0}" as external', name) : say('Declare "{0}"', name);
+  const declare = editFix(view.sourceOf(path), title, (yaml) =>
+    yaml.set([section, name], isExternal ? { external: true } : null),
+  );
+  const respell =
+    meant &&
+    text.includes(name) &&
+    replacementFix(view, path, say('Change to "{0}"', meant), text.replace(name, meant));
+  const fixes = respell ? [respell, declare] : [declare];
+
   const at = text.indexOf(name);
   const part = at < 0 ? undefined : { offset: at, length: name.length };
   report.add(view, path, 'error', 'undeclared', messageOf(section, name), { part, fixes, key: part === undefined });

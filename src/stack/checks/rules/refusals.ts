@@ -1,21 +1,23 @@
 import { hiddenValue } from '../../../formats/credentials';
+import { orInEditor } from '../../../formats/message';
 import { closestSpelling } from '../../../formats/spelling';
 import { isUtf16 } from '../../../formats/text';
+import { quoteIfNeeded } from '../../../formats/words';
 import type { LoadProblem } from '../../compose/load';
 import { versionOf } from '../../compose/load';
 import { forbidden } from '../../compose/properties';
+import { correctionFix, markSafe, removalFix, replacementFix } from '../../fixes/fix';
+import { retypeValue } from '../../fixes/retype';
+import { translationFixes } from '../../fixes/translations';
 import { knownEntries, versionWith } from '../../schema/lookup';
 import type { SchemaError } from '../../schema/validate';
 import { fieldName } from '../../schema/validate';
-import type { Path, YamlValue } from '../../yaml/values';
-import { isMap } from '../../yaml/values';
+import { flowYaml } from '../../yaml/flow';
+import type { Path } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import { removalEdits, renamingEdits, replacementEdits } from '../edits';
 import type { PageCode } from '../pages';
-import { composeRecipe } from '../pages/file';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 import { isComposeOnlyEntry, isComposeOnlyForm } from './compose-only';
 
@@ -82,7 +84,7 @@ const firstLine = (text: string) => text.replace(/^yaml: unmarshal errors:\n\s*/
 
 function reportVersion(view: StackView, report: Report, { path, message }: LoadProblem): void {
   const fixes = [
-    fix(view, path, say('Remove "version" to use the newest file format'), (file) => removalEdits(file, path)),
+    markSafe(removalFix(view, path, say('Remove "version" to use the newest file format')), view.layers.length === 1),
   ];
   report.add(view, path, 'error', 'bad-version', say('{0}', message), { fixes });
 }
@@ -94,7 +96,7 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
     return;
   }
   const message = say('docker stack deploy refuses the whole file because of "{0}".', key);
-  const fixes = [fix(view, path, say('Remove "{0}"', key), (file) => removalEdits(file, path))];
+  const fixes = [...translationFixes(view, path), removalFix(view, path)];
   report.add(view, path, 'error', 'refused-key', message, { key: true, fixes });
 }
 
@@ -104,12 +106,12 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
  */
 function reportComposed(view: StackView, report: Report, path: Path, code: PageCode): void {
   const key = String(path.at(-1));
-  const message = say(
-    'Only docker compose supports "{0}". Generate a stack file with this command, replacing NAME with your stack’s name: {1}',
-    key,
-    composeRecipe,
+  const command = `swarmscope convert ${quoteIfNeeded(view.sourceOf(path).name)}`;
+  const message = orInEditor(
+    say('Only docker compose supports "{0}". To make a stack file from this one, run: {1}', key, command),
+    say('Only docker compose supports "{0}". Convert this file to a stack file.', key),
   );
-  const remove = fix(view, path, say('Remove "{0}"', key), (file) => removalEdits(file, path));
+  const remove = removalFix(view, path);
   report.add(view, path, 'error', code, message, { key: true, fixes: [{ ...remove, isSecondChoice: true }] });
 }
 
@@ -143,7 +145,7 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
   const path = [...parent, entry];
   // A forbidden key gets its own message from `reportForbidden`.
   if (parent.length === 2 && parent[0] === 'services' && Object.hasOwn(forbidden, entry)) return;
-  const remove = fix(view, path, say('Remove "{0}"', entry), (file) => removalEdits(file, path));
+  const remove = removalFix(view, path);
   const newer = versionWith(parent, entry);
   if (newer) {
     const version = versionOf(view.sourceOf(path).raw);
@@ -153,9 +155,8 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
       entry,
       newer,
     );
-    const raise = fix(view, ['version'], say('Raise the version to {0}', newer), (file) =>
-      replacementEdits(file, ['version'], `"${newer}"`),
-    );
+    const raising = replacementFix(view, ['version'], say('Raise the version to {0}', newer), newer);
+    const raise = markSafe(raising, view.layers.length === 1);
     report.add(view, path, 'error', 'newer-key', message, { key: true, fixes: [raise, remove] });
     return;
   }
@@ -165,7 +166,10 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
       return;
     }
     const message = say('docker stack deploy refuses the file, because only docker compose supports "{0}".', entry);
-    report.add(view, path, 'error', 'compose-only-key', message, { key: true, fixes: [remove] });
+    report.add(view, path, 'error', 'compose-only-key', message, {
+      key: true,
+      fixes: [...translationFixes(view, path), remove],
+    });
     return;
   }
   const known = knownEntries('3.13', parent);
@@ -175,7 +179,11 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
     report.add(view, path, 'error', 'bad-name', message, { key: true });
     return;
   }
-  const rename = meant && fix(view, path, say('Change to "{0}"', meant), (file) => renamingEdits(file, path, meant));
+  const rename =
+    meant &&
+    correctionFix(view.sourceOf(path), path, say('Change to "{0}"', meant), (yaml, at) =>
+      yaml.move(at, at.with(-1, meant)),
+    );
   const message = meant
     ? say('docker stack deploy doesn’t recognize the key "{0}" here. Did you mean "{1}"?', entry, meant)
     : say('docker stack deploy doesn’t recognize the key "{0}" here.', entry);
@@ -191,29 +199,9 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
  */
 function retypeFixes(view: StackView, { path, text }: SchemaError): Fix[] {
   const value = view.at(path);
-  const wanted = retypedText(value, text, path);
-  if (wanted === undefined) return [];
-  return [fix(view, path, say('Change to {0}', wanted), (file) => replacementEdits(file, path, wanted))];
-}
+  const retyped = retypeValue(path, value, text);
+  if (!retyped) return [];
 
-const durations: ReadonlySet<string> = new Set([
-  'interval',
-  'timeout',
-  'start_period',
-  'start_interval',
-  'stop_grace_period',
-  'delay',
-  'monitor',
-  'window',
-]);
-
-function retypedText(value: YamlValue | undefined, text: string, path: Path): string | undefined {
-  if (isMap(value) && path.at(-1) === 'depends_on') return `[${Object.keys(value).join(', ')}]`;
-  if (typeof value === 'object') return undefined;
-  // A number of seconds needs a unit: with quotes alone, Docker would still refuse it.
-  if (/^\d+$/.test(String(value)) && durations.has(String(path.at(-1)))) return `${String(value)}s`;
-  if (typeof value === 'number' || typeof value === 'boolean')
-    return text.includes('string') ? `"${value}"` : undefined;
-  const isNumber = typeof value === 'string' && /^\d+$/.test(value);
-  return isNumber && /integer|number/.test(text) ? value : undefined;
+  const title = say('Change to {0}', flowYaml(retyped.value));
+  return [markSafe(replacementFix(view, path, title, retyped.value), retyped.keepsMeaning)];
 }

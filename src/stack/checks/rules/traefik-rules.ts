@@ -5,6 +5,7 @@ import type { RuleProtocol, RuleSyntax } from '../../../formats/proxies/traefik/
 import { callsIn, checkedRule, placeholderIn } from '../../../formats/proxies/traefik/rules';
 import { upgradeRule } from '../../../formats/proxies/traefik/upgrade-rule';
 import { unsetText } from '../../compose/interpolate';
+import { replacementFix } from '../../fixes/fix';
 import type { Pair } from '../../proxies/pairs';
 import { changeWord, valueRangeOf } from '../../proxies/pairs';
 import { ruleMessage } from '../../proxies/traefik-messages';
@@ -12,9 +13,7 @@ import type { Readers, TraefikSetup } from '../../proxies/traefik-setup';
 import { isRead, settingOf } from '../../proxies/traefik-setup';
 import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
-import { replacementEdits, scalar } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import { valueAt } from '../stack-view';
 
 const bothSyntaxes: readonly RuleSyntax[] = ['v3', 'v2'];
@@ -97,6 +96,6 @@ function upgradeFixes({ view, path, keyOffset }: Pair): Fix[] {
   const rule = upgradeRule(written.slice(start));
   if (rule === undefined) return [];
 
-  const text = scalar(written.slice(0, start) + rule);
-  return [fix(view, path, say('Rewrite the rule for Traefik 3'), (file) => replacementEdits(file, path, text))];
+  const title = say('Rewrite the rule for Traefik 3: {0}', rule);
+  return [replacementFix(view, path, title, written.slice(0, start) + rule)];
 }

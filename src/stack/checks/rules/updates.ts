@@ -1,12 +1,11 @@
 import type { ComposeService } from '../../compose/types';
+import { replacementFix } from '../../fixes/fix';
 import { changeTo } from '../change-to';
 import { capacityFor, demandOf, isPinned } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { Severity } from '../diagnostic';
 import { say } from '../diagnostic';
-import { replacementEdits } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Reports updates that never finish, or that stop all tasks at once (ORCH-85 to ORCH-89). */
@@ -92,7 +91,7 @@ function checkCapacity(view: StackView, report: Report, name: string, service: C
   if (!update || replicas === 0 || replicas === 1) return;
   if (at !== 0 && (replicas === undefined || at < replicas)) return;
   const path = ['services', name, 'deploy', 'update_config', 'parallelism'];
-  const fixes = [fix(view, path, say('Update one task at a time'), (file) => replacementEdits(file, path, '1'))];
+  const fixes = [replacementFix(view, path, say('Update one task at a time'), 1)];
   const message =
     replicas === undefined
       ? say(

@@ -1,8 +1,9 @@
+import { editFix } from '../../fixes/fix';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
-import { declarationEdits, replacementEdits, scalar } from '../edits';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
+import { valueAt } from '../stack-view';
 
 /**
  * Reports anonymous volumes. Each belongs to one task: the next task gets a new one, and the old one stays behind
@@ -23,13 +24,12 @@ export function checkVolumes(view: StackView, report: Report): void {
           )
         : say('The volume "{0}" has no name, so each new task starts with an empty one. Give it a name.', target);
       const name = freeName(view, `${service}-${target.split('/').filter(Boolean).at(-1) ?? 'data'}`);
-      const isShort = typeof view.at(path) === 'string';
-      const { document } = view.sourceOf(path);
-      const edits = [
-        ...replacementEdits(document, path, scalar(`${name}:${target}`)),
-        ...declarationEdits(document, 'volumes', `${name}:`),
-      ];
-      const fixes = isShort ? [{ title: say('Name it "{0}"', name), edits }] : [];
+      const source = view.sourceOf(path);
+      const naming = editFix(source, say('Name it "{0}"', name), (yaml) => {
+        yaml.set(path, `${name}:${target}`);
+        yaml.set(['volumes', name], null);
+      });
+      const fixes = valueAt(source.raw, path) === mount.target ? [naming] : [];
       report.add(view, path, 'warning', 'anonymous-volume', message, { fixes });
     }
   }

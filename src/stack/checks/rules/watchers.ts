@@ -1,13 +1,11 @@
 import { hasTrait, imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
-import type { SourceDocument } from '../../yaml/source';
+import { editFix } from '../../fixes/fix';
 import type { Path } from '../../yaml/values';
 import type { ClusterView } from '../cluster/cluster-view';
-import type { TextEdit } from '../diagnostic';
+import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import { entryBefore, itemBefore, replacementEdits } from '../edits';
 import type { Report } from '../report';
-import { fix } from '../report';
 import type { StackView } from '../stack-view';
 
 const socket = '/var/run/docker.sock';
@@ -18,11 +16,14 @@ const otherEngine = /endpoint\s*=\s*(?!unix:)\S|docker_?(host|sock)/i;
 export function checkWatchers(view: StackView, report: Report, cluster: ClusterView | undefined): void {
   const hasWorkers = !cluster?.nodes?.every(({ Spec }) => Spec.Role === 'manager');
   for (const [name, service] of view.services) {
+    const appendFix = (title: Message, list: Path, item: string) =>
+      editFix(view.sourceOf(['services', name]), title, (yaml) => yaml.append(['services', name, ...list], item));
+
     const mounts = service.volumes ?? [];
     const mountsSocket = mounts.some(({ source = '' }) => source.endsWith('/docker.sock'));
     if (!mountsSocket && watchesSwarm(service) && !otherEngine.test(commandAndEnvText(service))) {
       const message = say('"{0}" finds no services, because it doesn’t mount the Docker socket, {1}.', name, socket);
-      const fixes = [fix(view, ['services', name], say('Mount the socket'), (file) => socketMount(view, file, name))];
+      const fixes = [appendFix(say('Mount the socket'), ['volumes'], `${socket}:${socket}`)];
       report.add(view, ['services', name], 'warning', 'no-socket', message, { key: true, fixes });
     }
     if (!hasWorkers) continue;
@@ -35,10 +36,8 @@ export function checkWatchers(view: StackView, report: Report, cluster: ClusterV
       '"{0}" lists the swarm’s services, which works only on a manager. On a worker it finds no services.',
       name,
     );
-    const [before, entry] = managerEntry(view, name);
-    const fixes = before
-      ? [fix(view, before, say('Run the service on managers only'), (file) => entryBefore(file, before, entry))]
-      : [];
+    const title = say('Run the service on managers only');
+    const fixes = [appendFix(title, ['deploy', 'placement', 'constraints'], 'node.role == manager')];
     report.add(view, ['services', name], 'warning', 'needs-manager', message, { key: true, fixes });
   }
 }
@@ -60,28 +59,3 @@ type Settings = Pick<ComposeService, 'command' | 'environment'>;
 
 export const commandAndEnvText = ({ command = [], environment = {} }: Settings): string =>
   [...command, ...Object.entries(environment).map(([key, value]) => `${key}=${value}`)].join(' ');
-
-function socketMount(view: StackView, file: SourceDocument, name: string): TextEdit[] {
-  const path: Path = ['services', name];
-  const mount = `"${socket}:${socket}"`;
-  if (view.has([...path, 'volumes', 0])) return itemBefore(file, [...path, 'volumes', 0], mount);
-  if (view.has([...path, 'volumes'])) return replacementEdits(file, [...path, 'volumes'], `[${mount}]`);
-  const [first] = Object.keys(view.at(path) as object);
-  return entryBefore(file, [...path, first!], `volumes: [${mount}]`);
-}
-
-/** Returns the path to insert at, and the YAML entry that adds a manager constraint to a service. */
-function managerEntry(view: StackView, name: string): [Path | undefined, string] {
-  const constraints = '[node.role == manager]';
-  const service: Path = ['services', name];
-  const steps: [Path, string][] = [
-    [[...service, 'deploy', 'placement'], `constraints: ${constraints}`],
-    [[...service, 'deploy'], `placement: {constraints: ${constraints}}`],
-    [service, `deploy: {placement: {constraints: ${constraints}}}`],
-  ];
-  if (view.has([...service, 'deploy', 'placement', 'constraints'])) return [undefined, ''];
-  const [at, entry] = steps.find(([path]) => view.has(path))!;
-  const value = view.at(at);
-  const first = typeof value === 'object' && value !== null ? Object.keys(value)[0] : undefined;
-  return [first === undefined ? undefined : [...at, first], entry];
-}

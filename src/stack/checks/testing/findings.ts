@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
 import { loadStack } from '../../compose/load';
+import { applyEdits } from '../../fixes/text-edits';
 import type { CheckOptions } from '../check';
 import { checkStacks } from '../check';
 import { readCluster } from '../cluster/read-cluster';
@@ -37,12 +38,12 @@ export function findingsOf(code: string, stack: object, surroundings: Surroundin
   return found
     .filter((finding) => finding.code === code)
     .map(({ severity, message, range, fixes }) => {
-      const edit = fixes[0]?.edits[0];
+      const [fix] = fixes;
       return {
         severity,
         message: english(message),
         marked: text.slice(range.start, range.end),
-        fixed: edit && text.slice(0, edit.start) + edit.text + text.slice(edit.end),
+        fixed: fix && applyEdits(text, fix.edits),
       };
     });
 }

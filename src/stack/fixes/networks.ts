@@ -1,0 +1,109 @@
+// Edits of a service's networks, and the choice of who joins whom.
+import type { StackView } from '../checks/stack-view';
+import { valueAt } from '../checks/stack-view';
+import type { StackSource } from '../compose/load';
+import { isMap } from '../yaml/values';
+import type { YamlEditor } from './yaml/editor';
+
+/** What the choice needs to know of a stack file or of a running swarm. */
+export interface Topology {
+  networksOf(service: string): readonly string[];
+  membersOf(network: string): readonly string[];
+  /** Returns the services that this one calls, or that call it. */
+  partnersOf(service: string): readonly string[];
+  /** `own` and `default` belong to the service's stack, and `foreign` to another. */
+  kindOf(network: string, service: string): 'default' | 'own' | 'external' | 'foreign';
+}
+
+export interface Join {
+  readonly service: string;
+  readonly network: string;
+}
+
+/** Builds `partnersOf` from pairs of a client and its server. */
+export function indexPartners(calls: readonly (readonly [string, string])[]): Topology['partnersOf'] {
+  const partners = new Map<string, Set<string>>();
+  for (const [client, server] of calls) {
+    if (client === server) continue;
+
+    partners.set(client, (partners.get(client) ?? new Set<string>()).add(server));
+    partners.set(server, (partners.get(server) ?? new Set<string>()).add(client));
+  }
+  return (service) => [...(partners.get(service) ?? [])];
+}
+
+const distances = { default: 0, own: 0, external: 1, foreign: 2 } as const;
+
+/**
+ * Returns the ways to give a client and its server a common network. The best one stays inside the stack, connects the
+ * most services that call each other, changes the service that forgot its network, and lets the fewest others in.
+ */
+export function rankJoins(topology: Topology, client: string, server: string, isClientProxy = false): Join[] {
+  const { networksOf, membersOf, partnersOf, kindOf } = topology;
+  const areApart = (one: string, other: string) => !networksOf(one).some((own) => networksOf(other).includes(own));
+  const isLeftOut =
+    networksOf(server).every((network) => kindOf(network, server) === 'default') &&
+    partnersOf(server).every((partner) => areApart(server, partner));
+
+  const rate = (service: string, network: string) => {
+    const members = membersOf(network);
+    const connected = partnersOf(service).filter((one) => members.includes(one) && areApart(service, one));
+    // Nobody needs a second network for itself alone, so its other member is missing.
+    const isVacant = members.length === 1 && members.every((member) => networksOf(member).length > 1);
+    // Without other signs the client moves, so that a database doesn't get closer to the outside.
+    const isExpected = (service === server) === (isClientProxy || isLeftOut);
+    const distance = distances[kindOf(network, service)];
+
+    const ranks = isClientProxy
+      ? [Number(distance === distances.foreign), -connected.length, Number(!isExpected), distance]
+      : [distance, -connected.length, Number(!isVacant), Number(!isExpected), members.length];
+    return { service, network, ranks };
+  };
+
+  return [...networksOf(server).map((one) => rate(client, one)), ...networksOf(client).map((one) => rate(server, one))]
+    .sort((a, b) => a.ranks.map((rank, index) => rank - (b.ranks[index] ?? 0)).find(Boolean) ?? 0)
+    .map(({ service, network }) => ({ service, network }));
+}
+
+/**
+ * Returns the file that has caused a missing network: the first one with which both services have their present
+ * networks. The files before it stay usable without it.
+ */
+export function findJoinSource(view: StackView, { service, network }: Join, partner: string): StackSource {
+  const { sources } = view.loaded;
+  const has = (path: readonly string[]) => (source: StackSource) => valueAt(source.raw, path) !== undefined;
+  const indexes = [service, partner].flatMap((name) => [
+    sources.findIndex(has(['services', name])),
+    sources.findLastIndex(has(['services', name, 'networks'])),
+  ]);
+
+  return sources[Math.max(...indexes, sources.findIndex(has(['networks', network])))] ?? view.sourceOf([]);
+}
+
+/** A service that listed no networks stays on the default one. */
+export function joinNetwork(yaml: YamlEditor, view: StackView, { service, network }: Join): void {
+  const path = ['services', service, 'networks'];
+  const hasListed = Object.keys(view.config.services[service]?.networks ?? {}).length > 0;
+
+  for (const name of hasListed ? [network] : ['default', network]) {
+    if (isMap(yaml.get(path))) yaml.set([...path, name], null);
+    else yaml.append(path, name);
+  }
+}
+
+/** Gives a service another name on each of its networks, which `view` has from all files. Returns false if it can't. */
+export function addAlias(yaml: YamlEditor, view: StackView, service: string, alias: string): boolean {
+  const path = ['services', service, 'networks'];
+  const merged = view.config.services[service] ?? {};
+  // The keys of a mapping can't hold variables.
+  if (yaml.items(path).some((item) => typeof item === 'string' && item.includes('$'))) return false;
+  if (!isMap(yaml.get(path))) yaml.set(path, {});
+
+  for (const network of view.networksOf(merged)) {
+    const list = [...path, network, 'aliases'];
+    // The aliases of a later file replace those of an earlier one.
+    const aliases = yaml.get(list) ? yaml.items(list) : (merged.networks?.[network]?.aliases ?? []);
+    if (!aliases.includes(alias)) yaml.set(list, [...aliases, alias]);
+  }
+  return true;
+}

@@ -1,0 +1,28 @@
+import { checkStacks } from '../../checks/check';
+import { english } from '../../checks/diagnostic';
+import { loadStack } from '../../compose/load';
+import { applyEdits } from '../text-edits';
+
+/** Loads the files `0.yml`, `1.yml` and so on as one stack. */
+export function loadTexts(...texts: string[]) {
+  const files = texts.map((text, index) => ({ name: `${index}.yml`, text }));
+  return loadStack({ files, folder: '/shop', env: {}, keepUnset: true });
+}
+
+export const checkTexts = (...texts: string[]) => checkStacks([{ stack: loadTexts(...texts), name: 'shop' }]);
+
+/** Applies the first fix of the first finding that has this code. */
+export function applyFirstFix(code: string, ...before: string[]) {
+  const finding = checkTexts(...before).find((one) => one.code === code);
+  const fix = finding?.fixes[0];
+  if (!fix) throw new Error(`no fix for ${code}`);
+
+  const file = fix.file ?? finding.file;
+  const texts = before.map((text, index) => (file === `${index}.yml` ? applyEdits(text, fix.edits) : text));
+  return {
+    title: english(fix.title),
+    isSafe: fix.isSafe ?? false,
+    texts,
+    services: loadTexts(...texts).config.services,
+  };
+}
