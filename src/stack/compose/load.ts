@@ -9,6 +9,7 @@ import { isList, isMap, newMap } from '../yaml/values';
 import type { Template, UnsetVariable } from './interpolate';
 import { interpolate } from './interpolate';
 import { mergeConfigs } from './merge';
+import { readAsTemplate } from './placeholders';
 import { forbidden, propertiesIn } from './properties';
 import type { SectionContext } from './sections';
 import { loadSections } from './sections';
@@ -30,6 +31,8 @@ export interface StackInput {
   readonly skipInterpolation?: boolean;
   /** Uses placeholders for unset variables instead of empty strings. Meant for analysis, not for deployment. */
   readonly keepUnset?: boolean;
+  /** Reads another tool's placeholders, such as `{{ tag }}`, as variables. The default is `keepUnset`. */
+  readonly fillsPlaceholders?: boolean | undefined;
 }
 
 export interface StackFile {
@@ -87,7 +90,7 @@ export function loadStack(input: StackInput): LoadedStack {
   const problems: LoadProblem[] = [];
   const warnings: string[] = [];
   const unset: (UnsetVariable & { readonly file: StackSource })[] = [];
-  const sources = input.files.map((file) => readSource(file, problems));
+  const sources = input.files.map((file) => readSource(file, input, problems));
   if (sources.length === 0) {
     return {
       folder: input.folder,
@@ -154,8 +157,13 @@ export const emptyConfig: ComposeConfig = {
   configs: {},
 };
 
-function readSource(file: StackFile, problems: LoadProblem[]): StackSource {
-  const document = file.document ?? new SourceDocument(file.text);
+function readSource(
+  file: StackFile,
+  { keepUnset, fillsPlaceholders = keepUnset }: StackInput,
+  problems: LoadProblem[],
+): StackSource {
+  const written = file.document ?? new SourceDocument(file.text);
+  const document = fillsPlaceholders ? readAsTemplate(written) : written;
   const value = isMap(document.value) ? document.value : newMap();
   const source: StackSource = { name: file.name, document, raw: value, value, templates: [] };
   for (const { message, start, end } of document.problems) {

@@ -15,6 +15,8 @@ export interface StackFiles {
   readonly env: Readonly<Record<string, string>>;
   /** A cache of parsed files by their text, for loading them again with other variables. */
   readonly documents?: Map<string, SourceDocument>;
+  /** Whether another tool's placeholders, such as `{{ tag }}`, are variables. Only an analysis reads them so. */
+  readonly fillsPlaceholders?: boolean | undefined;
   /** Reads standard input, for the file name `-`. */
   readonly stdin?: () => Promise<Uint8Array>;
 }
@@ -38,7 +40,7 @@ export async function readStack(
   }
   const first = names[0] ?? '-';
   const folder = first === '-' ? from.folder : folderOf(toAbsolutePath(from.folder, first));
-  const input = { files, folder, env: from.env, ...options };
+  const input = { files, folder, env: from.env, fillsPlaceholders: from.fillsPlaceholders, ...options };
   const envFiles = new Map<string, string | undefined>();
   const loaded = loadStack(input);
   // The rules read the env files themselves, so that they know where each variable stands.

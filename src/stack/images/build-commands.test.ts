@@ -1,8 +1,14 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the workflows have expressions
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { buildCommandsIn } from './build-commands';
-import { buildsOfComposeFile, buildsOfPipeline, buildsOfWorkflow } from './build-steps';
+import { readMakefile } from '../project/scripts/dialects';
+import { readPipeline, readWorkflow } from '../project/scripts/pipelines';
+import { readShell } from '../project/scripts/shell';
+import { findBuildCommands } from './build-commands';
+import { buildsOfComposeFile, findBuildActions } from './build-steps';
+
+const buildCommandsIn = (script: string) =>
+  findBuildCommands((script.includes('\t') ? readMakefile : readShell)(script));
 
 describe('the builds of a script', () => {
   it.each<[string, object]>([
@@ -39,7 +45,7 @@ describe('the builds of a script', () => {
 });
 
 describe('the builds of a workflow', () => {
-  const buildsOf = (job: string) => buildsOfWorkflow(parse(`jobs: {a: {${job}}}`), 'acme/shop');
+  const buildsOf = (job: string) => findBuildActions(readWorkflow(parse(`jobs: {a: {${job}}}`), 'acme/shop').actions);
   const action = (inputs: string) => `steps: [{uses: docker/build-push-action@v6, with: {${inputs}}}]`;
 
   it('have each tag of a list, without its empty lines', () => {
@@ -60,7 +66,8 @@ describe('the builds of a workflow', () => {
 });
 
 describe('the builds of another pipeline', () => {
-  const namesIn = (text: string) => buildsOfPipeline(parse(text), 'acme/shop').flatMap(({ names }) => names);
+  const namesIn = (text: string) =>
+    findBuildCommands(readPipeline(parse(text), 'acme/shop')).flatMap(({ names }) => names);
 
   it.each([
     ['one text', 'job: {script: docker build -t shop .}'],

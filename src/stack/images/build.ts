@@ -2,16 +2,17 @@
 import { decodeTextFile } from '../../formats/text';
 import type { ProjectDisk } from '../project/disk';
 import { staysInRepository } from '../project/disk';
-
-/** Stands for a variable without a known value, in an image's name or a path. */
-export const anyText = '*';
+import { anyText } from '../project/scripts/variables';
 
 /** A build, with absolute paths. */
 export interface Build {
   readonly context: string;
   readonly dockerfile: string;
   readonly target?: string | undefined;
+  /** The name `anyText` says that any other argument may be set too. */
   readonly args: Readonly<Record<string, string>>;
+  /** True if the image is a numbered release, which this build may have made from an earlier Dockerfile. */
+  readonly isReleased?: boolean;
 }
 
 /** A build as a script, a workflow or a Compose file writes it. Its texts may contain `anyText`. */

@@ -6,15 +6,15 @@ import { execForm } from '../../simulation/daemon/build/dockerfile';
 import type { ImageDefinition } from '../../simulation/daemon/images/definition';
 import type { DockerfileFacts } from '../../simulation/daemon/images/records';
 import { isRemovedBy } from '../../simulation/daemon/images/records';
-import { expandHeredoc } from '../../simulation/daemon/images/words';
+import { expandHeredoc, parsePairs } from '../../simulation/daemon/images/words';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import { baseName, isInFolder, relativePath } from '../project/disk';
 import type { BuildFiles } from './build';
 import { readBuildFile } from './build';
 import type { Step } from './stages';
-import { commandsOf } from './stages';
+import { commandsOf, unknownValue } from './stages';
 
-/** The most files and folders that one image's steps look at, and the most characters of its settings. */
+/** The most files and folders that one source of a COPY has, and the most characters of an image's settings. */
 export const copyLimits = { entries: 1_000, characters: 1024 ** 2 };
 
 const settingsName = /\.(?:conf|cfg|cnf|ini|inc|toml|ya?ml|template|vcl|caddy|map|lst)$|(?:^|\/)Caddyfile[^/]*$/;
@@ -24,6 +24,8 @@ const startScripts = '/docker-entrypoint.d';
 /** Matches the commands that leave the text of the files that they name as it is. */
 const harmlessCommand =
   /^(?:chown|chmod|chgrp|mkdir|touch|ls|cat|test|setcap|dos2unix|openssl|htpasswd|nginx -t|caddy (?:validate|fmt)|haproxy -c)\b[^>]*$/;
+/** These flags of COPY and ADD don't change which files arrive where. */
+const harmlessFlag = /^(?:chown|chmod|link)$/;
 const wildcard = /[*?[]/;
 const folderEnding = /(?:^|\/)\.?$/;
 
@@ -47,6 +49,7 @@ class ImageFiles {
   }
 
   async apply(step: Step): Promise<void> {
+    if (step.hasUnknownValue && step.name === 'WORKDIR') this.hasUnreadSettings = true;
     if (step.name === 'WORKDIR') this.#workingDir = this.#inImage(step.text);
     if (step.name === 'RUN') for (const words of commandsOf(step)) this.#run(words);
     if (step.name === 'COPY' || step.name === 'ADD') await this.#copy(step);
@@ -102,8 +105,9 @@ class ImageFiles {
     const isIgnored = (path: string) => ignored.ignores(relativePath(build.context, path));
 
     for (const source of sources.filter((path) => !path.startsWith('<<'))) {
-      const isOfContext = !flags.some(([flag]) => flag === 'from');
-      const paths = isOfContext ? await this.#matches(toAbsolutePath(build.context, `./${source}`)) : [];
+      this.#entries = 0;
+      const isReadable = flags.every(([flag]) => harmlessFlag.test(flag));
+      const paths = isReadable ? await this.#matches(toAbsolutePath(build.context, `./${source}`)) : [];
       const found = paths.filter((path) => isInFolder(build.context, path));
       if (found.length === 0) this.#writeUnread(folderEnding.test(source) ? folder : targetOf(source));
 
@@ -157,7 +161,8 @@ class ImageFiles {
 
   #write(target: string, text: string): void {
     this.#characters += text.length;
-    if (this.#characters > copyLimits.characters) this.hasUnreadSettings = true;
+    if (this.#characters > copyLimits.characters || (target + text).includes(unknownValue))
+      this.hasUnreadSettings = true;
     else this.files.set(target, text);
   }
 
@@ -173,6 +178,22 @@ class ImageFiles {
   }
 }
 
+/** True if a server may read a variable that has an unknown value. A proxy reads only those that its settings name. */
+function readsUnknownVariable(
+  steps: readonly Step[],
+  { software }: ImageDefinition,
+  texts: readonly string[],
+): boolean {
+  const names = steps
+    .filter(({ name, hasUnknownValue }) => name === 'ENV' && hasUnknownValue)
+    .flatMap(({ text, variables }) => [...parsePairs(text, variables)])
+    .flatMap(([name, value]) => (value.includes(unknownValue) ? name : []));
+
+  const isOfServer = (name: string) =>
+    !software?.settingsFiles || software.role === 'database' || name.toLowerCase().startsWith(`${software.family}_`);
+  return names.some((name) => isOfServer(name) || texts.some((text) => text.includes(name)));
+}
+
 export async function copiedFilesOf(
   steps: readonly Step[],
   base: ImageDefinition,
@@ -181,6 +202,7 @@ export async function copiedFilesOf(
   const image = new ImageFiles(base, source);
   for (const step of steps) await image.apply(step);
 
-  const { files, removed, hasUnreadSettings } = image;
+  const { files, removed } = image;
+  const hasUnreadSettings = image.hasUnreadSettings || readsUnknownVariable(steps, base, [...files.values()]);
   return { files: hasUnreadSettings ? {} : Object.fromEntries(files), removed, hasUnreadSettings };
 }

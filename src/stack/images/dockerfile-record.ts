@@ -15,7 +15,7 @@ import type { Build, BuildFiles } from './build';
 import { readBuildFile } from './build';
 import { copiedFilesOf } from './copied-files';
 import type { Stage, Step } from './stages';
-import { stageOf } from './stages';
+import { stageOf, unknownValue } from './stages';
 
 export interface DockerfileSource extends BuildFiles {
   /** The text of the images file. */
@@ -58,7 +58,9 @@ function withoutShell(command: readonly string[] | undefined): readonly string[]
 function configurationOf(steps: readonly Step[]): object {
   let image: ImageDefinition = { ...defaultImage, env: undefined };
   // An instruction that rests on an argument without a value sets nothing that we know.
-  for (const { name, text } of steps.filter((step) => configuring.has(step.name))) {
+  for (const { name, text } of steps.filter(
+    (step) => configuring.has(step.name) && (step.name === 'ENV' || !step.hasUnknownValue),
+  )) {
     const before = image;
     image = attempt(() => withChanges(before, [`${name} ${text}`], { oldWords: false })) ?? before;
   }
@@ -67,6 +69,7 @@ function configurationOf(steps: readonly Step[]): object {
   return writeConfiguration({
     ...image,
     workingDir,
+    env: image.env?.filter((pair) => !pair.includes(unknownValue)),
     command: withoutShell(image.command),
     entrypoint: withoutShell(image.entrypoint),
   });
@@ -96,6 +99,7 @@ export async function dockerfileRecord(
       path: relativePath(source.root, build.dockerfile),
       lines,
       base,
+      ...(build.isReleased && { isReleased: true }),
       ...(copied ?? { files: {}, removed: [], hasUnreadSettings: false }),
       ...addedProgramsOf(steps),
     },

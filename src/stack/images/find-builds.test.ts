@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { parseReference } from '../../formats/reference';
 import type { ComposeConfig } from '../compose/types';
+import { scriptLimits } from '../project/scripts/repository-scripts';
 import { memoryDisk } from '../project/testing/memory-disk';
-import { maxBuildFileBytes } from './build';
 import { buildOfImage, findBuilds } from './find-builds';
 import type { OwnImagesOptions } from './own-images';
 import { OwnImages } from './own-images';
@@ -65,7 +65,7 @@ describe('the build of an image', () => {
   it.each<[string, string, string]>([
     ['a plain text file', 'notes.txt', 'docker build -t a api'],
     ['a YAML file without a mapping', 'a.yml', '# docker build -t a api'],
-    ['a script above the limit', 'build.sh', `docker build -t a api\n${'\n'.repeat(maxBuildFileBytes)}`],
+    ['a script above the limit', 'build.sh', `docker build -t a api\n${'\n'.repeat(scriptLimits.bytes)}`],
   ])('is not read from %s', async (_, name, text) => {
     expect(await contextOf('a', { [name]: text })).toBeUndefined();
   });

@@ -1,79 +1,52 @@
-// Finds the build with which a repository's scripts, workflows and Compose files make an image.
-import { isRecord } from '../../formats/collections';
+// Finds the build with which a repository's scripts, workflows, manuals and Compose files make an image.
 import type { Reference } from '../../formats/reference';
-import { decodeTextFile } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../compose/paths';
-import { baseName, pathParts, relativePath } from '../project/disk';
-import { SourceDocument } from '../yaml/source';
+import { baseName, isInFolder } from '../project/disk';
+import { isForTests } from '../project/names';
+import { findDockerArguments } from '../project/scripts/arguments';
+import type { Script } from '../project/scripts/repository-scripts';
+import { RepositoryScripts } from '../project/scripts/repository-scripts';
+import { anyText, fitsPattern } from '../project/scripts/variables';
 import type { Build, BuildFiles, WrittenBuild } from './build';
-import { anyText, readBuildFile } from './build';
-import { buildCommandsIn } from './build-commands';
-import { buildsOfComposeFile, buildsOfPipeline, buildsOfWorkflow } from './build-steps';
+import { findBuildCommands } from './build-commands';
+import { buildsOfComposeFile, findBuildActions } from './build-steps';
 
-/** The most scripts and YAML files that are read, the nearest to the top first. */
-export const maxBuildScripts = 1_000;
-
-const script =
-  /\.(?:sh|bash|zsh|ps1|mk|just)$|^(?:makefile|justfile|jenkinsfile|package\.json|build|deploy|release|publish)$/i;
-const yamlFile = /\.ya?ml$/i;
-const mayBuild = /\bbuild["']?\s*:|\bbuild-push-action|\s(?:buildx )?build\s/;
+const mayBuild = /\bbuild["']?\s*:|\bbuild-push-action|\bbuild\b[^#]{0,1000}?\s(?:-t|--tag)\b/;
 
 /** A written build, with the folders in which its command may run. */
 export interface FoundBuild extends WrittenBuild {
   readonly folders: readonly string[];
+  /** The build with the lowest rank is the likeliest to make the image that a swarm runs. */
+  readonly rank: number;
 }
 
-const remoteName = /^\s*url\s*=.*[:/]([\w.-]+\/[\w.-]+?)(?:\.git)?\/?\s*$/m;
+const shipsImages = ({ commands, actions }: Script): boolean =>
+  actions.some(({ inputs }) => inputs.push !== undefined && inputs.push !== 'false') ||
+  commands.some(
+    (one) => one.words.includes('--push') || findDockerArguments(one, 'push', 'image push', 'stack deploy'),
+  );
 
-/** Returns the `owner/name` after which pipelines name their images. Only that is taken from Git's settings. */
-async function repositoryNameOf({ root, disk }: BuildFiles): Promise<string> {
-  const settings = await disk.read(toAbsolutePath(root, '.git/config')).then(decodeTextFile, () => '');
-  return (remoteName.exec(settings)?.[1] ?? `${anyText}/${baseName(root)}`).toLowerCase();
+/** A script that pushes or deploys comes first, and a manual or a file for development last. */
+function rankScript(script: Script): number {
+  if (!script.isManual && shipsImages(script)) return 0;
+  if (isForTests(baseName(script.path))) return 3;
+  return script.isManual ? 2 : 1;
 }
 
-async function buildsIn(path: string, files: BuildFiles): Promise<FoundBuild[]> {
-  const text = (await readBuildFile(path, files)) ?? '';
-  if (!mayBuild.test(text)) return [];
+export async function findBuilds(paths: readonly string[], { root, disk }: BuildFiles): Promise<FoundBuild[]> {
+  const scripts = await new RepositoryScripts(root, paths, disk).find((text) => mayBuild.test(text));
 
-  const inFolders = (builds: readonly WrittenBuild[], ...folders: string[]) =>
-    builds.map((build) => ({ ...build, folders }));
-  const isStructured = yamlFile.test(path) || path.endsWith('.json');
-  if (!isStructured) return inFolders(buildCommandsIn(text), folderOf(path), files.root);
-
-  const { value } = new SourceDocument(text);
-  if (!isRecord(value)) return [];
-  if (isRecord(value.services)) return inFolders(buildsOfComposeFile(value), folderOf(path));
-
-  const repository = await repositoryNameOf(files);
-  if (isRecord(value.jobs) && 'on' in value) return inFolders(buildsOfWorkflow(value, repository), files.root);
-  return inFolders(buildsOfPipeline(value, repository), folderOf(path), files.root);
-}
-
-export async function findBuilds(paths: readonly string[], files: BuildFiles): Promise<FoundBuild[]> {
-  const depthOf = (path: string) => pathParts(relativePath(files.root, path)).length;
-  const candidates = [...new Set(paths)]
-    .filter((path) => script.test(baseName(path)) || yamlFile.test(path))
-    .sort((a, b) => depthOf(a) - depthOf(b))
-    .slice(0, maxBuildScripts);
-
-  const builds: FoundBuild[] = [];
-  for (const path of candidates) builds.push(...(await buildsIn(path, files)));
-  return builds;
-}
-
-/** Matches a text against a pattern in which `anyText` stands for anything. */
-function fitsPattern(pattern: string, text: string): boolean {
-  const [first = '', ...parts] = pattern.split(anyText);
-  const last = parts.pop();
-  if (last === undefined) return text === first;
-
-  let at = first.length;
-  for (const part of parts) {
-    at = text.indexOf(part, at);
-    if (at < 0) return false;
-    at += part.length;
-  }
-  return text.startsWith(first) && text.endsWith(last) && at <= text.length - last.length;
+  return scripts.flatMap((script) => {
+    const builds = [
+      ...findBuildActions(script.actions),
+      ...findBuildCommands(script.commands),
+      ...buildsOfComposeFile(script),
+    ];
+    // A manual may start with `git clone` and `cd`.
+    const folders = script.isManual ? [...script.folders, folderOf(root)] : script.folders;
+    const rank = rankScript(script);
+    return builds.map((build) => ({ ...build, folders, rank }));
+  });
 }
 
 /** Matches the tags of releases and commits, unlike `worker`, which may be another program under the same name. */
@@ -92,7 +65,7 @@ function fitOf(written: string, { repository, tag = 'latest' }: Reference): numb
 }
 
 /** Finds a build's files. A path that starts with a variable usually starts at the script or at the top. */
-async function resolveBuild(written: FoundBuild, { disk }: BuildFiles): Promise<Build | undefined> {
+async function resolveBuild(written: FoundBuild, { root, disk }: BuildFiles): Promise<Build | undefined> {
   const { context, dockerfile = `${context}/Dockerfile`, target, args, folder = '.', folders } = written;
   if (target?.includes(anyText)) return undefined;
 
@@ -101,7 +74,7 @@ async function resolveBuild(written: FoundBuild, { disk }: BuildFiles): Promise<
       path.startsWith(anyText) ? toAbsolutePath(start, `.${path.slice(1)}`) : toAbsolutePath(base, path);
     const current = within(start, folder);
     const build = { context: within(current, context), dockerfile: within(current, dockerfile), target, args };
-    if ((await disk.stat(build.dockerfile))?.kind === 'file') return build;
+    if (isInFolder(root, build.dockerfile) && (await disk.stat(build.dockerfile))?.kind === 'file') return build;
   }
   return undefined;
 }
@@ -116,19 +89,20 @@ export async function buildOfImage(
   files: BuildFiles,
   isExact: boolean,
 ): Promise<Build | undefined> {
-  for (const fit of isExact ? [3] : [3, 2, 1]) {
-    const fits = (name: string) => fitOf(name, image) === fit && !(isExact && name.includes(anyText));
-    const found: Build[] = [];
-    for (const written of builds.filter(({ names }) => names.some(fits))) {
-      const build = await resolveBuild(written, files);
-      if (build) found.push(build);
-    }
-
-    const [first] = found;
-    if (first)
-      return found.every(({ dockerfile, target }) => dockerfile === first.dockerfile && target === first.target)
-        ? first
-        : undefined;
+  const found: { readonly build: Build; readonly order: number }[] = [];
+  for (const written of builds) {
+    const names = written.names.filter((name) => !(isExact && name.includes(anyText)));
+    const fit = Math.max(0, ...names.map((name) => fitOf(name, image)));
+    const build = fit >= (isExact ? 3 : 1) && (await resolveBuild(written, files));
+    const isReleased = fit < 3 && image.tag !== 'latest' && releaseTag.test(image.tag ?? '');
+    // The rank decides first, and then the fit.
+    if (build) found.push({ build: { ...build, isReleased }, order: 3 * written.rank - fit });
   }
-  return undefined;
+
+  found.sort((a, b) => a.order - b.order);
+  const [first, ...others] = found.filter(({ order }) => order === found[0]?.order).map(({ build }) => build);
+  const isUnique = others.every(
+    ({ dockerfile, target }) => dockerfile === first?.dockerfile && target === first.target,
+  );
+  return isUnique ? first : undefined;
 }

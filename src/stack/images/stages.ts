@@ -4,13 +4,15 @@ import { familiarName, isImageReference, parseReference } from '../../formats/re
 import type { Instruction } from '../../simulation/daemon/build/dockerfile';
 import { execForm, expandedText, readDockerfile, upToTarget } from '../../simulation/daemon/build/dockerfile';
 import { expandWord, parsePairs, splitWords } from '../../simulation/daemon/images/words';
+import { anyText } from '../project/scripts/variables';
 import type { Build } from './build';
-import { anyText } from './build';
 
 export interface Step extends Instruction {
   /** The build whose context a COPY reads. */
   readonly build: Build;
   readonly variables: ReadonlyMap<string, string>;
+  /** True if the instruction uses a value that only the pipeline knows. */
+  readonly hasUnknownValue: boolean;
 }
 
 export interface Stage {
@@ -28,11 +30,22 @@ interface OpenStage extends Stage {
 /** A value that doubles in each step would fill the memory. */
 const maxValueLength = 10_000;
 
-function declareArguments(text: string, variables: Map<string, string>, { args }: Build, outer = variables): void {
+/** The value of an argument that only the pipeline knows. */
+export const unknownValue = 'unknown-build-argument';
+
+/** `globals` is absent before the first FROM. There a default still tells which software the base has. */
+function declareArguments(
+  text: string,
+  variables: Map<string, string>,
+  { args }: Build,
+  globals?: ReadonlyMap<string, string>,
+): void {
   for (const word of splitWords(text)) {
     const [name = '', written] = word.split(/=(.*)/s);
-    const given = args[name]?.includes(anyText) ? undefined : args[name];
-    const value = given ?? (written === undefined ? outer.get(name) : expandWord(written, variables));
+    const given = args[name] ?? args[anyText];
+    const fallback = written === undefined ? globals?.get(name) : expandWord(written, variables);
+    const ifUnknown = globals ? unknownValue : fallback;
+    const value = given?.includes(anyText) ? ifUnknown : (given ?? fallback ?? ifUnknown);
     if (value !== undefined) variables.set(name, value.slice(0, maxValueLength));
   }
 }
@@ -59,11 +72,13 @@ function lastStageOf(instructions: readonly Instruction[], build: Build): Stage 
       };
       if (alias !== undefined) named.set(alias.toLowerCase(), stage);
     }
-    if (name === 'ARG') declareArguments(text, stage?.variables ?? globals, build, globals);
+    if (name === 'ARG') declareArguments(text, stage?.variables ?? globals, build, stage && globals);
     if (!stage) continue;
 
     const { steps, variables } = stage;
-    steps.push({ ...instruction, text: expandedText(instruction, variables), build, variables: new Map(variables) });
+    const expanded = expandedText(instruction, variables);
+    const hasUnknownValue = expanded.includes(unknownValue);
+    steps.push({ ...instruction, text: expanded, hasUnknownValue, build, variables: new Map(variables) });
     if (name !== 'ENV') continue;
     for (const [key, value] of parsePairs(text, variables)) variables.set(key, value.slice(0, maxValueLength));
   }

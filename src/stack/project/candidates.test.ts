@@ -1,10 +1,10 @@
 // Which files make a stack.
 import { describe, expect, it } from 'vitest';
-import { deployCommandsIn, deployStepsIn } from './deploy-commands';
-import { findDeployments, scriptLimits } from './deployments';
+import { findFileUses } from './deployments';
 import { relativePath } from './disk';
 import { stacksOfFiles } from './given-files';
 import { projectOfFolder } from './project';
+import { RepositoryScripts, scriptLimits } from './scripts/repository-scripts';
 import { hasServices, isStackFile } from './stack-file';
 import { memoryDisk } from './testing/memory-disk';
 
@@ -48,6 +48,7 @@ describe('a file that calls a service of the stack beside it', () => {
 
 describe('the search', () => {
   const limited = services('web: {image: nginx, deploy: {resources: {}}}');
+  const published = stackOf('web', 'ports: ["80:80"]');
   const placed = services('db: {image: postgres, deploy: {placement: {}}}');
   const deployed = { 'live.yml': compose, 'go.sh': deploys('-c live.yml shop') };
 
@@ -107,9 +108,9 @@ describe('the search', () => {
     ['under two names are two stacks', { 'go.sh': deploys('-c stack.yml one', '-c stack.eu.yml two') }, ['one', 'two']],
     ['under one name are one stack', { 'go.sh': deploys('-c stack.yml one', '-c stack.eu.yml one') }, ['one']],
     [
-      'for production and for tests are one stack',
+      'for production and for tests are two stacks',
       { 'stack.dev.yml': stack, 'go.sh': deploys('-c stack.yml one', '-c stack.dev.yml two') },
-      ['one'],
+      ['one', 'two'],
     ],
     ['only in part are one stack', { 'go.sh': deploys('-c stack.yml one') }, ['one']],
     [
@@ -118,8 +119,13 @@ describe('the search', () => {
       ['one'],
     ],
     [
-      'with a default name and for production are one stack',
-      { 'stack.prod.yml': stack, 'go.sh': deploys('-c stack.yml one', '-c stack.prod.yml two') },
+      'for two stages on one port are one stack',
+      {
+        'stack.yml': published,
+        'stack.eu.yml': published,
+        'stack.prod.yml': published,
+        'go.sh': deploys('-c stack.yml one', '-c stack.prod.yml two'),
+      },
       ['one'],
     ],
   ])('knows that like files which are deployed %s', async (_, files, names) => {
@@ -154,8 +160,8 @@ describe('a deploy command', () => {
   async function deployedBy(script: string, paths: readonly string[], name = 'go.sh', others: Files = {}) {
     const disk = memoryDisk({ [name]: script, ...others });
     const stackFiles = paths.map((path) => `/repo/${path}`);
-    const found = await findDeployments('/repo', [`/repo/${name}`], stackFiles, disk);
-    return found.flatMap(({ files }) => files.map(short)).join('+');
+    const found = await findFileUses(new RepositoryScripts('/repo', [`/repo/${name}`], disk), stackFiles, disk);
+    return found.deployments.flatMap(({ files }) => files.map(short)).join('+');
   }
 
   it.each<[string, string[], string]>([
@@ -187,8 +193,8 @@ describe('a deploy command', () => {
     expect(await deployedBy(command.padEnd(scriptLimits.bytes + 1, '\n'), ['a.yml'])).toBe('');
   });
 
-  it('needs a file', () => {
-    expect(deployCommandsIn('docker stack deploy shop')).toEqual([]);
+  it('needs a file', async () => {
+    expect(await deployedBy(deploys('shop'), ['shop.yml'])).toBe('');
   });
 
   it.each([
@@ -196,8 +202,8 @@ describe('a deploy command', () => {
     'jobs: {a: {uses: acme/stack.yml}}',
     'jobs: {a: {steps: [null, {uses: acme/stack-deploy}]}}',
     'jobs: {a: {steps: [{uses: acme/upload, with: {name: shop, file: a.yml}}]}}',
-  ])('is not taken from the workflow %s', (workflow) => {
-    expect(deployStepsIn(workflow)).toEqual([]);
+  ])('is not taken from the workflow %s', async (workflow) => {
+    expect(await deployedBy(workflow, ['a.yml'], '.github/workflows/cd.yml')).toBe('');
   });
 });
 

@@ -8,10 +8,13 @@ import { folderOf, toAbsolutePath } from '../compose/paths';
 import { SourceDocument } from '../yaml/source';
 import type { YamlValue } from '../yaml/values';
 import { isMap } from '../yaml/values';
-import type { Deployment } from './deployments';
+import type { Deployment, FileUses } from './deployments';
 import type { ProjectDisk } from './disk';
 import { baseName, relativePath } from './disk';
+import { findUnjudged, leaveTemplateOut } from './evidence';
+import { onlyRunsOnce } from './helper-jobs';
 import { isForTests, nameFromPath, wordsOf } from './names';
+import { yamlEnding } from './search';
 import { hasServices, hasSwarmOnlySettings, isStackFile } from './stack-file';
 import { sharedObjects } from './together';
 import type { LeftOut, ProjectStack } from './types';
@@ -24,8 +27,10 @@ export interface Candidate {
   readonly loaded: LoadedStack;
   /** True if the files themselves show that they are for a swarm. */
   readonly isForSwarm: boolean;
-  /** Set if the repository has a command that deploys these files. The lowest rank is the most credible. */
-  readonly deployed?: { readonly name: string | undefined; readonly script: string; readonly rank: number };
+  /** The repository's command that deploys these files. */
+  readonly deployed?: Deployment;
+  /** A command that may deploy them, as its path fits them through a variable. */
+  readonly matched?: Deployment;
 }
 
 /** The search doesn't look into larger files. */
@@ -37,36 +42,52 @@ const deployKey = /^[ \t]+deploy[ \t]*:/m;
 /** A cluster's description has `services` too. */
 const nodesKey = /^nodes[ \t]*:/m;
 
-/** Reads the YAML files of a search. `deploymentsOf` says how the repository deploys the files that have services. */
+const declarationKey = /^(?:networks|volumes|secrets|configs)[ \t]*:/m;
+
+const leaveOtherOut = (path: string): LeftOut => ({ path, kind: 'other', reason: say('YAML that isn’t a stack file') });
+
+/** Returns the files with services, those that only declare objects, and the reasons to leave files out. */
+async function readYamlFiles(paths: readonly string[], disk: ProjectDisk) {
+  const singles = new Map<string, Candidate>();
+  const declarations = new Map<string, Candidate>();
+  const skipped: LeftOut[] = [];
+  const unread = say('the file is unreadable, or larger than {0} MB', maxMegabytes);
+
+  for (const path of paths) {
+    const text = await readSmallText(path, disk);
+    if (!yamlEnding.test(path)) {
+      if (isStackFile(baseName(path), text ?? '')) skipped.push(leaveTemplateOut(path));
+    } else if (text !== undefined && hasServices(text) && !nodesKey.test(text)) {
+      singles.set(path, single(path, text));
+    } else if (stackWord.test(baseName(path)) && (text === undefined || isDamagedStack(text))) {
+      // A damaged stack file stays a stack, so that the command reports its error and fails.
+      singles.set(path, { ...single(path, ''), isForSwarm: true });
+    } else if (text === undefined) {
+      skipped.push({ path, kind: 'unread', reason: unread });
+    } else {
+      skipped.push(leaveOtherOut(path));
+      if (declarationKey.test(text) && !nodesKey.test(text)) declarations.set(path, single(path, text));
+    }
+  }
+  return { singles, declarations, skipped };
+}
+
+/** Reads the YAML files of a search. `findUses` says what the repository's commands do with them. */
 export async function readCandidates(
   folder: string,
   paths: readonly string[],
   disk: ProjectDisk,
-  deploymentsOf: (paths: readonly string[]) => Promise<readonly Deployment[]>,
-): Promise<{ readonly candidates: Candidate[]; readonly leftOut: LeftOut[] }> {
-  const leftOut: LeftOut[] = [];
-  const leaveOther = (path: string) =>
-    leftOut.push({ path, kind: 'other', reason: say('YAML that isn’t a stack file') });
-  const singles = new Map<string, Candidate>();
-  for (const path of paths) {
-    const text = await readSmallText(path, disk);
-    const hasStackName = stackWord.test(baseName(path));
-    if (text !== undefined && hasServices(text) && !nodesKey.test(text)) singles.set(path, single(path, text));
-    // A damaged stack file stays a stack, so that the command reports its error and fails.
-    else if (hasStackName && (text === undefined || isDamagedStack(text)))
-      singles.set(path, { ...single(path, ''), isForSwarm: true });
-    else if (text !== undefined) leaveOther(path);
-    else
-      leftOut.push({
-        path,
-        kind: 'unread',
-        reason: say('the file is unreadable, or larger than {0} MB', maxMegabytes),
-      });
-  }
+  findUses: (paths: readonly string[]) => Promise<FileUses>,
+): Promise<{ readonly candidates: Candidate[]; readonly unjudged: Candidate[]; readonly leftOut: LeftOut[] }> {
+  const { singles, declarations, skipped } = await readYamlFiles(paths, disk);
+  const byPath = new Map([...singles, ...declarations]);
+  const uses = await findUses([...byPath.keys()]);
+  const ofServices = uses.deployments.filter(({ files }) => files.some((file) => singles.has(file)));
+  const commanded = commandedCandidates(byPath, ofServices);
+  const deployed = commanded.filter((candidate) => candidate.deployed);
+  const leftOut = skipped.filter(({ path }) => !isCovered([path], commanded));
 
-  const deployed = deployedCandidates(singles, await deploymentsOf([...singles.keys()]));
-  const isDeployed = ({ files }: Candidate) => deployed.some((one) => files.every((file) => one.files.includes(file)));
-  const all = [...deployed, ...(await pairOverrides(singles)).filter((candidate) => !isDeployed(candidate))];
+  const all = [...commanded, ...(await pairOverrides(singles)).filter(({ files }) => !isCovered(files, commanded))];
   const order = new Map(paths.map((path, at) => [path, at]));
   all.sort((a, b) => (order.get(a.path) ?? 0) - (order.get(b.path) ?? 0));
 
@@ -78,7 +99,7 @@ export async function readCandidates(
 
     if (isHidden(candidate) && (hasVisibleStack || !isForSwarm))
       leftOut.push({ path, kind: 'compose', reason: say('the file is in a hidden folder') });
-    else if (isComposeBeside(candidate, deployed))
+    else if (!candidate.matched && isComposeBeside(candidate, deployed))
       leftOut.push({ path, kind: 'compose', reason: say('a Compose file that no deploy command names') });
     else return true;
     return false;
@@ -89,7 +110,9 @@ export async function readCandidates(
     paired.some(({ isForSwarm }) => isForSwarm) ||
     paired.filter(hasSwarmSettings).length > 1;
 
-  const stacks = new Set(paired.filter((one) => one.isForSwarm || (isFolderOfStacks && hasSwarmSettings(one))));
+  const stacks = new Set(
+    paired.filter((one) => one.isForSwarm || one.matched || (isFolderOfStacks && hasSwarmSettings(one))),
+  );
   const lacking = new Set([...stacks].flatMap((stack) => objectsOf(stack, 'needs')));
   for (const stack of stacks) for (const object of objectsOf(stack, 'creates')) lacking.delete(object);
   const isNeeded = (candidate: Candidate) => objectsOf(candidate, 'creates').some((object) => lacking.has(object));
@@ -99,19 +122,37 @@ export async function readCandidates(
   for (const candidate of paired) {
     if (stacks.has(candidate) || isNeeded(candidate)) candidates.push(candidate);
     else if (serviceKey.test(textOf(candidate))) leftOut.push({ path: candidate.path, kind: 'compose', reason });
-    else leaveOther(candidate.path);
+    else leftOut.push(leaveOtherOut(candidate.path));
   }
-  return { candidates, leftOut };
+
+  const unjudged = findUnjudged(candidates, [...byPath.values()], uses);
+  return {
+    candidates: candidates.filter((one) => !unjudged.has(one)),
+    unjudged: [...unjudged.keys()],
+    leftOut: [...unjudged.values(), ...leftOut],
+  };
 }
 
 const hiddenFolder = /(?:^|\/)\.[^/]*\//;
 const composeName = /(?:^|[._-])compose[._-]/i;
 
-function deployedCandidates(singles: ReadonlyMap<string, Candidate>, deployments: readonly Deployment[]): Candidate[] {
-  return deployments.map(({ files, name, script }, rank) => {
-    const chain = files.flatMap((file) => singles.get(file) ?? []).reverse();
-    return { ...chain.reduce(onBase), isForSwarm: true, deployed: { name, script, rank } };
-  });
+const isCovered = (files: readonly string[], candidates: readonly Candidate[]): boolean =>
+  candidates.some((candidate) => files.every((file) => candidate.files.includes(file)));
+
+/** Returns the candidates that commands deploy or may deploy. A variable also fits overrides, which are no stacks. */
+function commandedCandidates(byPath: ReadonlyMap<string, Candidate>, deployments: readonly Deployment[]): Candidate[] {
+  const candidates: Candidate[] = [];
+  for (const deployment of deployments) {
+    const merged = deployment.files.flatMap((file) => byPath.get(file) ?? []).reduceRight(onBase);
+    if (deployment.isCertain) candidates.push({ ...merged, isForSwarm: true, deployed: deployment });
+    else if (
+      imageKey.test(textOf(merged)) &&
+      partialServices(merged).length === 0 &&
+      !isCovered(merged.files, candidates)
+    )
+      candidates.push({ ...merged, matched: deployment });
+  }
+  return candidates;
 }
 
 /** True for a Compose file in the folder of a deployed stack, unless it shows that it is for a swarm too. */
@@ -120,7 +161,7 @@ function isComposeBeside(candidate: Candidate, deployed: readonly Candidate[]): 
   const text = loaded.sources.at(-1)?.document.text ?? '';
   if (!composeName.test(baseName(path)) || stackWord.test(baseName(path)) || hasSwarmOnlySettings(text)) return false;
 
-  return deployed.some(({ files }) => folderOf(files[0]) === folderOf(path));
+  return deployed.some((other) => folderOf(other.files[0]) === folderOf(path) && !onlyRunsOnce(other));
 }
 
 /** A file that creates a bridge network is meant for Compose, so it gives nothing to a stack. */

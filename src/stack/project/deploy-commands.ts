@@ -1,111 +1,158 @@
-// Reads the `docker stack deploy` commands in a repository's scripts, workflows and manuals. Nothing is run.
-import { isRecord } from '../../formats/collections';
-import { SourceDocument } from '../yaml/source';
+// Finds the commands of a script that deploy a stack or start a Compose file, and the files that they get.
+import { baseName, pathParts, sharedEnd } from './disk';
+import { copyProgram, findDockerArguments, findOutputs, parseOptions, programOf } from './scripts/arguments';
+import type { ActionStep, Steps } from './scripts/pipelines';
+import type { ShellCommand } from './scripts/shell';
+import { anyText } from './scripts/variables';
 
-/** A command as it is written. Its paths may have variables, and may be those of another machine. */
-export interface DeployCommand {
-  readonly files: readonly string[];
-  /** Undefined if a variable gives the name. */
-  readonly name: string | undefined;
-  /** The folder of the last `cd` before the command. */
+/** A path as a command writes it. It may have `anyText`, and may be that of another machine. */
+export interface WrittenPath {
+  readonly path: string;
   readonly folder: string | undefined;
+  /** What a pipeline changes in the file before Docker reads it. */
+  readonly rewrite?: 'variables' | 'anything' | undefined;
 }
 
-/** Matches a command, and captures the text before it on its line, and its arguments. */
-const deployCommand =
-  /^(.{0,300}?)(?:\bdocker|\$[({]?DOCKER\w*[)}]?)(?: +-\S+(?: +[^\s-]\S*)?){0,4} +stack +(?:deploy|up) +(.*)/;
-const lineContinuation = /[\\`]\r?\n(?=[ \t]+-)|\\\r?\n/g;
-const commentLine = /^\s*#/;
-const variable = /\$\{\{.{0,200}?\}\}|\{\{.{0,200}?\}\}|\$\{[^}]{0,200}\}|\$\([^)]{0,200}\)|\$\w+/g;
-const endOfCommand = /[;|&)`>]| #/;
-const quote = /["']|\\(?=["'])/g;
-const word = /(?:"[^"]*"|'[^']*'|\S)+/g;
-const changeOfFolder = /(?:^|[\s;&("'])cd +["']?([^\s;&"')]+)/;
-const yamlPath = /[^\s<"'(=]+\.ya?ml\b/g;
-const substitutedInput = /<\([^)]*\)/;
-const fileOption = /^(?:-c|--compose-file)(?:=(.+))?$/;
+export interface DeployCommand {
+  readonly files: readonly WrittenPath[];
+  /** Undefined if an unknown variable gives the name. */
+  readonly name: string | undefined;
+}
+
 const stackName = /^[a-z0-9][\w-]*$/i;
 /** Matches the words that a manual writes in place of a name. */
 const placeholder = /^(?:[A-Z_]+|(?:your|my)?[-_]?stack[-_]?name|your[-_].*)$/;
-const optionsWithValue: ReadonlySet<string> = new Set(['--resolve-image', '--orchestrator']);
+const deployOption = /^(?:-c|--compose-file|--resolve-image|--orchestrator)$/;
+const composeOption = /^(?:-[fpo]|--(?:file|project-name|project-directory|env-file|profile|output))$/;
+const yamlPath = /^[^\s=]+\.ya?ml(?:\.\w+)?$/i;
+const standardInput = /^(?:-|\/dev\/stdin)$/;
+const editor = /^(?:g?sed|yq|perl)$/;
+const inPlaceOption = /^(?:-[a-zE]{0,2}i|--in-?place)/;
+const remoteHost = /^[^/]*:/;
 
-const maxLineLength = 2_000;
+/** Stands for the file that Compose reads without `-f`. */
+export const defaultComposeFile = 'docker-compose.yml';
 
-/** Stands for every variable, so that its braces and spaces don't split a command. */
-export const anyVariable = '$';
+/** Returns the files of a `docker compose` command with this subcommand. */
+export function findComposeFiles(command: ShellCommand, subcommand: string): WrittenPath[] {
+  const words = findDockerArguments(command, 'compose') ?? [];
+  const { operands, valuesOf } = parseOptions(words, (option) => composeOption.test(option));
+  if (operands[0] !== subcommand) return [];
 
-export const withAnyVariable = (text: string): string => text.replace(variable, anyVariable);
+  const files = valuesOf('-f', '--file');
+  return (files.length > 0 ? files : [defaultComposeFile]).map((path) => ({ path, folder: command.folder }));
+}
 
-export function deployCommandsIn(text: string): DeployCommand[] {
-  const commands: DeployCommand[] = [];
-  let folder: string | undefined;
+function findInputs(command: ShellCommand): WrittenPath[] {
+  const ofCompose = findComposeFiles(command, 'config');
+  if (ofCompose.length > 0) return ofCompose;
 
-  for (const written of text.replace(lineContinuation, ' ').split(/\r?\n/)) {
-    if (commentLine.test(written)) continue;
+  const outputs = findOutputs(command);
+  return [...command.words, ...command.inputs]
+    .filter((path) => yamlPath.test(path) && !outputs.includes(path))
+    .map((path) => ({ path, folder: command.folder }));
+}
 
-    let rest = written.includes('stack') ? written.slice(0, maxLineLength) : '';
-    if (!rest) folder = changeOfFolder.exec(written)?.[1] ?? folder;
+function judgeRewrite(command: ShellCommand): WrittenPath['rewrite'] {
+  const program = programOf(command);
+  if (program === 'envsubst') return 'variables';
 
-    // A line may have several commands.
-    while (rest) {
-      const [, before = rest, after = ''] = deployCommand.exec(rest) ?? [];
-      folder = changeOfFolder.exec(before)?.[1] ?? folder;
-      const command = commandOf(before, after);
-      if (command) commands.push({ ...command, folder: folder?.replace(variable, anyVariable) });
-      rest = after;
+  const passesOn = program === 'cat' || program === 'tee' || copyProgram.test(program);
+  return passesOn || findDockerArguments(command, 'stack config') ? undefined : 'anything';
+}
+
+export const strongestRewrite = (rewrites: readonly WrittenPath['rewrite'][]): WrittenPath['rewrite'] =>
+  rewrites.includes('anything') ? 'anything' : rewrites.find(Boolean);
+
+/** True if two paths end alike, as far as both are known. */
+function mayBeSameFile(one: string, other: string): boolean {
+  const known = (path: string) => pathParts(path).filter((part) => part !== '.' && part !== anyText).length;
+  return sharedEnd(one, other) >= Math.max(1, Math.min(known(one), known(other), 2));
+}
+
+const maxOrigins = 20;
+
+/** Remembers from which files the commands of a script have made other files. */
+class MadeFiles {
+  readonly #byName = new Map<string, { readonly path: string; readonly origins: readonly WrittenPath[] }>();
+
+  trace(file: WrittenPath): readonly WrittenPath[] {
+    const made = this.#byName.get(baseName(file.path));
+    return made && mayBeSameFile(made.path, file.path) ? made.origins : [file];
+  }
+
+  /** Returns the files that go into a pipe. */
+  tracePipe(commands: readonly ShellCommand[]): WrittenPath[] {
+    const rewrites = commands.map(judgeRewrite);
+    const origins = commands.flatMap(findInputs).flatMap((file) => this.trace(file));
+    return origins
+      .slice(0, maxOrigins)
+      .map((file) => ({ ...file, rewrite: strongestRewrite([file.rewrite, ...rewrites]) }));
+  }
+
+  note(command: ShellCommand): void {
+    const editsInPlace = editor.test(programOf(command)) && command.words.some((word) => inPlaceOption.test(word));
+    for (const file of editsInPlace ? findInputs(command) : []) {
+      const origins = this.trace(file).map((origin): WrittenPath => ({ ...origin, rewrite: 'anything' }));
+      this.#byName.set(baseName(file.path), { path: file.path, origins });
+    }
+
+    for (const output of findOutputs(command)) {
+      const path = output.replace(remoteHost, '');
+      const origins = this.tracePipe([...command.feeders, command]);
+      if (origins.length > 0) this.#byName.set(baseName(path), { path, origins });
     }
   }
-  return commands;
 }
 
-function commandOf(before: string, after: string): Omit<DeployCommand, 'folder'> | undefined {
-  const plain = after.replace(variable, anyVariable);
-  const [own = ''] = plain.replace(substitutedInput, '-').split(endOfCommand);
-  const [line = '', input = ''] = own.split(/ <(?![\w-]+$)/);
-  const words = (line.match(word) ?? []).map((text) => text.replace(quote, ''));
+/** Returns a command, unless it is a manual's example for any stack. */
+function toDeployCommand(files: readonly WrittenPath[], name: string): DeployCommand[] {
+  if (files.length === 0) return [];
+  if (name.includes(anyText)) return [{ files, name: undefined }];
 
-  const files: string[] = [];
-  const names: string[] = [];
-  for (let at = 0; at < words.length; at++) {
-    const text = words[at] ?? '';
-    const option = fileOption.exec(text);
-    if (option) files.push(...(option[1] ?? words[++at] ?? '').split(','));
-    else if (optionsWithValue.has(text)) at++;
-    else if (!text.startsWith('-')) names.push(text);
-  }
-
-  // `-c -` reads what a pipe or a redirection gives, as from `envsubst < stack.yml`.
-  const piped = [before.replace(variable, anyVariable).split(/&&|;/).at(-1), substitutedInput.exec(plain), input];
-  const paths = files.flatMap((file) => (file === '-' ? (piped.join(' ').match(yamlPath) ?? []) : file));
-  return literalCommand(paths, names.find((name) => name !== anyVariable) ?? names[0] ?? '');
+  return stackName.test(name) && !placeholder.test(name) ? [{ files, name }] : [];
 }
 
-/** Returns a command, unless it is a pattern for any stack. */
-function literalCommand(files: readonly string[], name: string): Omit<DeployCommand, 'folder'> | undefined {
-  if (files.length === 0) return undefined;
-  if (stackName.test(name) && !placeholder.test(name)) return { files, name };
+function readDeployCommand(command: ShellCommand, made: MadeFiles): DeployCommand[] {
+  const words = findDockerArguments(command, 'stack deploy', 'stack up');
+  if (!words) return [];
 
-  const hasLiteralFiles = !files.some((file) => file.includes(anyVariable));
-  return name.includes(anyVariable) && hasLiteralFiles ? { files, name: undefined } : undefined;
+  const { operands, valuesOf } = parseOptions(words, (option) => deployOption.test(option));
+  const trace = (path: string) => made.trace({ path, folder: command.folder });
+  const piped = [...made.tracePipe(command.feeders), ...command.inputs.filter((path) => path !== '-').flatMap(trace)];
+  const paths = new Set(valuesOf('-c', '--compose-file').flatMap((list) => list.split(',')));
+  const files = [...paths].flatMap((path) => (standardInput.test(path) ? piped : trace(path)));
+
+  // A variable may hold more options.
+  return toDeployCommand(files, operands.find((name) => name !== anyText) ?? operands[0] ?? '');
 }
 
-export const stackAction = /\buses:.*(?:stack|swarm)/i;
+const stackAction = /stack|swarm/i;
 const fileInput = /^(?:(?:stack|compose)[-_]?)?files?(?:[-_]name)?$/;
 const nameInput = /^(?:stack[-_]?)?name$|^stack$/;
+const pathSeparator = /[\s,]+/;
 
-/** Returns the deployments of a workflow's steps that leave the command to an action. */
-export function deployStepsIn(workflow: string): DeployCommand[] {
-  const top = new SourceDocument(workflow).value;
-  const jobs = isRecord(top) && isRecord(top.jobs) ? Object.values(top.jobs) : [];
-  const steps: unknown[] = jobs.flatMap((job) => (isRecord(job) && Array.isArray(job.steps) ? job.steps : []));
+function readDeployAction({ action, inputs }: ActionStep, made: MadeFiles): DeployCommand[] {
+  if (!stackAction.test(action)) return [];
 
-  return steps.flatMap((step) => {
-    if (!isRecord(step) || !isRecord(step.with) || !stackAction.test(`uses: ${step.uses}`)) return [];
+  const input = (key: RegExp) => Object.entries(inputs).find(([name]) => key.test(name))?.[1] ?? '';
+  const paths = input(fileInput)
+    .split(pathSeparator)
+    .filter((path) => yamlPath.test(path));
+  return toDeployCommand(
+    paths.flatMap((path) => made.trace({ path, folder: undefined })),
+    input(nameInput),
+  );
+}
 
-    const inputs = Object.entries(step.with);
-    const input = (key: RegExp) => String(inputs.find(([name]) => key.test(name))?.[1] ?? '');
-    const files = input(fileInput).replace(variable, anyVariable).match(yamlPath) ?? [];
-    const command = literalCommand(files, input(nameInput).replace(variable, anyVariable));
-    return command ? [{ ...command, folder: undefined }] : [];
-  });
+/** Returns a script's deployments. For a file that the script makes itself, they have the files that it is made from. */
+export function findDeployCommands({ commands, actions }: Steps): DeployCommand[] {
+  const made = new MadeFiles();
+  const found: DeployCommand[] = [];
+  for (const command of commands) {
+    const deployments = readDeployCommand(command, made);
+    if (deployments.length === 0) made.note(command);
+    found.push(...deployments);
+  }
+  return [...found, ...actions.flatMap((step) => readDeployAction(step, made))];
 }

@@ -1,9 +1,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: scripts have variables in this form
 import { expect, it } from 'vitest';
-import { deployCommandsIn } from './deploy-commands';
+import { findDeployCommands } from './deploy-commands';
 import { relativePath } from './disk';
 import { stacksOfFiles } from './given-files';
 import { projectOfFolder } from './project';
+import { readShell } from './scripts/shell';
 import { memoryDisk } from './testing/memory-disk';
 import type { ProjectStack } from './types';
 
@@ -29,9 +30,11 @@ it.each([
   ['# docker stack deploy -c a.yml shop', ''],
   ['docker stack deploy -c a.yml <name>', ''],
   ['docker stack deploy -c a.yml STACK_NAME', ''],
-  ['docker stack deploy -c $name/stack.yml $name', ''],
+  ['docker stack deploy -c $name/stack.yml $name', '*/stack.yml: undefined'],
 ])('the script %j deploys %j', (script, expected) => {
-  const commands = deployCommandsIn(script).map(({ files, name }) => `${files.join(' ')}: ${name}`);
+  const commands = findDeployCommands({ commands: readShell(script), actions: [] }).map(
+    ({ files, name }) => `${files.map(({ path }) => path).join(' ')}: ${name}`,
+  );
   expect(commands.join(', ')).toBe(expected);
 });
 

@@ -1,12 +1,14 @@
-// Finds out from a repository's own deploy commands which files are which stack.
+// Finds out from a repository's own commands which files are which stack, and which are for Compose.
 import { groupBy } from '../../formats/collections';
-import { decodeTextFile } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../compose/paths';
-import type { DeployCommand } from './deploy-commands';
-import { anyVariable, deployCommandsIn, deployStepsIn, stackAction } from './deploy-commands';
+import type { DeployCommand, WrittenPath } from './deploy-commands';
+import { defaultComposeFile, findComposeFiles, findDeployCommands, strongestRewrite } from './deploy-commands';
 import type { ProjectDisk } from './disk';
-import { baseName, pathParts, relativePath, sharedEnd } from './disk';
+import { baseName, pathParts, sharedEnd } from './disk';
 import { isForTests, subjectOf } from './names';
+import type { RepositoryScripts, Script } from './scripts/repository-scripts';
+import { joinPath } from './scripts/shell';
+import { anyText, fitsPattern } from './scripts/variables';
 import type { ProjectStack } from './types';
 
 export interface Deployment {
@@ -14,103 +16,153 @@ export interface Deployment {
   readonly name: string | undefined;
   /** The file with the command. */
   readonly script: string;
+  /** False if the command's path only fits these files through an unknown variable, and may mean others. */
+  readonly isCertain: boolean;
+  /** True if a script gives Docker the repository's own files, so that nothing can fill in a placeholder. */
+  readonly isVerbatim: boolean;
+  readonly rewrite: WrittenPath['rewrite'];
+  /** The lowest rank is the most credible. */
+  readonly rank: number;
 }
 
-const script = /\.(?:sh|bash|zsh|ps1|mk|just)$|^(?:[^.]+|package\.json)$/i;
-const manual = /\.(?:md|markdown|rst|adoc)$|^readme/i;
-const pipeline =
-  /(?:^|\/)(?:\.\w+\/workflows\/[^/]+|\.(?:circleci|woodpecker)\/[^/]+|\.gitlab-ci|\.drone|\.woodpecker|[\w-]*pipelines|taskfile)\.ya?ml$/i;
+/** What a repository's commands do with its files. */
+export interface FileUses {
+  /** The most credible come first. A list of files that has several names appears once. */
+  readonly deployments: readonly Deployment[];
+  /** The files that `docker compose up` starts. */
+  readonly ofCompose: ReadonlySet<string>;
+  /** The files that are deployed together with one that the repository lacks. */
+  readonly parts: ReadonlySet<string>;
+}
 
-/** The search reads this many scripts and manuals, the nearest to the top first, and none that is larger. */
-export const scriptLimits = { files: 1_000, bytes: 256 * 1024 };
+const mayDeploy = /\bstack\W+(?:deploy|up)\b|\buses:.{0,200}(?:stack|swarm)|compose\b[^#]{0,200}\sup\b/i;
 
-/**
- * Returns the deployments of `stackFiles` that the commands in `files` make, the most credible first. A list of files
- * that has several names appears once.
- */
-export async function findDeployments(
-  root: string,
-  files: readonly string[],
+export async function findFileUses(
+  scripts: RepositoryScripts,
   stackFiles: readonly string[],
   disk: ProjectDisk,
-): Promise<Deployment[]> {
-  const byName = groupBy(stackFiles, baseName);
-  const found: (Deployment & { readonly rank: number })[] = [];
+): Promise<FileUses> {
+  const found: Deployment[] = [];
+  const ofCompose = new Set<string>();
+  const parts = new Set<string>();
+  const known = new Set(stackFiles);
 
-  for (const path of filesWithCommands(root, files)) {
-    for (const command of await commandsOf(path, disk)) {
-      const folders = [folderOf(path), root];
-      const resolved: (string | undefined)[] = [];
-      for (const file of command.files)
-        resolved.push(await resolve(file, command.folder, folders, byName.get(baseName(file)) ?? [], disk));
+  for (const script of await scripts.find((text, path) => !known.has(path) && mayDeploy.test(text))) {
+    for (const command of findDeployCommands(script)) {
+      const matches = await Promise.all(command.files.map((file) => matchPath(file, script, known, disk)));
+      if (matches.every(({ files }) => files.length > 0)) found.push(...listDeployments(command, matches, script));
+      else for (const file of matches.flatMap(({ files }) => files)) parts.add(file);
+    }
 
-      const [first, ...overrides] = resolved.flatMap((file) => file ?? []);
-      if (first === undefined || resolved.includes(undefined)) continue;
-
-      found.push({ files: [first, ...overrides], name: command.name, script: path, rank: rankOf(command, path) });
+    for (const written of script.commands.flatMap((command) => findComposeFiles(command, 'up'))) {
+      const { files, how } = await matchPath(written, script, known, disk);
+      if (how !== 'pattern') for (const file of files) ofCompose.add(file);
     }
   }
 
   found.sort((a, b) => a.rank - b.rank);
-  return [...groupBy(found, ({ files }) => files.join('\n')).values()].flatMap((same) => {
-    const named = same.find(({ name }) => name !== undefined) ?? same[0];
-    return named ? [{ files: named.files, name: named.name, script: named.script }] : [];
+  const deployments = [...groupBy(found, ({ files }) => files.join('\n')).values()].flatMap((same) => {
+    const [best] = same;
+    const named = same.find(({ name, isCertain }) => name !== undefined && isCertain === best?.isCertain) ?? best;
+    const rewrite = strongestRewrite(same.map((deployment) => deployment.rewrite));
+    return named ? { ...named, rewrite, isVerbatim: named.isVerbatim && !rewrite } : [];
+  });
+  return { deployments, ofCompose, parts };
+}
+
+interface Match {
+  readonly files: readonly string[];
+  /** The written path leads to the file, ends like it, or fits it through a variable. */
+  readonly how: 'path' | 'end' | 'pattern';
+}
+
+/** Returns one deployment for each file that a variable may stand for. */
+function listDeployments(command: DeployCommand, matches: readonly Match[], script: Script): Deployment[] {
+  const choices = (matches.findLast(({ files }) => files.length > 1) ?? matches[0])?.files ?? [];
+  const isCertain = matches.every(({ how }) => how !== 'pattern');
+  const rewrite = strongestRewrite(command.files.map((file) => file.rewrite));
+  const isVerbatim = !script.isManual && script.actions.length === 0 && matches.every(({ how }) => how === 'path');
+  // One name can't be that of several applications.
+  const isOneStack = new Set(choices.map(subjectOf)).size === 1 || new Set(choices.map(folderOf)).size === 1;
+  const name = isOneStack ? command.name : undefined;
+
+  return choices.flatMap((choice) => {
+    const chosen = matches.flatMap(({ files }) => {
+      if (files === choices) return choice;
+      return files.length === 1 ? files : (files.find((file) => folderOf(file) === folderOf(choice)) ?? []);
+    });
+    const [first, ...overrides] = new Set(chosen);
+    if (first === undefined || chosen.length < matches.length) return [];
+
+    // A command for production counts more than one for a test, and one that runs counts more than one in a manual.
+    const isTest = isForTests([name ?? '', ...chosen, script.path].map(baseName).join('/'));
+    const rank = 4 * Number(!isCertain) + 2 * Number(isTest) + Number(script.isManual);
+    return { files: [first, ...overrides] as const, name, script: script.path, isCertain, isVerbatim, rewrite, rank };
   });
 }
 
-export function filesWithCommands(root: string, files: readonly string[]): string[] {
-  const mayHaveCommands = (path: string) =>
-    script.test(baseName(path)) || manual.test(baseName(path)) || pipeline.test(relativePath(root, path));
+const composeFiles = ['compose.yaml', 'compose.yml', 'docker-compose.yaml'];
+const unknownStart = /^\*+\//;
+const maxFolderDepth = 8;
 
-  return files
-    .filter(mayHaveCommands)
-    .sort((a, b) => pathParts(a).length - pathParts(b).length)
-    .slice(0, scriptLimits.files);
-}
-
-/** Returns no text for a file that is unreadable or too large. */
-export async function readScript(path: string, disk: ProjectDisk): Promise<string> {
-  if (((await disk.stat(path))?.size ?? 0) > scriptLimits.bytes) return '';
-
-  return disk.read(path).then(decodeTextFile, () => '');
-}
-
-async function commandsOf(path: string, disk: ProjectDisk): Promise<DeployCommand[]> {
-  const text = await readScript(path, disk);
-  const steps = !manual.test(baseName(path)) && stackAction.test(text) ? deployStepsIn(text) : [];
-  return text.includes('stack') ? [...deployCommandsIn(text), ...steps] : steps;
-}
-
-/** A command for production counts more than one for a test, and one that runs counts more than one in a manual. */
-function rankOf({ name = '', files }: DeployCommand, path: string): number {
-  const names = [name, ...files.map(baseName), baseName(path)];
-  return 2 * Number(isForTests(names.join('/'))) + Number(manual.test(baseName(path)));
-}
-
-/**
- * Returns the one of `namesakes` that a command means. Its path starts at one of `folders`, or else it is that of a
- * copy on a server, which ends like the repository's.
- */
-async function resolve(
-  written: string,
-  changedTo: string | undefined,
-  folders: readonly string[],
-  namesakes: readonly string[],
+/** Returns the files that a command may mean by a path. */
+async function matchPath(
+  written: WrittenPath,
+  script: Script,
+  known: ReadonlySet<string>,
   disk: ProjectDisk,
-): Promise<string | undefined> {
-  const isRelative = !written.startsWith('/') && !written.startsWith(anyVariable);
-  const paths = changedTo !== undefined && isRelative ? [`${changedTo}/${written}`, written] : [written];
+): Promise<Match> {
+  const { path, folder } = written;
+  const whole = joinPath(folder, path);
 
-  for (const file of paths.flatMap((path) => folders.map((folder) => toAbsolutePath(folder, path)))) {
-    if (namesakes.includes(file)) return file;
-    if (isRelative && (await disk.stat(file))) return undefined;
+  // A script may have left a folder in a way that we don't see, so each end of that folder's path is tried.
+  const steps = pathParts(folder ?? '').slice(-maxFolderDepth);
+  const folders = [...steps.map((_, at) => steps.slice(at).join('/')), undefined];
+  const names = path === defaultComposeFile ? [path, ...composeFiles] : [path];
+  const ways = folders.flatMap((start) => names.map((name) => joinPath(start, name)));
+
+  // A path that starts with a variable usually starts at the script or at the top.
+  for (const way of ways.filter((one) => !one.startsWith('/'))) {
+    for (const file of script.folders.map((start) => toAbsolutePath(start, way.replace(unknownStart, '')))) {
+      if (known.has(file)) return { files: [file], how: way === whole && !way.includes(anyText) ? 'path' : 'end' };
+      if (!way.includes(anyText) && (await disk.stat(file))) return { files: [], how: 'path' };
+    }
   }
 
-  const longest = Math.max(...namesakes.map((file) => sharedEnd(file, paths[0] ?? '')));
-  const [only, another] = namesakes.filter((file) => sharedEnd(file, paths[0] ?? '') === longest);
+  const namesake = findNamesake(whole, script.folders, [...known]);
+  if (namesake !== undefined) return { files: [namesake], how: 'end' };
+
+  return { files: matchPattern(whole, script.folders, [...known]), how: 'pattern' };
+}
+
+/** Finds the file for the path of its copy on a server, which ends like the repository's. */
+function findNamesake(path: string, folders: readonly string[], known: readonly string[]): string | undefined {
+  const namesakes = known.filter((file) => baseName(file) === baseName(path));
+  const longest = Math.max(...namesakes.map((file) => sharedEnd(file, path)));
+  const [only, another] = namesakes.filter((file) => sharedEnd(file, path) === longest);
   if (only === undefined || another !== undefined) return undefined;
 
   // Many stacks have a file called `stack.yml`, so its name alone says little in a subfolder.
   const isDistinct = longest > 1 || subjectOf(baseName(only)) !== '' || folders.includes(folderOf(only));
-  return isDistinct || pathParts(paths[0] ?? '').length === 1 ? only : undefined;
+  return isDistinct || pathParts(path).length === 1 ? only : undefined;
+}
+
+const knownText = /\w/;
+const slashed = (path: string): string => `/${pathParts(path).join('/')}`;
+
+/** Returns the files that fit a path with variables: from the script's folders, or else by the path's longest end. */
+function matchPattern(path: string, folders: readonly string[], known: readonly string[]): string[] {
+  const parts = pathParts(path).slice(-maxFolderDepth);
+  const ends = parts
+    .map((_, at) => parts.slice(at).join('/'))
+    .filter((end) => end.includes(anyText) && knownText.test(end));
+  if (ends.length === 0) return [];
+
+  // An end such as `*.yml` would fit the files of any other folder too.
+  const distinct = ends.filter((end) => !end.startsWith(anyText)).map((end) => `${anyText}/${end}`);
+  for (const pattern of [...folders.map((folder) => slashed(toAbsolutePath(folder, path))), ...distinct]) {
+    const files = known.filter((file) => fitsPattern(pattern, slashed(file)));
+    if (files.length > 0) return files;
+  }
+  return [];
 }

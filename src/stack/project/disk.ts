@@ -18,10 +18,15 @@ export interface ProjectDisk {
 
 export const pathParts = (path: string): string[] => path.split(/[\\/]/).filter(Boolean);
 
-export const baseName = (path: string): string => pathParts(path).at(-1) ?? '';
+export const baseName = (path: string): string =>
+  path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1) || (pathParts(path).at(-1) ?? '');
+
+const unusualSeparator = /\\|\/(?:\/|$)/;
 
 /** Returns the way from a folder to a path, with forward slashes. */
 export function relativePath(folder: string, path: string): string {
+  if (path.startsWith(`${folder}/`) && !unusualSeparator.test(path)) return path.slice(folder.length + 1);
+
   const from = pathParts(folder);
   const to = pathParts(path);
   let shared = 0;
@@ -38,7 +43,8 @@ export function sharedEnd(one: string, other: string): number {
   return different < 0 ? first.length : different;
 }
 
-export const isInFolder = (folder: string, path: string): boolean => relativePath(folder, path).split('/')[0] !== '..';
+export const isInFolder = (folder: string, path: string): boolean =>
+  relativePath(folder, path).split('/', 1)[0] !== '..';
 
 const driveLetter = /^[a-z]:$/i;
 

@@ -1,15 +1,121 @@
-// Decides how sure we are that the files of a search are a stack.
+// Decides how sure we are that the files of a search are a stack. A guess must never fail a command.
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { isComposeOnlyEntry, isComposeOnlyForm } from '../checks/rules/compose-only';
+import type { LoadProblem } from '../compose/load';
+import { findTemplates, isUnreadTemplate } from '../compose/rendering';
+import { beforeDeploy } from '../deploy/read';
+import { isMap } from '../yaml/values';
 import type { Candidate } from './candidates';
-import type { ProjectStack, StackEvidence } from './types';
+import type { FileUses } from './deployments';
+import { baseName } from './disk';
+import { productionWord, wordsOf } from './names';
+import { findGaps, findParts } from './parts';
+import { isPlainlyForSwarm } from './stack-file';
+import type { LeftOut, ProjectStack, StackEvidence } from './types';
 
-function weighEvidence({ deployed, isForSwarm }: Candidate): StackEvidence {
-  if (deployed) return { level: 'read', source: 'command', file: deployed.script };
-  return { level: isForSwarm ? 'read' : 'guessed', source: 'contents' };
+/** A swarm ignores these settings of a service, so they suggest that its author runs it with Compose. */
+const composeKeys = ['build', 'container_name', 'devices', 'network_mode', 'privileged'];
+
+const hasServiceKey = ({ loaded }: Candidate, keys: readonly string[]): boolean =>
+  loaded.sources
+    .flatMap(({ raw }) => (isMap(raw.services) ? Object.values(raw.services) : []))
+    .some((service) => isMap(service) && keys.some((key) => key in service));
+
+function isAcceptedByCompose({ kind, schema, path }: LoadProblem): boolean {
+  if (!schema) return kind === 'forbidden' || kind === 'version';
+  return schema.kind === 'unknown' ? isComposeOnlyEntry(schema.path, schema.entry ?? '') : isComposeOnlyForm(path);
+}
+
+/** True if a swarm refuses the files for something that Compose accepts. */
+const needsCompose = ({ loaded }: Candidate): boolean =>
+  loaded.problems.some(isAcceptedByCompose) ||
+  Object.values(loaded.config.services).some(({ image, build }) => build && !image);
+
+const isPlainStack = ({ loaded }: Candidate): boolean =>
+  loaded.sources.some(({ name, document }) => isPlainlyForSwarm(baseName(name), document.text));
+
+function looksLikeCompose(candidate: Candidate, { ofCompose }: FileUses): boolean {
+  const { path, matched, isForSwarm } = candidate;
+  if (ofCompose.has(path)) return needsCompose(candidate) || !isPlainStack(candidate);
+  if (isPlainStack(candidate)) return false;
+
+  const hasComposeKey = hasServiceKey(candidate, composeKeys);
+  const hasDeploy = hasServiceKey(candidate, ['deploy']);
+  if (needsCompose(candidate)) return hasComposeKey || !(isForSwarm || (matched && hasDeploy));
+  if (isForSwarm || hasDeploy) return false;
+
+  const isForProduction = wordsOf(baseName(path)).some((word) => productionWord.test(word));
+  return matched ? hasServiceKey(candidate, ['build']) && !isForProduction : hasComposeKey;
+}
+
+/** True if Docker would refuse the files as they are, for a reason that their pipeline may remove. */
+function needsRewrite(candidate: Candidate): boolean {
+  const { loaded, deployed, matched } = candidate;
+  const rewrite = (deployed ?? matched)?.rewrite;
+  if (!rewrite) return false;
+
+  const { services, networks, volumes, secrets, configs } = loaded.config;
+  const keys = [services, networks, volumes, secrets, configs].flatMap((section) => Object.keys(section));
+  if (keys.some((key) => key.includes('$'))) return true;
+
+  // Filling in variables mends no unknown key and adds no declaration.
+  if (rewrite === 'variables') return loaded.problems.some(({ schema }) => schema?.kind !== 'unknown');
+  return beforeDeploy(loaded).refusal !== undefined || findGaps(candidate).length > 0;
+}
+
+export const leaveTemplateOut = (path: string): LeftOut => ({
+  path,
+  kind: 'template',
+  reason: say('another tool changes the file before Docker reads it; pipe the result into "swarmscope check -"'),
+});
+
+/** Returns the candidates that we can't judge, each with its line for the user. `all` has every file of the search. */
+export function findUnjudged(
+  candidates: readonly Candidate[],
+  all: readonly Candidate[],
+  uses: FileUses,
+): Map<Candidate, LeftOut> {
+  const parts = findParts(
+    candidates.filter(({ deployed }) => !deployed),
+    all,
+    uses.parts,
+  );
+
+  const unjudged = new Map<Candidate, LeftOut>();
+  for (const candidate of candidates) {
+    const { path, loaded, deployed } = candidate;
+    const suspect = (reason: Message) => unjudged.set(candidate, { path, kind: 'suspected', reason });
+
+    if (isUnreadTemplate(loaded) || needsRewrite(candidate)) unjudged.set(candidate, leaveTemplateOut(path));
+    else if (!deployed && looksLikeCompose(candidate, uses))
+      suspect(say('the file seems to be for docker compose; to include it, name it or list it in swarmscope.yml'));
+    else if (parts.has(candidate))
+      suspect(
+        say('the file seems to be a part of a larger stack; to include it, list that stack’s files in swarmscope.yml'),
+      );
+  }
+  return unjudged;
+}
+
+function weighEvidence(candidate: Candidate): StackEvidence {
+  const { deployed, matched, isForSwarm, loaded } = candidate;
+  const command = deployed ?? matched;
+  const isVerbatim = deployed?.isVerbatim ?? false;
+  const isRead = deployed || isForSwarm || !hasServiceKey(candidate, composeKeys);
+
+  return {
+    level: isRead ? 'read' : 'guessed',
+    source: command ? 'command' : 'contents',
+    file: command?.script,
+    isVerbatim,
+    isRewritten: command?.rewrite === 'anything' || (!isVerbatim && findTemplates(loaded).length > 0),
+  };
 }
 
 export const toProjectStack = (candidate: Candidate, name: string): ProjectStack => ({
   name,
-  isNameGuessed: name !== candidate.deployed?.name,
+  isNameGuessed: name !== (candidate.deployed ?? candidate.matched)?.name,
   evidence: weighEvidence(candidate),
   files: candidate.files,
   variables: [],

@@ -1,12 +1,14 @@
 // Decides whether the files on a command line are one stack with its overrides, or several stacks.
 import { folderOf } from '../compose/paths';
-import { defaultNetwork, networksOf } from '../convert/objects';
+import { isUnreadTemplate } from '../compose/rendering';
 import type { Candidate } from './candidates';
 import { onBase, readCandidate } from './candidates';
 import type { ProjectDisk } from './disk';
 import { baseName, isInFolder, pathParts } from './disk';
+import { leaveTemplateOut } from './evidence';
 import { nameStacks, startsAsUsual, subjectOf, variantWord, wordsOf } from './names';
-import type { ProjectStack } from './types';
+import { findGaps } from './parts';
+import type { LeftOut, ProjectStack } from './types';
 
 const overrideFolder = /^(?:overrides?|overlays?)$/i;
 
@@ -29,6 +31,12 @@ export async function stacksOfFiles(paths: readonly string[], disk: ProjectDisk)
     files,
     variables: [],
   }));
+}
+
+/** Returns the line for a named file, if it is a template that only its own tool can read. */
+export async function findUnreadTemplate(path: string, disk: ProjectDisk): Promise<LeftOut | undefined> {
+  const file = await readCandidate(path, disk);
+  return file && isUnreadTemplate(file.loaded) ? leaveTemplateOut(path) : undefined;
 }
 
 /** Returns the place of the stack that a file belongs to, or -1 if it is a stack of its own. */
@@ -63,17 +71,12 @@ function isNamedAsOverride(path: string, base: string): boolean {
 }
 
 /** True if a file has services, each with its image, and declares the networks and volumes that they use. */
-function standsAlone({ loaded: { config, problems } }: Candidate): boolean {
+function standsAlone(file: Candidate): boolean {
+  const { config, problems } = file.loaded;
   // A file with a mistake is planned alone, so that its error names its stack.
   if (problems.length > 0) return true;
 
   const services = Object.values(config.services);
-  const networks = services.flatMap(networksOf).filter((key) => key !== defaultNetwork);
-  const volumes = services.flatMap((service) => service.volumes ?? []).filter(({ type }) => type === 'volume');
-  return (
-    services.length > 0 &&
-    services.every(({ image }) => image) &&
-    networks.every((key) => Object.hasOwn(config.networks, key)) &&
-    volumes.every(({ source }) => !source || Object.hasOwn(config.volumes, source))
-  );
+  const lacksObject = findGaps(file).some(({ section }) => section === 'networks' || section === 'volumes');
+  return services.length > 0 && services.every(({ image }) => image) && !lacksObject;
 }

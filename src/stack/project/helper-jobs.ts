@@ -8,7 +8,7 @@ import { startsAsUsual, subjectOf } from './names';
 const runsOnce = ({ deploy }: ComposeService): boolean =>
   deploy?.restart_policy?.condition === 'none' || deploy?.mode?.endsWith('-job') === true;
 
-function onlyRunsOnce({ loaded }: Candidate): boolean {
+export function onlyRunsOnce({ loaded }: Candidate): boolean {
   const services = Object.values(loaded.config.services);
   return services.length > 0 && services.every(runsOnce);
 }

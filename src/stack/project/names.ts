@@ -4,6 +4,7 @@ import { folderOf } from '../compose/paths';
 import { guessStackName, statedStackName } from '../language/stack-name';
 import type { Candidate } from './candidates';
 import { baseName, pathParts } from './disk';
+import { findImpliedNames } from './implied-names';
 import { yamlEnding } from './search';
 
 /** Words that say what kind of file or folder this is, and nothing about the stack. */
@@ -68,8 +69,9 @@ function numbered(name: string, number: number, { loaded }: Candidate): string {
 /** Returns the names that the deploy commands give. Of two stacks with one name, the more credible keeps it. */
 function givenNames(candidates: readonly Candidate[]): Map<Candidate, string> {
   const holders = new Map<string, Candidate>();
-  for (const candidate of candidates.toSorted((a, b) => (a.deployed?.rank ?? 0) - (b.deployed?.rank ?? 0))) {
-    const name = candidate.deployed?.name;
+  const commandOf = ({ deployed, matched }: Candidate) => deployed ?? matched;
+  for (const candidate of candidates.toSorted((a, b) => (commandOf(a)?.rank ?? 0) - (commandOf(b)?.rank ?? 0))) {
+    const name = commandOf(candidate)?.name;
     if (name !== undefined && !holders.has(name)) holders.set(name, candidate);
   }
   return new Map([...holders].map(([name, candidate]) => [candidate, name]));
@@ -107,10 +109,11 @@ export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, str
   }
 
   // A file that calls its own service `shop_api` works only as `shop`.
+  const implied = findImpliedNames(names);
   for (const candidate of candidates.filter((one) => !given.has(one))) {
     const { sources, config } = candidate.loaded;
     const texts = sources.map(({ document }) => document.text);
-    const stated = statedStackName(texts, config);
+    const stated = statedStackName(texts, config) ?? implied.get(candidate);
     if (stated !== undefined && !taken.has(stated)) rename(candidate, stated);
   }
   return names;

@@ -4,7 +4,7 @@ import { decodeStrictText } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import { withAddOns } from './add-ons';
 import { readCandidates } from './candidates';
-import { findDeployments } from './deployments';
+import { findFileUses } from './deployments';
 import type { ProjectDisk } from './disk';
 import { foldersUpFrom, isInFolder, isSubmodule, relativePath, repositoryOf, staysInRepository } from './disk';
 import { toProjectStack } from './evidence';
@@ -12,13 +12,17 @@ import { helperJobs } from './helper-jobs';
 import { nameFromPath, nameStacks } from './names';
 import type { ProjectFile } from './project-file';
 import { ProjectFileError, readProjectFile } from './project-file';
+import { RepositoryScripts } from './scripts/repository-scripts';
 import type { SearchScope } from './search';
 import { filesAbove, SearchLimitError, searchFiles } from './search';
 import type { LeftOut, Project, ProjectStack, StackEvidence } from './types';
 import { projectFileNames } from './types';
 import { findVariants } from './variants';
 
-type Found = Pick<Project, 'stacks' | 'leftOut' | 'files' | 'undeployed'>;
+type Found = Pick<Project, 'stacks' | 'leftOut' | 'files' | 'undeployed'> & {
+  /** The stacks that are left out, unless a project file lists their names. */
+  readonly listable?: readonly ProjectStack[];
+};
 
 const maxFileMegabytes = 1;
 
@@ -87,7 +91,7 @@ async function findWithin(root: string, file: ProjectFile, asked: string, disk: 
 /** Finds a folder's stacks without regard to a project file in or above it. */
 export async function searchProject(folder: string, disk: ProjectDisk): Promise<Project> {
   const root = (await repositoryOf(folder, disk)) ?? folder;
-  const found = await findStacks({ root, folder, exclude: [] }, disk);
+  const { listable: _, ...found } = await findStacks({ root, folder, exclude: [] }, disk);
   return { root, ...found, neighbours: [], variables: [], ignore: [] };
 }
 
@@ -135,8 +139,9 @@ async function readText(path: string, disk: ProjectDisk): Promise<string> {
 async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found> {
   const searched = await searchFiles(scope, disk);
   const files = [...new Set([...searched.files, ...(await filesAbove(scope, disk))])];
-  const deploymentsOf = (paths: readonly string[]) => findDeployments(scope.root, files, paths, disk);
-  const { candidates, leftOut } = await readCandidates(scope.folder, searched.yamlFiles, disk, deploymentsOf);
+  const scripts = new RepositoryScripts(scope.root, files, disk);
+  const findUses = (paths: readonly string[]) => findFileUses(scripts, paths, disk);
+  const { candidates, unjudged, leftOut } = await readCandidates(scope.folder, searched.yamlFiles, disk, findUses);
   const variants = findVariants(scope.folder, candidates);
   const whole = withAddOns(candidates.filter((candidate) => !variants.has(candidate)));
   const jobs = helperJobs([...whole.values()]);
@@ -166,7 +171,11 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
 
   return {
     stacks: [...names].map(([candidate, name]) => toProjectStack(candidate, name)),
-    leftOut: [...unused, ...unrun, ...leftOut, ...searched.leftOut],
+    leftOut: [...unused, ...unrun, ...leftOut, ...searched.leftOut, ...scripts.unread],
+    listable: [
+      ...unrun.flatMap(({ stack }) => stack ?? []),
+      ...[...nameStacks(unjudged)].map((named) => toProjectStack(...named)),
+    ],
     undeployed: [...names].flatMap(([{ deployed }, name]) => (deployed ? [] : name)),
     files,
   };
@@ -208,12 +217,11 @@ function withSettings(root: string, file: ProjectFile, searched: Found): Project
 
 /** A project file that lists stacks has only those. */
 function listedStacks(file: ProjectFile, searched: Found): Found {
-  const jobs = searched.leftOut.flatMap(({ kind, stack }) => (kind === 'job' && stack) || []);
   const evidence: StackEvidence = { level: 'stated', source: 'project-file', file: file.path };
   const stacks = file.stacks.map(({ name, place, files: [first, ...overrides], variables }): ProjectStack => {
     if (first !== undefined) return { name, isNameGuessed: false, evidence, files: [first, ...overrides], variables };
 
-    const found = [...searched.stacks, ...jobs].find((stack) => stack.name === name);
+    const found = [...searched.stacks, ...(searched.listable ?? [])].find((stack) => stack.name === name);
     if (found) return { ...found, isNameGuessed: false, evidence, variables };
 
     const message = `"${name}" needs "files", because the search found no stack of that name`;

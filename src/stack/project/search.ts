@@ -16,6 +16,8 @@ export const searchLimits = { entries: 100_000, yamlFiles: 5_000 };
 
 export const yamlEnding = /\.ya?ml$/i;
 
+const templateEnding = /\.ya?ml\.(?:j2|jinja2?|te?mpl(?:ate)?|(?:tf)?tpl|erb)$/i;
+
 export interface SearchScope {
   readonly root: string;
   readonly folder: string;
@@ -25,6 +27,7 @@ export interface SearchScope {
 }
 
 export interface SearchResult {
+  /** The YAML files, and the templates of such files. */
   readonly yamlFiles: readonly string[];
   /** All files that are neither ignored nor excluded. */
   readonly files: readonly string[];
@@ -42,10 +45,13 @@ export class SearchLimitError extends Error {
 /** What Git knows in one folder. */
 interface GitView {
   readonly rules: readonly IgnoreRules[];
-  isTracked(path: string): Promise<boolean>;
+  isTracked(path: string): boolean;
 }
 
 const isProjectFile = ({ name }: FolderEntry): boolean => projectFileNames.some((known) => known === name);
+
+const isOtherFile = ({ name, kind }: FolderEntry): boolean =>
+  kind === 'file' && !yamlEnding.test(name) && !templateEnding.test(name);
 
 /** Lists the files in and below a folder. Like Git, it follows no link to a folder. Throws above the limits. */
 export async function searchFiles(
@@ -55,7 +61,7 @@ export async function searchFiles(
   const files: string[] = [];
   const yamlFiles: string[] = [];
   const leftOut: LeftOut[] = [];
-  const excluded = [ignoreRules(excludeFrom, exclude)];
+  const excluded = exclude.length > 0 ? [ignoreRules(excludeFrom, exclude)] : [];
   let seen = 0;
 
   async function visitFolder(folder: string, above: GitView): Promise<void> {
@@ -70,14 +76,22 @@ export async function searchFiles(
 
     // The rules of a repository end at a submodule.
     const has = (wanted: string) => entries.some(({ name }) => name === wanted);
-    const outer = has('.git') ? gitViewOf(folder, [], disk) : above;
+    const outer = has('.git') && folder !== start ? await gitViewOf(folder, [], disk) : above;
     const own = has('.gitignore') ? await gitRulesIn(folder, disk) : [];
     const git = { ...outer, rules: [...own, ...outer.rules] };
 
-    for (const entry of [...entries].sort((a, b) => compareNatural(a.name, b.name))) {
-      if (skippedFolders.has(entry.name) || isProjectFile(entry)) continue;
-      await visitEntry(toAbsolutePath(folder, entry.name), entry, git);
-    }
+    const wanted = entries.filter((entry) => !skippedFolders.has(entry.name) && !isProjectFile(entry));
+    const prefix = toAbsolutePath(folder, '_').slice(0, -1);
+
+    // Most files are only listed, and one that Git tracks needs none of its rules.
+    for (const path of wanted
+      .filter(isOtherFile)
+      .map(({ name }) => prefix + name)
+      .sort())
+      if ((git.isTracked(path) || !isIgnoredBy(git.rules, path)) && !isIgnoredBy(excluded, path)) files.push(path);
+
+    for (const entry of wanted.filter((one) => !isOtherFile(one)).sort((a, b) => compareNatural(a.name, b.name)))
+      await visitEntry(prefix + entry.name, entry, git);
   }
 
   async function visitEntry(path: string, entry: FolderEntry, git: GitView): Promise<void> {
@@ -92,7 +106,7 @@ export async function searchFiles(
     };
 
     const isCovered = isIgnoredBy(git.rules, path, isFolder);
-    if (isCovered && !(await git.isTracked(path))) return leave('ignored', say('covered by .gitignore'));
+    if (isCovered && !git.isTracked(path)) return leave('ignored', say('covered by .gitignore'));
     if (isIgnoredBy(excluded, path, isFolder)) return leave('excluded', say('excluded by swarmscope.yml'));
     if (isLink && isFolder) return leave('unread', say('a symbolic link to a folder'));
     if (isLink && !(await staysInRepository(root, path, disk)))
@@ -100,7 +114,7 @@ export async function searchFiles(
     if (isFolder) return visitFolder(path, isCovered ? git : { ...git, rules: rulesInside(git.rules, path) });
 
     files.push(path);
-    if (isYaml) yamlFiles.push(path);
+    if (isYaml || templateEnding.test(entry.name)) yamlFiles.push(path);
     if (yamlFiles.length > searchLimits.yamlFiles)
       throw new SearchLimitError(start, searchLimits.yamlFiles, 'YAML files');
   }
@@ -110,7 +124,7 @@ export async function searchFiles(
   const above = await gitRulesAbove(repository, start, disk);
   await visitFolder(
     start,
-    gitViewOf(repository, isIgnoredBy(above, start, true) ? [] : rulesInside(above, start), disk),
+    await gitViewOf(repository, isIgnoredBy(above, start, true) ? [] : rulesInside(above, start), disk),
   );
   return { files, yamlFiles, leftOut };
 }
@@ -132,14 +146,7 @@ export async function filesAbove({ root, folder }: SearchScope, disk: ProjectDis
   return files;
 }
 
-/** Reads the repository's index only when a rule covers a path. */
-function gitViewOf(repository: string, rules: readonly IgnoreRules[], disk: ProjectDisk): GitView {
-  let tracked: Promise<ReadonlySet<string>> | undefined;
-  return {
-    rules,
-    async isTracked(path) {
-      tracked ??= trackedPaths(repository, disk);
-      return (await tracked).has(relativePath(repository, path));
-    },
-  };
+async function gitViewOf(repository: string, rules: readonly IgnoreRules[], disk: ProjectDisk): Promise<GitView> {
+  const tracked = await trackedPaths(repository, disk);
+  return { rules, isTracked: (path) => tracked.has(relativePath(repository, path)) };
 }

@@ -23,7 +23,7 @@ const gpus = key('capabilities|gpus');
 const isKubernetes = (text: string): boolean => /^apiVersion[ \t]*:/m.test(text);
 
 /** Matches the start of a file whose top-level keys don't start their lines: it is in flow style, or indented. */
-const unusualStart = /^(?:[ \t]*(?:#.*)?\r?\n|---\s)*(?:[ \t]*\{|[ \t]+["'\w])/;
+const unusualStart = /^(?:[ \t]*(?:#.*)?\r?\n|---\s)*(?:[ \t]*\{(?![{%#])|[ \t]+["'\w])/;
 const servicesKey = /\bservices["']?[ \t]*:/;
 
 /** Rules out Kubernetes files by their header, CI files because their `services` is a list. */
@@ -39,17 +39,26 @@ export function hasServices(text: string): boolean {
 export const hasSwarmOnlySettings = (text: string): boolean =>
   (key('deploy').test(text) && swarmOnly.some((pattern) => pattern.test(text))) || key('driver', 'overlay').test(text);
 
+const comment = /(?:^|[ \t])#.*/gm;
+const swarmName = /^(?:docker-)?stack\b|swarm/i;
+const deployCommand = /\bdocker stack deploy\b/;
+
+export const hasSwarmName = (name: string): boolean => swarmName.test(name);
+
+/** True if a file's name, a comment or a setting makes sense only for a swarm. */
+export const isPlainlyForSwarm = (name: string, source: string): boolean =>
+  hasSwarmName(name) || deployCommand.test(source) || hasSwarmOnlySettings(source.replace(comment, ''));
+
 /**
  * Returns true if there is good evidence that a YAML file is for a swarm. `deploy:` alone isn't enough, as Compose
  * reads it too.
  */
 export function isStackFile(name: string, source: string): boolean {
-  const text = source.replace(/(?:^|[ \t])#.*/gm, '');
+  const text = source.replace(comment, '');
   const has = (pattern: RegExp) => pattern.test(text);
   if (!hasServices(text)) return false;
   const deploys = has(key('deploy'));
-  if (/^(?:docker-)?stack\b|swarm/i.test(name) || /\bdocker stack deploy\b/.test(source)) return true;
-  if (hasSwarmOnlySettings(text)) return true;
+  if (isPlainlyForSwarm(name, source)) return true;
   if (has(gpus)) return false;
   if (/(?<![a-z]|full[-_])stack/i.test(name)) return true;
   return deploys && usualInSwarms.some(has) && !composeOnly.some(has);

@@ -4,17 +4,17 @@ import { english, say } from '../../formats/message';
 import { relativePath } from './disk';
 import type { LeftOut, Project } from './types';
 
-/** Of the files that nobody misses, only this many are named. */
+/** Of the files that come in crowds, only this many are named. */
 const fewFiles = 3;
-const expectedKinds: readonly LeftOut['kind'][] = ['other', 'ignored', 'excluded'];
+const crowdedKinds: readonly LeftOut['kind'][] = ['suspected', 'limit', 'ignored', 'excluded'];
 
 /** Says what a project leaves out, in one line for each reason. Paths are relative to `folder`. */
 export function leftOutLines({ leftOut }: Pick<Project, 'leftOut'>, folder: string): Message[] {
   return [...groupBy(leftOut, ({ reason }) => english(reason)).values()].flatMap((entries) => {
     const [first] = entries;
-    if (!first) return [];
+    if (!first || first.kind === 'other') return [];
 
-    const shown = expectedKinds.includes(first.kind) ? entries.slice(0, fewFiles) : entries;
+    const shown = crowdedKinds.includes(first.kind) ? entries.slice(0, fewFiles) : entries;
     const names = shown.map(({ path }) => relativePath(folder, path) || '.').join(', ');
     if (shown.length === entries.length) return say('Left out {0}: {1}.', names, [first.reason]);
     return say('Left out {0} and {1} more: {2}.', names, entries.length - shown.length, [first.reason]);

@@ -12,7 +12,11 @@ export interface StackEvidence {
   readonly level: 'stated' | 'read' | 'guessed';
   readonly source: 'argument' | 'project-file' | 'command' | 'contents';
   /** The project file, or the file with the command. */
-  readonly file?: string;
+  readonly file?: string | undefined;
+  /** True if a script gives the files to Docker as they are, so that `{{ name }}` in them is no variable. */
+  readonly isVerbatim?: boolean;
+  /** True if another tool changes the files first. It may also write the files that they name. */
+  readonly isRewritten?: boolean;
 }
 
 export interface ProjectStack {
@@ -33,6 +37,7 @@ export interface LeftOut {
   readonly kind:
     | 'suspected'
     | 'template'
+    | 'limit'
     | 'other'
     | 'ignored'
     | 'excluded'

@@ -4,6 +4,7 @@ import type { ComposeService } from '../compose/types';
 import type { Candidate } from './candidates';
 import { baseName, relativePath } from './disk';
 import { productionWord, startsAsUsual, subjectOf, variantWord, wordsOf } from './names';
+import { hasSwarmName, hasSwarmOnlySettings } from './stack-file';
 
 interface Traits {
   readonly candidate: Candidate;
@@ -48,10 +49,13 @@ function traitsOf(folder: string, candidate: Candidate): Traits {
   // Each drawback outweighs all that follow it.
   const drawbacks = [
     !candidate.deployed,
-    !candidate.isForSwarm,
+    !candidate.isForSwarm && !candidate.matched,
     words.length > 0 && !isProduction,
+    !candidate.matched,
+    !candidate.files.some((file) => hasSwarmName(baseName(file))),
+    !hasSwarmOnlySettings(candidate.loaded.sources[0]?.document.text ?? ''),
     Object.values(services).some(({ build }) => build),
-    candidate.files.length > 1 ? !isProduction : isProduction,
+    candidate.files.length > 1 || candidate.matched ? !isProduction : isProduction,
   ];
   return {
     candidate,
@@ -71,11 +75,29 @@ const entrancesOf = ({ ports = [], deploy }: ComposeService): string[] => [
   ...Object.entries(deploy?.labels ?? {}).flatMap(([label, rule]) => (routeLabel.test(label) ? rule : [])),
 ];
 
+/** Returns what only one stack of a swarm can have: its entrances, and the names of its routers and objects. */
+function listClaims({ candidate, entrances }: Traits): string[] {
+  const { services, networks, volumes } = candidate.loaded.config;
+  const labels = Object.values(services).flatMap(({ deploy }) => Object.keys(deploy?.labels ?? {}));
+  const objects = [...Object.values(networks).filter(({ external }) => !external), ...Object.values(volumes)];
+  return [
+    ...entrances,
+    ...labels.filter((label) => label.endsWith('.rule')),
+    ...objects.flatMap(({ name }) => name ?? []),
+  ];
+}
+
+function cannotShareSwarm(a: Traits, b: Traits): boolean {
+  const claims = new Set(listClaims(a));
+  return listClaims(b).some((claim) => claims.has(claim));
+}
+
 /** Equal services alone prove nothing, as many stacks have a `web` with nginx. So the paths must be related too. */
 function areVariants(a: Traits, b: Traits): boolean {
   const [one, other] = [a, b].map(({ candidate }) => candidate.deployed?.name);
-  // Files that are deployed under two names are two stacks, unless one of them is for tests.
-  if (one && other && one !== other && !a.hasVariantWord && !b.hasVariantWord) return false;
+  // Two deployed names are two stacks. But staging that can't run beside production is meant for another swarm.
+  const areNamedApart = one && other && one !== other;
+  if (areNamedApart && !((a.hasVariantWord || b.hasVariantWord) && cannotShareSwarm(a, b))) return false;
   if (a.candidate.files[0] === b.candidate.files[0]) return true;
   if (one && one === other) return [...a.images.keys()].some((service) => b.images.has(service));
 

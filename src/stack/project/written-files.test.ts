@@ -11,8 +11,16 @@ it.each([
   ['render < conf/a.json', false],
   ['render > "$NAME.json"', false],
   ['# render > conf/a.json', false],
-  ['Note:\n> conf/a.json has the settings', false],
+  ['echo "render > conf/a.json"', false],
+  ['OUT=conf/a.json\nrender > $OUT', true],
+  ['cp a.example conf/a.json', true],
+  ['scp conf/a.json host:/srv/conf/a.json', false],
 ])('the script %j writes conf/a.json: %s', async (script, expected) => {
   const isWritten = writtenByScripts('/repo', ['/repo/go.sh'], memoryDisk({ 'go.sh': script }));
   expect(await isWritten('/repo/shop/conf/a.json')).toBe(expected);
+});
+
+it('a quotation in a manual writes nothing', async () => {
+  const disk = memoryDisk({ 'README.md': 'Note:\n> conf/a.json has the settings' });
+  expect(await writtenByScripts('/repo', ['/repo/README.md'], disk)('/repo/conf/a.json')).toBe(false);
 });

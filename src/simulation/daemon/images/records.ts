@@ -4,7 +4,7 @@ import { isRecord } from '../../../formats/collections';
 import { isAtOrBelow } from '../../../formats/paths';
 import type { Reference } from '../../../formats/reference';
 import { isImageReference, parseReference } from '../../../formats/reference';
-import { stringsInArray } from './image-configuration';
+import { readConfiguration, stringsInArray, tcpPortsIn } from './image-configuration';
 
 /** What a Dockerfile says beyond the image's configuration. */
 export interface DockerfileFacts {
@@ -14,6 +14,8 @@ export interface DockerfileFacts {
   readonly lines: Readonly<Record<string, number>>;
   /** The image on which the last stage is based. It is absent if it rests on a variable without a value. */
   readonly base?: string;
+  /** True if the tag is a release that the repository doesn't build anew, so that the Dockerfile may be newer. */
+  readonly isReleased?: boolean;
   /**
    * The copied files by their paths in the image, if the base is a known server. Only settings have their text. A
    * certificate or key is `assumedText`, and any other file is empty.
@@ -54,6 +56,7 @@ function readDockerfileFacts(stored: Readonly<Record<string, unknown>>) {
     path: String(path),
     lines: Object.fromEntries(entriesOf(lines, 'number')),
     ...(typeof base === 'string' && isImageReference(base) && { base }),
+    ...(stored.isReleased === true && { isReleased: true }),
     files: Object.fromEntries(entriesOf(files, 'string')),
     added: stringsInArray(added),
     removed: stringsInArray(removed),
@@ -92,11 +95,30 @@ function isAbout(record: ImageRecord, { tag, digest }: Reference): boolean {
   return tag !== undefined && tag === own.tag;
 }
 
+/** True if a Dockerfile sets a port, a folder, a user or a health check that a built image lacks. */
+function disagrees(dockerfile: ImageRecord, built: ImageRecord): boolean {
+  const listFacts = ({ config }: ImageRecord) => {
+    const { exposedPorts = [], volumes = [], user, healthcheck } = readConfiguration(config);
+    return [...tcpPortsIn(exposedPorts), ...volumes, user, healthcheck?.Test?.join(' ')].filter(Boolean);
+  };
+
+  const old = listFacts(built);
+  return listFacts(dockerfile).some((fact) => !old.includes(fact));
+}
+
 /** Returns what the records of an image's repository say about that image, the strongest first. */
 export function matchRecords(records: readonly ImageRecord[], reference: Reference): MatchedRecord[] {
   const strength = ({ isHint, source }: MatchedRecord) => Number(isHint) * sources.length + sources.indexOf(source);
 
+  // A digest names one build for ever, but the repository builds a tag anew before it deploys.
+  const next = records.find(
+    (record) => record.dockerfile && !record.dockerfile.isReleased && isAbout(record, reference),
+  );
+  const isOutdated = (record: ImageRecord) =>
+    next && !record.dockerfile && reference.digest === undefined && disagrees(next, record);
+
   return records
+    .filter((record) => !isOutdated(record))
     .map((record) => ({ ...record, isHint: !isAbout(record, reference) }))
     .sort((a, b) => strength(a) - strength(b));
 }
