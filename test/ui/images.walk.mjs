@@ -41,6 +41,7 @@ export default async function walk(workbench, step) {
     await workbench.page.locator('.editor-actions [aria-label^="Preview Connections"]').click();
 
     map = await workbench.webview('#map .box');
+    await map.locator('#map-note summary').click();
     await button().waitFor();
     assert.equal(requests, 0);
     await workbench.shot('offer');

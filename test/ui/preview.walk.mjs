@@ -66,7 +66,7 @@ export default async function walk(workbench, step) {
   });
 
   await step(
-    'a fault that only a trial finds has a link to its line, and an underline until the preview closes',
+    'a fault that only a trial finds has a link to its line, and an underline also without the preview',
     async () => {
       await remove(6, 16, 'edge, ');
       await arrows('fails').first().waitFor();
@@ -76,9 +76,10 @@ export default async function walk(workbench, step) {
       await map.locator('[data-declaration]').click();
       await workbench.statusItem('Ln 10,');
 
-      await page.locator('.tab', { hasText: 'Connections of stack.yml' }).click({ button: 'middle' });
-      await count(underlines, 0);
+      await page.locator('.tab', { hasText: 'Map of shop' }).click({ button: 'middle' });
+      await count(underlines, 1);
       await workbench.runCommand('File: Revert File');
+      await count(underlines, 0);
     },
   );
 

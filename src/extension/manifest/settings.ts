@@ -43,6 +43,7 @@ export const settings = {
   // Only the user's own settings count, not those of a workspace or its dev container.
   writeFiles: { type: 'boolean', default: false, scope: 'application' },
   'stackFiles.check': { type: 'boolean', default: true, isHarmless: true },
+  'stackFiles.checkConnections': { type: 'boolean', default: true, isHarmless: true },
   'stackFiles.compareWithCluster': { type: 'boolean', default: true },
   'stackFiles.ignore': { type: 'texts', default: [], isHarmless: true },
   'stackFiles.patterns': { type: 'texts', default: [], isHarmless: true },
@@ -185,6 +186,13 @@ export const settingTexts: {
   'stackFiles.check': {
     group: 'stack',
     text: ['Check stack files as you type.', '在输入时检查堆栈文件。'],
+  },
+  'stackFiles.checkConnections': {
+    group: 'stack',
+    text: [
+      'Test the connections of a visible stack file as you type, and underline the broken ones.',
+      '在输入时测试可见堆栈文件的连接，并为中断的连接加上下划线。',
+    ],
   },
   'stackFiles.compareWithCluster': {
     group: 'stack',

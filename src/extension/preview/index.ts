@@ -10,12 +10,15 @@ import { chooseFile } from '../stacks/choose-stack';
 import { showError } from '../ui/errors';
 import { notifyProgress } from '../ui/notify';
 import { countStacks, isEmptySimulation } from './found-stacks';
-import type { PreviewSubject } from './panel';
 import { PreviewPanel } from './panel';
+import type { PreviewSubject } from './session';
+import { UnderlinesWhileTyping } from './while-typing';
 
 /** Registers *Preview Connections*, *Show Connections* and their repairs. A preview needs no swarm. */
 export function registerPreview(app: App, documents: StackDocuments, checks: StackDiagnostics): void {
+  const context = { app, documents, checks };
   let open: PreviewPanel | undefined;
+  const underlines = new UnderlinesWhileTyping(context, () => open !== undefined);
 
   const show = (subject: PreviewSubject) => {
     const viewColumn = subject.isProject ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside;
@@ -32,10 +35,12 @@ export function registerPreview(app: App, documents: StackDocuments, checks: Sta
       { viewColumn, preserveFocus },
       { retainContextWhenHidden: true },
     );
-    open = new PreviewPanel(app, documents, checks, tab, subject);
+    open = new PreviewPanel(context, tab, subject);
+    underlines.update();
     tab.onDidDispose(() => {
       open?.dispose();
       open = undefined;
+      underlines.update();
     });
   };
 
@@ -72,5 +77,6 @@ export function registerPreview(app: App, documents: StackDocuments, checks: Sta
     ),
     countStacks(app, documents),
     { dispose: () => open?.tab.dispose() },
+    underlines,
   );
 }

@@ -1,97 +1,44 @@
 import * as vscode from 'vscode';
 import type { FileLine } from '../../formats/file-line';
 import type { DeclaredConnection } from '../../trials/analysis/connections';
-import type { TriedConnection } from '../../trials/connections/connection';
-import { RepairOffers } from '../../views/connections/repair-offers';
 import { t } from '../../views/model/l10n';
 import { topologyHtml } from '../../views/topology/html';
 import { MapHost } from '../../views/topology/map/map-host';
 import { readFromPage } from '../../views/topology/protocol';
-import { editorInputs, sourcesOf } from '../analysis/inputs';
-import type { EditorStack } from '../analysis/model/request';
-import { openAroundFile } from '../analysis/open';
-import type { App } from '../app';
-import type { FileOffer } from '../repair/file-offer';
-import { fileOffer } from '../repair/file-offer';
-import type { StackDiagnostics } from '../stack-files/diagnostics';
-import type { StackDocuments } from '../stack-files/documents';
-import { FileWatch } from '../stack-files/file-watch';
-import type { ChosenStack } from '../stacks/choose-stack';
-import { baseName, fileBeside, placeOf } from '../stacks/files';
+import { fileBeside, placeOf } from '../stacks/files';
 import { openLine } from '../stacks/open-place';
-import { backgroundTrials, trials } from '../thread/trials';
 import { savePicture } from '../topology/save';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
-import { problemLines } from './model/preview-map';
-import { PreviewRuns } from './model/preview-runs';
-import type { Preview, PreviewInputs } from './model/try-preview';
-import { RepairActions } from './repair-actions';
-import { ConnectionUnderlines } from './underlines';
-
-/** An idle thread ends, and a new one needs longer than an edit may take. So the preview calls on it this often. */
-const keepAliveMilliseconds = 10_000;
-
-export interface PreviewSubject {
-  readonly file: vscode.Uri;
-  /** Chooses among the stacks that share the file. */
-  readonly stack?: string | undefined;
-  /** True if the map shows the file's whole project, and no stack of it first. */
-  readonly isProject?: boolean;
-}
+import type { MissingFile } from './model/missing-files';
+import { problemLines, supplyAction } from './model/preview-map';
+import type { Preview } from './model/try-preview';
+import type { PreviewSubject, SessionContext } from './session';
+import { PreviewSession } from './session';
 
 /** The tab with the map of a project or a stack file. Like Markdown's preview, a file's map follows the active editor. */
 export class PreviewPanel implements vscode.Disposable {
   readonly #map: MapHost;
-  readonly #runs: PreviewRuns;
-  readonly #repairs: RepairOffers<FileOffer>;
-  readonly #watch = new FileWatch(() => this.#touch());
+  readonly #session: PreviewSession;
   readonly #subscriptions: vscode.Disposable[];
-  #lines: readonly FileLine[] = [];
-  #search: Promise<EditorStack[]> | undefined;
-  #stacks: readonly ChosenStack[] = [];
+  #last: Preview | undefined;
 
   constructor(
-    app: App,
-    private readonly documents: StackDocuments,
-    checks: StackDiagnostics,
+    private readonly context: SessionContext,
     readonly tab: vscode.WebviewPanel,
-    private subject: PreviewSubject,
+    subject: PreviewSubject,
   ) {
-    const underlines = new ConnectionUnderlines(checks);
-    this.#repairs = new RepairOffers(
-      (connection, signal) => this.#findRepair(connection, signal),
-      (error) => app.log.warn(String(error)),
-    );
-    this.#map = new MapHost((message) => void tab.webview.postMessage(message), this.#repairs);
-    this.#runs = new PreviewRuns(
-      (signal) => this.#try(signal),
-      (content, current) => {
-        this.#map.show(content);
-        if (current) this.#lines = problemLines(current);
-        underlines.show(current?.connections ?? [], this.#stacks);
-      },
-    );
-
-    const keepAlive = setInterval(() => trials.prepare(), keepAliveMilliseconds);
-    const yaml = vscode.workspace.createFileSystemWatcher('**/*.{yml,yaml}');
-    const projectEvents = [
-      yaml.onDidCreate,
-      yaml.onDidChange,
-      yaml.onDidDelete,
-      documents.names.onDidChange,
-      documents.variables.onDidChange,
-    ];
+    const { app } = context;
+    this.#session = new PreviewSession(context, subject, (content, current) => {
+      this.#map.show(content);
+      this.#last = current ?? this.#last;
+      if (current?.own !== undefined) tab.title = t('Map of {0}', current.own);
+    });
+    this.#map = new MapHost((message) => void tab.webview.postMessage(message), this.#session.repairs);
     this.#subscriptions = [
-      this.#runs,
+      this.#session,
       this.#map,
-      this.#watch,
-      underlines,
-      new RepairActions(underlines, this.#repairs, checks).register(),
-      yaml,
-      { dispose: () => clearInterval(keepAlive) },
-      ...projectEvents.map((on) => on(() => this.#searchAgain())),
       vscode.window.onDidChangeActiveTextEditor((editor) => editor && this.#follow(editor.document)),
       tab.webview.onDidReceiveMessage((raw) => this.#receive(raw).catch((error: unknown) => showError(app.log, error))),
     ];
@@ -101,15 +48,14 @@ export class PreviewPanel implements vscode.Disposable {
     this.show(subject);
   }
 
-  show(subject: PreviewSubject): void {
-    const { file, isProject } = subject;
-    this.subject = subject;
-    this.tab.title = isProject ? t('Connections of the Project') : t('Connections of {0}', baseName(file));
-    this.#watch.add(file);
-    this.#searchAgain();
+  private get subject(): PreviewSubject {
+    return this.#session.subject;
+  }
 
-    const isOnMap = this.#stacks.some(({ files }) => files.some((known) => known.toString() === file.toString()));
-    if (!isOnMap) this.#runs.restart();
+  show(subject: PreviewSubject): void {
+    const { file, isProject, stack = this.context.documents.names.of(file) } = subject;
+    this.tab.title = isProject ? t('Map of the Project') : t('Map of {0}', stack);
+    this.#session.follow(subject);
   }
 
   dispose(): void {
@@ -123,43 +69,7 @@ export class PreviewPanel implements vscode.Disposable {
     // Another scheme is another version of a file, as on the left side of a diff.
     const isOther =
       placeOf(uri).scheme === placeOf(this.subject.file).scheme && uri.toString() !== this.subject.file.toString();
-    if (isOther && this.documents.isStackDocument(document)) this.show({ file: uri });
-  }
-
-  #searchAgain(): void {
-    this.#search = undefined;
-    this.#touch();
-  }
-
-  #touch(): void {
-    this.#repairs.reset();
-    this.#runs.touch();
-  }
-
-  async #try(signal: AbortSignal): Promise<Preview> {
-    const { file } = this.subject;
-    const preview = await trials.run('tryPreview', await this.#inputs(signal));
-    for (const path of preview.mounted) this.#watch.add(fileBeside(file, path));
-    return preview;
-  }
-
-  async #inputs(signal: AbortSignal): Promise<PreviewInputs> {
-    const { file, stack, isProject } = this.subject;
-    this.#search ??= openAroundFile(this.documents, file, stack).then((stacks) => {
-      this.#stacks = stacks;
-      return sourcesOf(this.documents, stacks);
-    });
-    const sources = await this.#search;
-    signal.throwIfAborted();
-
-    const inputs = editorInputs(sources, file, signal, (path) => this.#watch.add(fileBeside(file, path)));
-    return { ...inputs, own: isProject ? undefined : sources[0]?.stack };
-  }
-
-  /** The search has the background thread, so that the preview never waits for it. */
-  async #findRepair(connection: TriedConnection, signal: AbortSignal): Promise<FileOffer | undefined> {
-    const { repair } = await backgroundTrials.run('repairInFiles', await this.#inputs(signal), connection);
-    return repair && fileOffer(repair, this.subject.file);
+    if (isOther && this.context.documents.isStackDocument(document)) this.show({ file: uri });
   }
 
   async #receive(raw: unknown): Promise<void> {
@@ -167,10 +77,29 @@ export class PreviewPanel implements vscode.Disposable {
     if (message?.kind === 'ready') this.#map.beginAlone();
     else if (message?.kind === 'save') await savePicture(message.format, message.data);
     else if (message?.kind === 'declaration') await this.#open(this.#map.connection(message.id));
-    else if (message?.kind === 'problemLine') await this.#openLine(this.#lines[message.id]);
+    else if (message?.kind === 'problemLine') await this.#openLine(this.#last && problemLines(this.#last)[message.id]);
     else if (message?.kind === 'mapAction' && message.action === 'readImages')
       await vscode.commands.executeCommand('swarmscope.readImages', this.subject.file);
+    else if (message?.kind === 'mapAction')
+      await this.#supply(this.#last?.missingFiles.find((_, index) => supplyAction(index) === message.action));
     else if (message) await this.#map.answerRepair(message);
+  }
+
+  /** Copies a file of the user's choice to the missing one's place, where Docker and every command will find it. */
+  async #supply(missing: MissingFile | undefined): Promise<void> {
+    if (!missing) return;
+
+    const target = fileBeside(this.subject.file, missing.path);
+    if (!vscode.workspace.getWorkspaceFolder(target))
+      throw new Error(t('Swarmscope writes only inside the workspace. Create {0} yourself.', missing.path));
+
+    const title = t('Choose the file to copy to {0}', missing.name);
+    const defaultUri = vscode.Uri.joinPath(placeOf(this.subject.file), '..');
+    const [chosen] = (await vscode.window.showOpenDialog({ title, defaultUri, openLabel: t('Copy') })) ?? [];
+    if (!chosen) return;
+
+    await vscode.workspace.fs.copy(chosen, target, { overwrite: false });
+    this.#session.follow(this.subject);
   }
 
   async #openLine(at: FileLine | undefined): Promise<void> {

@@ -2,8 +2,10 @@
 
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
+import { scopedName } from '../../stack/convert/namespace';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
+import { connectionCodes } from '../connections/words';
 import type { Assumption } from '../fitting/assumption';
 import { distinctAssumptions } from '../fitting/assumption';
 import { unreadInputDoubts } from '../fitting/unread-inputs';
@@ -12,7 +14,9 @@ import type { Plan, PlanFailure, PlanOptions } from '../plan/plan';
 import { problemsOfPlan, sumOfSilenced } from '../problems/of-plan';
 import type { UnreadStack } from '../project/complete-stacks';
 import type { Declaration } from '../project/declaration';
-import { declarationOf } from '../project/declaration';
+import { declarationAt, declarationOf } from '../project/declaration';
+import type { AnalysedStack } from './analysis';
+import { reportsConnection } from './flaws';
 import { ownersOfServices, PlaceFinder } from './places';
 import type { Silencer } from './silence';
 
@@ -40,11 +44,12 @@ export interface StackConnections {
 
 /** Lists the connections of the plans and of the crashing services, each with the line that declares it. */
 export async function listConnections(
-  plans: readonly Plan[],
+  analysed: readonly AnalysedStack[],
   ofCrashed: readonly TriedConnection[],
   stacks: readonly PlanOptions[],
   silencer: Silencer,
 ): Promise<StackConnections> {
+  const plans = analysed.flatMap(({ plan }) => plan ?? []);
   const compared = plans.flatMap((plan) => plan.compared ?? []);
   const services = new Map(compared.flatMap((part) => part.services).map((service) => [service.name, service]));
   const tried = compared.flatMap((part) => part.connections);
@@ -55,7 +60,10 @@ export async function listConnections(
   const connections: DeclaredConnection[] = [];
   for (const { before: _, ...connection } of new Map(tried.map((one) => [connectionKey(one), one])).values()) {
     const owner = owners.get(connection.service);
-    connections.push({ ...connection, declaration: owner && (await declarationOf(connection, owner)) });
+    const checked = analysed.find(({ stack }) => stack === owner?.stack);
+    const declaration =
+      (checked && placeOfFinding(connection, checked)) ?? (owner && (await declarationOf(connection, owner)));
+    connections.push({ ...connection, declaration });
   }
 
   const problems = new Set(plans.flatMap(problemsOfPlan).map(({ source }) => source));
@@ -78,6 +86,18 @@ export async function listConnections(
     assumed: [...new Set(plans.flatMap(({ assumed = [] }) => assumed))],
     assumptions: distinctAssumptions(plans.flatMap(({ assumptions = [] }) => assumptions)),
   };
+}
+
+/** Returns the place at which a rule reports the same failure, so that all commands point to one line. */
+function placeOfFinding(connection: TriedConnection, { stack, diagnostics, written }: AnalysedStack) {
+  if (connection.result !== 'fails') return undefined;
+
+  const broken = { ...connection, codes: connectionCodes(connection) };
+  const [finding, another] = diagnostics.filter(
+    (one) => scopedName(stack, one.subject ?? '') === connection.service && reportsConnection(one, broken),
+  );
+  const source = written.sources.find(({ name }) => name === finding?.file);
+  return finding && !another && source ? declarationAt(source, finding.range) : undefined;
 }
 
 export const joinConnections = (parts: readonly StackConnections[]): StackConnections => ({

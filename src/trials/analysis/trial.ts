@@ -89,8 +89,7 @@ async function tryRound(round: Round, absent: readonly UnreadStack[], request: R
   }
 
   const inputs = completed.map((stack) => ({ ...options, ...stack }));
-  const judged = stacks.flatMap(({ plan }) => plan ?? []);
-  const connections = trial.listsConnections ? await listConnections(judged, ofCrashed, inputs, silencer) : undefined;
+  const connections = trial.listsConnections ? await listConnections(stacks, ofCrashed, inputs, silencer) : undefined;
   return { stacks, unread: [...unread, ...checked.unread], completed, rivalries, nodeCount, connections };
 }
 

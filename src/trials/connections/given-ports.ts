@@ -52,14 +52,16 @@ function portInText({ in: { text, before }, host, start }: Reference, commandLin
   return validPort((portAfterHost.exec(text.slice(start + host.length)) ?? portField.exec(text))?.[1]);
 }
 
-/** Returns the value of `DB_PORT` for `DB_HOST` or `DB`. A variable named just PORT holds the service's own port. */
-function siblingPort(key: string, variables: Variables): number | undefined {
+/** Finds `DB_PORT` for `DB_HOST` or `DB`. A variable named just PORT holds the service's own port. */
+export function findPortVariable(key: string, names: readonly string[]): string | undefined {
   const sibling = (hostWord.test(key) ? key.replace(hostWord, 'port') : `${key}_port`).toLowerCase();
   if (key === '' || sibling === 'port') return undefined;
 
-  const names = [sibling, `${sibling}_number`];
-  return validPort([...variables].find(([name]) => names.includes(name.toLowerCase()))?.[1]);
+  return names.find((name) => [sibling, `${sibling}_number`].includes(name.toLowerCase()));
 }
+
+const siblingPort = (key: string, variables: Variables): number | undefined =>
+  validPort(variables.get(findPortVariable(key, [...variables.keys()]) ?? ''));
 
 export function validPort(given: string | number | undefined): number | undefined {
   const port = Number(given);

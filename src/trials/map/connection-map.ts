@@ -21,6 +21,8 @@ export interface ServiceState {
   readonly isCompleted?: boolean;
   /** A short reason why the service doesn't run. */
   readonly sickness?: string | undefined;
+  /** The service's files that the trial had to go without, each with the map's action that supplies it. */
+  readonly unread?: readonly { readonly text: string; readonly action: string }[] | undefined;
 }
 
 export interface MapService {

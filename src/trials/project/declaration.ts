@@ -1,15 +1,22 @@
 // Finds the file and line that declare a connection.
+
+import { inVariable } from '../../formats/place';
 import { isPorts, parseStackPorts } from '../../formats/ports';
+import { isPortLabel } from '../../formats/proxies/traefik/labels';
 import { decodeTextFile } from '../../formats/text';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
 import { StackView } from '../../stack/checks/stack-view';
+import type { StackSource } from '../../stack/compose/load';
 import { toAbsolutePath } from '../../stack/compose/paths';
 import type { ComposePort, ComposeService } from '../../stack/compose/types';
 import { shortName } from '../../stack/convert/namespace';
+import type { Pair } from '../../stack/proxies/pairs';
+import { pairsAt, traefikPairsOf, valueRangeOf } from '../../stack/proxies/pairs';
 import type { Path, Range, YamlValue } from '../../stack/yaml/values';
 import { isList, isMap } from '../../stack/yaml/values';
-import type { Connection } from '../connections/connection';
+import type { Connection, Outcome } from '../connections/connection';
+import { findPortVariable } from '../connections/given-ports';
 import type { PlanOptions } from '../plan/plan';
 
 /** A part of a line. Lines are counted from 1, and the columns `start` and `end` from 0. */
@@ -28,7 +35,7 @@ type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
 
 /** A connection, with the service of the files that has it. */
 interface Search extends StackFiles {
-  readonly connection: Connection;
+  readonly connection: Connection & Pick<Outcome, 'code'>;
   readonly view: StackView;
   readonly key: string;
   readonly service: ComposeService;
@@ -43,7 +50,10 @@ const drive = /^[a-z]:/i;
  * Returns the variable, label, port, command or line of a mounted file that declares a connection. If the files have
  * only its service, it returns the service's first line.
  */
-export async function declarationOf(connection: Connection, files: StackFiles): Promise<Declaration | undefined> {
+export async function declarationOf(
+  connection: Connection & Pick<Outcome, 'code'>,
+  files: StackFiles,
+): Promise<Declaration | undefined> {
   const { stack, loaded, read } = files;
   const key = shortName(stack, connection.service);
   const service = loaded.config.services[key];
@@ -54,8 +64,39 @@ export async function declarationOf(connection: Connection, files: StackFiles): 
   const found =
     connection.kind === 'port'
       ? inPorts(search)
-      : (inSettings(search) ?? (await inMountedFile(search)) ?? (await inEnvFile(search)));
+      : ((await atWrongPort(search)) ??
+        inSettings(search) ??
+        (await inMountedFile(search)) ??
+        (await inEnvFile(search)));
   return found ?? inStackFile(view, ['services', key]);
+}
+
+const portCodes: readonly Outcome['code'][] = ['port-not-served', 'other-port', 'other-protocol'];
+
+/** Returns the value of a wrong port, if that has a variable or label of its own. */
+async function atWrongPort(search: Search): Promise<Declaration | undefined> {
+  const { connection, view, key, service } = search;
+  const { kind, code, declaredIn } = connection;
+  const port = String(connection.port);
+  if (!portCodes.includes(code)) return undefined;
+
+  const atValue = (pair: Pair | undefined) =>
+    pair && inStackFile(pair.view, pair.path, valueRangeOf(pair, { offset: 0, length: pair.value.length }));
+  if (kind === 'route') {
+    const labels = traefikPairsOf(view, key).filter(isPortLabel);
+    return atValue(labels.length === 1 ? labels[0] : labels.find(({ value }) => value === port));
+  }
+
+  const { environment = {} } = service;
+  if (declaredIn.kind !== 'variable' || environment[declaredIn.name]?.includes(`:${port}`)) return undefined;
+
+  const name = findPortVariable(declaredIn.name, Object.keys(environment));
+  if (name === undefined || environment[name] !== port) return undefined;
+
+  const pair = pairsAt(view, ['services', key, 'environment']).find((one) => one.key === name);
+  return (
+    atValue(pair) ?? inEnvFile({ ...search, connection: { ...connection, host: port, declaredIn: inVariable(name) } })
+  );
 }
 
 /**
@@ -98,7 +139,10 @@ function bestMention<Text extends { readonly text: string }>(
 }
 
 function inStackFile(view: StackView, path: Path, range: Range = view.keyRange(path)): Declaration {
-  const { name, document } = view.sourceOf(path);
+  return declarationAt(view.sourceOf(path), range);
+}
+
+export function declarationAt({ name, document }: StackSource, range: Range): Declaration {
   const { line, column } = document.position(range.start);
   const [firstLine = ''] = document.text.slice(range.start, range.end).split(lineEnd);
   return { file: name, line, start: column - 1, end: column - 1 + firstLine.length };

@@ -93,6 +93,8 @@ export interface MapProblem {
 /** The notes and settings of a map. */
 export interface MapState {
   readonly note?: string | undefined;
+  /** More sentences, which stay folded behind the note together with the actions. */
+  readonly details?: readonly string[];
   /** The buttons beside the note. */
   readonly actions?: readonly Action[] | undefined;
   /** True if the results may no longer hold. The map fades, and its note becomes a warning. */

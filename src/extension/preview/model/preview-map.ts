@@ -19,6 +19,9 @@ export const problemLines = ({ serviceLines, stackLines }: Preview): FileLine[] 
 /** Matches a file's name with its folder, because many stack files have the same name. */
 const pathEnd = /(?:[^/\\]+[/\\])?[^/\\]*$/;
 
+/** Returns the ID of the action that supplies one of a preview's missing files. */
+export const supplyAction = (index: number): string => `supply ${index}`;
+
 export function previewMap(preview: Preview): MapContent {
   const { connections, services, failures, refused, own, engine, serviceLines, stackLines } = preview;
   const lines = problemLines(preview);
@@ -27,12 +30,20 @@ export function previewMap(preview: Preview): MapContent {
     line: at && { id: lines.indexOf(at), text: fileLineText({ ...at, file: pathEnd.exec(at.file)?.[0] ?? at.file }) },
   });
   const reasons = new Map(failures.map((failure) => [failure.service, reasonOf(failure)]));
+  const unread = groupBy(
+    preview.missingFiles.map(({ service, name }, index) => ({
+      service,
+      text: t('{0} is missing', name),
+      action: supplyAction(index),
+    })),
+    ({ service }) => service,
+  );
 
   return {
     connections,
     services: services.map(({ state, ...service }) => ({
       ...service,
-      state: state && { ...state, sickness: reasons.get(service.name) },
+      state: state && { ...state, sickness: reasons.get(service.name), unread: unread.get(service.name) },
     })),
     problems: [
       ...failureProblems(failures).map((problem) => linked(problem, serviceLines?.get(problem.services[0] ?? ''))),

@@ -1,6 +1,8 @@
 // Decides when the preview runs a trial, and what its map shows meanwhile.
+
 import { messageOf } from '../../../api/errors';
 import { shortList } from '../../../diagnosis/finding';
+import { formatMessage } from '../../../formats/message';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
 import { previewMap } from './preview-map';
@@ -63,7 +65,7 @@ export class PreviewRuns {
     this.#slowTimer = undefined;
     if (typeof result !== 'string') {
       this.#last = result;
-      this.show({ ...previewMap(result), note: noteOf(result), actions: actionsOf(result) }, result);
+      this.show({ ...previewMap(result), ...noteOf(result), actions: actionsOf(result) }, result);
     } else if (this.#last) {
       this.show({
         ...previewMap(this.#last),
@@ -91,7 +93,8 @@ const needsImages = ({ connections }: Preview): boolean =>
 const actionsOf = (preview: Preview): MapContent['actions'] =>
   needsImages(preview) ? [{ id: 'readImages', title: t('Read Images from Their Registries') }] : undefined;
 
-function noteOf(preview: Preview): string {
+/** The first sentence is the map's one line, and the others are its details. */
+function noteOf(preview: Preview): Pick<MapContent, 'note' | 'details'> {
   const { connections, failures, refused, examples, rivalries, assumptions = [] } = preview;
   const lines = [t('This preview deploys nothing.')];
 
@@ -106,7 +109,12 @@ function noteOf(preview: Preview): string {
   lines.push(...rivalries.slice(0, 2).map(rivalNote));
   if (examples.length > 0)
     lines.push(t('These variables aren’t set, so the preview uses example values: {0}.', shortList(examples)));
-  if (needsImages(preview)) lines.push(t('Some connections are open, because the ports of their images are unknown.'));
+  if (needsImages(preview))
+    lines.push(t('Some connections are only partly checked, because the ports of their images are unknown.'));
 
-  return lines.join(' ');
+  if (preview.silencedCount) lines.push(t('Silenced problems: {0}', preview.silencedCount));
+  lines.push(...(preview.unreadInputs ?? []).map((message) => formatMessage(message, t)));
+
+  const [note, ...details] = lines;
+  return { note, details };
 }

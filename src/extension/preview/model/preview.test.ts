@@ -5,7 +5,9 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { loadStack } from '../../../stack';
 import { checkStacks } from '../../../stack/checks';
+import { memoryDisk } from '../../../stack/project/testing/memory-disk';
 import type { MapContent } from '../../../views/topology/map/map-host';
+import { previewMap } from './preview-map';
 import { PreviewRuns } from './preview-runs';
 import { rivalNote } from './rival-note';
 import type { Preview, PreviewInputs } from './try-preview';
@@ -153,7 +155,7 @@ it("the map's note tells an assumed Traefik from the unread folder of the projec
       const assumed = { ...preview, assumptions: [{ kind, name, line: '' }] } as const;
       const runs = new PreviewRuns(
         async () => assumed,
-        ({ note }) => resolve(note),
+        ({ note, details = [] }) => resolve([note, ...details].join(' ')),
       );
       onTestFinished(() => runs.dispose());
       runs.touch();
@@ -165,4 +167,23 @@ it("the map's note tells an assumed Traefik from the unread folder of the projec
   expect(await noteWith('proxy', '/srv/edge')).toMatch(
     /nothing\. It assumes that the files in \/srv\/edge override no labels\.$/,
   );
+});
+
+it('a wrong port is underlined in its own variable, and a wrong host in the host’s', async () => {
+  const stack = (host: string, port: number) =>
+    `services:\n  app:\n    image: nginx\n    environment:\n      DB_HOSTNAME: ${host}\n      DB_PORT: ${port}\n  cache: {image: redis}\n  apart: {image: redis, networks: [b]}\nnetworks: {b: }`;
+
+  expect(results(await previewOf({ 'shop.yml': stack('cache', 6380) }))).toEqual(['cache fails shop.yml:6']);
+  expect(results(await previewOf({ 'shop.yml': stack('apart', 6379) }))).toEqual(['apart fails shop.yml:5']);
+});
+
+it('a missing env file is named on the box of its service only', async () => {
+  const text = 'services: {api: {image: nginx, env_file: backend/.env}, web: {image: nginx, env_file: web.env}}';
+  const disk = memoryDisk({ 'shop.yml': text, 'web.env': 'A=1' });
+  const read = async (file: string) =>
+    (await disk.stat(file)) ? disk.read(file) : Promise.reject(new Error('missing'));
+  const sources = [{ stack: 'shop', files: ['/repo/shop.yml'], env: {} }];
+  const { services } = previewMap(await tryPreview({ sources, read, host: nodeTimers }));
+
+  expect(services.map(({ state }) => state?.unread?.[0]?.text)).toEqual(['backend/.env is missing', undefined]);
 });

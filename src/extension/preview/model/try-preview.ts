@@ -17,6 +17,8 @@ import { misplacedRoutes } from '../../../trials/repair/misplaced-routes';
 import { SwarmSpecs } from '../../../trials/repair/swarm-specs';
 import type { EditorInputs } from '../../analysis/model/request';
 import { requestFor } from '../../analysis/model/request';
+import type { MissingFile } from './missing-files';
+import { listMissingFiles } from './missing-files';
 
 export interface PreviewInputs extends EditorInputs {
   /** The name of the stack whose file is previewed. A preview of the whole project has none. */
@@ -30,6 +32,7 @@ export interface Preview extends StackConnections {
   readonly engine: string;
   /** The variables that got example values. */
   readonly examples: readonly string[];
+  readonly missingFiles: readonly MissingFile[];
   /** The paths of the bind-mounted files that the trial has read. */
   readonly mounted: readonly string[];
   /** The stacks that got other ports, because they may be alternatives. */
@@ -80,6 +83,7 @@ export async function runPreview({ own, ...inputs }: PreviewInputs): Promise<Pre
     services: found.services.map((service) => ({ ...service, state: states.get(service.name) })),
     refused: [...unread, ...found.refused],
     examples: [...examples],
+    missingFiles: stacks.flatMap(listMissingFiles),
     mounted: [...mounted],
     rivalries,
   };

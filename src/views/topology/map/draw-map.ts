@@ -109,6 +109,7 @@ function stateText({ state }: FoldedBox, say: Say): string {
 
   const replicas = `${state.running}/${state.desired}`;
   if (state.sickness) return `${replicas} · ${state.sickness}`;
+  if (state.unread?.[0]) return state.unread[0].text;
   if (state.isCompleted) return say('completed');
 
   return state.running > 0 ? say('replicasRunning', replicas) : replicas;
@@ -202,6 +203,7 @@ function drawBox(scene: MapScene, pen: Pen, box: FoldedBox, place: PlacedBox, is
 
   const icon = box.members && !isOutside(box) ? 'layers' : icons[box.kind];
   if (box.state?.sickness) pen.shape('warning', x + 16, middle, 15, theme.bad);
+  else if (box.state?.unread) pen.shape('warning', x + 16, middle, 15, theme.quiet);
   else pen.shape(icon, x + 16, middle, 15, isOutside(box) ? theme.quiet : card.colour);
 
   const font = isOutside(box) ? hostFont : nameFont;

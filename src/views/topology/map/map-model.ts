@@ -93,6 +93,12 @@ export class MapModel {
     return this.connections.filter(({ id }) => ids.has(id));
   }
 
+  /** Returns the connections that start or end at a service of the open stack. */
+  connectionsOfOpenStack(): ShownConnection[] {
+    const own = new Set(this.whole.boxes.filter(({ stack }) => stack === this.openStack).map(({ name }) => name));
+    return this.connections.filter(({ service, leadsTo = [] }) => [service, ...leadsTo].some((name) => own.has(name)));
+  }
+
   matches(): Set<string> | undefined {
     return matchesIn(this.whole, this.query, this.#say);
   }

@@ -27,6 +27,8 @@ export function mapStrings(): Record<string, string> {
     problemCounts: t('Problems: {0}', '{0}'),
     moreProblems: t('Problems in other stacks: {0}', '{0}'),
     sickService: t('{0} is failing', '{0}'),
+    noteDetails: t('Details'),
+    chooseFile: t('Choose the File…'),
     showDetails: t('Show Details'),
     scope: t('Choose the part of the map to show'),
     stackScope: t('Stack {0}', '{0}'),

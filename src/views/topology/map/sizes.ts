@@ -62,7 +62,8 @@ const sicknessWidth = 200;
 export function boxSize(box: FoldedBox, measure: Measure): Size {
   const text = measure(shortened(box.label), isOutside(box) ? hostFont : nameFont);
   if (box.state) {
-    const secondLine = box.state.sickness ? sicknessWidth : stateWidth;
+    const unreadWidth = Math.min(sicknessWidth, measure(box.state.unread?.[0]?.text ?? '', labelFont));
+    const secondLine = box.state.sickness ? sicknessWidth : Math.max(stateWidth, unreadWidth);
     return { width: Math.ceil(iconRoom + Math.max(text, secondLine) + 11), height: 38 };
   }
 

@@ -38,8 +38,9 @@ export class MapBar {
   }
 
   showState(state: MapState): void {
-    const { note = '', actions = [], isOld = false } = state;
-    const isSame = note === this.#state.note && JSON.stringify(state.actions) === JSON.stringify(this.#state.actions);
+    const { note = '', details = [], actions = [], isOld = false } = state;
+    const keyOf = (one: MapState) => JSON.stringify([one.note, one.details, one.actions]);
+    const isSame = keyOf(state) === keyOf(this.#state);
     this.#state = state;
     this.#note.classList.toggle('old', isOld);
     element('map-engine').textContent = state.engine ? say('engineVersion', state.engine) : '';
@@ -49,11 +50,22 @@ export class MapBar {
       Object.assign(make('button', 'primary', title), { disabled, onclick: () => this.#run(id) }),
     );
     this.#note.hidden = note === '' && actions.length === 0;
-    this.#note.replaceChildren(make('span', '', note), ...buttons);
+    if (details.length > 0) this.#note.replaceChildren(this.#folded(note, details, buttons));
+    else this.#note.replaceChildren(make('span', '', note), ...buttons);
 
     // The editor's notifications would cover a button below the map.
     const place = element(actions.length > 0 ? 'map-offer' : 'map-bar');
     if (this.#note.parentElement !== place) place.append(this.#note);
+  }
+
+  #folded(note: string, details: readonly string[], buttons: readonly HTMLElement[]): HTMLElement {
+    const summary = make('summary');
+    summary.append(make('span', '', note), make('span', 'more', say('noteDetails')));
+
+    const folded = make('details');
+    folded.open = this.#note.querySelector('details')?.open ?? false;
+    folded.append(summary, ...details.map((text) => make('p', '', text)), ...buttons);
+    return folded;
   }
 
   showScopes({ scope: chosen, openStack = '' }: MapModel, offered: readonly Scope[]): void {
@@ -68,7 +80,10 @@ export class MapBar {
     }
   }
 
-  showLegend({ connections, status: chosen }: MapModel, theme: Theme): void {
+  showLegend(model: MapModel, theme: Theme): void {
+    const { status: chosen, scope } = model;
+    const connections = scope === 'stack' ? model.connectionsOfOpenStack() : model.connections;
+
     for (const [status, button] of this.#buttons) {
       const count = connections.filter((connection) => statusOf(connection) === status).length;
       const draw = (pen: Pen) => drawSample(pen, theme, status, { x: 0, y: 7 });

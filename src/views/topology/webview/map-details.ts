@@ -1,7 +1,7 @@
 /** The map's part of the details pane: an arrow's connections, or the arrows of a box. */
 
 import { placeText } from '../../../formats/place';
-import type { Arrow, ArrowStatus, Box, ConnectionMap } from '../../../trials/map/connection-map';
+import type { Arrow, ArrowStatus, Box, ConnectionMap, ServiceState } from '../../../trials/map/connection-map';
 import { addressText, arrowStatuses, statusOf } from '../../../trials/map/connection-map';
 import { make, say } from '../../webview/dom';
 import type { ShownConnection } from '../protocol';
@@ -85,6 +85,13 @@ function stepsOf({ kind, service, url, hops = [], targetPort, result }: ShownCon
   if (result === 'fails') list.append(make('li', 'failure', say('fails')));
   return list;
 }
+
+export const unreadDetails = (state: ServiceState | undefined): HTMLElement[] =>
+  (state?.unread ?? []).map(({ text, action }) => {
+    const section = make('section', 'unread');
+    section.append(make('h3', '', text), link(say('chooseFile'), { action }));
+    return section;
+  });
 
 export function boxDetails({ boxes, arrows }: ConnectionMap, { id, kind }: Box): HTMLElement[] {
   const names = new Map(boxes.map((box) => [box.id, box.name]));

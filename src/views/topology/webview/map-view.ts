@@ -20,7 +20,7 @@ import type { FromPage, MapProblem, MapState, ShownConnection, ShownRepair } fro
 import { pngOf } from './canvas-pen';
 import type { DetailsPane } from './details';
 import { MapBar } from './map-bar';
-import { boxDetails, connectionDetails, worstFirst } from './map-details';
+import { boxDetails, connectionDetails, unreadDetails, worstFirst } from './map-details';
 import type { ProblemRow } from './map-problems';
 import { isSuspect, ProblemList, problemRows } from './map-problems';
 import { MapRepairs } from './map-repairs';
@@ -106,8 +106,9 @@ export class MapView {
     window.addEventListener('resize', () => this.drawSoon());
 
     element('details-map').addEventListener('click', ({ target }) => {
-      const { arrow, declaration } = (target as HTMLElement).dataset;
+      const { arrow, declaration, action } = (target as HTMLElement).dataset;
       if (arrow) this.select(arrow, true);
+      if (action) options.send({ kind: 'mapAction', action });
       if (declaration) options.send({ kind: 'declaration', id: Number(declaration) });
     });
   }
@@ -335,7 +336,8 @@ export class MapView {
   /** Exports the whole map: SVG as text, or PNG as base64. */
   save(format: 'svg' | 'png'): string {
     const scene = { ...this.#scene(), foldable: new Set<string>() };
-    const picture = mapPicture(scene, this.#state.note);
+    const { note, details = [] } = this.#state;
+    const picture = mapPicture(scene, note && [note, ...details].join(' '));
     const { font } = this.#theme;
     return format === 'svg' ? pictureSvg(picture, say('viewConnections'), font) : pngOf(picture, font);
   }
@@ -432,7 +434,8 @@ export class MapView {
       pane.showMapPart(connectionDetails(this.#model.connectionsOf([arrow]), !this.#state.hasNoFiles, this.#repairs));
     } else if (box) {
       if (!this.#hasHostDetails) pane.showHeading(say(box.kind), box.name);
-      pane.showMapPart(boxDetails(whole, box));
+      const state = this.#model.withStates({ boxes: [box], arrows: [] }).boxes[0]?.state;
+      pane.showMapPart([...unreadDetails(state), ...boxDetails(whole, box)]);
     } else {
       pane.showMapPart([]);
       if (this.#selected === undefined || this.#hasHostDetails) return;

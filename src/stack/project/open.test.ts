@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest';
+import type { OpenedStack, OpenRequest } from './open';
+import { openProject } from './open';
+import { memoryDisk } from './testing/memory-disk';
+
+const stack = (name: string) =>
+  `services: {${name}: {image: nginx, deploy: {placement: {constraints: [node.role==manager]}}}}`;
+const plain = {
+  'shop/stack.yml': stack('web'),
+  'shop/prod.yml': 'services: {web: {deploy: {replicas: 2}}}',
+  'edge/stack.yml': stack('proxy'),
+  'deploy.sh': 'docker stack deploy -c shop/stack.yml -c shop/prod.yml store\n',
+};
+const repository = { ...plain, '.git/HEAD': '' };
+const whole = 'store shop/stack.yml,shop/prod.yml';
+const edge = 'edge edge/stack.yml';
+
+async function open(request: OpenRequest, files: Record<string, string> = repository) {
+  const { stacks, neighbours } = await openProject(request, memoryDisk(files));
+  const shown = (all: readonly OpenedStack[]) =>
+    all.map(({ name, files }) => `${name} ${files}`.replaceAll('/repo/', ''));
+  return [shown(stacks), shown(neighbours)];
+}
+
+it.each<OpenRequest>([
+  { files: ['/repo/shop/stack.yml'] },
+  { files: ['/repo/shop/prod.yml'] },
+  { files: ['/repo/shop/stack.yml', '/repo/shop/prod.yml'] },
+  { files: ['/repo/shop/stack.yml', '/repo/shop/prod.yml'], mergesFiles: true },
+  { folders: ['/repo/shop'] },
+  { folders: ['/repo'], name: 'store' },
+])('%j gives the same stack, name and neighbours', async (request) => {
+  expect(await open(request)).toEqual([[whole], [edge]]);
+});
+
+it('exact files get no others, and a given name wins', async () => {
+  expect(await open({ exactFiles: ['/repo/shop/stack.yml'] })).toEqual([['store shop/stack.yml'], [edge]]);
+  expect(await open({ files: ['/repo/edge/stack.yml'], name: 'gate' })).toEqual([['gate edge/stack.yml'], [whole]]);
+  expect(await open({ folders: ['/repo/edge'], name: 'gate' })).toEqual([['gate edge/stack.yml'], [whole]]);
+});
+
+it('outside a repository a file stands alone, unless the workspace has other folders', async () => {
+  const files = ['/repo/edge/stack.yml'];
+  expect(await open({ files }, plain)).toEqual([['undefined edge/stack.yml'], []]);
+  expect(await open({ files, workspace: ['/repo/edge', '/repo/shop'] }, plain)).toEqual([
+    [edge],
+    [expect.stringContaining('shop/stack.yml')],
+  ]);
+});
+
+it('complete files with one name are apart, and other stacks are together', async () => {
+  const disk = memoryDisk({ ...plain, 'prod/stack.yml': stack('web'), 'staging/stack.yml': stack('web') });
+  const files = ['prod', 'staging', 'edge'].map((folder) => `/repo/${folder}/stack.yml`);
+  const { stacks } = await openProject({ files, mergesFiles: true }, disk);
+
+  expect(stacks.map(({ replaces }) => replaces)).toEqual([undefined, files[0], undefined]);
+});
+
+it('a wrong project file stops only its own paths if the caller takes the errors', async () => {
+  const files = { ...repository, 'shop/swarmscope.yml': 'stakcs: {}' };
+  const request = { files: ['/repo/shop/stack.yml', '/repo/edge/stack.yml'] };
+  const errors: unknown[] = [];
+
+  await expect(open(request, files)).rejects.toThrow('stakcs');
+  expect(await open({ ...request, onError: (error) => errors.push(error) }, files)).toEqual([[edge], []]);
+  expect(errors).toHaveLength(1);
+});

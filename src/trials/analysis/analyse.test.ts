@@ -1,0 +1,163 @@
+import { describe, expect, it } from 'vitest';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import type { ClusterView } from '../../stack/checks';
+import type { OpenRequest } from '../../stack/project/open';
+import { openProject } from '../../stack/project/open';
+import { memoryDisk } from '../../stack/project/testing/memory-disk';
+import { readCluster } from '../../stack/snapshot/read-swarm';
+import { gateOf, isBlocking } from '../problems/gate';
+import { problemsOfPlan } from '../problems/of-plan';
+import { analyse } from './analyse';
+import type { Analysis, AnalysisRequest } from './analysis';
+
+type Files = Record<string, string>;
+const trial = { host: nodeTimers, listsConnections: true };
+
+async function analysed(
+  texts: Files,
+  more: Partial<AnalysisRequest> = {},
+  asked: OpenRequest = { folders: ['/repo'] },
+) {
+  const disk = memoryDisk({ '.git/HEAD': '', ...texts });
+  const files = { disk, folder: '/repo', variablesOf: () => ({}) };
+  return analyse(await openProject(asked, disk), { files, trial, ...more });
+}
+
+async function swarmWith(texts: Files) {
+  let cluster: ClusterView | undefined;
+  await analysed(texts, {
+    trial: {
+      ...trial,
+      async afterTrial({ client }) {
+        cluster = await readCluster(client);
+      },
+    },
+  });
+  return cluster;
+}
+
+const blocking = ({ stacks }: Analysis) =>
+  stacks
+    .flatMap(({ plan }) => problemsOfPlan(plan!))
+    .filter((problem) => isBlocking(problem, gateOf({ failOn: 'harm' })))
+    .map(({ code }) => code);
+
+const shop = (network: string, comment = '') => ({
+  'shop/stack.yml': `services:
+  app:
+    image: nginx:1.27
+    networks: [${network}]
+    environment:
+      CACHE_URL: redis://cache:6379 ${comment}
+  cache: {image: "redis:7"}
+networks: {front: }
+`,
+});
+const ledger = (volume: string, more = '') =>
+  `services: {db: {image: "postgres:17", environment: {POSTGRES_PASSWORD: x}, volumes: ["${volume}:/var/lib/postgresql/data"]}${more}}\nvolumes: {${volume}: }`;
+
+describe('silencing', () => {
+  it.each(['no-shared-network', 'broken-connection'])('%s holds for the rules, the plan and the list', async (code) => {
+    for (const result of [
+      await analysed(shop('front', `# swarmscope-ignore-line ${code}`)),
+      await analysed({ ...shop('front'), 'swarmscope.yml': `ignore: [${code}]` }),
+    ]) {
+      expect(blocking(result)).toEqual([]);
+      expect(result.stacks).toMatchObject([{ plan: { silencedCount: 1 }, silenced: [{ code: 'no-shared-network' }] }]);
+      expect(result.trial?.connections).toMatchObject({ connections: [], silencedCount: 1 });
+    }
+  });
+
+  it('another code silences nothing', async () => {
+    const result = await analysed(shop('front', '# swarmscope-ignore-line port-not-served'));
+    expect(blocking(result)).toEqual(['broken-connection']);
+    expect(result.stacks[0]?.plan?.silencedCount).toBeUndefined();
+  });
+
+  it('never hides harm to a connection that works today', async () => {
+    const edited = shop('front', '# swarmscope-ignore-line no-shared-network');
+    expect(blocking(await analysed(edited, { cluster: await swarmWith(shop('default')) }))).toEqual([
+      'broken-connection',
+    ]);
+
+    const { stacks } = await analysed(edited, { cluster: await swarmWith(shop('front')) });
+    expect(stacks[0]?.plan).toMatchObject({ brokenConnections: [], silencedCount: 1 });
+  });
+
+  it('passes a new service that fails, but not a running one that the change stops', async () => {
+    const job = (command: string, comment = '') => ({
+      'shop/stack.yml': `services:\n  job: ${comment}\n    image: busybox\n    command: ${command}\n`,
+    });
+    const [code] = blocking(await analysed(job('"false"')));
+    const marked = job('"false"', `# swarmscope-ignore-line ${code}`);
+    expect(code).toBeDefined();
+    expect(blocking(await analysed(marked))).toEqual([]);
+
+    const cluster = await swarmWith(job('sleep infinity'));
+    const ignore = blocking(await analysed(marked, { cluster })).map(String);
+    expect(blocking(await analysed(marked, { cluster, ignore }))).toHaveLength(1);
+  });
+
+  it('never hides data that stays behind', async () => {
+    const cluster = await swarmWith({ 'shop/stack.yml': ledger('rows') });
+    const result = await analysed({ 'shop/stack.yml': ledger('fresh') }, { cluster, ignore: ['data-left-behind'] });
+    expect(blocking(result)).toEqual(['data-left-behind']);
+  });
+});
+
+describe('a guessed name', () => {
+  it('gives way to the running stack with the same services, also if the edit adds one', async () => {
+    const cluster = await swarmWith({ 'books/stack.yml': ledger('rows') });
+    const result = await analysed({ 'misc/stack.yml': ledger('fresh', ', web: {image: nginx}') }, { cluster });
+
+    expect(result).toMatchObject({
+      stacks: [{ stack: 'books' }],
+      notices: [{ values: ['/repo/misc/stack.yml', 'books'] }],
+    });
+    expect(blocking(result)).toEqual(['data-left-behind']);
+  });
+
+  it('stays if the running stack has a file or other services, and a given name always stays', async () => {
+    const running = { 'books/stack.yml': ledger('rows') };
+    const more = { cluster: await swarmWith(running), trial: undefined };
+    const nameIn = async (texts: Files, name?: string) =>
+      (await analysed(texts, more, { files: ['/repo/misc/stack.yml'], name })).stacks[0]?.stack;
+
+    expect(await nameIn({ ...running, 'misc/stack.yml': ledger('fresh') })).toBe('misc');
+    expect(await nameIn({ 'misc/stack.yml': 'services: {db: {image: mysql}}' })).toBe('misc');
+    expect(await nameIn({ 'misc/stack.yml': ledger('fresh') }, 'mine')).toBe('mine');
+  });
+
+  it('is not planned if two running stacks fit', async () => {
+    const cluster = await swarmWith({ 'books/stack.yml': ledger('rows'), 'bills/stack.yml': ledger('rows') });
+    const { stacks, unread } = await analysed({ 'misc/stack.yml': ledger('fresh') }, { cluster });
+
+    expect(stacks).toEqual([]);
+    expect(unread[0]?.error).toMatch(/(bills or books|books or bills).*--stack/);
+  });
+});
+
+it('an internal error costs only the result of its own stack', async () => {
+  // Only a stack with an external secret makes a rule read this name.
+  const broken = {
+    get Spec(): never {
+      throw new Error('out of order');
+    },
+  };
+  const texts = {
+    ...shop('front'),
+    'vault/stack.yml': 'services: {a: {image: nginx, secrets: [key]}}\nsecrets: {key: {external: true}}',
+  };
+  const { stacks, unread } = await analysed(texts, { cluster: { secrets: [broken as never] }, trial: undefined });
+
+  expect(stacks.flatMap(({ diagnostics }) => diagnostics.map(({ code }) => code))).toContain('no-shared-network');
+  expect(unread).toMatchObject([{ stack: 'vault', error: expect.stringMatching(/internal error.*out of order/) }]);
+});
+
+it('a rendered copy takes the place of its stack, and does not clash with it', async () => {
+  const text = 'services: {web: {image: nginx, ports: ["80:80"]}}';
+  const texts = { 'shop/stack.yml': text, 'out/rendered.yml': text, '.gitignore': 'out' };
+  const { loaded } = await analysed(texts, { trial: undefined }, { files: ['/repo/out/rendered.yml'] });
+
+  expect(loaded.map(({ stack }) => stack)).toEqual(['rendered']);
+});
