@@ -114,9 +114,9 @@ describe('source files', () => {
 });
 
 describe('documentation', () => {
-  it('README.md links to every page of the documentation', () => {
+  it('docs/README.md links to every page of the documentation', () => {
     const pages = files.filter((file) => /^docs\/(?:[^/]+|[^/]+\/README)\.md$/.test(file));
-    const linked = new Set([...read('README.md').matchAll(/\]\(([^)#]+)/g)].map(([, page]) => page));
+    const linked = new Set([...read('docs/README.md').matchAll(/\]\(([^)#]+)/g)].map(([, page]) => `docs/${page}`));
     expect(pages.filter((page) => page !== 'docs/README.md' && !linked.has(page))).toEqual([]);
   });
 

@@ -6,7 +6,7 @@ import { generatedPages } from '../scripts/reference/pages';
 import { allExplanations } from '../src/program/explain/explanations';
 
 const read = (file: string) => fs.readFileSync(file, 'utf8');
-const pages = generatedPages(read('README.md'));
+const pages = generatedPages();
 
 it('the generated pages of the manual are up to date', () => {
   const present = fs.readdirSync('docs/reference').map((name) => `docs/reference/${name}`);

@@ -1,4 +1,4 @@
-// Generates docs/reference from the tables that the product uses, and docs/README.md from the README's list of pages.
+// Generates docs/reference from the tables that the product uses.
 //   npm run reference
 import fs from 'node:fs';
 import path from 'node:path';
@@ -6,7 +6,7 @@ import { root } from '../lib.mjs';
 import { importTypeScript } from './import-typescript.mjs';
 
 const { generatedPages } = await importTypeScript('scripts/reference/pages.ts');
-const pages = generatedPages(fs.readFileSync(path.join(root, 'README.md'), 'utf8'));
+const pages = generatedPages();
 
 const folder = path.join(root, 'docs/reference');
 fs.rmSync(folder, { recursive: true, force: true });

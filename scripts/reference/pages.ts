@@ -1,5 +1,3 @@
-// Lists the generated pages of the manual.
-import path from 'node:path';
 import { checkCodes, connectionCodes, doctorCodes, labCodes, planCodes } from './codes';
 import { commandLine } from './command-line';
 import { editorCommands, editorSettings } from './editor';
@@ -87,28 +85,9 @@ function referenceIndex(): string {
   ]);
 }
 
-const relativeTarget = /(?<=\]\()(?!\w+:)[^)#]+/g;
-const commentLine = /^<!--.*-->\n/gm;
-const subheading = /^#(?=##)/gm;
-
-/** Turns the README's list of pages into the page that the editor's command *Open the Manual* shows. */
-function frontPage(readme: string): string {
-  const [, section] = readme.split('\n## Documentation\n');
-  if (!section) throw new Error('README.md must end with the section "## Documentation"');
-
-  const list = section
-    .replace(commentLine, '')
-    .replace(subheading, '')
-    .replace(relativeTarget, (target) => path.posix.relative('docs', target));
-  return pageText('The Swarmscope manual', 'the last section of README.md', [list.trim()]);
-}
-
 /** Returns the text of each generated page, by its path in the repository. */
-export function generatedPages(readme: string): Map<string, string> {
-  const pages = new Map([
-    ['docs/README.md', frontPage(readme)],
-    ['docs/reference/README.md', referenceIndex()],
-  ]);
+export function generatedPages(): Map<string, string> {
+  const pages = new Map([['docs/reference/README.md', referenceIndex()]]);
 
   for (const { file, title, source, blocks } of reference)
     pages.set(`docs/reference/${file}`, pageText(title, source, blocks()));

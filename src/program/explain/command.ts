@@ -4,6 +4,7 @@ import { didYouMean } from '../options/words';
 import { UsageError } from '../usage';
 import type { Explanation } from './explanations';
 import { allExplanations } from './explanations';
+import { explainSymptom } from './symptoms';
 
 const json = (value: unknown): string => JSON.stringify(value, null, 2);
 
@@ -27,8 +28,8 @@ export async function explain(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('explain', args);
   if (values.help) return printHelp('explain');
 
-  const code = positionals.join(' ').toLowerCase().replace(markStart, '').replace(markEnd, '');
-  if (code.includes(' ')) throw new UsageError('give one code at most');
+  const asked = positionals.join(' ').toLowerCase();
+  const code = asked.replace(markStart, '').replace(markEnd, '');
 
   const all = allExplanations();
   if (positionals.length === 0) {
@@ -36,7 +37,8 @@ export async function explain(args: readonly string[]): Promise<number> {
     return 0;
   }
 
-  const page = all.get(code);
+  const page = all.get(code) ?? explainSymptom(asked, all);
+  if (!page && code.includes(' ')) throw new UsageError('give one code at most');
   if (!page)
     throw new UsageError(
       `'${code}' isn't a code${didYouMean(code, [...all.keys()])}\nRun 'swarmscope explain' for a list of codes`,

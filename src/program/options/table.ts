@@ -196,7 +196,7 @@ export const commands = {
     synopsis: '[OPTIONS] [CODE]',
     takes: 'code',
     options: { format: shared.format('json', 'markdown') },
-    notes: ['Without CODE, it lists all codes.'],
+    notes: ['Without CODE, it lists all codes. A symptom in its place, such as 502, gets its usual causes.'],
   },
 
   test: {

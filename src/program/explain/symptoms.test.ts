@@ -1,0 +1,18 @@
+import fs from 'node:fs';
+import { expect, it } from 'vitest';
+import { run } from '../testing/run';
+import { explain } from './command';
+import { allExplanations } from './explanations';
+import { symptoms } from './symptoms';
+
+it('every symptom leads to codes and a page that exist', () => {
+  const all = allExplanations();
+  expect(symptoms.flatMap(({ codes }) => codes).filter((code) => !all.has(code))).toEqual([]);
+  expect(symptoms.filter(({ page }) => !fs.existsSync(`docs/${page.split('#')[0]}`))).toEqual([]);
+});
+
+it('explain answers a status or a line of a log, and still corrects a misspelt code', async () => {
+  expect((await run(explain, '502')).out).toMatch(/port-not-served.*network-troubles\.md#proxies/s);
+  expect((await run(explain, 'getaddrinfo', 'ENOTFOUND', 'db')).out).toContain('no-shared-network');
+  await expect(run(explain, 'idel-timeout')).rejects.toThrow('idle-timeout');
+});
