@@ -549,7 +549,7 @@ export type FindingCode =
 export const checksOfConnections: Readonly<Record<string, readonly string[]>> = {
   'wrong-network': ['no-shared-network'],
   'unknown-name': ['ignored-name'],
-  'proxy-error': ['unknown-entry-point', 'traefik-setting', 'traefik-rule'],
+  'proxy-error': ['unknown-entry-point', 'traefik-name', 'traefik-setting', 'traefik-rule'],
 };
 
 export type Tool = 'lab' | 'doctor' | 'check';

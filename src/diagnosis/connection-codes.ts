@@ -10,6 +10,7 @@ export const codesOfConnections = [
   'own-localhost',
   'proxy-error',
   'missing-port-label',
+  'misplaced-labels',
   'unpublished-port',
   'no-route',
   'redirect-loop',

@@ -83,6 +83,12 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
     what: 'In a swarm, Traefik drops the routes of a service whose labels name no port.',
     fix: 'Add the label `traefik.http.services.NAME.loadbalancer.server.port` under `deploy.labels`.',
   },
+  'misplaced-labels': {
+    result: 'fails',
+    title: 'A route’s labels are on the containers',
+    what: 'In a swarm, Traefik reads the labels of services, so it answers 404. The route is "not checked" if a Traefik with unknown settings may read the labels of containers.',
+    fix: 'Move the labels from `labels` to `deploy.labels`.',
+  },
   'unpublished-port': {
     result: 'fails',
     title: 'Requests from outside don’t reach a proxy',

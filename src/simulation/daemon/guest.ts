@@ -9,7 +9,7 @@ import type { Run } from '../unix/run-command';
 import type { Container, StartedServer } from './containers/container';
 import type { Neighbours } from './containers/network/neighbours';
 import type { Behaviour, ImageDefinition } from './images/definition';
-import type { ProxyRoute } from './proxy-routes';
+import type { LabelReading, ProxyRoute } from './proxy-routes';
 
 /** One imitated product. The daemon consults all guests, so each must answer only for its own commands and texts. */
 export interface Guest extends GuestPrograms {
@@ -142,6 +142,8 @@ export interface Server {
    * simulated time use this listing.
    */
   routes?(): readonly ProxyRoute[];
+  /** Returns undefined if the proxy's settings are unknown. */
+  labelReading?(): LabelReading | undefined;
   /** Answers a database client. Returns undefined for an unsupported protocol. */
   query?(port: number, query: DatabaseQuery): HttpReply | undefined;
   /** Strips the server's path prefix from a request, so that it matches the image's description. */

@@ -32,6 +32,14 @@ export interface ProxyRoute {
   readonly unknown?: readonly string[] | undefined;
 }
 
+/** How a proxy finds the services that have its labels. */
+export interface LabelReading {
+  readonly readsServices: boolean;
+  readonly readsContainers: boolean;
+  /** The network on which it reaches a service whose labels name none. */
+  readonly network: string | undefined;
+}
+
 export interface RouteRequest {
   /** The port in the proxy's container. */
   readonly port: number;
@@ -88,6 +96,8 @@ export interface ProxyVisit {
   end: 'forwarded' | 'answered' | 'file' | 'no route' | 'no server';
   /** The settings on the request's way that aren't imitated and may affect it. These are names, never values. */
   readonly unknown: Set<string>;
+  /** The settings with which a load balancer in front may get another answer. They put only a failure in doubt. */
+  trustsFrontBy?: readonly string[];
   /** The guards on the request's way. A trial request passes them, as a permitted client would. */
   readonly guards: Set<'login' | 'allow list'>;
   readonly calls: ProxyCall[];

@@ -3,6 +3,7 @@ import type { Path } from '../yaml/values';
 import type { Fix } from './diagnostic';
 import { say } from './diagnostic';
 import type { StackView } from './stack-view';
+import { isEnvFileEntry } from './stack-view';
 
 export function changeTo(view: StackView, path: Path, text: string): Fix {
   return replacementFix(view, path, say('Change to "{0}"', text), text);
@@ -19,6 +20,6 @@ export function changePartTo(
   text: string,
 ): Fix[] {
   const range = view.rangeOf(path, part);
-  if (range.end - range.start !== part.length) return [];
+  if (isEnvFileEntry(path) || range.end - range.start !== part.length) return [];
   return [{ title: say('Change to "{0}"', text), edits: [{ ...range, text }] }];
 }

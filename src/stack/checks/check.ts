@@ -48,10 +48,13 @@ import { checkAllowLists, checkProxyNetworks, checkUpstreams } from './rules/pro
 import { checkRabbitHostnames } from './rules/rabbit-hostname';
 import { checkReferences } from './rules/references';
 import { checkRefusals } from './rules/refusals';
+import { checkRestartPolicies } from './rules/restart-policy';
+import { checkSecretPaths } from './rules/secret-paths';
 import { checkSharedUpstreams } from './rules/shared-upstream';
 import { checkStickiness } from './rules/sticky';
 import { checkStrayCharacters } from './rules/stray-characters';
 import { checkSubnets } from './rules/subnets';
+import { checkTraefikNames } from './rules/traefik-names';
 import { checkTraefikSettings } from './rules/traefik-settings';
 import { checkUpdates } from './rules/updates';
 import { checkVariables } from './rules/variables';
@@ -76,6 +79,8 @@ export interface CheckOptions {
   /** The known state of the target cluster. */
   readonly cluster?: ClusterView;
   readonly contents?: FileContents;
+  /** The text of the images file, with the records that `withImageRecords` added. */
+  readonly images?: string | undefined;
   /** The target engine's version, such as 29 or 29.1. Defaults to the newest engine among the cluster's nodes. */
   readonly engine?: string;
   readonly ignore?: readonly string[];
@@ -112,11 +117,20 @@ export interface StackFindings {
 /** Returns the findings of each stack that isn't a neighbour. Yields after each rule. */
 export function* checkEachStack(
   stacks: readonly StackToCheck[],
-  { cluster, contents = new Map(), engine: chosen, ignore = [], showsNote, isProject, gitIgnored }: CheckOptions = {},
+  {
+    cluster,
+    contents = new Map(),
+    images,
+    engine: chosen,
+    ignore = [],
+    showsNote,
+    isProject,
+    gitIgnored,
+  }: CheckOptions = {},
 ): Generator<void, StackFindings[]> {
   const release = chosen ?? newestEngineOf(cluster);
   const engine = profileFor(release);
-  const views = stacks.map(({ stack, name }) => new StackView(stack, name));
+  const views = stacks.map(({ stack, name }) => new StackView(stack, name, { contents, images }));
   const neighbours = new Neighbours(views, cluster);
   const named = stacks.map(({ stack, name = '' }) => ({ stack: name, loaded: stack }));
   const project = isProject && stacks.length > 1 ? combinedConfig(named) : undefined;
@@ -157,11 +171,13 @@ export function* checkEachStack(
       () => checkHiddenAddresses(view, report, cluster),
       checkVolumes,
       checkMovedData,
-      () => checkRabbitHostnames(view, report, contents),
+      checkRabbitHostnames,
       () => checkLocalData(view, report, cluster),
       () => checkWatchers(view, report, cluster),
       () => checkOldClients(view, report, release, chosen === undefined ? cluster : undefined),
       checkEnvironment,
+      checkSecretPaths,
+      checkRestartPolicies,
       () => checkFiles(view, report, contents, gitIgnored),
       checkFileModes,
       // Health commands are checked per file, because merging joins their lists, which `checkMerge` reports.
@@ -178,6 +194,7 @@ export function* checkEachStack(
       () => {
         const setups = traefiksOf(view, neighbours).map((traefik) => traefikSetupOf(traefik, contents));
         checkTraefikSettings(view, report, setups);
+        checkTraefikNames(view, report, setups, neighbours);
         checkCertificateOrders(view, report, setups, cluster);
       },
       () => checkProxyNetworks(view, report, neighbours, contents),
@@ -186,8 +203,8 @@ export function* checkEachStack(
       () => checkStickiness(view, report, names, contents),
       () => checkAllowLists(view, report, neighbours, contents),
       () => ignored.has('shared-name') || checkSharedNames(view, report, neighbours, contents),
-      // The engine check runs last, because it skips mistakes that other rules reported.
-      () => checkEngine(view, report, engine),
+      // The engine check runs last, because it skips mistakes that other rules reported. It has places only in stack files.
+      () => checkEngine(new StackView(view.loaded, view.name), report, engine),
     ];
     for (const rule of isReadable ? rules : []) {
       rule(view, report);

@@ -5,6 +5,8 @@ import { networkName, networksOf } from '../convert/objects';
 import type { Path, YamlMap, YamlValue } from '../yaml/values';
 import { isMap } from '../yaml/values';
 import type { TextRange } from './diagnostic';
+import type { ServiceSources } from './effective-service';
+import { completeServices } from './effective-service';
 
 /** A stack being checked: its merged configuration, and the source position of each value. */
 export class StackView {
@@ -16,8 +18,10 @@ export class StackView {
     readonly loaded: LoadedStack,
     /** The stack's name, if known. Without it, object names can be matched only by their suffix. */
     readonly name: string | undefined,
+    /** With these, `config` has the effective services. `loaded.config` stays as the stack files have it. */
+    readonly sources?: ServiceSources,
   ) {
-    this.config = loaded.config;
+    this.config = sources ? completeServices(loaded, sources) : loaded.config;
     this.services = Object.entries(this.config.services);
   }
 
@@ -64,7 +68,7 @@ export class StackView {
   rangeOf(path: Path, part?: { readonly offset: number; readonly length: number }): TextRange {
     const { document, raw } = this.sourceOf(path);
     const { value, key } = document.locate(path);
-    const text = part && this.at(path);
+    const text = part && !isEnvFileEntry(path) && this.at(path);
     if (typeof text === 'string' && text === valueAt(raw, path)) {
       return document.locatePart(path, text, part!.offset, part!.length);
     }
@@ -98,6 +102,9 @@ export class StackView {
     return deploy.mode?.startsWith('global') ? undefined : (deploy.replicas ?? 1);
   }
 }
+
+/** An entry of `env_file` stands for the variables in that file, so a part of their values has no range. */
+export const isEnvFileEntry = ([section, , key]: Path): boolean => section === 'services' && key === 'env_file';
 
 export function valueAt(file: object, path: Path): YamlValue | undefined {
   let value: YamlValue | undefined = file as YamlMap;

@@ -16,6 +16,7 @@ import { proxyVersionOf, traefikTableVersion } from '../../simulation/daemon/pro
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Traefik } from '../checks/discovery/traefik';
+import { isTraefik } from '../checks/discovery/traefik';
 import type { FileContents } from '../checks/rules/files';
 import type { StackView } from '../checks/stack-view';
 import { toAbsolutePath } from '../compose/paths';
@@ -104,7 +105,9 @@ export function traefikSetupOf(traefik: Traefik, contents: FileContents): Traefi
 
   const pairs = Object.entries(environment).map(([name, value]): TraefikEntry => [name, value ?? '']);
   const settings = flags.length > 0 ? flags : traefikVariables(pairs, version.release);
-  const mayHaveOthers = files.length > 0 || given !== undefined || settings.length === 0;
+  // An own image may contain a static file.
+  const isOwnBuild = !isTraefik(image);
+  const mayHaveOthers = isOwnBuild || files.length > 0 || given !== undefined || settings.length === 0;
   if (mayHaveOthers) return { ...common, source: 'unread', settings };
   return { ...common, source: flags.length > 0 ? 'flags' : 'variables', settings };
 }

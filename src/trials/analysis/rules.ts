@@ -3,6 +3,7 @@
 import { messageOf } from '../../api/errors';
 import { groupBy } from '../../formats/collections';
 import { runToCompletion } from '../../formats/steps';
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { Diagnostic, StackToCheck } from '../../stack/checks';
 import { readContents } from '../../stack/checks';
 import type { CheckOptions } from '../../stack/checks/check';
@@ -37,9 +38,12 @@ export async function applyRules(rounds: readonly Round[], request: AnalysisRequ
 
     for (const stacks of groupBy(round.stacks, ({ opened }) => opened.project?.file).values()) {
       const project = stacks[0]?.opened.project;
-      const { cluster, engine, ignore } = await readSettings(project, request);
+      const { cluster, engine, ignore, imagesFile } = await readSettings(project, request);
+      const images = withImageRecords(imagesFile?.text, cluster?.images);
       const isProject = project !== undefined || request.trial !== undefined;
-      parts.push(await checkSafely(focusOn(stacks, round), { ...shared, cluster, engine, ignore, isProject }, request));
+      parts.push(
+        await checkSafely(focusOn(stacks, round), { ...shared, cluster, engine, ignore, images, isProject }, request),
+      );
     }
   }
   return joinResults(parts);

@@ -3,7 +3,8 @@ import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, orInEditor, say } from '../../formats/message';
-import type { Fault, NextStep, TriedConnection } from './connection';
+import { hashText } from '../../simulation/runtime/hash';
+import type { Fault, NextStep, Subject, TriedConnection } from './connection';
 import { generalReason, openReason } from './words';
 
 /** Connections with one cause. The cause and the fix hold for each of them. */
@@ -15,16 +16,35 @@ export interface CauseGroup<Tried extends TriedConnection = TriedConnection> {
   readonly connections: readonly Tried[];
 }
 
-/** Returns the service that lacks the networks of a connection's other end. */
-const isolatedService = ({ result, fault }: TriedConnection): string | undefined =>
-  result === 'fails' && fault?.kind === 'networks' ? fault.service : undefined;
+/** Identifies the cause of a failure, without our wording and without a line number. */
+export interface CauseIdentity extends Subject {
+  readonly code: TriedConnection['code'];
+}
+
+export function identifyCause({
+  code,
+  subject,
+  fault,
+  service,
+  host,
+  router,
+  routeID,
+}: TriedConnection): CauseIdentity {
+  if (subject) return { code, ...subject };
+  if (fault) return { code, service: fault.service };
+
+  // A route's ID may quote a token.
+  return { code, service, name: routeID === undefined ? (router ?? host) : String(hashText(routeID)) };
+}
 
 /** Returns a key that is equal for the failing or open connections that share a cause. */
 export function causeKey(connection: TriedConnection): string {
-  const { result, code, fault, fix } = connection;
-  if (isolatedService(connection)) return JSON.stringify(fault);
+  const { result, fault, fix } = connection;
+  // An open result is no problem with an identity. Its reason is only a heading.
+  if (result !== 'fails') return JSON.stringify([result, connection.code, fault, generalReason(connection), fix]);
 
-  return JSON.stringify([result, code, fault, generalReason(connection), fix]);
+  const { code, service, stack, name, port } = identifyCause(connection);
+  return JSON.stringify([code, service, stack, name, port]);
 }
 
 /** Groups failing or open connections by their cause, in the order in which the causes first appear. */
@@ -39,9 +59,22 @@ function wordsOf(first: TriedConnection, same: readonly TriedConnection[]): Pick
   const reasons = new Set(same.map((connection) => english(openReason(connection))));
   const cause = reasons.size > 1 ? generalReason(first) : openReason(first);
 
-  const isolated = isolatedService(first);
+  const isolated = first.result === 'fails' && first.fault?.kind === 'networks' ? first.fault.service : undefined;
+  if (!isolated || reasons.size < 2) return { cause, fix: first.fix };
+
   const others = new Set(same.flatMap(({ service, leadsTo = [] }) => (service === isolated ? leadsTo : service)));
-  if (!isolated || others.size < 2) return { cause, fix: first.fix };
+  if (others.size < 2) return { cause, fix: first.fix };
+
+  if (first.subject?.stack !== undefined && first.proxy) {
+    return {
+      cause: say('{0} shares no network with these services: {1}.', first.proxy, shortList(others)),
+      fix: say(
+        'Put them on a network of {0}. The stack {1} has to declare that network as external.',
+        first.proxy,
+        first.subject.stack,
+      ),
+    };
+  }
 
   return {
     cause: say('{0} shares no network with these services: {1}.', isolated, shortList(others)),

@@ -3,6 +3,7 @@
 import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { inLabel } from '../../formats/place';
+import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { disablesTraefik, isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
 import type { Login } from '../../stack/checks/discovery/logins';
@@ -12,6 +13,7 @@ import type { CopyView, ListedRoute } from './copy-view';
 import type { Mention } from './mentions';
 import { mentionsInFile, mentionsInSpec } from './mentions';
 import type { SwarmNames } from './names';
+import { labelsOf } from './roles';
 
 /** A connection, with what its trial needs and no output shows. */
 export interface Declared extends Connection {
@@ -83,9 +85,17 @@ function portsOf({ Spec, Endpoint }: Service): Declared[] {
   }));
 }
 
-/** Returns the Traefik routers in a service's labels. They are declared even if no proxy lists them. */
-function routersOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
-  const labels = readTraefikLabels(Labels);
+/**
+ * Returns the Traefik routers in a service's labels, or else in those of its containers. They are declared even if no
+ * proxy lists them.
+ */
+function routersOf(service: Service): Declared[] {
+  const { Name, Labels } = service.Spec;
+  const own = routersIn(readTraefikLabels(Labels), Name);
+  return own.length > 0 ? own : routersIn(readTraefikLabels(labelsOf(service)), Name);
+}
+
+function routersIn(labels: readonly TraefikLabel[], service: string): Declared[] {
   if (labels.some(disablesTraefik)) return [];
 
   // Sort a router's `rule` label first, so that it is the label that messages cite for the router.
@@ -94,16 +104,34 @@ function routersOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
     .sort((a, b) => Number(isRuleLabel(b)) - Number(isRuleLabel(a)))
     .map(({ key, name }) => ({
       kind: 'route',
-      service: Name,
+      service,
       declaredIn: inLabel(key),
-      host: Name,
-      router: name || Name,
+      host: service,
+      router: name || service,
     }));
 }
 
+/** Captures the label of the site that a directive of caddy-docker-proxy passes requests on for. */
+const passingCaddyLabel = /^(caddy(?:_\d+)?)\.(?:.+\.)?(?:\d+_)?(?:reverse_proxy|php_fastcgi)/;
+/** Captures the host of a site's first address. A snippet, whose name is in brackets, has none. */
+const caddySiteHost = /^\s*(?:\w+:\/\/)?([\w*.-]+|:\d+)/;
+
+/** Returns the sites in a service's labels for caddy-docker-proxy, whose image is often an own build. */
+function caddySitesOf({ Spec: { Name, Labels = {} } }: Service): Declared[] {
+  return Object.keys(Labels).flatMap((key): Declared[] => {
+    const [, site] = passingCaddyLabel.exec(key) ?? [];
+    const router = site && caddySiteHost.exec(Labels[site] ?? '')?.[1];
+    return router ? [{ kind: 'route', service: Name, declaredIn: inLabel(site), host: Name, router }] : [];
+  });
+}
+
 /** Returns the routes that proxies derive from a service's labels, as by Traefik's default rule. */
-function labelRoutesOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
-  return copy.routesOwnedBy(Name).map(({ route }) => ({
+function labelRoutesOf(copy: CopyView, service: Service): Declared[] {
+  const { Name } = service.Spec;
+  const listed = copy.routesOwnedBy(Name);
+  if (listed.length === 0) return caddySitesOf(service);
+
+  return listed.map(({ route }) => ({
     kind: 'route',
     service: Name,
     declaredIn: route.declaredIn,

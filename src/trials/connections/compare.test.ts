@@ -63,7 +63,7 @@ const cases: Readonly<Record<string, Case>> = {
   'the labels of a route that move to the containers': {
     before: { proxy, web: shared(routedSite('web')) },
     after: { proxy, web: shared({ ...routedSite('web'), deploy: {}, labels: routedSite('web').deploy.labels }) },
-    changes: ['s_web lost harm'],
+    changes: ['s_web broken harm'],
   },
   'a route that is removed': {
     before: { proxy, web: shared(routedSite('web')) },

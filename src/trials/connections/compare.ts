@@ -84,7 +84,12 @@ export function compareConnections(
     if (change) changes.push(change);
   }
 
+  // A router that got another name on its way to the containers already fails under that name.
+  const misplaced = new Set(
+    changes.flatMap(({ service, connection }) => (connection.code === 'misplaced-labels' ? service : [])),
+  );
   for (const earlier of gone) {
+    if (earlier.kind === 'route' && misplaced.has(earlier.service)) continue;
     if (earlier.result === 'works' && isOwn(earlier)) changes.push(changeOfMissing(earlier, old.copy, now.copy));
   }
 
@@ -168,7 +173,7 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
 
   if (tried.result === 'fails') return changeOf('broken', tried);
 
-  if (tried.result === 'not checked' && hasMisplacedLabels(earlier, old, now)) return misplacedRoute(tried);
+  if (tried.result === 'not checked' && hasMovedToContainers(earlier, old, now)) return misplacedRoute(tried);
 
   if (hasLostServer(earlier, tried, now)) {
     return changeOf('lost', tried, say('{0} no longer reaches {1}. {2}', title, former, causeOf(tried)));
@@ -230,7 +235,7 @@ function uncheckedChange(tried: TriedConnection): Change {
 }
 
 /** Returns true if a route's label has moved from its service to the containers, where its proxy doesn't look. */
-function hasMisplacedLabels({ kind, service, declaredIn }: TriedConnection, old: CopyView, now: CopyView): boolean {
+function hasMovedToContainers({ kind, service, declaredIn }: TriedConnection, old: CopyView, now: CopyView): boolean {
   const spec = now.services.get(service)?.Spec;
   if (kind !== 'route' || declaredIn.kind !== 'label' || !spec) return false;
 
@@ -254,7 +259,7 @@ function misplacedRoute(route: TriedConnection): Change {
 }
 
 function changeOfMissing(earlier: TriedConnection, old: CopyView, now: CopyView): Change {
-  if (hasMisplacedLabels(earlier, old, now)) return misplacedRoute(earlier);
+  if (hasMovedToContainers(earlier, old, now)) return misplacedRoute(earlier);
 
   const reader = earlier.proxy ?? earlier.service;
   const isOrphan = earlier.kind === 'route' && !now.services.has(reader) && now.services.has(earlier.service);

@@ -17,6 +17,8 @@ export interface Connection {
   readonly port?: number | undefined;
   /** The target port in the container. Set only for a published port. */
   readonly targetPort?: number | undefined;
+  /** The number of ports from `port` on. Only `foldPortRanges` sets it. */
+  readonly portCount?: number | undefined;
   /** The name of the route, such as that of a Traefik router. Set only for a route. */
   readonly router?: string | undefined;
   /** Tells apart the routes in a proxy's files. Set only for an upstream. */
@@ -56,11 +58,18 @@ export interface Fault {
 /** A step that would decide an open result. */
 export type NextStep = 'read-images';
 
-/**
- * `unsettled` and `untried` mark results that the editor still waits for, and `misplaced-labels` a route that only its
- * maps have. No report prints them.
- */
-export type OutcomeCode = ConnectionCode | Trouble['kind'] | 'unsettled' | 'untried' | 'misplaced-labels';
+/** `unsettled` and `untried` mark results that the editor still waits for. No report prints them. */
+export type OutcomeCode = ConnectionCode | Trouble['kind'] | 'unsettled' | 'untried';
+
+/** What a failure is about. Failures with the same code and the same subject have one cause. */
+export interface Subject {
+  readonly service?: string | undefined;
+  /** Set in place of `service` if the mistake concerns a whole stack. */
+  readonly stack?: string | undefined;
+  /** The host, route, setting or definition that is wrong or missing. */
+  readonly name?: string | undefined;
+  readonly port?: number | undefined;
+}
 
 export interface Outcome {
   readonly result: Result;
@@ -70,6 +79,8 @@ export interface Outcome {
   readonly cause?: Message;
   readonly fix?: Message | undefined;
   readonly fault?: Fault | undefined;
+  /** Without it, a failure is about the service of its `fault`, or else about its own declaration. */
+  readonly subject?: Subject | undefined;
   readonly nextStep?: NextStep | undefined;
   /** True if nothing failed, but a part of the way is unknown. Without a `code`, that part is the server's port. */
   readonly isPartial?: boolean | undefined;

@@ -85,6 +85,23 @@ export class CopyView {
     return attachmentsOf(service).flatMap(({ Target = '' }) => this.trial.swarm.store.get('network', Target) ?? []);
   }
 
+  sharesNetwork(service: Service, other: Service): boolean {
+    const networks = this.networksOf(service);
+    return this.networksOf(other).some((network) => networks.includes(network));
+  }
+
+  /** Returns the networks that the change has taken a service off. */
+  networksLeftBy(service: Service) {
+    const old = this.earlier?.services.get(service.Spec.Name);
+    const networks = this.networksOf(service);
+    return old ? this.networksOf(old).filter((network) => !networks.includes(network)) : [];
+  }
+
+  /** True if the swarm was empty before the change, so that all services come from the user's files. */
+  get isFromFiles(): boolean {
+    return this.earlier?.services.size === 0;
+  }
+
   /** Returns the imitated proxy server in a service's first task, and starts it if it hasn't had a request yet. */
   proxyOf(service: string): Server | undefined {
     const [task] = this.tasksOf(service);

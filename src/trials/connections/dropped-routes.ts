@@ -4,12 +4,12 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { DroppedRoute } from '../../simulation/daemon/proxy-routes';
-import type { Fault, Outcome } from './connection';
+import type { Fault, Outcome, Subject } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';
 import { fails } from './outcomes';
 
-const refuses = (cause: Message, fix: Message, fault?: Fault): Outcome => ({
-  ...fails('proxy-error', cause, fix),
+const refuses = (cause: Message, fix: Message, subject: Subject, fault?: Fault): Outcome => ({
+  ...fails('proxy-error', cause, fix, subject),
   fault,
 });
 
@@ -22,11 +22,13 @@ export function droppedOutcome(copy: CopyView, listed: ListedRoute, dropped: Dro
       return refuses(
         say("The proxy {0} ignores {1}, because the service isn't enabled for Traefik.", proxy, service),
         say('Add the label traefik.enable=true below "deploy".'),
+        { service, name: 'enable' },
       );
     case 'no access':
       return refuses(
         say("The proxy {0} doesn't read the labels of the swarm's services.", proxy),
         say("Enable Traefik's swarm provider, and mount the Docker socket of a manager."),
+        { service: proxy, name: 'providers' },
         { kind: 'settings', service: proxy },
       );
     case 'constraints':
@@ -38,6 +40,7 @@ export function droppedOutcome(copy: CopyView, listed: ListedRoute, dropped: Dro
           shownText(dropped.constraints),
         ),
         say('Add the labels that the proxy\'s constraint requires to "deploy.labels" of {0}.', service),
+        { service, name: 'constraints' },
       );
     case 'error':
       return errorOutcome(copy, listed, shownText(dropped.error));
@@ -55,6 +58,8 @@ const errors = {
   noVirtualIP: /dnsrr endpoint-mode not supported/,
 };
 
+const position = /\bline \d+|\d+:\d+/g;
+
 function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: ListedRoute, error: string): Outcome {
   const service = route.owner ?? proxy;
   const cause = say('The proxy {0} drops the route: {1}.', proxy, error);
@@ -68,6 +73,7 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
         version,
       ),
       say('Upgrade {0} to Traefik 2.11.31, 3.6.1 or a newer release.', proxy),
+      { service: proxy, name: 'image' },
       { kind: 'old-client', service: proxy },
     );
   }
@@ -82,6 +88,7 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
         shortList(owners.sort()),
       ),
       say('Give the router a different name in each service.'),
+      { name: `routers.${route.name}` },
       { kind: 'definition' },
     );
   }
@@ -89,13 +96,13 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
   const [, doubled] = errors.doubledName.exec(error) ?? [];
   if (doubled) {
     const fix = say('Give each definition of {0} a name of its own, or make the definitions equal.', doubled);
-    return refuses(cause, fix, { kind: 'definition' });
+    return refuses(cause, fix, { name: doubled }, { kind: 'definition' });
   }
 
   const [, missing] = errors.missingName.exec(error) ?? [];
   if (missing) {
     const fix = say('Define {0}, or correct its name or its provider in the routers that use it.', missing);
-    return refuses(cause, fix, { kind: 'definition' });
+    return refuses(cause, fix, { name: missing }, { kind: 'definition' });
   }
 
   const [, entryPoint] = errors.missingEntryPoint.exec(error) ?? [];
@@ -105,14 +112,14 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
       entryPoint,
       proxy,
     );
-    return refuses(cause, fix, { kind: 'definition' });
+    return refuses(cause, fix, { service: proxy, name: `entrypoints.${entryPoint}` }, { kind: 'definition' });
   }
 
   if (errors.missingPort.test(error)) {
     const fix = say(
       'Add the label traefik.http.services.NAME.loadbalancer.server.port. In a swarm, Traefik requires it on every service that has a route.',
     );
-    return fails('missing-port-label', cause, fix);
+    return fails('missing-port-label', cause, fix, { service });
   }
 
   if (errors.noVirtualIP.test(error)) {
@@ -123,9 +130,12 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
         service,
       ),
       say('Remove the label lbswarm from {0}, or set "endpoint_mode: vip".', service),
+      { service, name: 'lbswarm' },
     );
   }
 
-  if (proxy === service) return refuses(cause, say('Correct the settings of {0}.', proxy));
-  return refuses(cause, say('Correct the labels of {0}, or the settings of {1}.', service, proxy));
+  // Only Traefik's own error tells its other refusals apart.
+  const subject = { service, name: error.replace(position, '') };
+  if (proxy === service) return refuses(cause, say('Correct the settings of {0}.', proxy), subject);
+  return refuses(cause, say('Correct the labels of {0}, or the settings of {1}.', service, proxy), subject);
 }

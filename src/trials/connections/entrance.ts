@@ -93,7 +93,7 @@ export function judgeUnpublished(copy: CopyView, { proxy, route }: ListedRoute, 
     const fix = isTaken
       ? say('Change the published port {0} of {1} to "{0}:{0}".', port, service)
       : say('Add "{0}:{0}" to the ports of {1}.', port, service);
-    return { ...fails('unpublished-port', cause, fix), fault: { kind: 'settings', service } };
+    return { ...fails('unpublished-port', cause, fix, { service, port }), fault: { kind: 'settings', service } };
   }
 
   return partly(

@@ -1,20 +1,8 @@
 // Finds the port that a client's settings give for a host name.
 import type { Reference } from '../../stack/checks/discovery/references';
+import { findSchemePort } from './protocols';
 
 export type Variables = ReadonlyMap<string, string | undefined>;
-
-const schemePorts = new Map([
-  ['http', 80],
-  ['https', 443],
-  ['ws', 80],
-  ['wss', 443],
-  ['amqp', 5672],
-  ['mongodb', 27_017],
-  ['mysql', 3306],
-  ['redis', 6379],
-  ['postgres', 5432],
-  ['postgresql', 5432],
-]);
 
 /** Matches the end of the text before a host in a connection string, as in `Server=db;Port=5433`. */
 const hostField = /\b(?:server|host|data source)\s*=\s*(?:tcp:)?$/i;
@@ -37,7 +25,7 @@ export function portOf(reference: Reference, variables: Variables = new Map(), c
 
   // A whole URL keeps its scheme's port. `ES_HOST=http://es` isn't whole: its program appends `ES_PORT`.
   const isHostOnly = hostOnlyKey.test(text.key) && text.text.endsWith(host);
-  return (isHostOnly && siblingPort(text.key, variables)) || schemePorts.get(scheme);
+  return (isHostOnly && siblingPort(text.key, variables)) || findSchemePort(scheme);
 }
 
 /** Returns the port in another field of the same connection string, or in another flag of the same command. */

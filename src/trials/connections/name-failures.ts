@@ -7,7 +7,7 @@ import { fails } from './outcomes';
 export function explainMissingAlias(server: string, alias: string, network: string): Outcome {
   const cause = say('The service {0} lacks the alias {1} on the network {2}.', server, alias, network);
   const fix = say('Add the missing network alias to {0}, or use the full name {0}.', server);
-  return { ...fails('unknown-name', cause, fix), leadsTo: [server] };
+  return { ...fails('unknown-name', cause, fix, { service: server, name: alias }), leadsTo: [server] };
 }
 
 /** `networks` are the server's. */

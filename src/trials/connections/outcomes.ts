@@ -3,7 +3,7 @@ import { describeTrouble } from '../../diagnosis/causes';
 import { shortList } from '../../diagnosis/finding';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Outcome, OutcomeCode } from './connection';
+import type { Outcome, OutcomeCode, Subject } from './connection';
 
 export const works: Outcome = { result: 'works' };
 export const worksInPart: Outcome = { result: 'works', isPartial: true };
@@ -25,15 +25,17 @@ export function unknownSettings(proxy: string, settings: readonly string[] = [])
   return { ...partly('unknown-setting', cause), unknownSettings: names };
 }
 
-export const fails = (code: OutcomeCode, cause: Message, fix: Message): Outcome => ({
+export const fails = (code: OutcomeCode, cause: Message, fix: Message, subject?: Subject): Outcome => ({
   result: 'fails',
   code,
   cause,
   fix,
+  subject,
 });
-export const failsBy = (trouble: Trouble): Outcome => ({
+export const failsBy = (trouble: Trouble, subject: Subject): Outcome => ({
   result: 'fails',
   code: trouble.kind,
+  subject,
   ...describeTrouble(trouble),
 });
 
@@ -44,6 +46,7 @@ export const notChecked = (cause: Message, code?: OutcomeCode): Outcome => ({
   code,
   fix: undefined,
   fault: undefined,
+  subject: undefined,
   nextStep: undefined,
   isPartial: undefined,
 });

@@ -16,7 +16,7 @@ const settingsPlace =
   /^\/etc\/|\/(?:etc|conf(?:ig)?s?|[\w-]+\.d)(?:\/|$)|\.(?:conf|cnf|ini|ya?ml|toml|properties|json|cfg|hcl|xml|sh)$/;
 /** Matches paths that configure no ports or routes, although they may be next to configuration files. */
 const inertPlace =
-  /(?:cert|ssl|tls|acme|letsencrypt|passwd|localtime|timezone)[^.]*$|(?:\.pem|\.crt|\.key|\.sock|acme\.json)$/;
+  /(?:cert|ssl|tls|acme|letsencrypt|passwd|localtime|timezone)[^.]*$|(?:\.pem|\.crt|\.key|\.sock|acme\.json|options-ssl-nginx\.conf)$|^\/etc\/letsencrypt\/(?:live|archive)\//;
 /** Traefik reads its ports and providers from one file. Its other files hold only routes. */
 const traefikFile = /traefik\.(?:toml|ya?ml)$/;
 const traefikFolder = '/etc/traefik';

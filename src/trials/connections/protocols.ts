@@ -1,43 +1,46 @@
 // Decides whether a server speaks the protocol that its client uses.
 import type { Container } from '../../simulation/daemon';
 import { hasTls } from '../../simulation/daemon/guest';
-
-/** The protocols of the catalogue's servers that don't speak HTTP, by their usual ports. */
-const byPort = new Map([
-  [3306, 'mysql'],
-  [4222, 'nats'],
-  [5432, 'postgres'],
-  [5672, 'amqp'],
-  [6379, 'redis'],
-  [11_211, 'memcached'],
-  [27_017, 'mongodb'],
-]);
+import { imageFacts } from '../../simulation/daemon/images/facts';
+import { findImageByScheme, schemesOf } from '../../simulation/daemon/images/software';
 
 const synonyms = new Map([
   ['ws', 'http'],
   ['wss', 'https'],
-  ['postgresql', 'postgres'],
 ]);
 
-const judged = new Set([...byPort.values(), 'http', 'https', 'h2c', 'fastcgi', 'uwsgi', 'scgi']);
+const webPorts = new Map([
+  ['http', 80],
+  ['https', 443],
+]);
+const webProtocols = new Set(['http', 'https', 'h2c', 'fastcgi', 'uwsgi', 'scgi']);
 const phpFpm = /\bfpm\b/;
+
+/** Returns the port that a URL means if it names none. */
+export function findSchemePort(scheme: string): number | undefined {
+  const image = findImageByScheme(scheme);
+  return image ? imageFacts(image).ports?.value[0] : webPorts.get(synonyms.get(scheme) ?? scheme);
+}
 
 /** Returns false if a known server speaks another protocol on a port. Any server fits a scheme such as `tcp`. */
 export function fitsProtocol(container: Container, port: number, scheme: string): boolean {
   const asked = synonyms.get(scheme) ?? scheme;
-  if (!judged.has(asked)) return true;
+  if (!webProtocols.has(asked) && !findImageByScheme(asked)) return true;
 
   // A proxy may pass a database's connections on unread.
   const { site } = container;
   const passesTcp = () => site?.routes?.().some(({ servers }) => servers.some(({ protocol }) => protocol === 'tcp'));
-  return asked === protocolOn(container, port) || passesTcp() === true;
+  return schemesOn(container, port).includes(asked) || passesTcp() === true;
 }
 
-function protocolOn({ definition, config, argv, site }: Container, port: number): string {
-  if (phpFpm.test(`${config.Image} ${argv[0]}`)) return 'fastcgi';
+function schemesOn({ definition, config, argv, site }: Container, port: number): readonly string[] {
+  if (phpFpm.test(`${config.Image} ${argv[0]}`)) return ['fastcgi'];
 
   // A port that the image doesn't list replaces its main port.
-  const usual = definition.behaviour.listens ?? [];
-  const other = byPort.get(usual.includes(port) ? port : (usual[0] ?? 0));
-  return other ?? (hasTls(site, port) ? 'https' : 'http');
+  const { software, ports } = imageFacts(definition);
+  const isMain = !ports?.value.slice(1).includes(port);
+  const schemes = schemesOf(software);
+  if (isMain && !schemes.includes('http')) return schemes;
+
+  return [hasTls(site, port) ? 'https' : 'http'];
 }

@@ -71,8 +71,8 @@ describe("a route's labels", () => {
   const changesTo = async (more: object) =>
     (await change({ s: { proxy, web } }, { s: { proxy, web: { ...web, ...more } } })).changes;
 
-  it('are lost if they move to the containers under another name', async () => {
-    expect(await changesTo({ deploy: {}, labels: routedSite('renamed').deploy.labels })).toEqual(['s_web lost']);
+  it('fail once if they move to the containers under another name', async () => {
+    expect(await changesTo({ deploy: {}, labels: routedSite('renamed').deploy.labels })).toEqual(['s_web broken']);
   });
 
   it("aren't lost if the containers only get them too, while the route can't be tried", async () => {
@@ -126,6 +126,7 @@ describe('a route on an attachable network, in a swarm that was empty', () => {
     const { trial, deploy } = await openSwarm();
     const compare = await compareAroundChange(trial);
     await deploy({ traefik: traefik({ networks: ['front'] }, labels) }, proxyStack);
+    await deploy({ traefik: traefik({ ports: ['81:80'] }) }, 'second');
     await trial.client.networks.create({ Name: network, Driver: 'overlay', Attachable: true });
     await trial.client.services.create({
       Name: 'web',

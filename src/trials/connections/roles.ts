@@ -18,8 +18,11 @@ export const labelsOf = ({ Spec }: Service): Labels => ({ ...Spec.TaskTemplate.C
 
 export const declaresRoutes = (labels: Labels = {}): boolean => Object.keys(labels).some(isRouteLabel);
 
-export const hasRouteLabels = ({ Spec }: Service): boolean =>
-  declaresRoutes(Spec.Labels) || declaresRoutes(Spec.TaskTemplate.ContainerSpec?.Labels);
+export const hasMisplacedLabels = ({ Spec }: Service): boolean =>
+  declaresRoutes(Spec.TaskTemplate.ContainerSpec?.Labels);
+
+export const hasRouteLabels = (service: Service): boolean =>
+  declaresRoutes(service.Spec.Labels) || hasMisplacedLabels(service);
 
 export const isTunnel = (service: Service): boolean => softwareOf(service).role === 'tunnel';
 

@@ -113,7 +113,7 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
   const hasArrived = outcome === 'answer' || (outcome === 'refused' && !isOfBalancer);
   if (!hasArrived) {
     const trouble = troubles.find(({ kind }) => !harmless.has(kind));
-    return trouble ? failsBy(trouble) : noKnownCause;
+    return trouble ? failsBy(trouble, { service }) : noKnownCause;
   }
 
   if (port === 0) return openPort;
@@ -138,6 +138,7 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
     'port-not-served',
     say('{0} refuses connections on port {1}. It listens on {2}.', service, port, shortList(others.map(String))),
     say('Use port {0}, or let {1} listen on {2}.', others[0]!, service, port),
+    { service, port },
   );
   return { ...refusal, servedPorts: others };
 }
@@ -148,7 +149,9 @@ const hasAlias = (spec: ServiceSpec | undefined, host: string): boolean =>
   ) ?? false;
 
 const staleAlias = (service: string, cause: Message): Outcome =>
-  fails('stale-alias', cause, say('Remove the service {0} and create it again, or use another name.', service));
+  fails('stale-alias', cause, say('Remove the service {0} and create it again, or use another name.', service), {
+    service,
+  });
 
 /**
  * Returns the outcome for a name that resolves to several services, or to a service that no longer has that alias
@@ -171,7 +174,10 @@ function sharedName(copy: CopyView, client: Service, host: string, leadsTo: read
   if (leadsTo.length < 2) return undefined;
   const theirs = copy.networksOf(services[0]!);
   const network = copy.networksOf(client).find((own) => theirs.includes(own))?.Spec.Name ?? '';
-  const shared = failsBy({ kind: 'ambiguous-name', name: bareName(host), network, services: leadsTo });
+  const shared = failsBy(
+    { kind: 'ambiguous-name', name: bareName(host), network, services: leadsTo },
+    { service: leadsTo[0], name: bareName(host) },
+  );
   // A short name that two stacks share is usually an accident, and fails. An alias that several services were given on
   // purpose works, and balances the requests.
   const isAccident =
@@ -214,7 +220,9 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
   if (isPublic) return name.endsWith('.docker.internal') ? unknown : wayOut(copy, task, host);
   if (DNSConfig?.Search?.length || DNSConfig?.Nameservers?.length) return unknown;
   const stack = stackOf(client);
-  const mayBeContainer = networks.some(({ Spec }) => Spec.Attachable) && former.length === 0;
+  // The full name of a project's service outweighs an unknown container of that name.
+  const isInProject = copy.isFromFiles && copy.services.has(name);
+  const mayBeContainer = networks.some(({ Spec }) => Spec.Attachable) && former.length === 0 && !isInProject;
   // Another stack, which may not have been copied, can be on any network that isn't the client's stack's own.
   const isAlone = stack !== undefined && networks.every(({ Spec }) => Spec.Labels?.[stackLabel] === stack);
   const foreign = isAlone || former.length > 0 ? copy.names.elsewhere(client, host) : [];
@@ -227,21 +235,14 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
     if (shared !== undefined && !name.includes('.')) return explainMissingAlias(Name, name, shared);
 
     const theirs = copy.networksOf(owner).map(({ Spec }) => Spec.Name);
-    const fault = { kind: 'networks', service: hasLeftNetwork(copy, client) ? task.service : Name } as const;
+    const fault = { kind: 'networks', service: copy.networksLeftBy(client).length > 0 ? task.service : Name } as const;
     return { ...explainNoSharedNetwork(host, task.service, Name, theirs), fault };
   }
   // A name such as `tasks.db` or `shop_db` exists only inside a swarm.
   if (former.length === 0 && !(isAlone && (/^tasks\./i.test(host) || name.startsWith(`${stack}_`)))) return unknown;
   const cause = say('No service on the networks of {0} has the name {1}.', task.service, host);
   const fix = say('Correct the host name, or add it to a service as a network alias.');
-  return { ...fails('unknown-name', cause, fix), leadsTo: namesOf(former) };
-}
-
-/** Returns true if the change has taken a service off one of its networks. */
-function hasLeftNetwork(copy: CopyView, service: Service): boolean {
-  const old = copy.earlier?.services.get(service.Spec.Name);
-  const networks = copy.networksOf(service);
-  return old !== undefined && copy.networksOf(old).some((network) => !networks.includes(network));
+  return { ...fails('unknown-name', cause, fix, { service: task.service, name }), leadsTo: namesOf(former) };
 }
 
 /** Explains a name that doesn't resolve although a service on the client's networks has it. */
@@ -249,7 +250,7 @@ function unresolved(copy: CopyView, task: RunningTask, host: string, owners: rea
   const running = owners.find(({ Spec }) => copy.tasksOf(Spec.Name).length > 0);
   if (!running) return stopped(owners[0]!);
   const { outcome, troubles: [trouble] = [] } = traceConnection(task.engine, task.container, host, 0);
-  if (trouble) return failsBy(trouble);
+  if (trouble) return failsBy(trouble, { service: running.Spec.Name });
   const { Spec, PreviousSpec } = running;
   // The name may resolve to a former virtual IP, which the nodes still serve (DISC-53).
   if (outcome !== 'unresolved') return unknownSetup(Spec.Name);
@@ -281,5 +282,6 @@ function wayOut(copy: CopyView, { service, engine, container }: RunningTask, hos
     'no-way-out',
     say("{0} is outside the swarm, and {1} can't reach it, because all its networks are internal.", host, service),
     say("Attach {0} to a network that isn't internal.", service),
+    { service },
   );
 }

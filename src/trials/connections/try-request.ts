@@ -13,6 +13,7 @@ import type { CopyView, ListedRoute } from './copy-view';
 import type { Exchange } from './entrance';
 import { judgeUnpublished, mayHaveFront, redirectedRequest, sendRequest, urlOf } from './entrance';
 import { bestOf, fails, noKnownCause, notChecked, partly, rankOf, unknownSettings, works, worstOf } from './outcomes';
+import { keepUsablePorts } from './port-advice';
 import { isTraefik } from './ports';
 import { outcomeOfTrace } from './try-name';
 import { errorAnswer, judgeCalls, tryServer } from './try-server';
@@ -100,7 +101,7 @@ const isSameRequest = (a: RouteRequest, b: RouteRequest): boolean =>
 /** Returns true if no imitated program but only the settings of proxies gave the answer. */
 function isAnsweredBySettings({ end, calls }: ProxyVisit): boolean {
   const behind = calls.findLast(({ purpose }) => purpose === 'forward')?.visit;
-  return end === 'answered' || (behind?.unknown.size === 0 && isAnsweredBySettings(behind));
+  return end === 'answered' || (behind?.unknown.size === 0 && !behind.trustsFrontBy && isAnsweredBySettings(behind));
 }
 
 const isServedHere = (copy: CopyView, { proxy }: RouteTrial, last: RouteRequest, next: RouteRequest): boolean =>
@@ -109,7 +110,7 @@ const isServedHere = (copy: CopyView, { proxy }: RouteTrial, last: RouteRequest,
 
 /** Withdraws a failure that a setting which isn't simulated may prevent. */
 function ifUnderstood({ proxy, route }: RouteTrial, visit: ProxyVisit, failure: Outcome): Outcome {
-  const names = [...visit.unknown, ...(route.unknown ?? [])];
+  const names = [...visit.unknown, ...(visit.trustsFrontBy ?? []), ...(route.unknown ?? [])];
   if (names.length === 0) return failure;
 
   return { ...unknownSettings(proxy.service, names), result: 'not checked', isPartial: undefined };
@@ -121,7 +122,11 @@ function judgeLoop(trial: RouteTrial, exchange: Exchange, visit: ProxyVisit): Ou
   if (exchange.published === undefined) return notChecked(cause, 'redirect-loop');
 
   const fix = say('Remove the redirect from the route or server that handles {0}.', shownUrl(exchange));
-  return ifUnderstood(trial, visit, fails('redirect-loop', cause, fix));
+  return ifUnderstood(
+    trial,
+    visit,
+    fails('redirect-loop', cause, fix, { service: trial.proxy.service, name: exchange.request.host }),
+  );
 }
 
 /** Judges a request that the proxy never saw. */
@@ -130,7 +135,7 @@ function judgeSilence(copy: CopyView, trial: RouteTrial, exchange: Exchange, isR
   const { request, published } = exchange;
   if (published !== undefined) {
     const trace = traceConnection(proxy.engine, undefined, proxy.engine.address, published);
-    return worstOf([outcomeOfTrace(copy, trace, proxy, request.port), noKnownCause]);
+    return worstOf([keepUsablePorts(outcomeOfTrace(copy, trace, proxy, request.port), proxy, request), noKnownCause]);
   }
   if (!isRedirected) return noKnownCause;
 
@@ -148,7 +153,7 @@ function judgeSilence(copy: CopyView, trial: RouteTrial, exchange: Exchange, isR
     proxy.service,
     request.port,
   );
-  return fails('no-route', cause, fix);
+  return fails('no-route', cause, fix, { service: proxy.service, port: request.port });
 }
 
 /** Judges the last exchange. `wasTaken` is true if the route itself has redirected the request there. */
@@ -169,7 +174,10 @@ function judgeVisit(
     const fix = request.isTls
       ? say('Give {0} a route with TLS for {1} on port {2}.', proxy.service, request.host, request.port)
       : say('Give {0} a route without TLS for {1} on port {2}.', proxy.service, request.host, request.port);
-    return onlyRedirects ? partly('no-route', cause) : ifUnderstood(trial, visit, fails('no-route', cause, fix));
+    const subject = { service: proxy.service, name: request.host, port: request.port };
+    return onlyRedirects
+      ? partly('no-route', cause)
+      : ifUnderstood(trial, visit, fails('no-route', cause, fix, subject));
   }
 
   const main = routeInFront(copy, trial, visit, request);

@@ -1,22 +1,19 @@
 // Tries the routes of proxies: those from a service's labels, and those in a proxy's own files.
 
-import type { Service } from '../../api';
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
-import { stackLabel } from '../../stack/convert/namespace';
-import { nearName } from '../../stack/project/proxy-networks';
-import { assumedProxyLabel } from '../fitting/assumption';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
 import { droppedOutcome } from './dropped-routes';
-import { bestOf, fails, noTaskOutcome, notChecked, unknownSettings, unknownSetup, works, worstOf } from './outcomes';
+import { blameMissingNetwork, isConstrained, mayBeForOtherProxy } from './meant-proxy';
+import { bestOf, fails, notChecked, unknownSettings, unknownSetup, works, worstOf } from './outcomes';
 import { hasUnknownSetup } from './ports';
-import { mayBeTraefik } from './roles';
 import { tryRequests } from './try-request';
 import { hopTo, tryServer } from './try-server';
+import { explainUnservedRoute } from './unserved-routes';
 
 /** All tasks of a service have the same settings, so a few of them stand for the rest. */
 const tasksPerService = 3;
@@ -56,7 +53,8 @@ export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly s
 }
 
 /** Tries a route from labels on each proxy that reads them. It works if any of them serves it. */
-export function tryRoute(copy: CopyView, { service, router }: Connection): Outcome {
+export function tryRoute(copy: CopyView, connection: Connection): Outcome {
+  const { service, router } = connection;
   const inFiles = copy.routesOf(service).filter(({ route }) => route.owner === undefined && route.servers.length === 0);
   const listed = [...copy.routesOwnedBy(service), ...inFiles].filter(({ route }) => route.name === router);
   // The proxy whose constraints a service meets explains a failure best.
@@ -72,59 +70,12 @@ export function tryRoute(copy: CopyView, { service, router }: Connection): Outco
       return outcome.result === 'works' ? [partial] : [];
     }
 
-    const isForOther = outcome.result === 'fails' && routes.some((one) => mayBeForOtherProxy(copy, one, service));
+    const isForOther =
+      outcome.result === 'fails' && routes.some((one) => mayBeForOtherProxy(copy, one, copy.service(service)));
     return isForOther ? [] : [{ ...outcome, proxy: proxy.service }];
   });
 
-  return { leadsTo: [service], ...(bestOf(outcomes) ?? withoutProxy(copy, service)) };
-}
-
-/** Says why no proxy serves a route. It names the Traefik on the service's networks, if that is down or unknown. */
-function withoutProxy(copy: CopyView, service: string): Outcome {
-  const networks = copy.networksOf(copy.service(service));
-  const isNear = (other: Service) => copy.networksOf(other).some((network) => networks.includes(network));
-
-  for (const { Spec } of copy.names.services.filter((other) => mayBeTraefik(other) && isNear(other))) {
-    const [task] = copy.tasksOf(Spec.Name);
-    if (!task) return { ...noTaskOutcome(Spec.Name), code: 'no-proxy' };
-    if (hasUnknownSetup(task.container)) return { ...unknownSetup(Spec.Name), code: 'no-proxy' };
-  }
-
-  return notChecked(
-    say("Swarmscope found no proxy that serves this route. A proxy whose configuration it can't read may serve it."),
-    'no-proxy',
-  );
-}
-
-const isConstrained = ({ route }: ListedRoute): boolean => route.dropped?.reason === 'constraints';
-
-/** Returns true if a route that fails on a proxy may be meant for another, which the copy can't ask. */
-function mayBeForOtherProxy(copy: CopyView, listed: ListedRoute, service: string): boolean {
-  const proxy = copy.service(listed.proxy.service);
-  if (proxy.Spec.Labels?.[assumedProxyLabel]) return false;
-
-  const own = copy.service(service);
-  const networks = copy.networksOf(own);
-  const isNear = (other: Service) => copy.networksOf(other).some((network) => networks.includes(network));
-  const others = copy.names.services.filter((other) => other !== proxy && mayBeTraefik(other) && isNear(other));
-
-  // A standalone container on an attachable network may be a proxy too, unless the service has misspelt this one's.
-  if (!isNear(proxy) && stackOf(proxy) !== stackOf(own)) {
-    const ofProxy = copy.networksOf(proxy).map(({ Spec }) => Spec.Name);
-    const isMisspelt = copy.earlier?.services.size === 0 && networks.some(({ Spec }) => nearName(Spec.Name, ofProxy));
-    return others.length > 0 || (!isMisspelt && networks.some(({ Spec }) => Spec.Attachable));
-  }
-  if (!listed.route.dropped) return false;
-
-  const known = copy.routesOwnedBy(service).filter((other) => !hasUnknownSetup(other.proxy.container));
-  const asked = new Set(known.map((other) => other.proxy.service));
-  if (others.some(({ Spec }) => !asked.has(Spec.Name))) return true;
-
-  // A plan for an empty swarm doesn't know what runs on an external network that this proxy isn't on.
-  const hasUnseenNetwork = networks.some(
-    (network) => !network.Spec.Labels?.[stackLabel] && !copy.networksOf(proxy).includes(network),
-  );
-  return isConstrained(listed) && copy.earlier?.services.size === 0 && hasUnseenNetwork;
+  return { leadsTo: [service], ...(bestOf(outcomes) ?? explainUnservedRoute(copy, connection)) };
 }
 
 function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outcome {
@@ -154,6 +105,8 @@ function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outco
   return {
     ...(canAsk && { question: { from: proxy.service, name: `tasks.${meant[0]}`, port: servers[0]?.port } }),
     ...outcome,
+    ...(outcome.code === 'wrong-network' &&
+      blameMissingNetwork(copy, copy.service(proxy.service), copy.service(outcome.subject?.service ?? service))),
     leadsTo: outcome.code === 'wrong-service' ? outcome.leadsTo : meant,
     url: sent.url,
     hops: sent.hops,
@@ -181,7 +134,7 @@ function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: re
     stranger,
   );
   const fix = say('Use different names after "traefik.http.services." in the labels of {0} and {1}.', owner, stranger);
-  return { ...fails('wrong-service', cause, fix), leadsTo: reached };
+  return { ...fails('wrong-service', cause, fix, { service: owner, name: stranger }), leadsTo: reached };
 }
 
 /** Captures the name of the network in a setting, and its part after the stack's name. */
@@ -203,8 +156,5 @@ function namesOtherStack(copy: CopyView, proxy: RunningTask, service: string): b
     return key === undefined || networks.has(name) ? [] : key;
   });
 
-  return (
-    copy.earlier?.services.size === 0 &&
-    shared.some(({ Spec }) => named.some((key) => Spec.Name === `${stackOf(own)}_${key}`))
-  );
+  return copy.isFromFiles && shared.some(({ Spec }) => named.some((key) => Spec.Name === `${stackOf(own)}_${key}`));
 }

@@ -27,10 +27,10 @@ import { tryName } from './try-name';
 export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): Outcome {
   const { host, port, protocol = 'http', kept, trouble, error, fix } = server;
   const { service, container } = proxy;
-  if (trouble) return failsBy(trouble);
+  if (trouble) return failsBy(trouble, { service: copy.ownerOf(host) ?? service });
   if (error !== undefined) {
     const cause = say('The proxy {0} drops the route: {1}.', service, shownText(error));
-    return fails('proxy-error', cause, fix ?? say('Correct the settings of {0}.', service));
+    return fails('proxy-error', cause, fix ?? say('Correct the settings of {0}.', service), { service, name: host });
   }
   if (isOwnHost(host)) return tryOwnContainer(proxy, server);
 
@@ -46,7 +46,7 @@ export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): 
 
   const stale = { kind: 'cached-address', proxy: service, name: host, address, setting: kept.setting } as const;
   return {
-    ...(copy.trial.isExact || ranBefore(copy, proxy) ? failsBy(stale) : unknownSetup(service)),
+    ...(copy.trial.isExact || ranBefore(copy, proxy) ? failsBy(stale, { service, name: host }) : unknownSetup(service)),
     leadsTo: outcome.leadsTo,
   };
 }
@@ -81,6 +81,7 @@ function tryOwnContainer({ service, engine, container }: RunningTask, { host, po
       port,
     ),
     say("Use the backend's service name instead of {0}.", host),
+    { service, port },
   );
 }
 
@@ -106,7 +107,7 @@ function judgeLateName(
   );
   const isLate = servers.every((name) => earlier?.tasksOf(name).length === 0);
   const isSure = earlier ? ranBefore(copy, proxy) && (isLate || trial.isExact) : trial.isExact;
-  if (isSure && fix) return fails('proxy-error', cause, fix);
+  if (isSure && fix) return fails('proxy-error', cause, fix, { service: proxy.service, name: host });
 
   return notChecked(
     say(
@@ -237,5 +238,6 @@ function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, i
       answer.status,
     ),
     say('Make the proxy {0} send its health checks to a path that {1} serves.', proxy.service, target.service),
+    { service: target.service },
   );
 }

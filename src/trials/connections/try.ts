@@ -7,6 +7,7 @@ import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { maybeUnused, noTaskOutcome, notChecked, unknownSetup } from './outcomes';
 import { keepUsablePorts } from './port-advice';
+import { findRangeStarts } from './port-ranges';
 import { confirmReplicaPaths } from './replica-paths';
 import { refusedLogin } from './try-login';
 import { outcomeOfTrace, tryName } from './try-name';
@@ -55,6 +56,7 @@ function tryPort(copy: CopyView, task: RunningTask, { service, port, targetPort,
 
   return {
     ...keepUsablePorts(outcome, task, { port: targetPort, isTls, taken }),
+    ...(outcome.code === 'port-not-served' && { subject: { service, port: findRangeStarts(ports).get(targetPort) } }),
     leadsTo: [service],
     question: { from: service, name: service, port: targetPort },
     hops: [{ port: published, service }],

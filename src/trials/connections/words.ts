@@ -8,6 +8,7 @@ import { placeText } from '../../formats/place';
 import { isOwnHost } from './collect';
 import type { Connection, TriedConnection } from './connection';
 import { unknownSettings } from './outcomes';
+import { foldPortRanges } from './port-ranges';
 
 /** Returns true if a change breaks a connection, or adds a connection that is broken. */
 export const isNewlyBroken = ({ result, before }: TriedConnection): boolean => result === 'fails' && before !== 'fails';
@@ -35,11 +36,15 @@ export function connectionTitle({
   host,
   port,
   targetPort = 0,
+  portCount = 1,
   router = '',
   declaredIn,
 }: Connection): Message {
   if (kind === 'route') return say('Route {0} → {1}', router, service);
-  if (kind === 'port') return say('Published port {0} → {1}:{2}', port ?? '*', service, targetPort);
+
+  const range = (first: number) => (portCount > 1 ? `${first}-${first + portCount - 1}` : first);
+  if (kind === 'port') return say('Published port {0} → {1}:{2}', port ? range(port) : '*', service, range(targetPort));
+
   return say('{0} → {1} ({2})', service, port === undefined ? host : `${host}:${port}`, placeText(declaredIn));
 }
 
@@ -109,11 +114,12 @@ export function reasonLines(connections: readonly TriedConnection[], single = (l
   const kindOf = (connection: TriedConnection) =>
     namingCodes.has(connection.code ?? '') ? english(generalReason(connection)) : openReason(connection).text;
 
-  return [...groupBy(connections, kindOf).values()].flatMap(([first, ...others]) => {
+  return [...groupBy(foldPortRanges(connections), kindOf).values()].flatMap(([first, ...others]) => {
     if (!first) return [];
 
     const line = say('{0}: {1}', [connectionTitle(first)], [openReason(first)]);
-    return others.length > 0 ? say('{0} connections, such as {1}', others.length + 1, [line]) : single(line);
+    const count = [first, ...others].reduce((sum, { portCount = 1 }) => sum + portCount, 0);
+    return others.length > 0 ? say('{0} connections, such as {1}', count, [line]) : single(line);
   });
 }
 
@@ -143,7 +149,7 @@ export const connectionCodes = ({
 /** Converts a connection for JSON output. `words` formats its messages. */
 export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {
   // A route's ID quotes its proxy's settings, which may hold a token.
-  const { cause, fix, routeID: _, servedPorts: __, ...rest } = connection;
+  const { cause, fix, routeID: _, servedPorts: __, subject: ___, ...rest } = connection;
   return {
     ...rest,
     declaredAt: placeText(connection.declaredIn),

@@ -13,6 +13,7 @@ import type { CauseGroup } from '../connections/causes';
 import { groupByCause } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
+import { foldPortRanges } from '../connections/port-ranges';
 import {
   connectionCodes,
   connectionLine,
@@ -83,7 +84,7 @@ function findingOf(
   const service = byName.get(name);
 
   const cause = causeOf('broken-connection', connectionTitle(first), group.cause);
-  const affects = connections.map((connection) => ({
+  const affects = foldPortRanges(connections).map((connection) => ({
     title: connectionTitle(connection),
     service: connection.service,
   }));

@@ -11,6 +11,7 @@ import { shownOutput } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { imageFacts } from '../../simulation/daemon/images/facts';
+import { findFamilyByPort } from '../../simulation/daemon/images/software';
 import { stripPrefixLength } from '../../simulation/network/address';
 import type { Outcome, TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
@@ -39,15 +40,6 @@ const times = {
   /** A client that retries complains at least so often. */
   retry: 10_000,
 };
-
-/** The servers that a port suggests, if their image is unknown or they are outside the swarm. */
-const familiesByPort = new Map([
-  [3306, 'mysql'],
-  [5432, 'postgres'],
-  [5672, 'rabbitmq'],
-  [6379, 'redis'],
-  [27_017, 'mongodb'],
-]);
 
 /** The codes of partial results whose only doubt is the server's port. */
 const portCodes = new Set<Outcome['code']>([undefined, 'other-port', 'unknown-port']);
@@ -163,7 +155,7 @@ class LoggedSwarm {
 
   familyOf({ leadsTo: [server = ''] = [], port = 0 }: TriedConnection): string | undefined {
     const image = this.service(server)?.Spec.TaskTemplate.ContainerSpec?.Image;
-    return (image && imageFacts(image).family?.value) || familiesByPort.get(port);
+    return (image && imageFacts(image).family?.value) || findFamilyByPort(port);
   }
 
   shown({ text }: LoggedLine, task: Task): string {

@@ -7,7 +7,6 @@ import { client, nginx, openSwarm, postgres, routed, traefik, whoami } from '../
 import type { TrialCluster } from '../copy/trial-cluster';
 import { connectionsIn } from '../doctor/examine';
 import { repairInSwarm } from './in-swarm';
-import { misplacedRoutes } from './misplaced-routes';
 import { needsRepair } from './propose';
 import { specWithStep } from './spec-steps';
 import { repairTitle } from './steps';
@@ -17,7 +16,7 @@ async function examined(trial: TrialCluster) {
   const cluster = await readCluster(trial.client);
   const { tried } = await connectionsIn({ cluster, host: nodeTimers });
   const swarm = new SwarmSpecs(cluster.services ?? [], cluster.networks ?? []);
-  return { cluster, swarm, broken: [...tried, ...misplacedRoutes(swarm, tried)].filter(needsRepair) };
+  return { cluster, swarm, broken: tried.filter(needsRepair) };
 }
 
 /** Returns the title of the repair, after the swarm itself has confirmed it. */

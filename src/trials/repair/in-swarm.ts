@@ -3,7 +3,6 @@ import type { NetworkResource, Service } from '../../api';
 import type { TriedConnection } from '../connections/connection';
 import type { ExamineOptions } from '../doctor/examine';
 import { connectionsIn } from '../doctor/examine';
-import { misplacedRoutes } from './misplaced-routes';
 import type { FoundRepair, TriedState } from './search';
 import { searchRepair } from './search';
 import { specWithStep } from './spec-steps';
@@ -28,7 +27,7 @@ export async function repairInSwarm(
     signal?.throwIfAborted();
     const { tried } = await connectionsIn({ cluster: changed, host, signal });
     const swarm = new SwarmSpecs(changed.services ?? [], changed.networks ?? []);
-    return { cluster: changed, swarm, connections: [...tried, ...misplacedRoutes(swarm, tried)], failing: [] };
+    return { cluster: changed, swarm, connections: tried, failing: [] };
   };
 
   const found = await searchRepair(await stateOf(cluster), connection, async (state, step) => {

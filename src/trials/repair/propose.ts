@@ -11,7 +11,7 @@ import type { Topology } from '../../stack/fixes/networks';
 import { indexPartners, rankJoins } from '../../stack/fixes/networks';
 import { nearName } from '../../stack/project/proxy-networks';
 import type { TriedConnection } from '../connections/connection';
-import { hasMisplacedLabels } from './misplaced-routes';
+import { hasMisplacedLabels } from '../connections/roles';
 import { proposeRouterSteps } from './router-steps';
 import type { NetworkStep, RepairStep } from './steps';
 import type { SwarmSpecs } from './swarm-specs';

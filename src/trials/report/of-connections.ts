@@ -4,6 +4,7 @@ import { english } from '../../formats/message';
 import type { DeclaredConnection, StackConnections } from '../analysis/connections';
 import type { CauseGroup } from '../connections/causes';
 import { groupByCause, nextStepText } from '../connections/causes';
+import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
 import { addressText, statusOf } from '../map/connection-map';
 import type { Entry } from '../problems/problem';
@@ -30,7 +31,7 @@ export const refusalText = ({ stack, isUntried }: UnreadStack): string =>
 export function reportOfConnections(found: StackConnections, options: ConnectionsReportOptions): Report {
   const { title, basis, skipped, isVerbose, shownPath } = options;
   const { refused, failures, serviceLines, stackLines } = found;
-  const connections = found.connections.toSorted((a, b) => a.service.localeCompare(b.service, 'en'));
+  const connections = foldPortRanges(found.connections).sort((a, b) => a.service.localeCompare(b.service, 'en'));
 
   const placesOf = (place: FileLine | undefined) => (place ? [{ file: shownPath(place.file), line: place.line }] : []);
   const lineOf = (connection: DeclaredConnection): Entry => ({

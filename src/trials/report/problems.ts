@@ -5,6 +5,7 @@ import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { filePages } from '../../stack/checks/pages/file';
 import { causeKey, groupByCause } from '../connections/causes';
+import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
 import { lineOfConnection, lineOfService } from '../plan/places';
 import type { Plan, PlanFlaw } from '../plan/plan';
@@ -155,8 +156,11 @@ function sharedCause(first: ProblemInPlan, all: readonly ProblemInPlan[], words:
   const isElsewhere = culprit !== first.service && group.fault?.kind !== 'networks';
   if (members.size === 1) return isElsewhere ? { places: [...(first.places ?? []), ...places] } : {};
 
-  const affects = [...members].map(([connection, plan]): Entry => {
-    const line = lineOfConnection(plan, connection);
+  const placed = [...members].map(([connection, plan]) => ({
+    ...connection,
+    line: lineOfConnection(plan, connection),
+  }));
+  const affects = foldPortRanges(placed).map(({ line, ...connection }): Entry => {
     const { service, question } = connection;
     return { message: words(connectionTitle(connection)), places: line ? [line] : [], service, question };
   });

@@ -15,7 +15,6 @@ import type { Connections } from '../../trials/doctor/report';
 import { withRepairHints } from '../../trials/repair/hints';
 import type { SwarmRepair } from '../../trials/repair/in-swarm';
 import { repairInSwarm } from '../../trials/repair/in-swarm';
-import { misplacedRoutes } from '../../trials/repair/misplaced-routes';
 import { SwarmSpecs } from '../../trials/repair/swarm-specs';
 import { servicesOn, unsettledCode } from './broken';
 import { minOutlined, outlineOf } from './outline';
@@ -71,8 +70,7 @@ export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Pr
   };
 
   const swarm = new SwarmSpecs(cluster.services, cluster.networks);
-  const misplaced = result.failure ? [] : misplacedRoutes(swarm, result.tried);
-  const tried = [...result.tried, ...misplaced].map((connection) => {
+  const tried = result.tried.map((connection) => {
     if (connection.result === 'works') return confirmSuccess(connection);
     return connection.result === 'fails' ? confirmFailure(connection) : connection;
   });

@@ -2,7 +2,6 @@
 
 import type { ProfileName } from '../../../api';
 import { defaultProfile, isTerminal, profiles } from '../../../api';
-import { scopedName } from '../../../stack/convert/namespace';
 import { analyse } from '../../../trials/analysis/analyse';
 import type { StackConnections } from '../../../trials/analysis/connections';
 import { joinConnections } from '../../../trials/analysis/connections';
@@ -10,10 +9,8 @@ import type { TrialCluster } from '../../../trials/copy/trial-cluster';
 import type { CompleteStack } from '../../../trials/fitting/complete-stack';
 import type { ServiceState } from '../../../trials/map/connection-map';
 import type { PlanOptions } from '../../../trials/plan/plan';
-import { declarationOf } from '../../../trials/project/declaration';
 import type { Rivalry } from '../../../trials/project/rival-stacks';
 import { withRepairHints } from '../../../trials/repair/hints';
-import { misplacedRoutes } from '../../../trials/repair/misplaced-routes';
 import { SwarmSpecs } from '../../../trials/repair/swarm-specs';
 import type { EditorInputs } from '../../analysis/model/request';
 import { requestFor } from '../../analysis/model/request';
@@ -76,7 +73,7 @@ export async function runPreview({ own, ...inputs }: PreviewInputs): Promise<Pre
   const examples = new Set(stacks.flatMap((stack) => stack.examples.variables));
   const preview = {
     ...found,
-    connections: withRepairHints(swarm, [...found.connections, ...(await declaredMisplaced(swarm, found, stacks))]),
+    connections: withRepairHints(swarm, found.connections),
     own,
     profile,
     engine: cluster?.engine ?? profiles[profile].engineVersion,
@@ -93,16 +90,6 @@ export async function runPreview({ own, ...inputs }: PreviewInputs): Promise<Pre
 function specsOf(trial: TrialCluster): SwarmSpecs {
   const networks = trial.all('network').map(({ ID, Spec }) => ({ Id: ID, Name: Spec.Name, Labels: Spec.Labels }));
   return new SwarmSpecs(trial.all('service'), networks);
-}
-
-function declaredMisplaced(swarm: SwarmSpecs, { connections }: StackConnections, stacks: readonly ReadStack[]) {
-  const routes = misplacedRoutes(swarm, connections).map(async (route) => {
-    const owner = stacks.find(({ stack, loaded }) =>
-      Object.keys(loaded.config.services).some((key) => scopedName(stack, key) === route.service),
-    );
-    return { ...route, declaration: owner && (await declarationOf(route, owner)) };
-  });
-  return Promise.all(routes);
 }
 
 /** The desired states of tasks that are meant to run. A job's task is meant to complete. */

@@ -2,11 +2,14 @@
 // These lists only choose among the names of the table, so a `*` here accepts no other spelling.
 import { settingList } from '../known-settings';
 
+/** Certbot's file for nginx, which has only settings of TLS. */
+export const certbotOptions = /(?:^|\/)options-ssl-nginx\.conf$/;
+
 export const understoodByNginx = settingList(String.raw`
   server server_name location upstream map geo split_clients types set rewrite return internal limit_except
   listen=(?:(?:0\.0\.0\.0|\*|\[::\]):)?\d+(?:\s(?:default|default_server|ssl|http2|quic|reuseport|deferred|(?:backlog|ipv6only|so_keepalive)=\S+))*
   if=\(\s?\$(?:host|scheme|https|uri|request_uri|request_method|args|query_string|(?:http|arg|cookie)_\w+)\b.*
-  include=(?:/etc/nginx/)?(?:mime\.types|fastcgi\.conf|(?:fastcgi|uwsgi)_params)
+  include=(?:/etc/nginx/)?(?:mime\.types|fastcgi\.conf|(?:fastcgi|uwsgi)_params) include=(?:.*/)?options-ssl-nginx\.conf
   root alias index try_files autoindex* error_page default_type charset* expires etag stub_status empty_gif
   allow deny satisfy auth_basic auth_basic_user_file auth_request auth_request_set limit_req* limit_conn*
   {access,error}_log log_* rewrite_log open_*_cache* server_tokens add_header add_trailer sub_filter* gzip* gunzip
@@ -15,6 +18,8 @@ export const understoodByNginx = settingList(String.raw`
   underscores_in_headers ignore_invalid_headers set_real_ip_from real_ip_* http2 http3 resolver
   *_timeout=TIME|[1-9]\d* ssl_{certificate,certificate_key,trusted_certificate,ciphers,prefer_server_ciphers}
   ssl_{dhparam,ecdh_curve,session_*,stapling*,buffer_size,early_data} ssl_protocols=.*TLSv1\.[23].*
+  ssl_{client_certificate,crl,password_file} ssl_verify_depth=\d+ ssl_verify_client=optional_no_ca
+  ssl_conf_command=Options\s(?:KTLS|PrioritizeChaCha)|Ciphersuites\s(?:TLS_\w+:?)+
   ssl_{verify_client,reject_handshake}=off proxy_ssl_verify=off proxy_ssl_{server_name,session_reuse}
   {proxy,fastcgi,uwsgi}_{pass,buffering,request_buffering,buffers,buffer_size,busy_buffers_size,*temp_file*}
   {proxy,fastcgi,uwsgi}_{cache*,no_cache,hide_header,pass_header,ignore_headers,intercept_errors,next_upstream*}
@@ -57,4 +62,4 @@ export const mayRepeatInNginx = settingList(`
   server server_name listen location upstream map geo split_clients types if set rewrite return break include index
   allow deny error_page {access,error}_log log_format add_* *_header *_headers *_param *_types *_path *_zone *_cookie_*
   limit_{req,conn} set_real_ip_from sub_filter auth_request_set proxy_redirect *_cache_{valid,bypass} *_no_cache
-  ssl_certificate* ssl_protocols gzip_{disable,proxied}`);
+  ssl_certificate* ssl_{protocols,conf_command} gzip_{disable,proxied}`);

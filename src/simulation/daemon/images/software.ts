@@ -49,6 +49,8 @@ export interface Software {
   readonly servers?: readonly string[];
   /** The words with which clients' variables name such a server, as in `PGHOST`. */
   readonly variableWords?: readonly string[];
+  /** The URL schemes of the protocol on its main port. Read them with `schemesOf`, which knows the default. */
+  readonly schemes?: readonly string[];
   /** The files and folders from which the server reads its settings. */
   readonly settingsFiles?: readonly string[];
   readonly logins?: readonly LoginVariables[];
@@ -60,7 +62,12 @@ export interface Software {
   readonly version?: string | undefined;
 }
 
-type Entry = { readonly name: string; readonly like?: string; readonly software?: Software };
+type Entry = {
+  readonly name: string;
+  readonly like?: string;
+  readonly ports?: readonly string[];
+  readonly software?: Software;
+};
 
 const entries: ReadonlyMap<string, Entry> = catalogueEntries;
 
@@ -92,9 +99,9 @@ export const listedSoftware = (repository: string, tag: string): Software | unde
 
 let withSoftware: readonly Entry[] | undefined;
 
-function findEntry(fits: (software: Software) => boolean | undefined): Entry | undefined {
+function findEntry(fits: (software: Software, entry: Entry) => boolean | undefined): Entry | undefined {
   withSoftware ??= [...entries.values()].filter(({ software }) => software);
-  return withSoftware.find(({ software = {} }) => fits(software));
+  return withSoftware.find((entry) => fits(entry.software ?? {}, entry));
 }
 
 const lastPartOf = (repository: string): string => repository.slice(repository.lastIndexOf('/') + 1);
@@ -116,6 +123,21 @@ export function softwareByProgram(program: string): Software | undefined {
   const entry = findEntry(({ servers }) => servers?.includes(name));
   return entry && softwareOfEntry(entry);
 }
+
+/** A database, cache or broker has a protocol that is named after its family, unless its entry says otherwise. */
+export function schemesOf({ schemes, role, family }: Software): readonly string[] {
+  const hasOwnProtocol = role === 'database' || role === 'cache' || role === 'broker';
+  return schemes ?? (hasOwnProtocol && family ? [family] : ['http']);
+}
+
+/** Returns the name of the first entry whose server speaks a protocol other than HTTP. */
+export const findImageByScheme = (scheme: string): string | undefined =>
+  scheme === 'http' ? undefined : findEntry((software) => schemesOf(software).includes(scheme))?.name;
+
+/** Returns the family that a port suggests. The ports of HTTP suggest none. */
+export const findFamilyByPort = (port: number): string | undefined =>
+  findEntry((software, { ports }) => ports?.[0] === String(port) && !schemesOf(software).includes('http'))?.software
+    ?.family;
 
 /** Matches the images that are named after a proxy, and only work beside it. */
 const companionName = /auth|cert|bouncer|companion|\blog|error|exporter|traefik-(?:manager|dashboard|ui|kop)/;

@@ -1,22 +1,25 @@
+import { shortList } from '../../../diagnosis/finding';
 import type { ComposeService } from '../../compose/types';
 import { aliasFixes } from '../../fixes/container-names';
 import { changePartTo } from '../change-to';
 import type { Fix, Severity } from '../diagnostic';
 import { say } from '../diagnostic';
+import { serviceFacts } from '../effective-service';
 import { joinFixes } from '../join-network';
 import type { Details, Report } from '../report';
 import type { StackView } from '../stack-view';
+import { isEnvFileEntry } from '../stack-view';
 import { checkIdle } from './idle';
 import { checkLogin } from './logins';
 import { checkMembers } from './members';
-import type { NetworkName, StackNames } from './names';
+import type { IgnoredName, NetworkName, StackNames } from './names';
 import { bareName } from './names';
 import type { Neighbours } from './neighbours';
 import { checkOwnHost } from './own-host';
 import type { Reference } from './references';
 import { referencesIn } from './references';
 import { describedImage, isServed } from './served-ports';
-import { serviceTexts } from './texts';
+import { findSharers, serviceTexts } from './texts';
 
 /** Names that resolve in every container without a service, and the names of Docker's own hosts. */
 const ownNames = new Set([
@@ -38,9 +41,16 @@ export function checkDiscovery(view: StackView, report: Report, names: StackName
     // `traefik storeconfig` only stores its arguments and doesn't connect to them.
     if (service.command?.[0] === 'storeconfig') continue;
     for (const text of serviceTexts(view, name)) {
+      if (isEnvFileEntry(text.path) && ignoresAddresses(service)) continue;
       for (const reference of referencesIn(text, names)) check.check(reference);
     }
   }
+}
+
+/** An env file is often given to all services, but a database ignores the variables that name other servers. */
+function ignoresAddresses(service: ComposeService): boolean {
+  const { role } = serviceFacts(service).software;
+  return role === 'database' || role === 'cache';
 }
 
 class ServiceCheck {
@@ -74,6 +84,8 @@ class ServiceCheck {
     }
     const found = this.names.find(reference.host);
     const reachable = found.filter((entry) => this.#networks.includes(entry.network));
+    if (reachable.length === 0 && this.#isForOtherService(reference, found)) return;
+
     if (reachable.length > 0) {
       this.#checkPort(reference, reachable[0]!);
       checkMembers(this.view, this.report, this.name, reference, reachable[0]!);
@@ -87,23 +99,65 @@ class ServiceCheck {
       this.#checkSearch(reference);
     } else if (this.neighbours.mayResolve(this.view, this.#networks, reference.host)) {
       // The name may belong to a service of another stack on a shared network.
-      if (found.length === 0) this.#checkSpelling(reference, host, 'warning');
+      if (found.length === 0) this.#checkOnSharedNetwork(reference, host);
       else if (!this.neighbours.isKnown(this.view, this.#networks, reference.host))
         this.#reportUnreachable(reference, found, true);
     } else if (found.length > 0) this.#reportUnreachable(reference, found);
     else this.#reportUnknown(reference, host);
   }
 
+  /** Returns true if another service gets the same variable from an env file, and may reach its host. */
+  #isForOtherService(reference: Reference, found: readonly NetworkName[]): boolean {
+    return findSharers(this.view, reference.in).some((other) => {
+      const networks = this.view.networksOf(other).filter((network) => !this.#networks.includes(network));
+      const reaches = found.some(({ network }) => networks.includes(network));
+      return !ignoresAddresses(other) && (reaches || this.neighbours.mayResolve(this.view, networks, reference.host));
+    });
+  }
+
+  /** Any container may be on a shared network, but what the project says about a name outweighs that. */
+  #checkOnSharedNetwork(reference: Reference, host: string): void {
+    if (reference.certainty !== 'sure' || this.neighbours.isKnown(this.view, this.#networks, reference.host)) return;
+
+    const service = this.neighbours.findByContainerName(this.view, this.#networks, host);
+    const dead = this.names.findIgnored(host) ?? (service && ({ service, by: 'container_name' } as const));
+    if (dead) this.#reportIgnored(reference, host, dead, 'warning');
+    else if (!this.#checkSpelling(reference, host, 'warning')) this.#checkOtherNetworks(reference, host, true);
+  }
+
+  /** Reports a name that exists on another network, and returns true if so. A short name may exist in many places. */
+  #checkOtherNetworks(reference: Reference, host: string, needsFullName: boolean): boolean {
+    const owners = this.neighbours
+      .findElsewhere(this.view, host)
+      .filter(({ service }) => !needsFullName || service.toLowerCase() === host);
+    if (owners.length === 0) return false;
+
+    const message = say(
+      'No service on the networks of "{0}" has the name "{1}". That name exists on {2}.',
+      this.name,
+      host,
+      shortList(new Set(owners.map(({ network }) => network))),
+    );
+    this.#add(reference, 'warning', 'unknown-name', message);
+    return true;
+  }
+
   #add(reference: Reference, ...[severity, code, message, details]: ReportArguments): void {
-    const { path, offset } = reference.in;
+    const { path, offset, layer } = reference.in;
     const part = { offset: offset + reference.start, length: reference.host.length };
-    this.report.add(this.view, path, severity, code, message, { part, host: reference.host, ...details });
+    // A variable of an env file or a base file may be unused here. A container's name is wrong for every service.
+    const isSure = !layer || (code === 'ignored-name' && isEnvFileEntry(path) && reference.certainty === 'sure');
+    this.report.add(layer ?? this.view, path, isSure ? severity : 'warning', code, message, {
+      part,
+      host: reference.host,
+      ...details,
+    });
   }
 
   #rename(reference: Reference, to: string): Fix[] {
-    const { path, offset } = reference.in;
+    const { path, offset, layer = this.view } = reference.in;
     const part = { offset: offset + reference.start, length: reference.host.length };
-    return changePartTo(this.view, path, part, to);
+    return changePartTo(layer, path, part, to);
   }
 
   #reportLogging(reference: Reference): void {
@@ -118,8 +172,10 @@ class ServiceCheck {
     const target = found[0]!;
     const theirs = [...new Set(found.map((entry) => entry.network))];
     const severity = reference.certainty === 'sure' && !isDoubtful && !this.#writesFile() ? 'error' : 'warning';
-    const related = [{ path: ['services', target.service], message: say('"{0}" is defined here', target.service) }];
-    const fixes = joinFixes(this.names, this.name, reference.host, severity === 'error');
+    const related = [
+      { view: this.view, path: ['services', target.service], message: say('"{0}" is defined here', target.service) },
+    ];
+    const fixes = joinFixes(this.names, this.name, reference.host, severity === 'error' && !reference.in.layer);
     const own = this.#networks.join(', ');
     const bothPublish = this.service.ports?.length && this.view.config.services[target.service]?.ports?.length;
     const message = isDoubtful
@@ -148,24 +204,28 @@ class ServiceCheck {
     this.#add(reference, severity, 'no-shared-network', message, { fixes, related });
   }
 
+  #reportIgnored(reference: Reference, host: string, dead: IgnoredName, severity: Severity): void {
+    const message =
+      dead.by === 'container_name'
+        ? say(
+            '"{0}" doesn’t resolve, because a swarm ignores container_name. Use the name of the service: "{1}".',
+            host,
+            dead.service,
+          )
+        : say(
+            '"{0}" doesn’t resolve, because a swarm ignores links. Use the name of the service: "{1}".',
+            host,
+            dead.service,
+          );
+    const isOwn = dead.by === 'container_name' && dead.service in this.view.config.services;
+    const fixes = [...(isOwn ? aliasFixes(this.view, dead.service) : []), ...this.#rename(reference, dead.service)];
+    this.#add(reference, severity, 'ignored-name', message, { fixes });
+  }
+
   #reportUnknown(reference: Reference, host: string): void {
     const dead = this.names.findIgnored(host);
     if (dead) {
-      const message =
-        dead.by === 'container_name'
-          ? say(
-              '"{0}" doesn’t resolve, because a swarm ignores container_name. Use the name of the service: "{1}".',
-              host,
-              dead.service,
-            )
-          : say(
-              '"{0}" doesn’t resolve, because a swarm ignores links. Use the name of the service: "{1}".',
-              host,
-              dead.service,
-            );
-      const aliases = dead.by === 'container_name' ? aliasFixes(this.view, dead.service) : [];
-      const fixes = [...aliases, ...this.#rename(reference, dead.service)];
-      this.#add(reference, 'error', 'ignored-name', message, { fixes });
+      this.#reportIgnored(reference, host, dead, 'error');
       return;
     }
     const isSearched = this.#searchNames(reference.host).length > 0;
@@ -177,7 +237,11 @@ class ServiceCheck {
     // Skips names with a dot, which are usually public, and services on the host network, whose names the host
     // resolves.
     if (host.includes('.') || reference.certainty !== 'sure' || this.#isOnHost()) return;
-    if (this.#networks.some((key) => this.view.config.networks[key]?.attachable) || this.names.mayBeTask(host)) return;
+
+    const mayBeContainer =
+      this.#networks.some((key) => this.view.config.networks[key]?.attachable) || this.names.mayBeTask(host);
+    if (this.#checkOtherNetworks(reference, host, mayBeContainer) || mayBeContainer) return;
+
     const message = say('No service on the networks of "{0}" has the name "{1}".', this.name, host);
     this.#add(reference, 'warning', 'unknown-name', message);
   }
@@ -240,7 +304,7 @@ class ServiceCheck {
     const { host, port, in: text } = reference;
     const offset = text.offset + reference.start + host.length + 1;
     const part = { offset, length: String(port).length };
-    const fixes = changePartTo(this.view, text.path, part, String(served.inside));
+    const fixes = changePartTo(text.layer ?? this.view, text.path, part, String(served.inside));
     const message =
       served.by === 'publishing'
         ? say(
@@ -257,7 +321,7 @@ class ServiceCheck {
               port,
               served.inside,
             );
-    this.report.add(this.view, text.path, 'warning', 'port-not-served', message, { part, host, fixes });
+    this.report.add(text.layer ?? this.view, text.path, 'warning', 'port-not-served', message, { part, host, fixes });
   }
 }
 

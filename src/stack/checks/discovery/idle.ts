@@ -1,6 +1,7 @@
-import { hasTrait, imageFacts } from '../../../simulation/daemon/images/facts';
+import { hasTrait } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
 import { say } from '../diagnostic';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { NetworkName } from './names';
@@ -19,7 +20,7 @@ export function checkIdle(
 ): void {
   const { services } = view.config;
   const server = services[target.service]!;
-  const isSilent = hasTrait(imageFacts(server.image), 'silent-when-idle');
+  const isSilent = hasTrait(serviceFacts(server), 'silent-when-idle');
   if (!isSilent || name === target.service || reference.in.place === 'healthcheck') return;
   const isDirect =
     /^tasks\./i.test(reference.host) ||

@@ -2,10 +2,9 @@
 import { hiddenValue } from '../../../formats/credentials';
 import { percentDecoded } from '../../../formats/percent';
 import type { ImageFacts } from '../../../simulation/daemon/images/facts';
-import { imageFacts } from '../../../simulation/daemon/images/facts';
 import { unsetText } from '../../compose/interpolate';
-import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { Reference } from './references';
@@ -15,7 +14,8 @@ import { serviceTexts } from './texts';
 export interface Login {
   readonly user: string | undefined;
   readonly password: string;
-  readonly path: Path;
+  /** The text that has the password. */
+  readonly in: ServiceText;
 }
 
 const userInUrl = /:\/\/([^:@/\s]*):([^@/\s]+)@$/;
@@ -42,8 +42,7 @@ function passwordFieldIn(text: string): string | undefined {
 /** Finds the user and password for an address, in the same text or in variables with the same prefix. */
 export function loginFor({ in: text, start }: Reference, beside: () => readonly ServiceText[]): Login | undefined {
   const [, user, password] = userInUrl.exec(text.text.slice(0, start)) ?? [];
-  if (password)
-    return { user: percentDecoded(user ?? '') || undefined, password: percentDecoded(password), path: text.path };
+  if (password) return { user: percentDecoded(user ?? '') || undefined, password: percentDecoded(password), in: text };
   if (text.place !== 'environment') return undefined;
 
   const stem = text.key.replace(hostEnding, '').toLowerCase();
@@ -53,12 +52,12 @@ export function loginFor({ in: text, start }: Reference, beside: () => readonly 
   const named = userField.exec(text.text)?.[1] || find(userEnding)?.text || undefined;
 
   const inText = passwordFieldIn(text.text);
-  if (inText) return { user: named, password: inText, path: text.path };
+  if (inText) return { user: named, password: inText, in: text };
 
   // A bare PASSWORD may be the client's own, and a user in the URL has a login of its own.
   const sibling = find(passwordEnding);
   const isUnrelated = (stem === '' && !named) || text.text.includes('@') || find(passwordFileEnding);
-  return sibling?.text && !isUnrelated ? { user: named, password: sibling.text, path: sibling.path } : undefined;
+  return sibling?.text && !isUnrelated ? { user: named, password: sibling.text, in: sibling } : undefined;
 }
 
 /** The settings with which a server starts. */
@@ -112,8 +111,9 @@ export function acceptedPasswords(server: ServerSettings, { user, password }: Lo
 
 /** Warns if a service logs in to a server of its stack with a password other than the one that the server sets. */
 export function checkLogin(view: StackView, report: Report, name: string, reference: Reference, target: string): void {
-  const { image, environment = {}, command = [], configs = [], volumes = [] } = view.config.services[target] ?? {};
-  const facts = imageFacts(image);
+  const server = view.config.services[target] ?? {};
+  const { environment = {}, command = [], configs = [], volumes = [] } = server;
+  const facts = serviceFacts(server);
   if (target === name || !facts.family) return;
 
   const login = loginFor(reference, () => serviceTexts(view, name, 'environment'));
@@ -131,5 +131,5 @@ export function checkLogin(view: StackView, report: Report, name: string, refere
         login.user,
       )
     : say('"{0}" logs in to "{1}", but "{1}" has a different password.', name, target);
-  report.add(view, login.path, 'warning', 'other-password', message, { host: reference.host });
+  report.add(login.in.layer ?? view, login.in.path, 'warning', 'other-password', message, { host: reference.host });
 }

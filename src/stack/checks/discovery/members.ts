@@ -36,11 +36,11 @@ export function checkMembers(
   if (!looksForAll(text.key) && !looksForAll(flag) && reference.scheme !== 'gcomm' && !isAgent) return;
   const part = { offset: text.offset + start, length: host.length };
   const wanted = `tasks.${host}`;
-  const fixes = changePartTo(view, text.path, part, wanted);
+  const fixes = changePartTo(text.layer ?? view, text.path, part, wanted);
   const message = say(
     '"{0}" resolves to one virtual IP, which forwards each connection to one of the tasks. Use "{1}" to reach each of them.',
     host,
     wanted,
   );
-  report.add(view, text.path, 'warning', 'needs-all-tasks', message, { part, fixes });
+  report.add(text.layer ?? view, text.path, 'warning', 'needs-all-tasks', message, { part, fixes });
 }

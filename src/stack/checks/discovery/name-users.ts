@@ -2,7 +2,6 @@
 import type { Service } from '../../../api';
 import { decodeUtf8File } from '../../../formats/text';
 import { fromBase64 } from '../../../simulation/runtime/base64';
-import { toAbsolutePath } from '../../compose/paths';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { FileContents } from '../rules/files';
 import { settingFiles } from '../rules/proxy-paths';
@@ -46,13 +45,7 @@ function textsOfFile(file: string): ServiceText[] {
 export function stackTextsOn(view: StackView, key: string, contents: FileContents): ServiceText[] {
   return view.services
     .filter(([, service]) => view.networksOf(service).includes(key))
-    .flatMap(([name, service]) => [
-      ...serviceTexts(view, name),
-      ...(service.env_file ?? []).flatMap((file) =>
-        settingsIn(decoded(contents.get(toAbsolutePath(view.loaded.folder, file)))),
-      ),
-      ...textsOfFile(settingFiles(view, service, contents)),
-    ]);
+    .flatMap(([name, service]) => [...serviceTexts(view, name), ...textsOfFile(settingFiles(view, service, contents))]);
 }
 
 /** Returns the texts of the running services on a network, with those of their configs. */

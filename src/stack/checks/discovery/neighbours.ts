@@ -1,4 +1,5 @@
 import type { Service } from '../../../api';
+import { memoizeByObject } from '../../../simulation/runtime/once';
 import { stackLabel } from '../../convert/namespace';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { StackView } from '../stack-view';
@@ -15,6 +16,8 @@ export interface Neighbour {
   /** The hostname of each task, or its template. */
   readonly hostname: string | undefined;
   readonly replicas: number | undefined;
+  /** The name that only Docker Compose would give it, in lower case. */
+  readonly containerName?: string | undefined;
 }
 
 /**
@@ -23,7 +26,7 @@ export interface Neighbour {
  */
 export class Neighbours {
   constructor(
-    private readonly stacks: readonly StackView[],
+    readonly stacks: readonly StackView[],
     readonly cluster: ClusterView | undefined,
   ) {}
 
@@ -51,6 +54,34 @@ export class Neighbours {
     });
   }
 
+  /** Returns the networks on which a service outside the stack has a name, with that service. */
+  findElsewhere(view: StackView, host: string): { readonly service: string; readonly network: string }[] {
+    const isNamed = ({ names }: Neighbour) => names.includes(host);
+    const written = this.stacksBeside(view).flatMap((stack) => listAttached(stack).filter(isNamed));
+    const own = ownServices(view, this.cluster);
+    const running = (this.cluster?.services ?? [])
+      .filter((service) => !own.has(service))
+      .flatMap((service) =>
+        (service.Spec.TaskTemplate.Networks ?? service.Spec.Networks ?? []).flatMap(({ Target = '' }) =>
+          neighboursInCluster(service, Target, undefined)
+            .filter(isNamed)
+            .map((neighbour) => ({
+              ...neighbour,
+              network: this.cluster?.networks?.find(({ Id }) => Id === Target)?.Name ?? Target,
+            })),
+        ),
+      );
+    return [...written, ...running];
+  }
+
+  /** Returns the full name of another stack's service that has this `container_name`, and is on one of the networks. */
+  findByContainerName(view: StackView, networks: readonly string[], host: string): string | undefined {
+    const shared = sharedNetworks(view, networks);
+    return this.stacksBeside(view)
+      .flatMap((stack) => listAttached(stack))
+      .find(({ containerName, network }) => containerName === host && shared.includes(network))?.service;
+  }
+
   /** Returns the services on a network, except those that belong to the stack `besides`. */
   on(network: string, besides: StackView): Neighbour[] {
     const others = this.stacksBeside(besides).flatMap((stack) => neighboursInStack(stack, network));
@@ -71,6 +102,16 @@ function sharedNetworks(view: StackView, networks: readonly string[]): string[] 
   return names.filter((name) => !['host', 'bridge', 'none'].includes(name));
 }
 
+/** Returns a stack's services once for each of their networks. */
+const listAttached = memoizeByObject((stack: StackView) => {
+  const networks = new Set(
+    ['default', ...Object.keys(stack.config.networks)].flatMap((key) => stack.networkName(key) ?? []),
+  );
+  return [...networks].flatMap((network) =>
+    neighboursInStack(stack, network).map((neighbour) => ({ ...neighbour, network })),
+  );
+});
+
 function neighboursInStack(stack: StackView, network: string): Neighbour[] {
   const from = stack.name ?? stack.loaded.sources[0]?.name ?? '';
   return stack.services.flatMap(([name, service]) => {
@@ -79,7 +120,17 @@ function neighboursInStack(stack: StackView, network: string): Neighbour[] {
     const aliases = service.networks?.[key]?.aliases ?? [];
     const full = stack.fullName(name);
     const names = [name, ...(full === undefined ? [] : [full]), ...aliases].map((dnsName) => dnsName.toLowerCase());
-    return [{ service: full ?? name, from, names, hostname: service.hostname, replicas: stack.replicasOf(service) }];
+    const containerName = service.container_name?.toLowerCase();
+    return [
+      {
+        service: full ?? name,
+        from,
+        names,
+        containerName,
+        hostname: service.hostname,
+        replicas: stack.replicasOf(service),
+      },
+    ];
   });
 }
 

@@ -1,12 +1,13 @@
-import { imageFacts } from '../../../simulation/daemon/images/facts';
 import type { Software } from '../../../simulation/daemon/images/software';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { Reference } from './references';
 import { usualPorts } from './served-ports';
+import { findSharers } from './texts';
 
 const anyDatabaseVariable = /(^|_)(db|database)(_|$)/i;
 
@@ -33,8 +34,11 @@ export function checkOwnHost(
   const { in: text, port, start, host } = reference;
   const service = view.config.services[name]!;
   if (text.place !== 'environment' && text.place !== 'command') return;
+  // A file that several services share may hold the server's own settings.
+  if (findSharers(view, text).length > 0) return;
+
   const isMeant = (other: ComposeService) => {
-    const { software } = imageFacts(other.image);
+    const { software } = serviceFacts(other);
     if (!software.variableWords) return false;
     return port === undefined ? namesServer(text.key, software) : usualPorts(other)?.includes(port);
   };
@@ -43,12 +47,12 @@ export function checkOwnHost(
   if (meant.length !== 1 || isMeant(service) || !target) return;
   if (!view.networksOf(target[1]).some((network) => networks.includes(network))) return;
   const part = { offset: text.offset + start, length: host.length };
-  const fixes = changePartTo(view, text.path, part, target[0]);
+  const fixes = changePartTo(text.layer ?? view, text.path, part, target[0]);
   const message = say(
     '"{0}" points to the container of "{1}" itself. Did you mean the service "{2}"?',
     host,
     name,
     target[0],
   );
-  report.add(view, text.path, 'warning', 'own-localhost', message, { part, fixes });
+  report.add(text.layer ?? view, text.path, 'warning', 'own-localhost', message, { part, fixes });
 }

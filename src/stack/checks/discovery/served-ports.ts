@@ -1,7 +1,7 @@
 import { parseStackPorts } from '../../../formats/ports';
 import type { ImageDefinition } from '../../../simulation/daemon/images/definition';
-import { imageFacts } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
+import { serviceFacts } from '../effective-service';
 
 /** The answer to whether a service listens on a port, judging by its stack file. */
 export type Served =
@@ -30,13 +30,15 @@ export function isServed(service: ComposeService, port: number): Served {
  * Returns all ports that a service's image listens on, or undefined if they are unknown or a setting may change them.
  */
 export function usualPorts(service: ComposeService): readonly number[] | undefined {
-  const { otherPorts, behaviour } = describedImage(service) ?? {};
-  return otherPorts && !hasOwnPorts(service) ? [...(behaviour?.listens ?? []), ...otherPorts] : undefined;
+  const { otherPorts, behaviour, described } = describedImage(service) ?? {};
+  return otherPorts && !described?.files && !hasOwnPorts(service)
+    ? [...(behaviour?.listens ?? []), ...otherPorts]
+    : undefined;
 }
 
 /** Returns a service's image, unless it is only assumed. */
-export function describedImage({ image }: ComposeService): ImageDefinition | undefined {
-  const { definition } = imageFacts(image);
+export function describedImage(service: ComposeService): ImageDefinition | undefined {
+  const { definition } = serviceFacts(service);
   return definition?.unknown || definition?.anyTool ? undefined : definition;
 }
 

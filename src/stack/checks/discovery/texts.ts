@@ -1,7 +1,11 @@
+import type { ComposeService } from '../../compose/types';
+import { pairsAt, valueOffsetOf } from '../../proxies/pairs';
 import { goText } from '../../yaml/scalars';
 import type { Path, YamlValue } from '../../yaml/values';
 import { isList, isMap } from '../../yaml/values';
+import type { EffectiveService } from '../effective-service';
 import type { StackView } from '../stack-view';
+import { isEnvFileEntry } from '../stack-view';
 
 export type Place = 'environment' | 'command' | 'healthcheck' | 'label' | 'logging';
 
@@ -16,6 +20,8 @@ export interface ServiceText {
   readonly offset: number;
   /** For a command argument: the preceding arguments, each followed by a space. */
   readonly before: string;
+  /** The one stack file that has `path`, for a text from an env file or from a file that a later one extends. */
+  readonly layer?: StackView;
 }
 
 const places: readonly (readonly [Place, Path])[] = [
@@ -39,8 +45,53 @@ export function serviceTexts(view: StackView, service: string, only?: Place): Se
     const path = ['services', service, ...rest];
     const value = view.at(path);
     if (value !== undefined) addTexts(texts, place, path, value);
+    if (place === 'environment' || place === 'label') texts.push(...findInheritedTexts(view, place, path));
+    if (place === 'environment') texts.push(...findEnvFileTexts(view, service));
   }
   return texts;
+}
+
+/** Returns the variables or labels of earlier stack files that no later one replaces. */
+function findInheritedTexts(view: StackView, place: Place, path: Path): ServiceText[] {
+  if (view.layers.length === 1) return [];
+
+  const last = view.layers.findLast((layer) => layer.has(path));
+  return pairsAt(view, path)
+    .filter((pair) => pair.view !== last)
+    .map((pair) => ({
+      place,
+      path: pair.path,
+      key: pair.key,
+      text: pair.value,
+      offset: valueOffsetOf(pair),
+      before: '',
+      layer: pair.view,
+    }));
+}
+
+/** Returns the variables of a service's env files that `environment` doesn't replace. */
+function findEnvFileTexts(view: StackView, service: string): ServiceText[] {
+  const { fileVariables }: EffectiveService = view.config.services[service] ?? {};
+  if (!fileVariables?.size) return [];
+
+  const replaced = new Set(pairsAt(view, ['services', service, 'environment']).map(({ key }) => key));
+  return [...fileVariables]
+    .filter(([key]) => !replaced.has(key))
+    .map(([key, { value, file }]) => {
+      const indexIn = ({ config }: StackView) => config.services[service]?.env_file?.indexOf(file) ?? -1;
+      const layer = view.layers.findLast((one) => indexIn(one) >= 0) ?? view;
+      const list = ['services', service, 'env_file'];
+      const path = layer.has([...list, 0]) ? [...list, indexIn(layer)] : list;
+      return { place: 'environment', path, key, text: value, offset: 0, before: '', layer };
+    });
+}
+
+/** Returns the services that get a text from the same env file. Each of them may be the only one that reads it. */
+export function findSharers(view: StackView, { path, key, text }: ServiceText): ComposeService[] {
+  if (!isEnvFileEntry(path)) return [];
+
+  const getsIt = ({ fileVariables }: EffectiveService) => fileVariables?.get(key)?.value === text;
+  return view.services.flatMap(([name, service]) => (name !== path[1] && getsIt(service) ? service : []));
 }
 
 function addTexts(texts: ServiceText[], place: Place, path: Path, value: YamlValue): void {

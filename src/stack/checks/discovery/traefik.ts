@@ -1,5 +1,6 @@
 import { imageFacts } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
+import { serviceFacts } from '../effective-service';
 import type { StackView } from '../stack-view';
 import type { Neighbours } from './neighbours';
 import { ownServices } from './neighbours';
@@ -31,7 +32,7 @@ export function traefiksOf(view: StackView, neighbours: Neighbours): Traefik[] {
   const { cluster } = neighbours;
   const written = [view, ...neighbours.stacksBeside(view)].flatMap((stack) =>
     stack.services
-      .filter(([, { image }]) => isTraefik(image))
+      .filter(([, service]) => serviceFacts(service).family?.value === 'traefik')
       .map(
         ([name, service]): Traefik => ({
           name,

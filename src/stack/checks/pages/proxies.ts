@@ -15,6 +15,14 @@ export const proxyPages = {
     mend: 'Rewrite the rule, as the quick fix does. To keep the old syntax for a while, start Traefik with `--core.defaultRuleSyntax=v2`.',
     example: 'deploy:\n  labels:\n    - traefik.http.routers.shop.rule=Host(`shop.test`) || Host(`www.shop.test`)',
   },
+  'traefik-name': {
+    title: 'Traefik doesn’t have this middleware, service or resolver',
+    what: 'The route answers 404. With a wrong resolver, browsers get Traefik’s default certificate.',
+    rule: 'The labels of any service can define a middleware or a service, so only a name that is close to a known one is reported. Resolvers come from Traefik’s own settings.',
+    mend: 'Correct the name, or define it.',
+    example:
+      'deploy:\n  labels:\n    - traefik.http.middlewares.gzip.compress=true\n    - traefik.http.routers.shop.middlewares=gzip',
+  },
   'several-orderers': {
     title: 'Several tasks of Traefik order certificates',
     what: 'Orders fail at random, and browsers see Traefik’s default certificate. Repeated orders reach the limits of Let’s Encrypt.',

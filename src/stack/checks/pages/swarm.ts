@@ -142,4 +142,18 @@ export const swarmPages = {
     mend: 'Give the secret or config a new name for each change. Docker then updates the services that use it.',
     example: `configs:\n  site:\n    name: site-\${VERSION}\n    file: ./site.conf`,
   },
+  'restart-gives-up': {
+    title: 'The restart policy can leave a server down',
+    what: 'The service stays at 0/1 after its container was stopped, or after its database was away for a while.',
+    rule: '`on-failure` doesn’t replace a task that exits with 0, as most servers do on SIGTERM. `none` replaces no task, and `max_attempts` only that many.',
+    mend: 'Use the condition `any` without `max_attempts`. A `delay` slows a crash loop down.',
+    example: 'deploy:\n  restart_policy:\n    condition: any\n    delay: 10s',
+  },
+  'secret-as-password': {
+    title: 'A secret’s path is used as the password',
+    what: 'The password is the text `/run/secrets/NAME`. Anyone can guess it, and a login with the real secret fails.',
+    rule: 'Docker mounts a secret as a file, and never puts its contents into a variable. An own program may read the file, so it gets only a note.',
+    mend: 'Use the image’s variable for a file, which usually ends in `_FILE`. A database that already has data keeps its old password until you change it there.',
+    example: 'environment:\n  POSTGRES_PASSWORD_FILE: /run/secrets/db-password',
+  },
 } as const satisfies Record<string, Page>;

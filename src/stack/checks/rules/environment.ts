@@ -4,6 +4,7 @@ import { goText } from '../../yaml/scalars';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import { say } from '../diagnostic';
+import { findSharers, serviceTexts } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -49,20 +50,21 @@ function checkSecretFiles(view: StackView, report: Report, name: string): void {
   );
   const mounted = [...(service.configs ?? []), ...(service.volumes ?? [])].flatMap(({ target }) => target ?? []);
 
-  for (const [key, value] of Object.entries(service.environment ?? {})) {
-    const secret = /^\/run\/secrets\/([\w.-]+)$/.exec(value ?? '')?.[1];
+  for (const variable of serviceTexts(view, name, 'environment')) {
+    const { key, text, path, layer = view } = variable;
+    const secret = /^\/run\/secrets\/([\w.-]+)$/.exec(text)?.[1];
     if (secret === undefined || !key.toUpperCase().endsWith('_FILE') || files.has(secret)) continue;
     if (mounted.some((target) => isAtOrBelow(`/run/secrets/${secret}`, target))) continue;
+    if (findSharers(view, variable).some(({ secrets }) => secrets?.length)) continue;
 
-    const path = placeOfVariable(view, name, key);
     const message = say(
       '"{0}" refers to the secret "{1}", which the service doesn’t have. Add the secret to the service’s "secrets".',
       key,
       secret,
     );
     const list: Path = ['services', name, 'secrets'];
-    const add = editFix(view.sourceOf(path), say('Add the secret'), (yaml) => yaml.append(list, secret));
+    const add = editFix(layer.sourceOf(path), say('Add the secret'), (yaml) => yaml.append(list, secret));
     const isCertain = Object.hasOwn(view.config.secrets, secret);
-    report.add(view, path, 'warning', 'missing-secret', message, { fixes: isCertain ? [add] : [] });
+    report.add(layer, path, 'warning', 'missing-secret', message, { fixes: isCertain ? [add] : [] });
   }
 }

@@ -2,6 +2,7 @@ import type { ComposeService, FileReference } from '../../compose/types';
 import { editFix } from '../../fixes/fix';
 import { say } from '../diagnostic';
 import { describedImage } from '../discovery/served-ports';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -47,7 +48,12 @@ const numberOf = (text = ''): number | undefined => (/^\d+$/.test(text) ? Number
  */
 function accountOf(service: ComposeService): Account | undefined {
   const image = describedImage(service);
-  const [name = '', group] = (service.user ?? image?.user ?? '').split(':');
+  const { user } = serviceFacts(service);
+  const [name = '', group] = (
+    service.user ??
+    (user?.source.kind === 'other-tag' ? undefined : user?.value) ??
+    ''
+  ).split(':');
   if (!/^[\w.-]+$/.test(name) || name === 'root' || numberOf(name) === 0) return undefined;
   const accounts = Object.entries(image?.accounts ?? {}).map(([key, numbers]) => [key, ...numbers.split(':')]);
   const [, uid = name, gid = uid] = accounts.find(([key, number]) => key === name || number === name) ?? [];

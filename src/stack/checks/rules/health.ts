@@ -5,6 +5,7 @@ import type { StackNames } from '../discovery/names';
 import { referencesIn } from '../discovery/references';
 import type { ServiceText } from '../discovery/texts';
 import { serviceTexts } from '../discovery/texts';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -51,8 +52,9 @@ export function checkHealth(view: StackView, report: Report, names: StackNames):
 const waitCommand = /\bwait-for(-it)?(\.sh)?\b|\bdockerize\b.*-wait|\buntil\b.*\bdo\b|\bwhile\s+!.*\bdo\b/s;
 
 /** Returns a service's health command if it delays the service's name. One that can't fail doesn't. */
-export function gatingHealthTest({ healthcheck }: ComposeService): string | undefined {
-  const test = healthcheck?.test?.join(' ') ?? '';
+export function gatingHealthTest(service: ComposeService): string | undefined {
+  const { healthcheck } = service;
+  const test = (healthcheck?.test ?? serviceFacts(service).healthCheck?.value.Test)?.join(' ') ?? '';
   const alwaysPasses = /^(?:NONE|)$|(\|\||;)\s*(true|exit 0|:)\s*['"]?\s*$/.test(test);
   return healthcheck?.disable || alwaysPasses ? undefined : test;
 }

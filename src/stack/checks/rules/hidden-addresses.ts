@@ -3,6 +3,7 @@ import { joinedNetworks } from '../../convert/objects';
 import type { Path } from '../../yaml/values';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
+import type { ServiceText } from '../discovery/texts';
 import { serviceTexts } from '../discovery/texts';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -52,7 +53,7 @@ export function checkHiddenAddresses(view: StackView, report: Report, cluster: C
     const joined = view.networksOf(service).map((key) => [key, ranges.get(key) ?? []] as const);
     if (ports.some(({ mode }) => mode !== 'host'))
       joined.push(['ingress', ingress ? subnetsIn(ingress) : ['10.0.0.0/24']]);
-    const texts = [
+    const texts: Pick<ServiceText, 'path' | 'text' | 'layer'>[] = [
       ...serviceTexts(view, name, 'environment').filter(
         ({ key }) => !/trust|allow|white|proxies|no_proxy|version|advertis/i.test(key),
       ),
@@ -62,7 +63,7 @@ export function checkHiddenAddresses(view: StackView, report: Report, cluster: C
         text: String(service[key] ?? ''),
       })),
     ];
-    for (const { path, text } of texts)
+    for (const { path, text, layer = view } of texts)
       for (const address of text.match(ipv4) ?? []) {
         const [network] = joined.find(([, subnets]) => subnets.some((subnet) => covers(subnet, address))) ?? [];
         if (!network) continue;
@@ -72,7 +73,7 @@ export function checkHiddenAddresses(view: StackView, report: Report, cluster: C
           address,
           name,
         );
-        report.add(view, path, 'warning', 'hidden-address', message);
+        report.add(layer, path, 'warning', 'hidden-address', message);
       }
   }
 }

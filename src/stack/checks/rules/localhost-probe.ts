@@ -1,12 +1,13 @@
 import type { Profile } from '../../../api';
 import { wgetOfLocalhost } from '../../../diagnosis/localhost';
-import { hasTrait, imageFacts } from '../../../simulation/daemon/images/facts';
+import { hasTrait } from '../../../simulation/daemon/images/facts';
 import { isOlderVersion } from '../../../simulation/daemon/images/releases';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import { describedImage } from '../discovery/served-ports';
 import { serviceTexts } from '../discovery/texts';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
@@ -54,8 +55,9 @@ const isAlpine = (service: ComposeService): boolean =>
   namesAlpine(service) || describedImage(service)?.base === 'alpine';
 
 /** Returns true if the image's server listens on IPv6. The nginx image enables IPv6 only for its default site. */
-function hasIPv6({ image = '', configs = [], volumes = [] }: ComposeService): boolean {
-  const isDualStack = hasTrait(imageFacts(image), 'ipv6');
+function hasIPv6(service: ComposeService): boolean {
+  const { configs = [], volumes = [] } = service;
+  const isDualStack = hasTrait(serviceFacts(service), 'ipv6');
   return isDualStack && ![...configs, ...volumes].some(({ target }) => target?.startsWith('/etc/nginx'));
 }
 
@@ -64,9 +66,9 @@ function hasIPv6({ image = '', configs = [], volumes = [] }: ComposeService): bo
  * file as root.
  */
 function isStock(service: ComposeService): boolean {
-  const { image = '', entrypoint, command: [program = 'nginx'] = [], user, read_only } = service;
+  const { entrypoint, command: [program = 'nginx'] = [], user, read_only } = service;
   if (!describedImage(service) || entrypoint) return false;
-  const { family, version } = imageFacts(image);
+  const { family, version } = serviceFacts(service);
   if (family?.value !== 'nginx') return true;
   return program === 'nginx' && !user && !read_only && !isOlderVersion(version?.value ?? '', '1.18');
 }

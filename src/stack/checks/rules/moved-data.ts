@@ -12,7 +12,7 @@ export function checkMovedData(view: StackView, report: Report): void {
     // An unset variable in the tag leaves the version unknown.
     if (service.image?.includes(unsetText)) continue;
 
-    const { refuses = [], volumes: [place] = [] } = describedImage(service) ?? {};
+    const { refuses = [], volumes: [place] = [] } = describedImage({ image: service.image }) ?? {};
     for (const { mounts = [], unless = '', from = '' } of refuses) {
       const index = (service.volumes ?? []).findIndex(({ target = '' }) => mounts.includes(target.replace(/\/$/, '')));
       if (index < 0 || place === undefined || service.environment?.[unless] !== undefined) continue;

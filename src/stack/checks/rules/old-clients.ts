@@ -1,11 +1,11 @@
 import { minApiVersionOf } from '../../../api/profile';
-import { imageFacts } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
+import { serviceTexts } from '../discovery/texts';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
-import { placeOfVariable } from './environment';
 
 type Version = readonly [major: number, minor: number, patch: number];
 
@@ -60,7 +60,8 @@ export function checkOldClients(view: StackView, report: Report, release: string
     const asked = variable && service.environment![variable]!;
     const api = asked ?? fixedVersion(service);
     if (api === undefined || !isTooOld(api)) continue;
-    const path = variable ? placeOfVariable(view, name, variable) : ['services', name, 'image'];
+
+    const text = serviceTexts(view, name, 'environment').find(({ key }) => key === variable);
     const message = say(
       'Docker {0} refuses requests from "{1}". The service uses version {2} of the Engine API, but the oldest supported version is {3}.',
       engine,
@@ -68,7 +69,7 @@ export function checkOldClients(view: StackView, report: Report, release: string
       api.replace(/^v/, ''),
       minApiVersion,
     );
-    report.add(view, path, 'warning', 'old-client', message);
+    report.add(text?.layer ?? view, text?.path ?? ['services', name, 'image'], 'warning', 'old-client', message);
   }
 }
 
@@ -76,8 +77,9 @@ export function checkOldClients(view: StackView, report: Report, release: string
 const numberOf = (api: string): number => Number(api.split('.')[1]);
 
 /** Returns the API version that a service's program requests, if the program can't use another. */
-function fixedVersion({ image = '', volumes = [] }: ComposeService): string | undefined {
-  const { family, version } = imageFacts(image);
+function fixedVersion(service: ComposeService): string | undefined {
+  const { volumes = [] } = service;
+  const { family, version } = serviceFacts(service);
   const client = clients.find((candidate) => candidate.family === family?.value);
   const asks = client?.byAgent || volumes.some(({ source = '' }) => source.endsWith('/docker.sock'));
   if (!client || !asks) return undefined;

@@ -61,12 +61,14 @@ export function checkOwnNames(view: StackView, report: Report, names: StackNames
       !early.includes(host) && names.find(host).some((owner) => owner.service === name && owner.kind !== 'hostname');
     const texts = [...serviceTexts(view, name, 'environment'), ...serviceTexts(view, name, 'command')];
     const [first] = texts.flatMap((text) =>
-      neededHosts(text, test).flatMap((found) => (isLate(found.host) ? { ...found, path: text.path } : [])),
+      neededHosts(text, test).flatMap((found) =>
+        isLate(found.host) ? { ...found, path: text.path, layer: text.layer } : [],
+      ),
     );
     // A template may give the task this very hostname.
     if (!first || service.hostname?.includes('{{')) continue;
 
-    const { host, offset, path } = first;
+    const { host, offset, path, layer = view } = first;
     const message = say(
       '"{0}" needs the name "{1}" to pass its health check, but that name resolves only after the task is healthy. Set "hostname: {1}".',
       name,
@@ -76,6 +78,6 @@ export function checkOwnNames(view: StackView, report: Report, names: StackNames
       yaml.set([...path.slice(0, 2), 'hostname'], host),
     );
     const fixes = service.hostname === undefined ? [setHostname] : [];
-    report.add(view, path, 'warning', 'own-name-too-late', message, { part: { offset, length: host.length }, fixes });
+    report.add(layer, path, 'warning', 'own-name-too-late', message, { part: { offset, length: host.length }, fixes });
   }
 }

@@ -1,13 +1,5 @@
-import {
-  findTraefikReferences,
-  isPortLabel,
-  isRuleLabel,
-  isServerUrlLabel,
-  readTraefikPairs,
-} from '../../../formats/proxies/traefik/labels';
+import { isPortLabel, isRuleLabel, isServerUrlLabel, readTraefikPairs } from '../../../formats/proxies/traefik/labels';
 import { unsetText } from '../../compose/interpolate';
-import type { ComposeService } from '../../compose/types';
-import type { TraefikPair } from '../../proxies/pairs';
 import { labelSetsOf, valueOffsetOf } from '../../proxies/pairs';
 import { say } from '../diagnostic';
 import { isServed } from '../discovery/served-ports';
@@ -15,33 +7,6 @@ import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { isHiddenFromTraefik } from './labels';
 import { followsSwarm } from './watchers';
-
-/** Returns the entry points in these proxies' flags. A Traefik configured by flags reads no configuration file. */
-function entryPointsOf(proxies: readonly (readonly [string, ComposeService])[]): readonly string[] {
-  return proxies.flatMap(([, { command = [] }]) =>
-    command.flatMap((word) => /^--entrypoints\.([^.=]+)/i.exec(word)?.[1]?.toLowerCase() ?? []),
-  );
-}
-
-function checkEntryPoints(report: Report, labels: readonly TraefikPair[], known: readonly string[]): void {
-  if (known.length === 0) return;
-  for (const label of labels) {
-    const { view, path } = label;
-    for (const { name, offset } of findTraefikReferences(label).filter(({ kind }) => kind === 'entrypoints')) {
-      // The entry point `traefik` needs no flag, because it is built in for the dashboard.
-      if (['traefik', ...known].includes(name.toLowerCase()) || name.includes(unsetText)) continue;
-      const all = [...new Set(known)].join(', ');
-      const message = say(
-        'Traefik has no entry point "{0}", so "{1}" gets no requests. Its entry points are {2}.',
-        name,
-        path[1]!,
-        all,
-      );
-      const part = { offset: valueOffsetOf(label) + offset, length: name.length };
-      report.add(view, path, 'warning', 'unknown-entry-point', message, { part });
-    }
-  }
-}
 
 /**
  * Checks that a stack's Traefik can reach each labelled service: they share a network, and a label names a served port.
@@ -59,7 +24,6 @@ export function checkProxies(view: StackView, report: Report): void {
       const message = say('"{0}" can’t reach "{1}", because they share no network.', proxy[0], name);
       report.add(view, ['services', name], 'warning', 'no-shared-network', message, { key: true });
     }
-    checkEntryPoints(report, labels, entryPointsOf(proxies));
     const port = labels.find((label) => isPortLabel(label) || isServerUrlLabel(label));
     if (!port) {
       const message = say(

@@ -3,7 +3,7 @@
 import { isSwitchedOff } from '../../../formats/proxies/traefik/faults';
 import { isNetworkLabel, isRuleLabel, readTraefikLabels } from '../../../formats/proxies/traefik/labels';
 import { decodeUtf8File } from '../../../formats/text';
-import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
+import { likelySoftware } from '../../../simulation/daemon/images/facts';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ComposeService } from '../../compose/types';
 import { traefikPairsOf } from '../../proxies/pairs';
@@ -15,6 +15,7 @@ import type { StackNames } from '../discovery/names';
 import type { Neighbours } from '../discovery/neighbours';
 import type { Traefik } from '../discovery/traefik';
 import { traefiksOf, usesMesh } from '../discovery/traefik';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
@@ -97,7 +98,7 @@ export function settingFiles(view: StackView, service: ComposeService, contents:
  */
 export function checkUpstreams(view: StackView, report: Report, names: StackNames, contents: FileContents): void {
   for (const [name, service] of contents.size > 0 ? view.services : []) {
-    if (likelySoftware(imageFacts(service.image)).family !== 'nginx') continue;
+    if (likelySoftware(serviceFacts(service)).family !== 'nginx') continue;
     const text = settingFiles(view, service, contents);
     const upstreams = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, upstream]) => upstream);
     for (const [, directive, host = '', rest = ''] of text.matchAll(

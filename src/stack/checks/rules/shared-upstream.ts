@@ -1,5 +1,6 @@
-import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
+import { likelySoftware } from '../../../simulation/daemon/images/facts';
 import { say } from '../diagnostic';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
@@ -18,7 +19,7 @@ function upstreamOf(url: string): { readonly host: string; readonly key: string 
  */
 export function checkSharedUpstreams(view: StackView, report: Report, contents: FileContents): void {
   for (const [name, service] of contents.size > 0 ? view.services : []) {
-    if (likelySoftware(imageFacts(service.image)).family !== 'nginx') continue;
+    if (likelySoftware(serviceFacts(service)).family !== 'nginx') continue;
     const text = settingFiles(view, service, contents).replace(/["']/g, '');
     const groups = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, group]) => group);
     const values = [...text.matchAll(/\bset\s+\$(\w+)\s+([^\s;]+)\s*;/g)];

@@ -4,6 +4,7 @@ import { variablesIn } from '../../compose/template';
 import type { Path, YamlValue } from '../../yaml/values';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -82,7 +83,7 @@ function isForContainer(view: StackView, path: Path, name: string): boolean {
   const isRun = key === 'command' || key === 'entrypoint' || (key === 'healthcheck' && part === 'test');
   if (section !== 'services' || !isRun) return false;
 
-  const own = view.config.services[String(service)]?.environment?.[name];
+  const own = view.loaded.config.services[String(service)]?.environment?.[name];
   if (own === undefined) return false;
 
   // Without a shell, only the deployer's environment can fill in a variable that the service takes from there too.
@@ -94,7 +95,8 @@ const scriptFlag = /^-[a-z]*c[a-z]*$/;
 
 /** Returns true if a command or health check runs a shell's script. Docker itself expands no variables. */
 function isReadByShell(view: StackView, [, name, key]: Path): boolean {
-  const { entrypoint = [], command = [], healthcheck } = view.config.services[String(name)] ?? {};
+  const service = view.config.services[String(name)] ?? {};
+  const { entrypoint = serviceFacts(service).definition?.entrypoint ?? [], command = [], healthcheck } = service;
   const words = key === 'healthcheck' ? (healthcheck?.test ?? []) : [...entrypoint, ...command];
   if (words[0] === 'CMD-SHELL') return true;
 

@@ -1,10 +1,11 @@
-import { hasTrait, imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
+import { hasTrait, likelySoftware } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
 import { editFix } from '../../fixes/fix';
 import type { Path } from '../../yaml/values';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
+import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
@@ -43,12 +44,12 @@ export function checkWatchers(view: StackView, report: Report, cluster: ClusterV
 }
 
 const watchesSwarm = (service: ComposeService): boolean =>
-  hasTrait(imageFacts(service.image), 'lists-services') || followsSwarm(service);
+  hasTrait(serviceFacts(service), 'lists-services') || followsSwarm(service);
 
 /** Returns true for a Traefik that takes its routes from the labels of swarm services. */
 export function followsSwarm(service: Settings & Pick<ComposeService, 'image'>): boolean {
   return (
-    likelySoftware(imageFacts(service.image)).family === 'traefik' &&
+    likelySoftware(serviceFacts(service)).family === 'traefik' &&
     /(?:-|traefik_)providers[._]swarm(?![a-z]|=false)|providers[._]docker[._]swarmmode(?!=false)|docker\.swarmmode(?!=false)/i.test(
       commandAndEnvText(service),
     )

@@ -538,4 +538,28 @@ export const fileCases = {
       }),
     },
   ],
+  'restart-gives-up': [
+    {
+      bad: service('deploy: {restart_policy: {condition: on-failure}}'),
+      marks: 'on-failure',
+      fine: service('deploy: {restart_policy: {condition: any}}'),
+    },
+    {
+      bad: service('deploy: {restart_policy: {max_attempts: 3}}'),
+      marks: '3',
+      fine: service('deploy: {mode: replicated-job, restart_policy: {max_attempts: 3}}'),
+    },
+    {
+      bad: service('command: run, ports: [80], deploy: {restart_policy: {condition: none}}'),
+      marks: 'none',
+      fine: service('command: run, deploy: {restart_policy: {condition: none}}'),
+    },
+  ],
+  'secret-as-password': [
+    {
+      bad: `${service('secrets: [key], environment: {PASSWORD: /run/secrets/key}')}secrets: {key: {external: true}}`,
+      marks: '/run/secrets/key',
+      fine: `${service('secrets: [key], environment: {PASSWORD_FILE: /run/secrets/key}')}secrets: {key: {external: true}}`,
+    },
+  ],
 } satisfies Readonly<Record<string, readonly Case[]>>;

@@ -6,7 +6,7 @@ import { checkStacks } from '../check';
 import { readCluster } from '../cluster/read-cluster';
 import { english } from '../diagnostic';
 
-export interface Surroundings extends Pick<CheckOptions, 'engine' | 'isProject'> {
+export interface Surroundings extends Pick<CheckOptions, 'engine' | 'images' | 'isProject'> {
   /** The texts of the files beside the stack file. */
   readonly files?: Readonly<Record<string, string>>;
   /** The description of the swarm. */

@@ -33,6 +33,13 @@ export const proxyCases = {
     { bad: ruled('v3.6', 'Host(`a`, `b`)'), marks: 'Host(`a`, `b`)', fine: ruled('v2.11', 'Host(`a`, `b`)') },
     { bad: ruled('v3.6', 'Path(`/{id}`)'), marks: '{id}', fine: ruled('v3.6', 'PathRegexp(`/a{2}`)') },
   ],
+  'traefik-name': [
+    {
+      bad: services(traefik('v3.6', acme), labelled('traefik.http.routers.web.tls.certresolver=notary')),
+      marks: 'notary',
+      fine: services(traefik('v3.6', acme), labelled('traefik.http.routers.web.tls.certresolver=le')),
+    },
+  ],
   'several-orderers': [
     {
       bad: services(traefik('v3.6', acme, 'deploy: {replicas: 3}')),

@@ -1,5 +1,6 @@
 // Errors that nginx finds in a syntactically valid configuration.
 import { isNginxVariable, nginxLackedWord, nginxLacksDirective } from '../../../../formats/proxies/nginx/table';
+import { certbotOptions } from '../../../../formats/proxies/nginx/understood';
 import type { Directive } from './conf';
 import { ConfigurationError, nginxDirectivesNamed } from './conf';
 
@@ -138,7 +139,7 @@ export function checkHttp(http: readonly Directive[], isExtended: boolean, versi
   checkBlock(http);
   const directives = everyOne(http);
   // An included file that the simulation lacks may define the missing parts.
-  if (nginxDirectivesNamed(directives, 'include').length > 0) return;
+  if (nginxDirectivesNamed(directives, 'include').some(({ args: [file = ''] }) => !certbotOptions.test(file))) return;
   checkPorts(http);
   if (isExtended) return;
 

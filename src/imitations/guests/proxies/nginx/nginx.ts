@@ -128,7 +128,7 @@ export class Nginx implements Server {
     if (!visit) return;
 
     this.#startRisks ??= [
-      ...startRisks([this.#http], this.process.fs),
+      ...startRisks([this.#http], this.process),
       ...unknownVariables(this.#http, this.version).map(({ directive }) => directive),
     ];
     noteUnknown(visit, [...unknownDirectives(scope), ...this.#startRisks]);

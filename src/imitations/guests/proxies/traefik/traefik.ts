@@ -4,7 +4,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { deprecationError } from '../../../../formats/proxies/traefik/faults';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
-import type { ProxyRoute, ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
+import type { LabelReading, ProxyRoute, ProxyVisit } from '../../../../simulation/daemon/proxy-routes';
 import { beginVisit, recordCall } from '../../../../simulation/daemon/proxy-routes';
 import type { ProxyVersion } from '../../../../simulation/daemon/proxy-versions';
 import { noteTroubles } from '../../../../simulation/network/troubles';
@@ -34,7 +34,7 @@ import { labelPrefix, routesOf, withProviderSuffix } from './routes';
 import { isClientInRange } from './rule';
 import { backendAt, membersOf, noteService, passesHealthCheck } from './services';
 import type { Options, Setup } from './setup';
-import { hasTraefikOption, hasUnreadFile, isTraefikOptionOn, listenError, setupOf } from './setup';
+import { hasTraefikOption, hasUnreadFile, isTraefikOptionOn, listenError, readsContainers, setupOf } from './setup';
 import { apiRefusal, releaseOf, startLines } from './version';
 
 /** A response. `isPassed` is true if it came from a backend. */
@@ -204,6 +204,18 @@ export class Traefik implements Server {
   routes(): readonly ProxyRoute[] {
     this.#listing = undefined;
     return this.#currentListing().routes();
+  }
+
+  labelReading(): LabelReading | undefined {
+    const { isKnown, options } = this.#setup;
+    if (!isKnown || hasUnreadFile(this.#setup)) return undefined;
+
+    const hasSwarmProvider = this.#has('providers.swarm');
+    return {
+      readsServices: hasSwarmProvider || isTraefikOptionOn(options, 'providers.docker.swarmmode'),
+      readsContainers: readsContainers(options),
+      network: options.get(`providers.${hasSwarmProvider ? 'swarm' : 'docker'}.network`),
+    };
   }
 
   #currentListing(): Listing {
@@ -393,7 +405,7 @@ export class Traefik implements Server {
     if (visit) {
       // A load balancer in front may have ended TLS already, and Traefik then doesn't redirect its requests.
       const forwarding = `entrypoints.${way.entryPoint.toLowerCase()}.forwardedheaders`;
-      if (reply && !isSecure && this.#has(forwarding)) visit.unknown.add(forwarding);
+      if (reply && !isSecure && this.#has(forwarding)) visit.trustsFrontBy = [forwarding];
       return reply ?? this.#serve(router.service, routes, passage, way);
     }
 

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { severitiesOf } from '../testing/findings';
+
+const path = '/run/secrets/key';
+const having = (name: string) => ({ environment: { [name]: path } });
+
+it.each([
+  ['postgres:17', having('POSTGRES_PASSWORD'), ['warning']],
+  ['grafana/grafana', having('GF_SECURITY_ADMIN_PASSWORD'), ['warning']],
+  ['redis:7', { command: ['redis-server', '--requirepass', path] }, ['warning']],
+  ['redis:7', { command: `redis-server --requirepass ${path}` }, ['warning']],
+  ['redis:7', { command: `sh -c 'redis-server --requirepass $$(cat ${path})'` }, []],
+  ['postgres:17', { ...having('POSTGRES_PASSWORD'), entrypoint: '/own.sh' }, ['information']],
+  ['postgres:17', having('API_TOKEN'), ['information']],
+  ['postgres:17', { environment: { POSTGRES_PASSWORD: 'plum' } }, []],
+  ['mysql/mysql-server', having('MYSQL_ROOT_PASSWORD'), []],
+  ['acme/app', having('DB_PASS'), ['information']],
+  ['acme/app', having('FILE__PASSWORD'), []],
+  ['acme/app', having('TLS_KEY'), []],
+  ['acme/app', { ...having('DB_PASS'), command: 'sh -c "run < $$DB_PASS"' }, []],
+])('a secret’s path for %s with %j gets %j', (image, more, expected) => {
+  const stack = { services: { one: { image, secrets: ['key'], ...more } }, secrets: { key: { external: true } } };
+  expect(severitiesOf('secret-as-password', stack)).toEqual(expected);
+});

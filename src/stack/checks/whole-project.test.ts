@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { findingsOf } from './testing/findings';
+
+const onEdge = (services: object) => ({ services, networks: { default: { external: true, name: 'edge' } } });
+
+describe('a name in Traefik’s labels', () => {
+  const proxy = {
+    image: 'traefik:v3.6',
+    command: ['--entrypoints.secure.address=:443', '--certificatesresolvers.notary.acme.tlschallenge'],
+    deploy: { labels: ['traefik.http.middlewares.squeeze.compress=true'] },
+  };
+
+  function findMarks(option: string, other: object = onEdge({ proxy }), enable = true) {
+    const labels = [`enable=${enable}`, `http.routers.a.${option}`, 'http.services.atlas.loadbalancer.server.port=80'];
+    const stack = onEdge({ web: { image: 'a', deploy: { labels: labels.map((label) => `traefik.${label}`) } } });
+    return ['unknown-entry-point', 'traefik-name'].flatMap((code) => findingsOf(code, stack, { beside: [other] }));
+  }
+
+  it.each([
+    ['entrypoints=traefik, secure', 'secure', 'secur'],
+    ['tls.certresolver=notary', 'notary', 'notray'],
+    ['middlewares=unseen,squeeze@swarm', 'squeeze', 'squeze'],
+    ['service=atlas', 'atlas', 'atlass'],
+    ['service=api@internal', 'api', 'apii'],
+  ])('is corrected to %s', (option, right, wrong) => {
+    expect(findMarks(option)).toEqual([]);
+    expect(findMarks(option.replace(right, wrong))).toMatchObject([
+      { severity: 'warning', marked: wrong, fixed: expect.stringContaining(`${option}\n`) },
+    ]);
+  });
+
+  it.each(['middlewares=squeze@file', 'entrypoints=$ENTRY', 'entrypoints={{ entry }}'])(
+    'is unknown in %s',
+    (option) => {
+      expect(findMarks(option)).toEqual([]);
+    },
+  );
+
+  it('is missing only if the service’s own Traefik surely lacks it', () => {
+    const unread = { ...proxy, volumes: ['/srv/traefik:/etc/traefik'] };
+
+    expect(findMarks('entrypoints=web')).toMatchObject([{ marked: 'web', fixed: undefined }]);
+    expect(findMarks('entrypoints=web', onEdge({ unread }))).toEqual([]);
+    expect(findMarks('entrypoints=web', { services: { proxy } })).toEqual([]);
+    expect(findMarks('entrypoints=web', undefined, false)).toEqual([]);
+  });
+});
+
+describe('a host name', () => {
+  const client = (REDIS_HOST: string) => ({ image: 'a', environment: { REDIS_HOST } });
+  const cache = { image: 'redis:7', container_name: 'sessions' };
+  const app = client('sessions');
+
+  it('is no container_name on an external network, unless a service there has that name', () => {
+    const findWith = (own: object, other: object) => findingsOf('ignored-name', onEdge(own), { beside: [other] });
+
+    expect(findWith({ app, cache }, {})).toMatchObject([{ severity: 'warning', marked: 'sessions' }]);
+    expect(findWith({ app }, onEdge({ cache }))).toMatchObject([{ fixed: expect.stringContaining('other0_cache') }]);
+    expect(findWith({ app }, { services: { cache } })).toEqual([]);
+    expect(findWith({ app, cache }, onEdge({ sessions: cache }))).toEqual([]);
+  });
+
+  it('is reported with the network on which another stack has it', () => {
+    const findIn = (stack: object) => findingsOf('unknown-name', stack, { beside: [{ services: { cache } }] });
+    const named = [{ message: expect.stringContaining('exists on other0_default.') }];
+
+    expect(findIn({ services: { app: client('cache') } })).toMatchObject(named);
+    expect(findIn(onEdge({ app: client('other0_cache') }))).toMatchObject(named);
+    expect(findIn(onEdge({ app: client('cache') }))).toEqual([]);
+  });
+});

@@ -1,0 +1,55 @@
+// Explains a route in labels that no proxy of the copy serves.
+import type { Service } from '../../api';
+import { say } from '../../formats/message';
+import { placeName } from '../../formats/place';
+import { isTraefikKey } from '../../formats/proxies/traefik/labels';
+import type { Connection, Outcome } from './connection';
+import type { CopyView } from './copy-view';
+import { askLabelReading, findTraefiksNear, isAssumedProxy, isMeantFromAfar, listTraefiks } from './meant-proxy';
+import { fails, noTaskOutcome, notChecked, unknownSetup } from './outcomes';
+import { hasUnknownSetup } from './ports';
+
+const noProxy = notChecked(
+  say("Swarmscope found no proxy that serves this route. A proxy whose configuration it can't read may serve it."),
+  'no-proxy',
+);
+
+export function explainUnservedRoute(copy: CopyView, { service: name, declaredIn }: Connection): Outcome {
+  const service = copy.service(name);
+  const label = placeName(declaredIn);
+  if (declaredIn.kind === 'label' && !isTraefikKey(label)) return noProxy;
+
+  const isOnContainers = declaredIn.kind === 'label' && service.Spec.Labels?.[label] === undefined;
+  const misplaced = isOnContainers ? judgeContainerLabels(copy, service) : undefined;
+  if (misplaced) return misplaced;
+
+  for (const { Spec } of findTraefiksNear(copy, service)) {
+    const [task] = copy.tasksOf(Spec.Name);
+    if (!task) return { ...noTaskOutcome(Spec.Name), code: 'no-proxy' };
+    if (hasUnknownSetup(task.container)) return { ...unknownSetup(Spec.Name), code: 'no-proxy' };
+  }
+  return noProxy;
+}
+
+/** Returns undefined if a Traefik reads the labels of containers. */
+function judgeContainerLabels(copy: CopyView, service: Service): Outcome | undefined {
+  const near = findTraefiksNear(copy, service);
+  const proxies = near.length > 0 ? near : listTraefiks(copy).filter((proxy) => isMeantFromAfar(copy, proxy, service));
+  // The real proxy may have more providers than an assumed one.
+  const readings = proxies.map((proxy) => (isAssumedProxy(proxy) ? undefined : askLabelReading(copy, proxy)));
+  if (readings.some((reading) => reading?.readsContainers)) return undefined;
+
+  const { Name } = service.Spec;
+  const cause = say(
+    'The labels of {0} are on its containers, but in a swarm, Traefik reads those of the service.',
+    Name,
+  );
+  const fix = say('Move the labels of {0} to "deploy.labels".', Name);
+  const proxy = proxies[0]?.Spec.Name;
+
+  const isSure = proxy !== undefined && readings.every((reading) => reading?.readsServices);
+  const outcome = isSure
+    ? fails('misplaced-labels', cause, fix, { service: Name })
+    : notChecked(cause, 'misplaced-labels');
+  return { ...outcome, fix, proxy };
+}
