@@ -17,6 +17,7 @@ import { absentStack, completeOne, completeRound } from './complete';
 import { joinConnections, listConnections } from './connections';
 import { connectionsOfCrashed } from './crashed-clients';
 import { assumedHosts, newErrors, withFlaws } from './flaws';
+import { failIgnoredNames } from './ignored-names';
 import { ownersOfServices, PlaceFinder } from './places';
 import type { ReadStack } from './read-stacks';
 import type { Checked, Round } from './rules';
@@ -74,7 +75,7 @@ async function tryRound(round: Round, absent: readonly UnreadStack[], request: R
     const examples = reported.length === 1 && tried.missing && (await completeOne(stack.source, request, allExamples));
     const isRunning = cluster?.services?.some((service) => stackOf(service) === stack.stack);
     const whole: Plan = {
-      ...tried,
+      ...failIgnoredNames(tried, diagnostics, wordsFor(trial)),
       ...(isGuess(result.opened) && !isRunning && { isGuess: true }),
       ...(clashes.length > 0 && { warnings: [...clashes, ...(tried.warnings ?? [])] }),
       ...(examples && { withExamples: await planStack({ ...options, ...stack, ...examples }) }),
