@@ -75,7 +75,13 @@ export function openAsDocker(name: string | undefined, typed: readonly string[])
   const { request, shownPath } = readPaths({ 'compose-file': typed }, []);
   const [first = '', ...overrides] = request.exactFiles;
 
-  return { stacks: [{ name, files: [first, ...overrides], variables: [] }], neighbours: [], folders: [], shownPath };
+  const evidence = { level: 'stated', source: 'argument', isVerbatim: true } as const;
+  return {
+    stacks: [{ name, evidence, files: [first, ...overrides], variables: [] }],
+    neighbours: [],
+    folders: [],
+    shownPath,
+  };
 }
 
 export function requireNamedStack({ stacks, folders }: OpenedProject, name: string | undefined): void {

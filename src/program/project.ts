@@ -65,14 +65,6 @@ export function withProjectCluster<Values extends Partial<Record<'cluster' | 'co
   return isGiven || project?.cluster === undefined ? values : { ...values, cluster: shownPath(project.cluster) };
 }
 
-const workflowPath = /[\\/]\.(?:github|gitea|forgejo)[\\/]/;
-
-/** Nobody takes a workflow for a stack, so a reader needn't hear that it was left out. */
-export const withoutWorkflows = (project: Project): Project => ({
-  ...project,
-  leftOut: project.leftOut.filter(({ kind, path }) => kind !== 'other' || !workflowPath.test(path)),
-});
-
 export const leftOutText = (project: Project): string[] => oneLineIn(leftOutLines(project, process.cwd()).map(english));
 
 /** Says which stacks a project has, and what it leaves out. */
@@ -81,7 +73,5 @@ export function foundText(project: Project, stacks: readonly OpenedStack[] = pro
   const count = stacks.length === 1 ? '1 stack' : `${stacks.length} stacks`;
   const source = file === undefined ? '' : ` with ${shownPath(file)}`;
   const list = stacks.map(({ name, files }) => `${name} (${files.map(shownPath).join(' + ')})`).join(', ');
-  // Scripts may read the lines in a pipe, so those stay complete.
-  const shown = process.stdout.isTTY ? withoutWorkflows(project) : project;
-  return `${[oneLineIn(`Found ${count}${source}${list && ': '}${list}.`), ...leftOutText(shown)].join('\n')}\n`;
+  return `${[oneLineIn(`Found ${count}${source}${list && ': '}${list}.`), ...leftOutText(project)].join('\n')}\n`;
 }

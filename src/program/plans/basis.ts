@@ -4,10 +4,10 @@ import { listDockerContexts } from '../../client/node/docker-contexts';
 import { redactedHost } from '../../client/node/endpoint';
 import { quoteIfNeeded } from '../../formats/words';
 import type { ClusterView } from '../../stack/checks';
-import type { Project } from '../../stack/project/types';
+import type { LeftOut, Project } from '../../stack/project/types';
 import { counted } from '../../trials/report/counts';
 import type { SkippedFiles } from '../../trials/report/of-folder';
-import { leftOutText, mayBeStack, withoutWorkflows } from '../project';
+import { leftOutText, mayBeStack } from '../project';
 
 interface SwarmOptions extends Partial<Record<'cluster' | 'context' | 'host' | 'engine' | 'profile', string>> {
   readonly format: string;
@@ -56,11 +56,11 @@ async function ownSwarmAdvice(): Promise<string> {
   return `To use the swarm of your current context, add --context ${quoteIfNeeded(chosen.name)}.`;
 }
 
-export function skippedFiles(folders: readonly Project[]): SkippedFiles {
-  const projects = folders.map(withoutWorkflows);
+export function skippedFiles(projects: readonly Project[]): SkippedFiles {
+  const needsLine = (entry: LeftOut) => mayBeStack(entry) || entry.kind === 'limit';
   const stacks = projects
     .flatMap(({ leftOut }) => leftOut)
     .filter(({ kind }) => kind !== 'other' && kind !== 'ignored' && kind !== 'excluded');
-  const undecided = projects.flatMap((one) => leftOutText({ ...one, leftOut: one.leftOut.filter(mayBeStack) }));
-  return { lines: projects.flatMap(leftOutText), undecided, stacks: stacks.filter((one) => !mayBeStack(one)).length };
+  const undecided = projects.flatMap((one) => leftOutText({ ...one, leftOut: one.leftOut.filter(needsLine) }));
+  return { lines: projects.flatMap(leftOutText), undecided, stacks: stacks.filter((one) => !needsLine(one)).length };
 }

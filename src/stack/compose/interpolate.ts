@@ -1,3 +1,5 @@
+import { NEWEST } from '../schema/compose-schema';
+import { knownEntries } from '../schema/lookup';
 import { goText } from '../yaml/scalars';
 import { changeTexts } from '../yaml/texts';
 import type { Path, YamlMap, YamlValue } from '../yaml/values';
@@ -53,7 +55,7 @@ function replacedText(value: string, path: Path, how: Interpolation): YamlValue 
   const unset = how.unset ? variablesIn(value).filter((use) => isUnset(use, how.lookup)) : [];
   const names = new Set(unset.map((use) => use.name));
   for (const name of names) how.unset!.push({ path, name });
-  if (names.size > 0 && !isFreeText(path)) return undefined;
+  if (names.size > 0 && !isFreeText(path) && !hasUnknownKey(path)) return undefined;
   const open = (variable: string) => {
     return path[2] === 'ports' ? '0' : `${unsetText}-${variable.toLowerCase().replace(/[^a-z0-9]+/g, '-')}x`;
   };
@@ -76,6 +78,13 @@ function replacedText(value: string, path: Path, how: Interpolation): YamlValue 
 
 function isUnset(use: VariableUse, lookup: Lookup): boolean {
   return use.fallback === undefined && lookup(use.name) === undefined;
+}
+
+/** Docker refuses a misspelt key whatever its value, so that entry must not be omitted. */
+function hasUnknownKey(path: Path): boolean {
+  const key = path.at(-1);
+  const known = knownEntries(`3.${NEWEST}`, path.slice(0, -1));
+  return typeof key === 'string' && known.length > 0 && !known.includes(key);
 }
 
 /** True if the field at this path accepts arbitrary text. */

@@ -9,7 +9,7 @@ import { isList, isMap, newMap } from '../yaml/values';
 import type { Template, UnsetVariable } from './interpolate';
 import { interpolate } from './interpolate';
 import { mergeConfigs } from './merge';
-import { readAsTemplate } from './placeholders';
+import { readAsTemplate, readAsWritten } from './placeholders';
 import { forbidden, propertiesIn } from './properties';
 import type { SectionContext } from './sections';
 import { loadSections } from './sections';
@@ -163,7 +163,7 @@ function readSource(
   problems: LoadProblem[],
 ): StackSource {
   const written = file.document ?? new SourceDocument(file.text);
-  const document = fillsPlaceholders ? readAsTemplate(written) : written;
+  const document = fillsPlaceholders ? readAsTemplate(written) : readAsWritten(written);
   const value = isMap(document.value) ? document.value : newMap();
   const source: StackSource = { name: file.name, document, raw: value, value, templates: [] };
   for (const { message, start, end } of document.problems) {

@@ -120,3 +120,7 @@ export function readAsTemplate(document: SourceDocument): SourceDocument {
   templates.set(document, read);
   return read;
 }
+
+/** Undoes `readAsTemplate`, so that a document from an analysis never changes what is deployed. */
+export const readAsWritten = (document: SourceDocument): SourceDocument =>
+  document instanceof TemplateDocument ? new SourceDocument(document.text) : document;

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { relativePath } from './disk';
-import { findUnreadTemplate } from './given-files';
 import { projectOfFolder } from './project';
 import { scriptLimits } from './scripts/repository-scripts';
 import { memoryDisk } from './testing/memory-disk';
@@ -96,13 +95,6 @@ it.each([
 ])('the script %j says whether a placeholder reaches Docker', async (text, evidence) => {
   const { stacks } = await open({ 'stack.yml': file('user: "{{ user }}"'), ...script(text) });
   expect(stacks).toMatchObject([{ evidence, isNameGuessed: text === '' }]);
-});
-
-it('a named template is left out only if it can’t be read', async () => {
-  const disk = memoryDisk({ 'a.yml': file('ports: {{ ports }}'), 'b.yml': file('user: {{ user }}') });
-
-  expect(await findUnreadTemplate('/repo/a.yml', disk)).toMatchObject({ kind: 'template' });
-  expect(await findUnreadTemplate('/repo/b.yml', disk)).toBeUndefined();
 });
 
 const store = { 'store/stack.yml': file('', 'db') };

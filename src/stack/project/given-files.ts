@@ -1,14 +1,12 @@
 // Decides whether the files on a command line are one stack with its overrides, or several stacks.
 import { folderOf } from '../compose/paths';
-import { isUnreadTemplate } from '../compose/rendering';
 import type { Candidate } from './candidates';
 import { onBase, readCandidate } from './candidates';
 import type { ProjectDisk } from './disk';
 import { baseName, isInFolder, pathParts } from './disk';
-import { leaveTemplateOut } from './evidence';
 import { nameStacks, startsAsUsual, subjectOf, variantWord, wordsOf } from './names';
 import { findGaps } from './parts';
-import type { LeftOut, ProjectStack } from './types';
+import type { ProjectStack } from './types';
 
 const overrideFolder = /^(?:overrides?|overlays?)$/i;
 
@@ -31,12 +29,6 @@ export async function stacksOfFiles(paths: readonly string[], disk: ProjectDisk)
     files,
     variables: [],
   }));
-}
-
-/** Returns the line for a named file, if it is a template that only its own tool can read. */
-export async function findUnreadTemplate(path: string, disk: ProjectDisk): Promise<LeftOut | undefined> {
-  const file = await readCandidate(path, disk);
-  return file && isUnreadTemplate(file.loaded) ? leaveTemplateOut(path) : undefined;
 }
 
 /** Returns the place of the stack that a file belongs to, or -1 if it is a stack of its own. */

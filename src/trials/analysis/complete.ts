@@ -81,7 +81,7 @@ export function completeOne(read: ReadStack, { cluster, trial }: RequestWithTria
   const names = sources.map(({ name }) => name);
   return completeStack(names, read.from, {
     fillsGaps: !cluster,
-    fillsAll: trial.assumesAll,
+    fillsAll: trial.assumesAll || (!cluster && read.opened.evidence?.isRewritten),
     fillsUncommitted: read.isSearched && !cluster,
     readsDotEnv: trial.readsDotEnv,
     ...more,

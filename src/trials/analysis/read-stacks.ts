@@ -1,4 +1,5 @@
 // Reads the opened stacks as they are written, and settles their names.
+
 import { messageOf } from '../../api/errors';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -8,13 +9,16 @@ import type { DotEnv } from '../../stack/compose/dotenv';
 import { readDotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
 import { toAbsolutePath } from '../../stack/compose/paths';
+import { isUnreadTemplate } from '../../stack/compose/rendering';
 import { lookupIn } from '../../stack/compose/template';
 import { readProblem } from '../../stack/deploy/errors';
 import type { StackFiles } from '../../stack/deploy/read';
 import { readStack } from '../../stack/deploy/read';
 import { guessStackName } from '../../stack/language/stack-name';
 import { baseName } from '../../stack/project/disk';
+import { leaveTemplateOut } from '../../stack/project/evidence';
 import type { OpenedProject, OpenedStack } from '../../stack/project/open';
+import { leftOutLines } from '../../stack/project/text';
 import type { Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
 import { guessName, isSameStack, takeRunningNames } from './names';
 
@@ -53,13 +57,16 @@ export async function readStacks(project: OpenedProject, request: AnalysisReques
     const unread = [];
     for (const opened of all) {
       try {
-        const from = { ...shared, env: await files.variablesOf(opened) };
+        // Standard input has a template's rendered form.
+        const fillsPlaceholders = !opened.evidence?.isVerbatim && baseName(opened.files[0]) !== '-';
+        const from = { ...shared, fillsPlaceholders, env: await files.variablesOf(opened) };
         stacks.push({ ...(await readOne(opened, from, request)), isSearched });
       } catch (error) {
         unread.push({ opened, stack: opened.name ?? guessStackName(opened.files[0]), error: messageOf(error) });
       }
     }
-    return { stacks, unread };
+    const templates = stacks.filter(({ written }) => isUnreadTemplate(written));
+    return { stacks: stacks.filter((read) => !templates.includes(read)), templates, unread };
   };
   const reported = await readAll(project.stacks);
   const others = await readAll(project.neighbours);
@@ -68,7 +75,8 @@ export async function readStacks(project: OpenedProject, request: AnalysisReques
   const neighbours = others.stacks.filter((other) => !unlisted.some((own) => isSameStack(own, other)));
   const named = takeRunningNames(reported.stacks, neighbours, request);
 
-  const notices = [...named.notices];
+  const leftOut = reported.templates.map(({ opened }) => leaveTemplateOut(opened.files[0]));
+  const notices = [...leftOutLines({ leftOut }, folder), ...named.notices];
   const stacks: ReadStack[] = [];
   for (const read of named.stacks) stacks.push({ ...read, dotEnv: await dotEnvBeside(read, files, notices) });
 

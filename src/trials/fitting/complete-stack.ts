@@ -5,6 +5,7 @@ import type { ImageRecord } from '../../simulation/daemon/images/records';
 import { parseDotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
 import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
+import { findPlaceholder } from '../../stack/compose/rendering';
 import { lookupIn, variablesIn } from '../../stack/compose/template';
 import type { ComposeService } from '../../stack/compose/types';
 import type { StackHost } from '../../stack/deploy/deploy';
@@ -116,7 +117,10 @@ export async function completeStack(
     const example = exampleValues?.get(variable.name);
     return example === undefined ? variable : { ...variable, example, sample: undefined };
   });
-  const filled = open.filter(({ isRequired }) => (isRequired ? fillsRequired : fillsGaps));
+  // Another tool always fills a placeholder in, so it is never empty.
+  const filled = open.filter(
+    ({ name, isRequired }) => findPlaceholder(first, name) || (isRequired ? fillsRequired : fillsGaps),
+  );
   env = { ...env, ...Object.fromEntries(filled.map(({ name, example }) => [name, example])) };
   assumptions.push(...filled.map(variableAssumption));
   const absent = new Set<string>();

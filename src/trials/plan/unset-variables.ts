@@ -8,6 +8,7 @@ import type { FieldChange } from '../../stack/compare/compare-stack';
 import { compareStack } from '../../stack/compare/compare-stack';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
+import { findTemplates } from '../../stack/compose/rendering';
 import { lookupIn, substitute, variablesIn } from '../../stack/compose/template';
 import { scopedName } from '../../stack/convert/namespace';
 import { beforeDeploy } from '../../stack/deploy/read';
@@ -205,6 +206,7 @@ export function withExamples(
   return loadStack({
     files: loaded.sources.map(({ name, document }) => ({ name, text: document.text })),
     folder: loaded.folder,
+    fillsPlaceholders: findTemplates(loaded).length > 0,
     env: { ...env, ...Object.fromEntries(variables.map(({ name, example }) => [name, example])) },
   });
 }

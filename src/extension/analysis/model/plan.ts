@@ -1,3 +1,4 @@
+import { english } from '../../../formats/message';
 import { analyse } from '../../../trials/analysis/analyse';
 import { PlaceFinder } from '../../../trials/analysis/places';
 import type { Plan } from '../../../trials/plan/plan';
@@ -11,10 +12,10 @@ export async function planForPage(inputs: EditorInputs): Promise<Plan> {
   const afterTrial: EditorInputs['afterTrial'] = async (copy, [tried]) => {
     lookups = tried && (await plannedLookups(copy, tried));
   };
-  const { stacks, unread, trial } = await analyse(...requestFor({ ...inputs, afterTrial }));
+  const { stacks, unread, notices, trial } = await analyse(...requestFor({ ...inputs, afterTrial }));
 
   const plan = stacks[0]?.plan;
-  if (!plan) throw new Error(unread[0]?.error);
+  if (!plan) throw new Error(unread[0]?.error ?? notices.map(english).join(' '));
 
   const mounted = await new PlaceFinder(trial?.completed ?? []).mountedLines(plan);
   return { ...plan, lookups, places: plan.places && { ...plan.places, mounted } };

@@ -1,5 +1,6 @@
 import type { DotEnv } from '../../compose/dotenv';
 import { unsetText } from '../../compose/interpolate';
+import { findPlaceholder } from '../../compose/rendering';
 import { variablesIn } from '../../compose/template';
 import type { Path, YamlValue } from '../../yaml/values';
 import type { Message } from '../diagnostic';
@@ -25,6 +26,12 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
   };
   for (const { name, path } of view.loaded.unset) {
     if (reported.has(name) || isOfHash(view, path, name)) continue;
+    if (findPlaceholder(view.loaded, name)) {
+      reported.add(name);
+      const group = { key: 'placeholder', name, sum: describePlaceholders };
+      report.add(view, path, 'information', 'unset-variable', describePlaceholders([name]), { group });
+      continue;
+    }
     if (refusal && reported.size === 0) {
       const message = say('Can’t read the .env file next to this one: line {0}: {1}.', refusal.line, refusal.why);
       report.add(view, path, 'warning', 'unreadable-env', message);
@@ -51,6 +58,12 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
     checkDollars(view, report, text, path);
   }
 }
+
+const describePlaceholders = (placeholders: readonly string[]): Message =>
+  say(
+    'Swarmscope assumes that another tool fills in these placeholders, as Docker doesn’t: {0}. Pipe the result into "swarmscope check -".',
+    placeholders.join(', '),
+  );
 
 /** Matches password hashes as `htpasswd` and `mkpasswd` write them, with unescaped dollar signs. */
 const passwordHash = /(?<!\$)\$(?:apr1|2[abxy]|5|6|g?y|argon2id?)\$[^\s'",]+/g;
