@@ -28,3 +28,14 @@ it.each([
   const task = { Status: { State, Err }, Spec: { Resources: { Limits: { MemoryBytes: 64 } } } } as Task;
   expect(exceededLimitOf(task)).toBe(limit);
 });
+
+it.each([
+  ['error: WRONGPASS invalid username-password pair, args: [fig]', 'WRONGPASS invalid username-password pair'],
+  ['FATAL: password authentication failed for user "app" (fig)', 'password authentication failed'],
+  ['MongoServerError: fig: Authentication failed.', 'Authentication failed'],
+  ['error: fig: ACCESS_REFUSED - Login was refused', 'Login was refused'],
+  ['error: fig is a wrong password', 'wrong password'],
+  ['error: the author fig is missing', 'error: the author fig is missing'],
+])('quotes only the phrase of a refused login: %s', (line, quote) => {
+  expect(errorLine([line])).toBe(quote);
+});

@@ -10,6 +10,7 @@ import { isFirstTask } from './history/tasks';
 import { taskCredentialContext } from './known';
 import type { Observation } from './observation';
 import { byID, isDown, isJob, nodeNameOf, timeInState } from './observation';
+import { findRefusedLogin } from './refused-login';
 import type { ServiceView } from './slots';
 
 export interface Failures {
@@ -125,7 +126,8 @@ export function errorLine(log: readonly string[]): string | undefined {
 const clearestError = (lines: readonly string[]): string | undefined =>
   signs.map((sign) => lines.findLast((line) => sign.test(line))).find(Boolean);
 
+/** Shortens a line for a quote. Of a refused login, only its phrase remains. */
 export function shortLogLine(line: string): string {
-  const text = line.trim();
+  const text = findRefusedLogin(line)?.phrase ?? line.trim();
   return text.length > 300 ? `${text.slice(0, 300)}…` : text;
 }

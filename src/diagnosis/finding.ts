@@ -57,11 +57,19 @@ export interface ServiceFinding extends Finding<FindingCode> {
   readonly needsRoom?: boolean;
 }
 
+/** Says what wasn't checked. */
+export interface Unchecked extends Message {
+  /** A few words for a limit that most reports have. The command prints all of these in one line. */
+  readonly topic?: Message;
+}
+
+export const standingLimit = (topic: Message, line: Message): Unchecked => ({ ...line, topic });
+
 export interface Diagnosis {
   /** The findings, with errors first and notes last. */
   readonly findings: readonly Finding[];
   /** The checks that couldn't be made, each with a way for the user to make it. */
-  readonly unchecked: readonly Message[];
+  readonly unchecked: readonly Unchecked[];
 }
 
 const ranks: Readonly<Record<Severity, number>> = { error: 0, warning: 1, note: 2 };

@@ -4,7 +4,7 @@ import type { Message } from '../formats/message';
 import { english, say } from '../formats/message';
 import { expiryOf } from '../simulation/swarm/ca/authority';
 import { oneShotLabel } from './ends';
-import { hostnameOf, shortList } from './finding';
+import { hostnameOf, shortList, standingLimit } from './finding';
 import { restartedNodes } from './nodes';
 import type { Observation } from './observation';
 import { attachmentsOf, isDown, isJob, tasksByService } from './observation';
@@ -68,9 +68,12 @@ export function uncheckedMessages(swarm: Observation, services: readonly Service
   list(
     unheard.map(({ Name }) => Name),
     (names) =>
-      say(
-        'DNS records on the network {0} weren\'t checked. Only nodes with a task on that network have them. Connect to a manager that runs such a task, or run "docker network inspect -v" on any node that does.',
-        names,
+      standingLimit(
+        say('DNS records on {0}', names),
+        say(
+          'DNS records on the network {0} weren\'t checked. Only nodes with a task on that network have them. Connect to a manager that runs such a task, or run "docker network inspect -v" on any node that does.',
+          names,
+        ),
       ),
   );
 
@@ -83,8 +86,11 @@ export function uncheckedMessages(swarm: Observation, services: readonly Service
     );
   if (expiryOf(swarm.trustRoot ?? '') === undefined)
     open.push(
-      say(
-        'The expiry date of the root certificate wasn\'t checked. On a real swarm, run "docker swarm ca | openssl x509 -noout -enddate".',
+      standingLimit(
+        say('the root certificate'),
+        say(
+          'The expiry date of the root certificate wasn\'t checked. On a real swarm, run "docker swarm ca | openssl x509 -noout -enddate".',
+        ),
       ),
     );
   return open;

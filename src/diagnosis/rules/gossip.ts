@@ -98,6 +98,10 @@ export function gossip(swarm: Observation): Finding[] {
   ];
 }
 
+/** Returns the IDs of the nodes that exchange no gossip with the others. */
+export const findCutOffNodes = (swarm: Observation): string[] =>
+  gossip(swarm).flatMap(({ code, subject }) => (code === 'gossip-blocked' ? subject.id : []));
+
 function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
   const peers = new Set(
     networksWithRecords(swarm)

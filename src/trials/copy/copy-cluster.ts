@@ -30,6 +30,7 @@ export async function copyCluster(
     }
   };
   await copyNodeStates(trial, view);
+  await copyGossipFaults(trial, view);
   const networks = (view.networks ?? []).filter(
     (network) => network.Scope === 'swarm' && !network.Ingress && !isPredefined(network.Name),
   );
@@ -70,6 +71,11 @@ export async function copyCluster(
   await copyTasks(trial, view, { network, spec });
   release();
   return failures;
+}
+
+async function copyGossipFaults(trial: TrialCluster, { onManager }: ClusterView): Promise<void> {
+  for (const node of onManager?.cutOffNodes ?? [])
+    if (trial.swarm.store.get('node', node)) await trial.client.lab.addFault({ kind: 'cut', node, plane: 'gossip' });
 }
 
 /** Copies the ingress network's subnet, or removes that network if the swarm has none. */

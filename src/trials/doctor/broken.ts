@@ -38,6 +38,7 @@ export function withBrokenConnections(
     const servers = (connection.leadsTo ?? []).flatMap((name) => byName.get(name) ?? []);
     // If the server has replicas but no running task, another finding already reports that.
     if (connection.code === 'no-task') return servers.some((server) => replicasOf(server) > 0);
+    if (connection.code === 'gossip-port-closed' && findings.some(({ code }) => code === 'gossip-blocked')) return true;
     return connectionCodes(connection).some((code) => servers.some(({ ID }) => reported.has(`${code} ${ID}`)));
   };
   const failureOf = ({ kind, service }: TriedConnection) =>

@@ -1,4 +1,5 @@
 // Completes the doctor's report with a copy of the swarm, and with the recent logs of its tasks.
+
 import type { Service } from '../../api';
 import type { Observation } from '../../diagnosis';
 import { shownText } from '../../formats/credentials';
@@ -11,6 +12,7 @@ import { tryOnCopy } from '../connections/try-on-copy';
 import { withLogEvidence } from '../logs/evidence';
 import type { ReadLogs } from '../logs/read';
 import { isStandIn, withoutLocalConnections, withStandIns } from '../manager/stand-ins';
+import { judgeCutOffNodes } from './cut-off';
 import type { Connections, ExaminedSwarm, Report } from './report';
 import { reportOf } from './report';
 import { withTakenNames } from './taken-names';
@@ -35,10 +37,13 @@ export async function connectionsIn({ readLogs, ...options }: ExamineOptions): P
     const { alsoTries, concerns } = scopeOf(services, options.stack);
     const profile = options.profile ?? leaderProfile(cluster);
     const onCopy = await tryOnCopy({ ...options, cluster, profile, alsoTries });
-    const tried = withTakenNames(withoutLocalConnections(onCopy, cluster), services).filter(concerns);
+    const ofSwarm = withTakenNames(withoutLocalConnections(onCopy, cluster), services);
+    const swarm = { ...cluster, now: now ?? 0 };
+    const all = judgeCutOffNodes(ofSwarm, swarm, cluster.onManager?.cutOffNodes ?? []);
+    const tried = all.filter(concerns);
     if (!readLogs || now === undefined) return { tried };
 
-    return await withLogEvidence(tried, { ...cluster, now }, readLogs, isStandIn);
+    return await withLogEvidence(tried, swarm, readLogs, isStandIn);
   } catch (error) {
     options.signal?.throwIfAborted();
     const why = shownText((error as Error).message);

@@ -45,6 +45,13 @@ function notesOf({ findings }: Report): string[] {
   );
 }
 
+/** Returns a line for each open question, and one for all standing limits. */
+function listUnchecked({ unchecked }: Report): string[] {
+  const questions = unchecked.filter(({ topic }) => !topic).map(line);
+  const topics = unchecked.flatMap(({ topic }) => (topic ? line(topic) : [])).join('; ');
+  return topics ? [...questions, `${topics.charAt(0).toUpperCase()}${topics.slice(1)}.`] : questions;
+}
+
 export function reportText(report: Report, palette = plainPalette): string {
   const styles = { error: palette.bad, warning: palette.warn, note: palette.quiet };
   const item = (text: string) => `  - ${text}`;
@@ -58,7 +65,7 @@ export function reportText(report: Report, palette = plainPalette): string {
     ]),
     ...tablesOf(report).map((table) => tableText(table, palette)),
     titled(palette.strong('Notes'), notesOf(report).map(item)),
-    titled(palette.strong('Not checked'), report.unchecked.map(line).map(item)),
+    titled(palette.strong('Not checked'), listUnchecked(report).map(item)),
   ]);
 }
 
@@ -105,7 +112,7 @@ export function reportMarkdown(report: Report): string {
     ),
     titled(
       '#### Not checked\n',
-      report.unchecked.map((item) => `- ${text(item)}`),
+      listUnchecked(report).map((item) => `- ${prose(item)}`),
     ),
   ]);
 }

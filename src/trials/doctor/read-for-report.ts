@@ -1,6 +1,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import { readObservation } from '../../diagnosis';
 import { withTimeout } from '../../diagnosis/requests';
+import { findCutOffNodes } from '../../diagnosis/rules/gossip';
 import { readManagerImages } from '../../stack/images/manager-images';
 import { readManagerFacts } from '../manager/read';
 import type { ExaminedSwarm } from './report';
@@ -35,7 +36,11 @@ export async function readForReport(
   ]);
 
   const { self, tasks, networks } = swarm;
+  const cutOffNodes = findCutOffNodes(swarm);
   const onManager =
-    self && tasks && networks && (await readManagerFacts(client, { ...swarm, configs }, self.NodeID, signal));
+    self &&
+    tasks &&
+    networks &&
+    (await readManagerFacts(client, { ...swarm, configs, cutOffNodes }, self.NodeID, signal));
   return { ...swarm, configs, volumes, images, imageCredentials, onManager };
 }

@@ -2,7 +2,7 @@ import type { Service } from '../../api';
 import type { Diagnosis, Finding, Observation } from '../../diagnosis';
 import { causeCodesFor, causeOf } from '../../diagnosis/causes';
 import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
-import { bySeverity, shortList, theSwarm, verbatim } from '../../diagnosis/finding';
+import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../diagnosis/finding';
 import { attachmentsOf, byID, stackOf } from '../../diagnosis/observation';
 import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
 import { latestChange } from '../../diagnosis/read';
@@ -106,10 +106,13 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     );
   }
   unchecked.push(
-    traffic,
-    powerLoss,
-    say(
-      'Free disk space wasn\'t checked, so run "df" on the nodes. A service without a health check may run but not respond, so give each service a health check.',
+    standingLimit(say('traffic between nodes (--probe)'), traffic),
+    standingLimit(say('the loss of a node (--what-if)'), powerLoss),
+    standingLimit(
+      say('free disk space'),
+      say(
+        'Free disk space wasn\'t checked, so run "df" on the nodes. A service without a health check may run but not respond, so give each service a health check.',
+      ),
     ),
   );
   const examined = nodes &&
@@ -171,7 +174,7 @@ export function withoutIgnored(report: Report, spellings: readonly string[], { k
 
 /** Builds the doctor's report for a file from `swarmscope snapshot`. */
 export function reportOfSnapshot(
-  { nodes, services, networks, tasks, volumes, time, lacksHistory }: ClusterView,
+  { nodes, services, networks, tasks, volumes, configs, images, time, lacksHistory }: ClusterView,
   stack?: string,
   connections?: Connections,
 ): Report {
@@ -180,7 +183,17 @@ export function reportOfSnapshot(
   const now = Date.parse(time ?? '') || latestChange([...nodes, ...tasks]);
   const trustRoot = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader)?.Description?.TLSInfo?.TrustRoot;
   const report = reportOf(
-    { now, trustRoot, nodes, services, tasks, volumes, networks: networks?.filter(({ Scope }) => Scope === 'swarm') },
+    {
+      now,
+      trustRoot,
+      nodes,
+      services,
+      tasks,
+      volumes,
+      configs,
+      images,
+      networks: networks?.filter(({ Scope }) => Scope === 'swarm'),
+    },
     stack,
     connections,
   );

@@ -2,7 +2,6 @@ import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
 import type { FindingCode } from '../../diagnosis/causes';
 import { aboutService, shortList, theSwarm } from '../../diagnosis/finding';
-import type { Observation } from '../../diagnosis/observation';
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
@@ -12,10 +11,13 @@ import { quoteIfNeeded } from '../../formats/words';
 import type { ClusterView } from '../../stack/checks';
 import { checkStacks } from '../../stack/checks';
 import type { PageCode } from '../../stack/checks/pages';
+import { proxyPages } from '../../stack/checks/pages/proxies';
+import type { FileContents } from '../../stack/checks/rules/files';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { shortName } from '../../stack/convert/namespace';
 import { exportConfig, stackText } from '../../stack/export/export-stack';
+import { withStandIns } from '../manager/stand-ins';
 
 /**
  * The codes of `check` that the doctor skips, because they concern a file's syntax or deployment, or because the
@@ -29,6 +31,15 @@ const settled = new Set(
 
 /** The codes of `check` whose notes matter in a running swarm, where there is data to lose. */
 const aboutData: ReadonlySet<string> = new Set<PageCode>(['local-data', 'no-volume']);
+
+/**
+ * The codes of `check` whose warnings stay warnings, because requests suffer now while all tasks run. The other rules
+ * predict what the tasks and the copy show better, or what only a later change would cause.
+ */
+const aboutRequests: ReadonlySet<string> = new Set([
+  ...Object.keys(proxyPages),
+  ...(['hidden-client', 'misplaced-labels', 'needs-all-tasks'] satisfies PageCode[]),
+]);
 
 /** The codes of `check` for mistakes that can stop a task. */
 const fatal: ReadonlySet<string> = new Set<PageCode>([
@@ -86,6 +97,7 @@ export function failuresByService(findings: readonly Finding[]): Map<string, Fin
 /** A finding of `check` in the spec of a running service. */
 export interface Risk {
   readonly code: string;
+  readonly severity: 'warning' | 'note';
   readonly message: Message;
   /** The host name that the finding concerns. */
   readonly host?: string | undefined;
@@ -99,19 +111,32 @@ export interface Risk {
 export interface RunningStack {
   readonly stack: string;
   readonly loaded: LoadedStack;
+  /** The contents of its configs, and of the proxies' mounted files. */
+  readonly contents: FileContents;
   /** The services by their keys in the file. */
   readonly byKey: ReadonlyMap<string, Service>;
 }
 
-export function runningStacks({ networks }: Observation, services: readonly Service[]): RunningStack[] {
+export function runningStacks(swarm: ClusterView, examined: readonly Service[]): RunningStack[] {
+  const { networks, services = [], configs = [] } = withStandIns(swarm);
+  const ids = new Set(examined.map(({ ID }) => ID));
+  const contents = new Map(configs.flatMap(({ Spec }) => (Spec.Data ? [[`/${Spec.Name}`, Spec.Data] as const] : [])));
+
   const stacks = groupBy(
-    services.filter(({ Spec }) => Spec.TaskTemplate.ContainerSpec),
+    services.filter(({ ID, Spec }) => ids.has(ID) && Spec.TaskTemplate.ContainerSpec),
     (service) => stackOf(service) ?? '',
   );
   return [...stacks].map(([stack, own]) => {
-    const text = stackText(exportConfig({ networks, services: own }, stack));
+    const config = exportConfig({ networks, services: own }, stack);
+    const asFiles = Object.entries(config.configs).map(([key, external]) => {
+      const file = `/${external.name ?? key}`;
+      return [key, contents.has(file) ? { name: external.name, file } : external];
+    });
+
+    const text = stackText({ ...config, configs: Object.fromEntries(asFiles) });
     return {
       stack,
+      contents,
       loaded: loadStack({ files: [{ name: 'stack.yml', text }], folder: '/', env: {}, keepUnset: true }),
       byKey: new Map(own.map((service) => [shortName(stack, service.Spec.Name), service])),
     };
@@ -119,27 +144,24 @@ export function runningStacks({ networks }: Observation, services: readonly Serv
 }
 
 /** Runs `check` on the specs of running services. */
-export function runningSpecRisks(
-  swarm: Observation & Pick<ClusterView, 'volumes'>,
-  stacks: readonly RunningStack[],
-): Risk[] {
-  const { nodes, services, networks, volumes, minApiVersion } = swarm;
-  const cluster = { nodes, services, networks, volumes, minApiVersion };
+export function runningSpecRisks(swarm: ClusterView, stacks: readonly RunningStack[]): Risk[] {
+  const { nodes, services, networks, volumes, configs, images, minApiVersion } = swarm;
+  const cluster = { nodes, services, networks, volumes, configs, images, minApiVersion };
   const options = { cluster, ignore: ['shared-name'], showsNote: (code: string) => aboutData.has(code) };
-  const risks = stacks.flatMap(({ stack, loaded, byKey }) => {
-    const { text } = loaded.sources[0]!.document;
-    const keys = [...text.matchAll(/^ {2}["']?([\w.-]+)["']?:/gm)].slice(0, byKey.size + 1);
-    return checkStacks([{ stack: loaded, name: stack || undefined }], options)
+
+  const risks = stacks.flatMap(({ stack, loaded, contents, byKey }) =>
+    checkStacks([{ stack: loaded, name: stack || undefined }], { ...options, contents })
       .filter(({ code }) => !settled.has(code))
-      .map(({ code, message, range, host }) => {
-        const service = byKey.get(keys.findLast(({ index }) => index <= range.start)?.[1] ?? '');
-        return { code, message, host, stack, service, name: service?.Spec.Name ?? stack };
-      });
-  });
+      .map(({ code, message, subject = '', host }): Risk => {
+        const service = byKey.get(subject);
+        const severity = aboutRequests.has(code) ? 'warning' : 'note';
+        return { code, severity, message, host, stack, service, name: service?.Spec.Name ?? stack };
+      }),
+  );
   return risks.sort((a, b) => compareNatural(a.name, b.name));
 }
 
-/** Adds each finding of `check` that can explain a failure to that failure's evidence. The others become notes. */
+/** Adds each finding of `check` that can explain a failure to that failure's evidence. The others stand alone. */
 export function withRisks(findings: readonly Finding[], risks: readonly Risk[]): Finding[] {
   const failures = failuresByService(findings);
   const own = groupBy(findings, ({ subject }) => subject.id);
@@ -158,26 +180,26 @@ export function withRisks(findings: readonly Finding[], risks: readonly Risk[]):
       ...finding,
       evidence: [...finding.evidence, ...(explained.get(finding) ?? []).slice(0, 3).map(causeOf)],
     })),
-    ...notesOf(explained.get(undefined) ?? []),
+    ...groupRisks(explained.get(undefined) ?? []),
   ];
 }
 
-/** Returns one note for each kind of risk. */
-function notesOf(risks: readonly Risk[]): Finding[] {
+/** Returns one finding for each kind of risk. */
+function groupRisks(risks: readonly Risk[]): Finding[] {
   return [...groupBy(risks, ({ code }) => code)].map(([code, group]): Finding => {
-    const { service, name, message, stack } = group[0]!;
+    const { service, name, message, stack, severity } = group[0]!;
     const others = shortList(
       group.flatMap((risk) => (risk.name === name ? [] : [risk.name])),
       3,
     );
     return {
       code,
-      severity: 'note',
+      severity,
       subject: service ? aboutService(service) : theSwarm,
       message: others
         ? say('{0}: {1} The same problem affects {2}.', name, [message], others)
         : say('{0}: {1}', name, [message]),
-      evidence: group.map((risk) => say('{0}: {1}', risk.name, [risk.message])),
+      evidence: group.slice(severity === 'note' ? 0 : 1).map((risk) => say('{0}: {1}', risk.name, [risk.message])),
       fix: orInEditor(
         say('Run "swarmscope check" on the stack file. If you don\'t have the file, export the running stack first.'),
         stack

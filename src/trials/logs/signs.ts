@@ -1,4 +1,5 @@
 // Recognizes what a line of a log says about a connection or a port.
+import { findRefusedLogin } from '../../diagnosis/refused-login';
 
 export interface Address {
   readonly host: string;
@@ -16,15 +17,6 @@ export interface Complaint {
 const unresolved =
   /ENOTFOUND|EAI_AGAIN|getaddrinfo|no such host|server misbehaving|bad address|UnknownHost|unknown (?:\w+ )?(?:server )?host|host not found|could not (?:be resolved|resolve|translate host name)|(?:failed|unable) to resolve|name or service not known|name does not resolve|failure in name resolution/i;
 const refused = /ECONNREFUSED|connection refused|ConnectionRefused|connect to \w+ server on .*\(111\)/i;
-
-const logins: readonly (readonly [RegExp, readonly string[]])[] = [
-  [/\bWRONGPASS\b|\bNOAUTH\b|invalid username-password pair|ERR invalid password/, ['redis']],
-  [/password authentication failed for user|no pg_hba\.conf entry for host/i, ['postgres']],
-  [/Access denied for user|ER_ACCESS_DENIED_ERROR/, ['mysql', 'mariadb']],
-  [/Mongo\w*(?:Error|Exception).{0,80}auth|codeName.{1,5}AuthenticationFailed/i, ['mongodb']],
-  [/ACCESS[_-]REFUSED.{0,80}login was refused|username or password not allowed/i, ['rabbitmq']],
-  [/authentication failed|login failed for user|invalid (?:password|credentials)/i, []],
-];
 
 const hostAndPort = /(?<![\w.-])([\w.-]+)(?:\/[\d.]+)?:(\d{2,5})\b/g;
 /** A name counts only after such a word, because `api` or `db` may also be the name of a logger. */
@@ -49,7 +41,7 @@ export function complaintIn(line: string): Complaint | undefined {
   if (unresolved.test(line)) return { kind: 'unresolved', addresses: addressesIn(line), families: [] };
   if (refused.test(line)) return { kind: 'refused', addresses: addressesIn(line), families: [] };
 
-  const [, families] = logins.find(([words]) => words.test(line)) ?? [];
+  const families = findRefusedLogin(line)?.families;
   return families && { kind: 'login', addresses: addressesIn(line), families };
 }
 

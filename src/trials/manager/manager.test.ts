@@ -65,6 +65,18 @@ describe('a Traefik in a plain container', () => {
     expect((await reportOn(swarm.client)).found).toEqual([]);
   });
 
+  it("is a finding when it isn't on its servers' network", async () => {
+    const swarm = await swarmAfter(deploy('shop', shop()), traefikFiles(80), traefik.replace('edge', 'bridge'));
+    expect((await reportOn(swarm.client, 'shop')).found).toEqual([expect.stringContaining('share no network')]);
+
+    await take(swarm, ['docker network connect edge front', 20]);
+    expect((await reportOn(swarm.client)).found).toEqual([]);
+
+    const route = 'http: {routers: {shop: {rule: "Host(`shop.test`)", service: gone}}}';
+    await take(swarm, [storeFiles({ '/opt/front/dynamic/shop.yml': route })]);
+    expect((await reportOn(swarm.client)).found).toEqual([expect.stringMatching(/Route shop → front fails.*gone/)]);
+  });
+
   it('gives its routes to a plan, and none of its files to a snapshot', async () => {
     const { client } = await swarmAfter(deploy('shop', shop()), traefikFiles(80), traefik);
     const cluster = await readClusterForTrial(client);

@@ -37,13 +37,15 @@ export async function readPlainContainers(
   const overlays = new Map(networks.filter(({ Driver }) => Driver === 'overlay').map(({ Name, Id }) => [Name, Id]));
   const plain = listed.filter(({ Labels, Image }) => !Labels?.[taskLabel] && typeof Image === 'string');
   const isOnOverlay = (container: ContainerSummary) => networksOf(container).some(([name]) => overlays.has(name));
-  const isProxy = (container: ContainerSummary) =>
-    isOnOverlay(container) && proxyFamilyOf(container.Image) !== undefined;
+  const isProxy = (container: ContainerSummary) => proxyFamilyOf(container.Image) !== undefined;
   const rank = (container: ContainerSummary) => Number(isProxy(container)) + Number(isOnOverlay(container));
 
   // A container in the network of the host or of another container resolves names as that one does.
   const wanted = plain
-    .filter((container) => isProxy(container) || (container.State === 'running' && hasOwnNetwork(container)))
+    .filter(
+      (container) =>
+        (isProxy(container) && isOnOverlay(container)) || (container.State === 'running' && hasOwnNetwork(container)),
+    )
     .sort((a, b) => rank(b) - rank(a));
 
   const inspected = new Map<string, ContainerInspect>();

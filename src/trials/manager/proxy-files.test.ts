@@ -17,7 +17,7 @@ const proxy = (Image: string, targets: readonly string[], more: Partial<Containe
 async function read(container: ReturnType<typeof proxy>, texts: Readonly<Record<string, string>>) {
   const asked: string[] = [];
   const opened: string[] = [];
-  const { files } = await readProxyFiles(container, async (wanted) => {
+  const { files, links } = await readProxyFiles(container, async (wanted) => {
     asked.push(wanted);
     return Object.entries(texts)
       .filter(([path]) => `${path}/`.startsWith(`${wanted}/`))
@@ -27,7 +27,7 @@ async function read(container: ReturnType<typeof proxy>, texts: Readonly<Record<
           : { path, read: () => (opened.push(path) ? text : '') },
       );
   });
-  return { asked, opened, files: Object.fromEntries(files) };
+  return { asked, opened, links, files: Object.fromEntries(files) };
 }
 
 it("follows nginx's includes and links, and opens no key, even through a link", async () => {
@@ -166,4 +166,18 @@ describe('an nginx with its own main file', () => {
 
 it('knows which proxies need no files for their routes', () => {
   expect(['traefik:v3.6', 'lucaslorentz/caddy-docker-proxy', 'nginx'].map(readsLabels)).toEqual([true, true, false]);
+});
+
+it("names the links that it can't follow, and refuses settings whose whole folder is one", async () => {
+  const traefik = proxy('traefik:v3.6', ['/conf'], { Args: ['--providers.file.directory=/conf/live'] });
+  const { links } = await read(traefik, {
+    '/conf/live/a.yml': 'http: {}',
+    '/conf/live/b.yml': '->/conf/live/a.yml',
+    '/conf/live/c.yml': '->/elsewhere/c.yml',
+    '/conf/live/notes.txt': '->/conf/notes.txt',
+    '/conf/live/more': '->/conf/v2',
+  });
+
+  expect(links).toEqual(['/conf/live/more', '/conf/live/c.yml']);
+  await expect(read(traefik, { '/conf/live': '->/conf/v2' })).rejects.toThrow('/conf/live is a link');
 });

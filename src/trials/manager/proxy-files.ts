@@ -17,11 +17,17 @@ const pemBody = /(?<=-----BEGIN [A-Z ]{1,40}-----)[^-]+/g;
 const namedFile = /(?<![\w$}:/.-])\/[\w./-]+/g;
 const fileEnding = /\.\w+$/;
 const wildcard = /[*?]/;
+const wildcardForFolder = /\*\*|[*?][^/]*\//;
 
 export interface ProxyContainer {
   readonly spec: ContainerSpec;
   /** The texts of its configs, by their paths in the container. */
   readonly configs: ReadonlyMap<string, string>;
+}
+
+export interface ReadFiles extends Omit<ProxyFiles, 'owner'> {
+  /** The links that may lead to further settings, and weren't followed. */
+  readonly links: readonly string[];
 }
 
 const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
@@ -88,10 +94,11 @@ export function hasMountedSettings(proxy: ProxyContainer): boolean {
 export async function readProxyFiles(
   proxy: ProxyContainer,
   fetch: (path: string) => Promise<readonly ArchivedFile[]>,
-): Promise<Omit<ProxyFiles, 'owner'>> {
+): Promise<ReadFiles> {
   const mounts = new Mounts(proxy.spec);
   const archives = new Map<string, readonly ArchivedFile[]>();
   const files = new Map<string, string>();
+  const unfollowed = new Set<string>();
 
   async function archiveOf(path: string): Promise<readonly ArchivedFile[]> {
     const archive = archives.get(path) ?? (await fetch(path));
@@ -114,10 +121,16 @@ export async function readProxyFiles(
     const found: ArchivedFile[] = [];
     for (const path of mounts.pathsFor(pattern)) found.push(...(await archiveOf(path)));
 
+    for (const { path } of found.filter((file) => 'linksTo' in file && !matches(file.path))) {
+      if (isWithin(pattern, path)) throw new Error(`${path} is a link to another folder`);
+      if (wildcardForFolder.test(pattern) && !fileEnding.test(path)) unfollowed.add(path);
+    }
+
     for (const file of found.filter(({ path }) => matches(path) && !files.has(path) && !proxy.configs.has(path))) {
       const text = (await textOf(file)) ?? assumedText;
       if (text.length > most.characters) throw new Error(`${file.path} has more than ${most.characters} characters`);
 
+      if (text === assumedText && 'linksTo' in file && !mounts.isSecret(file.path)) unfollowed.add(file.path);
       files.set(file.path, text);
       for (const included of dialectOf(proxy.spec)?.includes(text, file.path) ?? []) patterns.add(included);
     }
@@ -134,5 +147,5 @@ export async function readProxyFiles(
   for (const path of texts.flatMap((text) => text.match(namedFile) ?? []))
     if (mounts.isSecret(path) && isUnread(path) && files.size < 2 * most.files) files.set(path, assumedText);
 
-  return { mounts: [...read], files };
+  return { mounts: [...read], files, links: [...unfollowed] };
 }

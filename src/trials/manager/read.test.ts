@@ -117,8 +117,8 @@ describe("a proxy's files", () => {
   it.each([
     ['runs on an overlay network', ['edge'], 'running', [missing]],
     ['has stopped', ['edge'], 'exited', []],
-    ['is on no overlay network', ['tools'], 'running', []],
-  ])('are asked for only if its container serves the swarm: it %s', async (_, on, State, unread) => {
+    ['is on no overlay network', ['tools'], 'running', [expect.stringContaining('no such file')]],
+  ])('are asked for only if its container runs: it %s', async (_, on, State, unread) => {
     expect((await factsOf([listed('front', on, { Image: 'caddy:2', State }, details)])).unread).toEqual(unread);
   });
 

@@ -1,6 +1,8 @@
-// Reads what only the manager's own engine shows: its plain containers, and the mounted files of its proxies.
+// Reads what only the manager's own engine shows: its plain containers, its proxies' mounted files, and its peers.
+
 import type { Config, Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
+import { shortList } from '../../diagnosis/finding';
 import { isRunning } from '../../diagnosis/observation';
 import { forEachConcurrently } from '../../diagnosis/requests';
 import { groupBy } from '../../formats/collections';
@@ -13,8 +15,9 @@ import type { ManagerFacts, PlainContainer, ProxyFiles } from '../../stack/check
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { filesAt } from './archive';
 import { budgetOf, reasonOf } from './budget';
+import { readCutOffNodes } from './cut-off-nodes';
 import { readPlainContainers } from './plain-containers';
-import type { ProxyContainer } from './proxy-files';
+import type { ProxyContainer, ReadFiles } from './proxy-files';
 import { hasMountedSettings, readProxyFiles } from './proxy-files';
 import { proxyFamilyOf, resolvePath } from './proxy-settings';
 
@@ -31,7 +34,7 @@ interface RunningProxy extends ProxyContainer {
 /** Sends only GET requests. What fails is listed in `unread`. `nodeID` is the queried manager. */
 export async function readManagerFacts(
   client: EngineClient,
-  cluster: ClusterView,
+  cluster: ClusterView & Pick<ManagerFacts, 'cutOffNodes'>,
   nodeID: string,
   signal?: AbortSignal,
 ): Promise<ManagerFacts> {
@@ -39,33 +42,41 @@ export async function readManagerFacts(
   const plain = await readPlainContainers(client, cluster.networks ?? [], budget);
   const proxies = [...plain.containers.flatMap(proxyInContainer), ...proxiesInServices(cluster, nodeID)];
 
-  const results = new Map<RunningProxy, ProxyFiles | Message>();
+  const results = new Map<RunningProxy, ReadFiles | Message>();
   const withFiles = proxies.filter(hasMountedSettings);
   await forEachConcurrently(withFiles, async (proxy) => {
-    const { owner, container } = proxy;
+    const { container } = proxy;
     if (!container) return results.set(proxy, say('none of its tasks runs on this manager'));
 
     try {
       const read = await readProxyFiles(proxy, (path) => budget.run((stop) => filesAt(client, container, path, stop)));
-      return results.set(proxy, read.files.size > 0 ? { owner, ...read } : say('the engine showed no such file'));
+      return results.set(proxy, read.files.size > 0 ? read : say('the engine showed no such file'));
     } catch (error) {
       return results.set(proxy, reasonOf(error as Error));
     }
   });
+  const cutOffNodes = cluster.cutOffNodes ?? (await readCutOffNodes(client, cluster, budget).catch(() => []));
   signal?.throwIfAborted();
 
   const proxyFiles: ProxyFiles[] = [];
   const unread = [...plain.unread];
   for (const proxy of withFiles) {
     const result = results.get(proxy)!;
-    if ('files' in result) proxyFiles.push(result);
-    else
+    const { owner, name } = proxy;
+    if (!('files' in result)) {
+      unread.push({ owner, why: say("The mounted files of the proxy {0} weren't read: {1}", name, [result]) });
+      continue;
+    }
+
+    const { mounts, files, links } = result;
+    proxyFiles.push({ owner, mounts, files });
+    if (links.length > 0)
       unread.push({
-        owner: proxy.owner,
-        why: say("The mounted files of the proxy {0} weren't read: {1}", proxy.name, [result]),
+        owner,
+        why: say("These links in the settings of the proxy {0} weren't read: {1}", name, shortList(links)),
       });
   }
-  return { nodeID, containers: plain.containers, proxyFiles, unread };
+  return { nodeID, containers: plain.containers, proxyFiles, cutOffNodes, unread };
 }
 
 /** Reads a swarm with the facts of its manager, for a plan. */
@@ -76,8 +87,8 @@ export async function readClusterForTrial(client: EngineClient): Promise<Awaited
     : cluster;
 }
 
-function proxyInContainer({ id, name, isRunning, overlays, settings }: PlainContainer): RunningProxy[] {
-  if (!isRunning || !settings || overlays.length === 0) return [];
+function proxyInContainer({ id, name, isRunning, settings }: PlainContainer): RunningProxy[] {
+  if (!isRunning || !settings) return [];
   return [{ owner: id, name, container: id, spec: settings.spec, configs: new Map() }];
 }
 

@@ -4,12 +4,12 @@ import type { Config, ContainerSpec, LabFiles, Service, Task } from '../../api';
 import { stackOf } from '../../diagnosis/observation';
 import { toBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../../stack/checks';
-import type { PlainContainer, ProxyFiles } from '../../stack/checks/cluster/manager-facts';
+import type { ManagerFacts, PlainContainer, ProxyFiles } from '../../stack/checks/cluster/manager-facts';
 import type { LoadedStack } from '../../stack/compose/load';
 import { connectionsInSpec } from '../connections/collect';
 import type { TriedConnection } from '../connections/connection';
 import { SwarmNames } from '../connections/names';
-import { resolvePath } from './proxy-settings';
+import { proxyFamilyOf, resolvePath, wordsOf } from './proxy-settings';
 
 const standInLabel = 'swarmscope.container';
 
@@ -24,7 +24,7 @@ export function withStandIns<Cluster extends ClusterView>(
   const { onManager, services = [], tasks = [], configs = [] } = cluster;
   if (!onManager || onManager.containers.length + onManager.proxyFiles.length === 0) return cluster;
 
-  const standIns = standInsOf(onManager.containers, services, onManager.nodeID);
+  const standIns = standInsOf(onManager, services);
   const filesOf = new Map(onManager.proxyFiles.map((read) => [read.owner, read]));
   const added: Config[] = [];
   const changed = new Map<string, Service>();
@@ -47,8 +47,12 @@ export function withStandIns<Cluster extends ClusterView>(
   return { ...cluster, services: all, tasks: allTasks, configs: [...configs, ...added] };
 }
 
-/** A container outside the overlay networks matters only if it names a service. */
-function standInsOf(containers: readonly PlainContainer[], services: readonly Service[], nodeID: string): Service[] {
+/** Matches a server's host in a proxy's settings: in a URL, before a port, or after a directive. */
+const serverHost = /(?<=:\/\/|\b(?:server|reverse_proxy) )[\w.-]+|(?<![\w.-])[\w.-]+(?=:\d)/g;
+const swarmProvider = /providers[._]swarm|swarmmode|\bswarm"?:/i;
+
+/** A container outside the overlay networks matters only if it names a service, or takes its routes from them. */
+function standInsOf({ containers, proxyFiles, nodeID }: ManagerFacts, services: readonly Service[]): Service[] {
   const taken = new Set(services.map(({ Spec }) => Spec.Name.toLowerCase()));
   let names: SwarmNames | undefined;
 
@@ -63,7 +67,12 @@ function standInsOf(containers: readonly PlainContainer[], services: readonly Se
     const isClient = connectionsInSpec(service, names).some(
       ({ kind, host }) => kind === 'reference' && isService(host),
     );
-    return isClient ? [service] : [];
+
+    const files = proxyFiles.find(({ owner }) => owner === container.id)?.files.values() ?? [];
+    const settings = [wordsOf(container.settings?.spec ?? {}), ...files].join('\n');
+    const isProxy =
+      proxyFamilyOf(container.image) && (swarmProvider.test(settings) || settings.match(serverHost)?.some(isService));
+    return isClient || isProxy ? [service] : [];
   });
 }
 
@@ -200,7 +209,7 @@ export function withoutLocalConnections(tried: readonly TriedConnection[], clust
 
   return tried.filter(({ kind, service, host, leadsTo }) => {
     const container = byName.get(service);
-    if (!container) return true;
+    if (!container || kind === 'route') return true;
     if (kind === 'port' || container.localNames.includes(host.toLowerCase())) return false;
     return kind !== 'reference' || Boolean(leadsTo?.length);
   });

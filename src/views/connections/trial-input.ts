@@ -67,7 +67,7 @@ export class TrialInputReader {
     const poweredOff = new Set(machines.filter(({ power }) => power === 'off').map(({ ID }) => ID));
     const tasks = facts.flatMap((own) => own.tasks).filter(({ NodeID }) => !poweredOff.has(NodeID));
 
-    const onManager = simulated ? undefined : await this.#managerFacts({ networks, services, tasks, configs });
+    const onManager = simulated ? undefined : await this.#managerFacts({ nodes, networks, services, tasks, configs });
     const parts = partsOf({ nodes, networks, services, tasks, configs, state });
     const changing = facts.filter(({ isChanging }) => isChanging).map(({ service }) => service.Spec.Name);
     return { nextPart: async () => parts.next().value, changing, faults, onManager };

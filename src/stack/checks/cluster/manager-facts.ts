@@ -32,6 +32,8 @@ export interface ManagerFacts {
   readonly nodeID: string;
   readonly containers: readonly PlainContainer[];
   readonly proxyFiles: readonly ProxyFiles[];
+  /** The IDs of the nodes that are cut off from gossip. */
+  readonly cutOffNodes?: readonly string[];
   /** What couldn't be read. `owner` is the ID of the service or container that it concerns. */
   readonly unread: readonly { readonly owner?: string; readonly why: Message }[];
 }

@@ -1,0 +1,44 @@
+// Gives the faults of the real nodes to the results of a small copy, which has other nodes.
+import type { Observation } from '../../diagnosis';
+import { describeTrouble } from '../../diagnosis/causes';
+import { isRunning, nodeNameOf, tasksByService } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
+import type { TriedConnection } from '../connections/connection';
+import { failsBy, partly } from '../connections/outcomes';
+
+/** A connection fails if a task of its client finds no server, and is partly checked if it finds only some. */
+export function judgeCutOffNodes(
+  tried: readonly TriedConnection[],
+  swarm: Observation,
+  cutOff: readonly string[],
+): readonly TriedConnection[] {
+  if (cutOff.length === 0) return tried;
+
+  const ids = new Map(swarm.services?.map(({ ID, Spec }) => [Spec.Name, ID]));
+  const findNodes = (services: readonly string[]) => {
+    const tasks = services.flatMap((name) => tasksByService(swarm).get(ids.get(name) ?? '') ?? []).filter(isRunning);
+    return [...groupBy(tasks, (task) => nodeNameOf(swarm, task))].map(([name, own]) => ({
+      name,
+      isCutOff: own.some(({ NodeID = '' }) => cutOff.includes(NodeID)),
+    }));
+  };
+
+  return tried.map((connection) => {
+    const { kind, result, service, proxy = service, leadsTo = [] } = connection;
+    if (kind === 'port' || result !== 'works') return connection;
+
+    const servers = findNodes(leadsTo.filter((name) => name !== proxy));
+    const ways = findNodes([proxy]).map((client) => ({
+      from: client.name,
+      lost: servers.filter(({ name, isCutOff }) => name !== client.name && (isCutOff || client.isCutOff)),
+    }));
+    const [worst] = ways.sort((a, b) => b.lost.length - a.lost.length);
+    if (!worst?.lost[0]) return connection;
+
+    const trouble = { kind: 'gossip-port-closed', from: worst.from, to: worst.lost[0].name } as const;
+    if (worst.lost.length < servers.length)
+      return { ...connection, ...partly(trouble.kind, describeTrouble(trouble).cause) };
+
+    return { ...connection, ...failsBy(trouble), isPartial: undefined, nextStep: undefined };
+  });
+}
