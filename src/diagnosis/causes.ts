@@ -527,6 +527,10 @@ const observed = {
     (service: string, progress: Message) => say("{0} isn't ready yet: {1}.", service, [progress]),
     say("Look at the service's tasks. If the service only needs more time, raise --timeout."),
   ),
+  'site-failed': entry(
+    (url: string, answer: string) => say('Requests to {0} still fail, with {1}.', url, answer),
+    say("Read the logs of the site and its proxy. After a 404, check the route's host name and path."),
+  ),
   'what-if-failed': entry(() => say("Swarmscope couldn't make a simulated copy of the swarm."), tryAgain),
 };
 

@@ -7,6 +7,8 @@ export const codesOfConnections = [
   'port-not-served',
   'loopback-only',
   'login-refused',
+  'logged-error',
+  'error-responses',
   'own-localhost',
   'proxy-error',
   'missing-port-label',

@@ -113,14 +113,19 @@ const indented = /^\s/;
 const property = /^\s+(?:[a-z_$][\w$]*|'[^']*'|"[^"]*"|\[[\w()]+\]): /;
 
 export function errorLine(log: readonly string[]): string | undefined {
+  const line = findErrorLine(log);
+  return line && shortLogLine(line);
+}
+
+/** Returns the whole line that explains a failure best. */
+export function findErrorLine(log: readonly string[]): string | undefined {
   // Skip the frames of a stack trace, whose names often contain "Error".
   const lines = log.filter((line) => line.trim() && !stackFrame.test(line));
   const isDetail = (line: string, index: number) =>
     property.test(line) || (indented.test(line) && pythonFrame.test(log[index - 1] ?? ''));
   const statements = log.filter((line, index) => !stackFrame.test(line) && !isDetail(line, index));
 
-  const line = clearestError(statements) ?? clearestError(lines) ?? lines.at(-1);
-  return line && shortLogLine(line);
+  return clearestError(statements) ?? clearestError(lines) ?? lines.at(-1);
 }
 
 const clearestError = (lines: readonly string[]): string | undefined =>

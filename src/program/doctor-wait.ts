@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Finding } from '../diagnosis';
 import { shortList } from '../diagnosis/finding';
 import type { WatchedService } from '../diagnosis/wait';
+import { isCrash } from '../diagnosis/wait';
 import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { escapeCiCommands, oneLine } from '../formats/one-line';
@@ -10,12 +11,18 @@ import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { Report } from '../trials/doctor/report';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { progressOf, waitForStack } from '../trials/doctor/wait';
+import { watchSites } from './doctor-sites';
 import { paletteOf } from './palette';
 import type { SwarmLocation } from './real-swarm';
 import { withSwarm } from './real-swarm';
 
 /** Runs `swarmscope doctor --wait`, and prints its progress to stderr. */
-export function waitWithProgress(place: SwarmLocation, stack: string, limits: WaitLimits): Promise<Report> {
+export function waitWithProgress(
+  place: SwarmLocation,
+  stack: string,
+  limits: WaitLimits,
+  urls: readonly URL[],
+): Promise<Report> {
   const began = performance.now();
   const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
   const progress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);
@@ -29,9 +36,10 @@ export function waitWithProgress(place: SwarmLocation, stack: string, limits: Wa
   };
 
   useShellLibrary();
+  const siteWatch = urls.length > 0 ? watchSites(urls) : undefined;
   return withSwarm(place, (client) =>
-    waitForStack(client, stack, { ...limits, clock, progress, hint, crash, host: nodeTimers }),
-  );
+    waitForStack(client, stack, { ...limits, clock, progress, hint, crash, host: nodeTimers, siteWatch }),
+  ).finally(() => siteWatch?.stop());
 }
 
 type PollResult = readonly WatchedService[] | Message;
@@ -48,13 +56,26 @@ const statusLine = (seconds: () => string) => (look: PollResult) => {
   process.stderr.write(`\r\x1b[K${oneLine(`${seconds()}  ${text}`).slice(0, (process.stderr.columns || 80) - 1)}`);
 };
 
-/** Shows progress in a log, with one line for each change. */
+/** Shows progress in a log, with one line for each change. A service that has crashed gets its next line when it is well. */
 function changeLog(seconds: () => string): (look: PollResult) => void {
-  let shown = new Set<string>();
+  const shown = new Map<string, string>();
+  const crashing = new Set<string>();
+
+  function print(key: string, line: string): void {
+    if (shown.get(key) !== line) process.stderr.write(escapeCiCommands(`${seconds().padStart(5)}  ${oneLine(line)}\n`));
+    shown.set(key, line);
+  }
+
   return (look) => {
-    const lines = 'text' in look ? [english(look)] : look.map(lineOf);
-    for (const line of lines)
-      if (!shown.has(line)) process.stderr.write(escapeCiCommands(`${seconds().padStart(5)}  ${oneLine(line)}\n`));
-    shown = new Set(lines);
+    if ('text' in look) return print('', english(look));
+
+    for (const entry of look) {
+      const { service, state } = entry;
+      if (state.kind === 'well') crashing.delete(service.ID);
+      else if (state.findings.some((finding) => isCrash(finding) && finding.severity !== 'note'))
+        crashing.add(service.ID);
+
+      if (!crashing.has(service.ID)) print(service.ID, lineOf(entry));
+    }
   };
 }

@@ -133,14 +133,25 @@ describe('swarmscope doctor', () => {
     expect(err).toMatch(/shop_web: 0\/1, starting\n.*shop_web: 1\/1, well\n.*Examining the connections.*\n$/);
     expect(await doctor(['--host', host, '--wait', 'shpo'])).toBe(2);
     await expect(doctor(['--host', host, '--wait'])).rejects.toThrow('name of a stack');
+    await expect(doctor(['--host', host, '--url', 'http://127.0.0.1/'])).rejects.toThrow('--url needs --wait');
     expect(methods).not.toContain('POST');
+  });
+
+  it('doctor --wait prints a crash loop once', async () => {
+    const Labels = { 'com.docker.stack.namespace': 'shop' };
+    const ContainerSpec = { Image: 'busybox', Command: ['false'] };
+    await client.services.create({ Name: 'shop_job', Labels, TaskTemplate: { ContainerSpec } });
+    await client.lab.step({ milliseconds: 20_000 });
+
+    expect(await doctor(['--host', host, '--wait', 'shop', '--timeout', '1s'])).toBe(1);
+    expect(err.match(/shop_job.*/g)).toEqual([expect.stringContaining('keeps crashing')]);
   });
 
   it("doctor --probe needs --yes, and reports a probe that can't run as an error", async () => {
     await expect(doctor(['--host', host, '--probe'])).rejects.toThrow('--yes');
     expect(err).toContain('creates an overlay network and a global service');
     expect(await doctor(['--host', host, '--probe', '--yes', '--network', 'none'])).toBe(1);
-    expect(out).toMatch(/probe-failed.*none isn't an overlay network.*Only a network probe/s);
+    expect(out).toMatch(/probe-failed.*none isn't an overlay network.*traffic between nodes \(--probe\)/s);
     expect(methods).not.toContain('POST');
   });
 });

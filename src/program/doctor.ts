@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline';
+import { parseSiteUrl } from './doctor-sites';
 import '../imitations/guests/install';
 import { profileFor } from '../api';
 import type { Observation } from '../diagnosis';
@@ -66,12 +67,14 @@ export async function doctor(args: readonly string[]): Promise<number> {
       return time;
     },
   );
+  const urls = [...new Set(values.url)].map(parseSiteUrl);
+  if (!values.wait && urls.length > 0) throw new UsageError('--url needs --wait');
   if (values.wait && stack === undefined) throw new UsageError('--wait needs the name of a stack');
   if (values.wait && (values.probe || values['what-if'] || values.cluster !== undefined))
     throw new UsageError("--wait can't be combined with --cluster, --what-if or --probe");
   try {
     const work = values.wait
-      ? waitWithProgress(values, stack!, { timeout, minUptime, gracePeriod })
+      ? waitWithProgress(values, stack!, { timeout, minUptime, gracePeriod }, urls)
       : examine(values, stack);
     const whole = await work.finally(() => showProgress());
     if (!whole) return 130;

@@ -31,11 +31,28 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
   'login-refused': {
     result: 'fails',
     title: 'The server refuses the client’s login',
-    what: 'In the last minute, a running task of the client has repeatedly logged that the server refuses its user or password.',
+    what: 'A running task of the client keeps logging that the server refuses its user or password.',
     details: [
       'A line that names no host counts only if the client declares one server of that kind: PostgreSQL, MySQL, MariaDB, Redis, MongoDB or RabbitMQ.',
     ],
     fix: 'Give the client the user and the password that the server has. A database keeps those of its first start, even if its variables change.',
+  },
+  'logged-error': {
+    result: 'fails',
+    title: 'A client keeps logging an error about its server',
+    what: 'A running task repeats an error that names the host or the address of a server in its settings.',
+    details: ['The error has ended when the client logs a success, or when its next repetition is overdue.'],
+    fix: 'Correct the error that the message quotes.',
+  },
+  'error-responses': {
+    result: 'fails',
+    title: 'A route answers its visitors with errors',
+    what: 'The proxy’s access log has a 5xx status for the last five or more requests of a route, all since its tasks and the servers behind them started.',
+    details: [
+      'The first 30 seconds after a change decide nothing. With 502, 503 or 504, `doctor --wait` gives the server a minute to start.',
+      'The default format of nginx has no host name, so a request counts only if its path leads to the same servers in all sites. A log of Traefik that leaves out the successes is ignored.',
+    ],
+    fix: 'Correct the error that the service logs, or roll it back.',
   },
   'stale-alias': {
     result: 'fails',

@@ -141,7 +141,7 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
     title: 'A declared connection fails',
     what: 'A host name in a service’s settings, a route of a proxy or a published port doesn’t work on a copy of the swarm.',
     details: [
-      'In a log, a refused connection or an unknown name doesn’t count during the server’s first minute. If a client still complains then, `doctor --wait` keeps waiting.',
+      'In a log, only a refused login counts during the server’s first minute. If a client still complains then, `doctor --wait` keeps waiting.',
     ],
     example: causeOf('broken-connection', verbatim('shop_web → db:5432'), verbatim('They share no network.')).message,
     fix: 'Follow the fix in the finding. Usually you have to correct a name or a port, or attach both services to the same network.',
@@ -273,6 +273,15 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
     ],
     example: causeOf('wait-timeout', service, verbatim('1 of 3 tasks run')).message,
     fix: 'Look at the tasks with `docker service ps SERVICE`. If the service only needs more time, raise `--timeout`.',
+  },
+  'site-failed': {
+    title: 'A site doesn’t answer after a deployment',
+    what: 'At the end of `doctor --wait`, an address of `--url` still gives no answer, a 5xx status or 404.',
+    details: [
+      'A site fails if two of its last four requests failed, and one of the last two. Any other status counts as an answer, also a redirect or 401. A certificate that Node doesn’t trust is no answer: name your own authority in `NODE_EXTRA_CA_CERTS`.',
+    ],
+    example: causeOf('site-failed', 'https://shop.example.com/', '502').message,
+    fix: 'Read the logs of the site and its proxy. If the application needs more than a minute to start, give it a health check, or raise `--min-uptime`.',
   },
   'engine-fault': {
     title: 'An engine has a known bug',

@@ -340,6 +340,11 @@ export const commands = {
       ignore: shared.ignore,
       wait: { text: 'Follow STACK after a deployment, until it is well or has failed' },
       timeout: { value: 'DURATION', text: 'End the wait after this time (default 10m)' },
+      url: {
+        value: 'URL',
+        isRepeatable: true,
+        text: 'Ask this site once a second during the wait, and fail if it stays down',
+      },
       'min-uptime': { value: 'TIME', text: 'Time for which a task without a health check has to run (default 30s)' },
       'grace-period': {
         value: 'TIME',

@@ -18,19 +18,26 @@ const refused = 'connect ECONNREFUSED cache:6379';
 
 interface Limits {
   readonly timeout?: number;
+  /** Returns a site's status at a second of the wait. */
+  readonly site?: (second: number) => number;
   readonly forbids?: (request: TransportRequest) => boolean;
 }
 
 /** Starts the stack `shop`, and waits for it on the swarm's clock. */
-async function wait(services: Readonly<Record<string, ServiceOptions>>, { timeout = 300_000, forbids }: Limits = {}) {
+async function wait(
+  services: Readonly<Record<string, ServiceOptions>>,
+  { timeout = 300_000, forbids, site }: Limits = {},
+) {
   const swarm = await testSwarm({ nodes: 1 });
   await swarm.network('net');
   for (const [name, options] of Object.entries(services))
     await swarm.create(name, { network: 'net', Labels, ...options });
 
   let now = 0;
+  const answers: number[] = [];
   const sleep = (milliseconds: number) => {
     now += milliseconds;
+    if (site) answers.push(site(now / 1_000));
     return swarm.pass(milliseconds / 1_000);
   };
   const client = intercepted(swarm.client, (request) => {
@@ -47,6 +54,10 @@ async function wait(services: Readonly<Record<string, ServiceOptions>>, { timeou
       if ('text' in look && look.text.startsWith('Examining')) examinations++;
     },
     host,
+    ...(site && {
+      minUptime: 5_000,
+      siteWatch: { sites: [{ name: 'http://shop.test/', answers }], stop: async () => {} },
+    }),
   });
   return { report, text: reportText(report), crashes, examinations, took: now };
 }
@@ -106,5 +117,32 @@ describe('a wait that meets a crash', () => {
       crashes: [],
       text: expect.stringContaining('FATAL: no table'),
     });
+  });
+});
+
+describe('a wait that asks a site', () => {
+  it.each<[string, (second: number) => number, RegExp]>([
+    ['passes a login page', () => 401, /is well after 2\ds.\n {2}No request to .* failed: \d+ × 401/],
+    ['outlasts a slow start', (second) => (second <= 40 ? 502 : 200), /is well after 44s.*failed for 40s of 44s/s],
+    [
+      'sees a route that the proxy drops late',
+      (second) => (second < 15 ? 200 : 404),
+      /doesn't work.*error: .*with 404/s,
+    ],
+    ['fails if one of two replicas does', (second) => (second % 2 ? 500 : 200), /after 1m.*site-failed(?!.*status 0)/s],
+  ])('%s', async (_, site, text) => {
+    expect((await wait({ cache }, { site })).text).toMatch(text);
+  });
+
+  it('judges the answers so far at its timeout', async () => {
+    const text = async (site: Limits['site']) => (await wait({ cache }, { site, timeout: 15_000 })).text;
+
+    expect(await text(() => 503)).toContain('site-failed');
+    expect(await text((second) => (second === 15 ? 503 : 200))).toContain('is well');
+    expect(await text((second) => (second < 14 ? 503 : 200))).toContain('is well');
+  });
+
+  it('says that no request was seen if it has no site', async () => {
+    expect((await wait({ cache })).text).toMatch(/is well .*\n {2}No request was seen/);
   });
 });

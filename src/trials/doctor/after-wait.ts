@@ -1,4 +1,5 @@
 // Examines a stack whose tasks are steady, as a plain `doctor` does.
+
 import type { EngineClient } from '../../client/engine-client';
 import type { Finding } from '../../diagnosis';
 import { mergeByCause } from '../../diagnosis/diagnose';
@@ -6,14 +7,19 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
+import { countAnswers } from '../logs/answers';
 import { logReader } from '../logs/read';
 import { fullReport, readForReport } from './examine';
 import { isHarm } from './harm';
 import type { Report } from './report';
+import type { Site } from './sites';
+import { describeSite, findFailingSites } from './sites';
 
 export interface Examination {
   readonly harms: readonly Finding[];
   readonly unchecked: readonly Message[];
+  /** What the proxies' access logs show. */
+  readonly requests: readonly Message[];
   /** False if the swarm couldn't be read or copied. */
   readonly isComplete: boolean;
   readonly isSettling: boolean;
@@ -25,8 +31,11 @@ export async function examineStack(client: EngineClient, stack: string, host: Ho
     const { findings, examined, connections } = await fullReport({ swarm, stack, host, readLogs: logReader(client) });
     if (!examined) return notExamined(swarm.unread?.slice(0, 1).map(({ why }) => why) ?? []);
 
-    const { failure, unchecked = [], isSettling = false } = connections ?? {};
-    return { harms: findings.filter(isHarm), unchecked, isComplete: !failure, isSettling };
+    const { failure, unchecked = [], isSettling = false, statuses = [] } = connections ?? {};
+    const requests = statuses.map((log) =>
+      say('Answers in the access log of {0} since the last change: {1}.', log.proxy, countAnswers(log.statuses)),
+    );
+    return { harms: findings.filter(isHarm), unchecked, requests, isComplete: !failure, isSettling };
   } catch (error) {
     return notExamined(shownText((error as Error).message));
   }
@@ -34,11 +43,18 @@ export async function examineStack(client: EngineClient, stack: string, host: Ho
 
 function notExamined(why: string | readonly Message[]): Examination {
   const line = say("The stack's connections, data and logs weren't examined: {0}", why);
-  return { harms: [], unchecked: [line], isComplete: false, isSettling: false };
+  return { harms: [], unchecked: [line], requests: [], isComplete: false, isSettling: false };
 }
 
-/** Adds an examination to the report of a successful wait. Its findings are warnings, so the wait's status stays. */
-export function withExamination(report: Report, { harms, unchecked, isComplete }: Examination): Report {
+const noRequest = say("No request was seen. To judge what visitors get, add --url or turn on the proxy's access log.");
+
+/** Adds the sites' answers to a wait's report, and the examination of a steady stack, whose findings are warnings. */
+export function completeWaitReport(report: Report, sites: readonly Site[], examination?: Examination): Report {
+  const { harms = [], unchecked = [], isComplete = true } = examination ?? {};
+  const failingSites = findFailingSites(sites);
+  const requests = [...sites.map(describeSite), ...(examination?.requests ?? [])];
+  const lacksRequests = examination && isComplete && harms.length + requests.length === 0;
+
   const isRepeated = ({ code, subject }: Finding) =>
     harms.some((harm) => harm.code === code && harm.subject.id === subject.id);
   const warnings = harms.map((finding): Finding => ({ ...finding, severity: 'warning' }));
@@ -46,7 +62,15 @@ export function withExamination(report: Report, { harms, unchecked, isComplete }
   return {
     ...report,
     steady: report.steady && { ...report.steady, isUnexamined: !isComplete },
-    findings: mergeByCause([...warnings, ...report.findings.filter((finding) => !isRepeated(finding))]),
-    unchecked: [...unchecked, ...report.unchecked],
+    findings: mergeByCause([
+      ...warnings,
+      ...report.findings.filter((finding) => !isRepeated(finding)),
+      ...failingSites,
+    ]),
+    requests: lacksRequests ? [noRequest] : requests,
+    unchecked: [
+      ...unchecked,
+      ...report.unchecked.filter((line) => failingSites.length === 0 || line !== report.steady?.basis),
+    ],
   };
 }

@@ -39,6 +39,11 @@ export function judgeCutOffNodes(
     if (worst.lost.length < servers.length)
       return { ...connection, ...partly(trouble.kind, describeTrouble(trouble).cause) };
 
-    return { ...connection, ...failsBy(trouble), isPartial: undefined, nextStep: undefined };
+    return {
+      ...connection,
+      ...failsBy(trouble, { name: `${trouble.from} ${trouble.to}` }),
+      isPartial: undefined,
+      nextStep: undefined,
+    };
   });
 }

@@ -40,10 +40,9 @@ export async function connectionsIn({ readLogs, ...options }: ExamineOptions): P
     const ofSwarm = withTakenNames(withoutLocalConnections(onCopy, cluster), services);
     const swarm = { ...cluster, now: now ?? 0 };
     const all = judgeCutOffNodes(ofSwarm, swarm, cluster.onManager?.cutOffNodes ?? []);
-    const tried = all.filter(concerns);
-    if (!readLogs || now === undefined) return { tried };
+    if (!readLogs || now === undefined) return { tried: all.filter(concerns) };
 
-    return await withLogEvidence(tried, swarm, readLogs, isStandIn);
+    return await withLogEvidence(all, swarm, readLogs, { isContainer: isStandIn, concerns });
   } catch (error) {
     options.signal?.throwIfAborted();
     const why = shownText((error as Error).message);

@@ -7,7 +7,7 @@ import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import { managerWith, serviceOf } from '../manager/testing/facts';
 import { broken, gate } from '../report/testing/plans';
-import { withExamination } from './after-wait';
+import { completeWaitReport } from './after-wait';
 import { withBrokenConnections, withoutConnectionRisks } from './broken';
 import { reportText } from './formats';
 import { withGate } from './harm';
@@ -88,7 +88,13 @@ describe('the report of a wait with steady tasks', () => {
     unchecked: [basis],
   };
   const examined = (harms: Finding[], isComplete = true, findings: Finding[] = []) =>
-    withExamination({ ...steady, findings }, { harms, unchecked: [], isComplete, isSettling: false });
+    completeWaitReport({ ...steady, findings }, [], {
+      harms,
+      requests: [],
+      unchecked: [],
+      isComplete,
+      isSettling: false,
+    });
   const harm = finding('old-task', 'shop_web');
 
   it('says "well" only after a whole examination without harm', () => {

@@ -56,7 +56,7 @@ export function reportText(report: Report, palette = plainPalette): string {
   const styles = { error: palette.bad, warning: palette.warn, note: palette.quiet };
   const item = (text: string) => `  - ${text}`;
   return blocks([
-    [palette.strong(line(headlineOf(report)))],
+    [palette.strong(line(headlineOf(report))), ...(report.requests ?? []).map((fact) => `  ${line(fact)}`)],
     ...troublesOf(report).map(({ severity, code, message, evidence, fix, command }) => [
       `${styles[severity](`${severity}:`)} ${line(message)} ${palette.quiet(`[${code}]`)}`,
       ...evidence.map((fact) => `  ${line(fact)}`),
@@ -94,6 +94,7 @@ export function reportMarkdown(report: Report): string {
   const row = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   return blocks([
     [`### ${text(headlineOf(report))}`],
+    (report.requests ?? []).map((fact) => `- ${text(fact)}`),
     ...troublesOf(report).map((finding) => [
       `**${finding.severity}** ${markdownCode(finding.code)}: ${text(finding.message)}\n`,
       ...finding.evidence.map((evidence) => `- ${markdownCode(line(evidence))}`),
@@ -118,7 +119,7 @@ export function reportMarkdown(report: Report): string {
 }
 
 /** Returns the report as JSON data. The second line of a `fix` is its command. */
-export function reportData({ findings, unchecked, examined, whatIf, probe }: Report) {
+export function reportData({ findings, unchecked, examined, requests, whatIf, probe }: Report) {
   return {
     findings: findings.map(({ code, severity, subject, message, evidence, fix, command, affects }) => ({
       code,
@@ -131,6 +132,7 @@ export function reportData({ findings, unchecked, examined, whatIf, probe }: Rep
       affects: affects?.map(({ title }) => english(title)),
     })),
     unchecked: unchecked.map(english),
+    requests: requests?.map(english),
     examined: examined ?? null,
     whatIf: whatIf?.map((loss) => ({
       ...loss,

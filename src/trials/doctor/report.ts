@@ -34,10 +34,12 @@ export interface Report extends Diagnosis {
     | { readonly stack: string; readonly took: string; readonly basis: Message; readonly isUnexamined?: boolean }
     | undefined;
   /** What the connections' trial left open, and the connections that the logs show to fail. */
-  readonly connections?: Pick<Connections, 'failure' | 'isSettling'> & {
+  readonly connections?: Pick<Connections, 'failure' | 'isSettling' | 'statuses'> & {
     readonly unchecked: readonly Message[];
     readonly logged: readonly TriedConnection[];
   };
+  /** What a wait has seen of real requests. */
+  readonly requests?: readonly Message[];
   readonly whatIf?: readonly PowerLoss[];
   readonly probe?: Matrix;
 }
@@ -67,7 +69,7 @@ const powerLoss = orInEditor(
 
 /** Builds the doctor's report. Throws if the swarm has no such stack. */
 export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Connections = { tried: [] }): Report {
-  const { tried, failure, quotes, isSettling, unread = [] } = connections;
+  const { tried, failure, quotes, isSettling, statuses, unread = [] } = connections;
   const { nodes, networks, tasks } = swarm;
   const services = swarm.services?.filter(stackServiceFilter(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
   if (stack !== undefined && services?.length === 0) {
@@ -126,6 +128,7 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     connections: {
       failure,
       isSettling,
+      statuses,
       unchecked: open,
       logged: tried.filter((one) => quotes?.has(connectionKey(one))),
     },

@@ -8,6 +8,7 @@ import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { quoteIfNeeded } from '../../formats/words';
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ClusterView } from '../../stack/checks';
 import { checkStacks } from '../../stack/checks';
 import type { PageCode } from '../../stack/checks/pages';
@@ -120,7 +121,9 @@ export interface RunningStack {
 export function runningStacks(swarm: ClusterView, examined: readonly Service[]): RunningStack[] {
   const { networks, services = [], configs = [] } = withStandIns(swarm);
   const ids = new Set(examined.map(({ ID }) => ID));
-  const contents = new Map(configs.flatMap(({ Spec }) => (Spec.Data ? [[`/${Spec.Name}`, Spec.Data] as const] : [])));
+  const contents = new Map<string, string>(
+    configs.flatMap(({ Spec }) => (Spec.Data ? [[`/${Spec.Name}`, Spec.Data] as const] : [])),
+  );
 
   const stacks = groupBy(
     services.filter(({ ID, Spec }) => ids.has(ID) && Spec.TaskTemplate.ContainerSpec),
@@ -145,9 +148,10 @@ export function runningStacks(swarm: ClusterView, examined: readonly Service[]):
 
 /** Runs `check` on the specs of running services. */
 export function runningSpecRisks(swarm: ClusterView, stacks: readonly RunningStack[]): Risk[] {
-  const { nodes, services, networks, volumes, configs, images, minApiVersion } = swarm;
-  const cluster = { nodes, services, networks, volumes, configs, images, minApiVersion };
-  const options = { cluster, ignore: ['shared-name'], showsNote: (code: string) => aboutData.has(code) };
+  const { nodes, services, networks, volumes, configs, minApiVersion } = swarm;
+  const cluster = { nodes, services, networks, volumes, configs, minApiVersion };
+  const images = withImageRecords(undefined, swarm.images);
+  const options = { cluster, images, ignore: ['shared-name'], showsNote: (code: string) => aboutData.has(code) };
 
   const risks = stacks.flatMap(({ stack, loaded, contents, byKey }) =>
     checkStacks([{ stack: loaded, name: stack || undefined }], { ...options, contents })

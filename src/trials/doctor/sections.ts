@@ -24,7 +24,7 @@ export interface Table {
 }
 
 export function headlineOf({ findings, examined, headline, steady }: Report): Message {
-  if (steady && findings.some(isHarm))
+  if (steady && findings.some((finding) => isHarm(finding) || finding.code === 'site-failed'))
     return say(
       "The tasks of {0} are steady after {1}, but the stack doesn't work as it should.",
       steady.stack,

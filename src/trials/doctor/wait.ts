@@ -1,4 +1,5 @@
 // Waits for a stack after a deployment. It only reads, with four requests for each poll.
+
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { Finding, Observation } from '../../diagnosis';
@@ -7,6 +8,7 @@ import { errorLine } from '../../diagnosis/failures';
 import { withMemory } from '../../diagnosis/history/memory';
 import { taskCredentialContext } from '../../diagnosis/known';
 import { byID, tasksByService } from '../../diagnosis/observation';
+import { latestChange } from '../../diagnosis/read';
 import { forEachConcurrently, logOf, withTimeout } from '../../diagnosis/requests';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { atTimeout, DeploymentWatch, isCrash } from '../../diagnosis/wait';
@@ -17,8 +19,10 @@ import { compareNatural } from '../../formats/natural';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Examination } from './after-wait';
-import { examineStack, withExamination } from './after-wait';
+import { completeWaitReport, examineStack } from './after-wait';
 import type { Report } from './report';
+import type { SiteWatch } from './sites';
+import { areSitesSettled } from './sites';
 import { withTriedRepairs } from './try-repairs';
 import type { WaitResult } from './wait-report';
 import { oneShotHint, reportOfWait } from './wait-report';
@@ -50,6 +54,8 @@ export interface StackWaitOptions extends WaitLimits {
   readonly crash?: (finding: Finding) => void;
   /** With timers for a copy, the wait examines a steady stack, and tries the fixes that it suggests. */
   readonly host?: HostTimers;
+  /** The sites that have to answer. The wait stops their watch at its end. */
+  readonly siteWatch?: SiteWatch | undefined;
 }
 
 /** The pause between polls, and the timeouts of a poll, of the first contact and of the final read, in milliseconds. */
@@ -65,7 +71,7 @@ const maxExplained = 20;
 export async function waitForStack(
   client: EngineClient,
   stack: string,
-  { timeout, minUptime = 30_000, gracePeriod, clock, progress, hint, crash, host }: StackWaitOptions,
+  { timeout, minUptime = 30_000, gracePeriod, clock, progress, hint, crash, host, siteWatch }: StackWaitOptions,
 ): Promise<Report> {
   const began = clock.now();
   const elapsed = () => clock.now() - began;
@@ -75,6 +81,7 @@ export async function waitForStack(
   let verdict: Verdict | undefined;
   let problem: string | undefined;
   let examination: Examination | undefined;
+  let unsteadyAt = 0;
   const crashed = new Set<string>();
   for (;;) {
     const requestTimeout = Math.min(times.look, Math.max(times.contact, timeout - elapsed()));
@@ -94,7 +101,15 @@ export async function waitForStack(
         guess = oneShotHint(verdict.services);
         if (guess) hint?.(guess);
       }
-      progress?.(verdict.services);
+
+      if (verdict.outcome !== 'well') unsteadyAt = elapsed();
+      const awaitsSites =
+        siteWatch &&
+        verdict.outcome === 'well' &&
+        !areSitesSettled(siteWatch.sites, seen.now - latestChange(seen.services), elapsed() - unsteadyAt);
+      if (awaitsSites) verdict = { ...verdict, outcome: undefined };
+
+      progress?.(awaitsSites ? say("The tasks are steady. Waiting for the sites' answers") : verdict.services);
       if (crash) await reportCrashes(client, verdict, swarm, crashed, crash);
     }
 
@@ -111,6 +126,8 @@ export async function waitForStack(
     await clock.sleep(Math.max(0, Math.min(times.pause, timeout - elapsed())));
   }
   const took = elapsed();
+  await siteWatch?.stop();
+
   // Don't pass a wait whose last poll failed, because the tasks may have crashed since the poll before.
   if (!verdict.outcome && problem === undefined) verdict = atTimeout(verdict);
   const { explained, whole } = problem === undefined ? await readCauses(client, verdict, swarm) : noCauses;
@@ -123,14 +140,12 @@ export async function waitForStack(
     explained,
     guess: hint ? undefined : guess,
   });
-  if (!host) return report;
+  const sites = siteWatch?.sites ?? [];
+  if (!host) return completeWaitReport(report, sites);
 
-  const tried = {
-    ...report,
-    findings: await withTriedRepairs({ findings: report.findings, cluster: whole ?? {}, host }),
-  };
-  if (verdict.outcome !== 'well') return tried;
-  return withExamination(tried, examination ?? (await examineStack(client, stack, host)));
+  const findings = await withTriedRepairs({ findings: report.findings, cluster: whole ?? {}, host });
+  if (verdict.outcome === 'well') examination ??= await examineStack(client, stack, host);
+  return completeWaitReport({ ...report, findings }, sites, examination);
 }
 
 /** Passes on the crashes of the services that aren't in `seen` yet, and adds those services to it. */

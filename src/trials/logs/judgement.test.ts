@@ -1,52 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ContainerSpec } from '../../api';
-import type { Observation } from '../../diagnosis';
 import { english, say } from '../../formats/message';
 import type { TriedConnection } from '../connections/connection';
 import { broken, connection } from '../report/testing/plans';
-import { withLogEvidence } from './evidence';
-import type { LogRequest } from './read';
-
-const now = Date.UTC(2027, 0, 1);
-
-interface Running {
-  /** The log of each task. A line has its age in seconds. A task without a log doesn't answer. */
-  readonly logs?: readonly (readonly (readonly [age: number, text: string])[] | undefined)[];
-  readonly age?: number;
-  readonly node?: 'up' | 'down';
-  readonly spec?: Partial<ContainerSpec>;
-  readonly isCut?: boolean;
-}
-
-/** Judges connections by the logs of a swarm, which also has quiet services `web` and `db`. Only `db` is at 10.0.0.5. */
-async function judge(tried: readonly TriedConnection[], given: Readonly<Record<string, Running>> = {}) {
-  const running = Object.entries<Running>({ web: {}, db: {}, ...given });
-  const services = running.map(([Name, { spec }]) => ({
-    ID: Name,
-    Spec: { Name, TaskTemplate: { ContainerSpec: { Image: 'acme/app', ...spec } } },
-    Endpoint: { VirtualIPs: Name === 'db' ? [{ Addr: '10.0.0.5/24' }] : [] },
-  }));
-  const tasks = running.flatMap(([name, { logs = [[]], age = 600, node = 'up', spec, isCut = false }]) =>
-    logs.map((log, index) => ({
-      ID: `${name}.${index + 1}`,
-      ServiceID: name,
-      NodeID: node,
-      DesiredState: 'running',
-      Spec: { ContainerSpec: { Image: 'acme/app', ...spec } },
-      Status: { State: 'running', Timestamp: new Date(now - age * 1_000).toISOString() },
-      log: log && { isCut, lines: log.map(([ago, text]) => ({ time: now - ago * 1_000, text })) },
-    })),
-  );
-  const swarm = { now, services, tasks, poweredOff: new Set(['down']) } as unknown as Observation;
-
-  const asked: LogRequest[][] = [];
-  const evidence = await withLogEvidence(tried, swarm, async (requests) => {
-    asked.push([...requests]);
-    const wanted = tasks.filter(({ ID }) => requests.some(({ id }) => id === ID));
-    return new Map(wanted.flatMap(({ ID, log }) => (log ? [[ID, log] as const] : [])));
-  });
-  return { ...evidence, asked, results: evidence.tried.map(({ result }) => result) };
-}
+import type { Running } from './testing/judge';
+import { judge } from './testing/judge';
 
 const twice = (text: string, age = 5) =>
   [
@@ -60,16 +17,19 @@ const wrongPassword = 'password authentication failed for user shop';
 const open = { isPartial: true, hasOpenPort: true };
 
 describe('the choice of logs', () => {
-  it('starts with open questions, and reads old lines only of a server whose port is open', async () => {
+  it('starts with proxies and open questions, and reads the first lines only of servers', async () => {
     const tried = [toDb, connection('job', 'api', { ...open, port: 80 }), broken('cron', 'db', { kind: 'upstream' })];
     const { asked } = await judge(tried, { job: { logs: [[], []] }, api: {}, cron: {} });
 
-    expect(asked.flat().map(({ id }) => id)).toEqual(['job.1', 'cron.1', 'api.1', 'web.1', 'job.2']);
-    expect(asked.flat().filter(({ since }) => since === undefined)).toMatchObject([{ id: 'api.1' }]);
+    expect(asked.flat().map(({ id }) => id)).toEqual(['cron.1', 'job.1', 'api.1', 'web.1', 'db.1', 'job.2']);
+    expect(asked.flat().filter(({ needsStart }) => needsStart)).toMatchObject([
+      { id: 'api.1', since: undefined },
+      { id: 'db.1' },
+    ]);
   });
 
   it.each<[string, Partial<TriedConnection>]>([
-    ['a confirmed port', { isPartial: true }],
+    ["the proxy's own answer", { hops: [{ port: 80 }] }],
     ['several servers', { ...open, leadsTo: ['db', 'web'] }],
     ['no server', { ...open, leadsTo: [] }],
     ['no port', { ...open, port: undefined }],
@@ -78,7 +38,18 @@ describe('the choice of logs', () => {
   });
 
   it('leaves out the tasks of a node without power, and misses nothing there', async () => {
-    expect(await judge([toDb], { web: { node: 'down' } })).toMatchObject({ asked: [], unread: [] });
+    expect(await judge([toDb], { web: { node: 'down' }, db: { node: 'down' } })).toMatchObject({
+      asked: [],
+      unread: [],
+    });
+  });
+
+  it('names a log driver that gives no lines', async () => {
+    const unread = async (web: Running) => (await judge([toDb], { web })).unread.map(english).join();
+
+    expect(await unread({ driver: 'gelf' })).toContain('log driver gelf gave no lines: web.');
+    expect(await unread({ driver: 'gelf', ...repeats('hello') })).toBe('');
+    expect(await unread({ driver: 'local' })).toBe('');
   });
 
   it('names a service only if none of its logs could be read', async () => {
@@ -95,11 +66,34 @@ describe("a client's repeated line", () => {
     ['fails', refused, { port: undefined }],
     ['fails', "bad address 'db:53'"],
     ['fails', wrongPassword],
+    ['fails', 'connection to server at "db", port 5432 failed: FATAL: database "shop" does not exist'],
+    ['fails', 'Cannot open postgres://app:fig@db/shop: the moon is full'],
+    ['fails', 'dial tcp 10.0.0.5:5432: i/o timeout'],
+    ['fails', 'read ECONNRESET db:5432'],
+    ['works', 'query to db:5432 took 3ms, error=null timeout=30'],
+    ['works', 'INFO stored the failed jobs in db:5432'],
+    ['works', '10.0.0.9 - - [x] "GET /db:5432/ECONNREFUSED HTTP/1.1" 404 0'],
+    ['works', 'error: no page https://db/a', { port: 443, leadsTo: [] }],
+    ['works', '[error] PHP Warning, upstream: "fastcgi://db:5432"', { kind: 'upstream' }],
     ['works', 'connect ECONNREFUSED db:9187'],
     ['works', "bad address '10.0.0.5'"],
     ['works', 'WRONGPASS invalid username-password pair'],
   ])('leaves the result "%s": %s', async (result, text, more) => {
     expect((await judge([{ ...toDb, ...more }], { web: repeats(text) })).results).toEqual([result]);
+  });
+
+  it.each<[string, string, number[], number?]>([
+    ['fails', 'it is the last word of a log', [16, 15]],
+    ['works', 'the client has gone on with its work', [16, 15], 3],
+    ['fails', 'other lines stand between its repetitions', [4, 3], 1],
+    ['works', 'it has long been overdue', [31, 30]],
+    ['fails', 'its pauses grow', [62, 30], 3],
+    ['works', 'its last pause exceeds a minute', [110, 65]],
+  ])('gives "%s" if %s', async (result, _, ages, other) => {
+    const log = ages.map((age): [number, string] => [age, wrongPassword]);
+    if (other) log.push([other, 'job done']);
+
+    expect((await judge([toDb], { web: { logs: [log] } })).results).toEqual([result]);
   });
 
   it('is history after a minute', async () => {
@@ -210,5 +204,22 @@ describe("a server's own line about its port", () => {
   ])('decides nothing if %s', async (_, more, swarm) => {
     const tried = [{ ...toPort, ...more }];
     expect((await judge(tried, swarm)).tried).toEqual(tried);
+  });
+});
+
+describe("a server's log against its EXPOSE", () => {
+  const loopback = 'Listening at: http://127.0.0.1:3000';
+
+  it.each<[string | undefined, number, string, string?]>([
+    ['loopback-only', 3000, loopback],
+    [undefined, 3000, loopback, 'Listening at: http://10.0.0.5:3000'],
+    [undefined, 3000, 'Application is running on: http://[::1]:3000'],
+    [undefined, 3000, 'Listening at: http://127.0.0.1:4000'],
+    ['port-not-served', 3000, 'listening on port 4000'],
+    [undefined, 3000, 'listening on port 80'],
+    [undefined, 80, 'listening on port 4000'],
+  ])('gives %s for port %i if a long log starts with "%s"', async (code, port, firstLine, later = 'hello') => {
+    const db = { spec: { Image: 'acme/exposed:1' }, isCut: true, firstLine, ...repeats(later) };
+    expect((await judge([{ ...toDb, port }], { db })).tried[0]?.code).toBe(code);
   });
 });

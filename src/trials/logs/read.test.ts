@@ -60,3 +60,13 @@ it('stops reading after 256 kB', async () => {
   expect(sent).toBe(3);
   expect(log?.isCut).toBe(true);
 });
+
+it('reads the start of a cut log on request, and hangs up after it', async () => {
+  const lines = Array.from({ length: 250 }, (_, index) => `line ${index}\n`);
+  const { log, sent } = await read(lines, { needsStart: true });
+
+  expect(log?.start).toMatchObject({ length: 200, 0: { text: 'line 0' } });
+  expect(sent).toBe(450);
+  expect((await read(lines)).asked).toHaveLength(1);
+  expect((await read(lines, { needsStart: true, isProxy: true })).asked).toHaveLength(1);
+});

@@ -23,10 +23,10 @@ it.each([
   });
 });
 
-it("doesn't take a logger's name for a host, or any error for a complaint", () => {
+it("doesn't take a logger's name for a host", () => {
   const hosts = complaintIn('db: error: getaddrinfo ENOTFOUND stats.example.com')?.addresses.map(({ host }) => host);
   expect(hosts).toEqual(['stats.example.com']);
-  expect(complaintIn('ERROR db: duplicate key value violates unique constraint')).toBeUndefined();
+  expect(complaintIn('ERROR db: duplicate key value violates unique constraint')?.addresses).toEqual([]);
 });
 
 it.each([
@@ -39,7 +39,7 @@ it.each([
   ['Server listening on 4000', 4000],
   ['listening on IPv4 address "0.0.0.0", port 5432', 5432],
   ['Serving HTTP on 0.0.0.0 port 8000', 8000],
-  ['Listening on http://127.0.0.1:8000', undefined],
+  ['Listening on http://127.0.0.1:8000', 8000],
   ['Job started at 12:30', undefined],
   ['Server started at 2027-01-01T12:30:00', undefined],
   ['running on 16 cores', undefined],

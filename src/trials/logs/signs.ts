@@ -1,5 +1,7 @@
 // Recognizes what a line of a log says about a connection or a port.
+
 import { findRefusedLogin } from '../../diagnosis/refused-login';
+import { parseAccessLine } from './access-log';
 
 export interface Address {
   readonly host: string;
@@ -7,7 +9,8 @@ export interface Address {
 }
 
 export interface Complaint {
-  readonly kind: 'unresolved' | 'refused' | 'login';
+  /** Any error counts. A known kind only gets a more exact cause and fix. */
+  readonly kind: 'unresolved' | 'refused' | 'login' | 'other';
   /** The hosts and addresses that the line names, in lower case. */
   readonly addresses: readonly Address[];
   /** For a login: the families of servers that refuse with these words. It is empty if any server may. */
@@ -18,6 +21,22 @@ const unresolved =
   /ENOTFOUND|EAI_AGAIN|getaddrinfo|no such host|server misbehaving|bad address|UnknownHost|unknown (?:\w+ )?(?:server )?host|host not found|could not (?:be resolved|resolve|translate host name)|(?:failed|unable) to resolve|name or service not known|name does not resolve|failure in name resolution/i;
 const refused = /ECONNREFUSED|connection refused|ConnectionRefused|connect to \w+ server on .*\(111\)/i;
 
+const errorWord =
+  /(?:error|exception)\b|\b(?:err|fatal|panic|crit(?:ical)?|fail(?:ed|ure|s)?|cannot|can't|could(?: not|n't)|unable|denied|refused|rejected|unreachable|unavailable|lost|timed out|timeout)\b|"level":[56]0/i;
+const systemError = /\bE(?:CONN[A-Z]+|[A-Z]+UNREACH|TIMEDOUT|PIPE)\b/;
+/** Matches a field that only has the name of an error, such as `error=null` or `"timeout":3000`. */
+const harmlessField =
+  /(?:err|error|failed)"?[=:] ?(?:0\b|null|<?nil|none|false|"")|timeout"?[=: ] ?"?\d|\b(?:0|no|without) (?:failed|error)/gi;
+const lowLevel = /^.{0,60}?\b(?:INFO?|DEBUG|DBG|TRACE)\b|level"?[=:] ?"?(?:info|debug|trace|[123]0\b)/;
+
+export const isError = (line: string): boolean =>
+  !lowLevel.test(line) && (errorWord.test(line.replace(harmlessField, '')) || systemError.test(line));
+
+/** Removes the times, counters and IDs by which the repetitions of a line differ. */
+export const stripNumbers = (line: string): string =>
+  line.replace(/[\da-f]+/gi, (word) => (/\d/.test(word) ? '' : word));
+
+const hostInUrl = /:\/\/(?:[^\s/]*@)?([\w.-]+)(?![\w.@-]|:\S)/g;
 const hostAndPort = /(?<![\w.-])([\w.-]+)(?:\/[\d.]+)?:(\d{2,5})\b/g;
 /** A name counts only after such a word, because `api` or `db` may also be the name of a logger. */
 const hostAfterCue =
@@ -28,7 +47,7 @@ const separatePort = /\bport[ =](\d{2,5})\b/i;
 
 function addressesIn(line: string): Address[] {
   const port = Number(separatePort.exec(line)?.[1]) || undefined;
-  const matches = [hostAndPort, hostAfterCue, hostBeforeCue, addressInBrackets].flatMap((pattern) => [
+  const matches = [hostInUrl, hostAndPort, hostAfterCue, hostBeforeCue, addressInBrackets].flatMap((pattern) => [
     ...line.matchAll(pattern),
   ]);
   return matches.map(([, host = '', own]) => ({
@@ -38,11 +57,16 @@ function addressesIn(line: string): Address[] {
 }
 
 export function complaintIn(line: string): Complaint | undefined {
+  // A visitor chooses the words in a request.
+  if (parseAccessLine(line)) return undefined;
+
   if (unresolved.test(line)) return { kind: 'unresolved', addresses: addressesIn(line), families: [] };
   if (refused.test(line)) return { kind: 'refused', addresses: addressesIn(line), families: [] };
 
   const families = findRefusedLogin(line)?.families;
-  return families && { kind: 'login', addresses: addressesIn(line), families };
+  if (families) return { kind: 'login', addresses: addressesIn(line), families };
+
+  return isError(line) ? { kind: 'other', addresses: addressesIn(line), families: [] } : undefined;
 }
 
 const success =
@@ -63,15 +87,21 @@ const listening =
 const otherListener =
   /metric|prometheus|debug|inspect|pprof|admin|health|management|udp|\b(?:connect|upstream|database|redis|is the server)/i;
 const loopback = /\b127\.\d+\.\d+\.\d+|\[::1\]/;
+/** Matches a link for developers. NestJS and many templates print a loopback address there, wherever they listen. */
+const browserLink = /\b(?:app|application|server)(?: is)? running (?:on|at)/i;
 
 export interface Listener {
   readonly port: number;
   /** False if the program may well have a more important port that it doesn't log. */
   readonly isMain: boolean;
+  readonly isLoopback: boolean;
 }
 
-/** Reads a line such as "Listening on port 3000". A loopback address says nothing about other containers. */
+/** Reads a line such as "Listening on port 3000". */
 export function listenerIn(line: string): Listener | undefined {
   const port = Number(listening.exec(line.trimEnd())?.[1]);
-  return port && !loopback.test(line) && !complaintIn(line) ? { port, isMain: !otherListener.test(line) } : undefined;
+  if (!port || complaintIn(line) || parseAccessLine(line)) return undefined;
+
+  const isLoopback = loopback.test(line) && !line.includes('0.0.0.0');
+  return isLoopback && browserLink.test(line) ? undefined : { port, isMain: !otherListener.test(line), isLoopback };
 }
