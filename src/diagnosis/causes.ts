@@ -417,6 +417,16 @@ const observed = {
     ),
     { check: ['split-data'] },
   ),
+  'split-volume': entry(
+    (services: string, volume: string) =>
+      say(
+        'The services {0} mount the volume {1} on different nodes, so they don’t see each other’s files.',
+        services,
+        volume,
+      ),
+    say('Copy the files to one node, and constrain all these services to it. Or use storage that all nodes share.'),
+    { check: ['split-volume'] },
+  ),
   'broken-connection': entry(
     (connection: Message, cause: Message) => say('{0} fails. {1}', [connection], [cause]),
     say('Correct the host name, the port or the networks.'),

@@ -19,6 +19,7 @@ export const codesOfConnections = [
   'wrong-service',
   'proxy-health-check',
   'other-password',
+  'first-start-setting',
   'unknown-setting',
   'other-protocol',
   'other-port',

@@ -47,7 +47,8 @@ export const isPerTask = ({ Source = '' }: Mount): boolean => taskTemplate.test(
 /** Matches settings and scripts, which programs only read, even from a writable mount. */
 const settingsFile = /\.(?:conf|cnf|cfg|ini|ya?ml|toml|sh|sql)$|\/(?:Caddyfile|conf\.d\/?)$|^\/docker-entrypoint/;
 
-const folderSetting = /(?:\bPGDATA=|--(?:data[-_]?dir|dbpath|dir|storage\.tsdb\.path)[= ])(\/[^\s"']+)/;
+const folderSetting =
+  /(?:\bPGDATA=|--(?:data[-_]?dir|dbpath|dir|storage\.tsdb\.path)[= ]|(?<!\S)server (?=\/[^\s.{]+(?: -|$)))(\/[^\s"']+)/;
 
 /** Matches where servers usually keep their data, if their images declare no volume for it. */
 const usualDataFolder = /data$|^\/(?:var\/(?:lib|opt)|bitnami)\/[\w-]+$/;
@@ -56,21 +57,55 @@ const usualDataFolder = /data$|^\/(?:var\/(?:lib|opt)|bitnami)\/[\w-]+$/;
 export const chosenDataFolder = (container: ContainerSpec): string | undefined =>
   folderSetting.exec([...(container.Env ?? []), commandLineOf(container)].join(' '))?.[1];
 
+const pathSetting = /(?<![\w.-])([\w.-]+)[= ]["']?(\/[^\s"']+)/g;
+const dataSettingName = /(?:data|db|stor(?:e|age))[-_.]?(?:dir(?:ectory)?|path|folder|root)s?$|paths?[_.]data$/i;
+const logSettingName = /log[-_.]?dirs?$/i;
+
+/**
+ * Returns the folders that variables and flags call data folders, by the setting's name. The program may ignore such a
+ * setting, so it counts only for a folder that has a mount.
+ */
+export function findNamedDataFolders(container: ContainerSpec): Map<string, string[]> {
+  const settings = [...(container.Env ?? []), commandLineOf(container)].join('\n');
+  const folders = new Map<string, string[]>();
+
+  for (const [, name = '', paths = ''] of settings.matchAll(pathSetting)) {
+    const isData = dataSettingName.test(name) || (logSettingName.test(name) && storesLogs(container));
+    if (isData && !cacheName.test(name)) folders.set(name, paths.split(',').map(trimFolder));
+  }
+  return folders;
+}
+
+const trailingSlash = /(?<=.)\/$/;
+
+export const trimFolder = (path = ''): string => path.replace(trailingSlash, '');
+
+/** Returns the volumes that an image declares, without those for its caches and logs. */
+export function findDeclaredDataFolders({ Image }: ContainerSpec, images?: string): string[] {
+  const declared = imageFacts(Image, images).dataFolders?.value ?? [];
+  return declared.filter((folder) => !cacheFolder.test(folder) && !logFolder.test(folder)).map(trimFolder);
+}
+
+const temporaryParent = /^\/tmp(?=\/)/;
+
 /** True if a mount has the folder in which the image's server keeps its data. No name makes that data disposable. */
-function holdsServerData({ Target = '' }: Mount, container: ContainerSpec): boolean {
+export function holdsServerData({ Target }: Mount, container: ContainerSpec): boolean {
+  const target = trimFolder(Target);
+  const isMounted = (folder: string) => target !== '/' && isAtOrBelow(folder, target);
+  const named = [...findNamedDataFolders(container).values()].flat();
+  if (named.some(isMounted) && !isAtOrBelow(target, '/var/log')) return true;
+
+  const folders = findDeclaredDataFolders(container);
   const chosen = isDatabase(container) ? chosenDataFolder(container) : undefined;
-  const declared = imageFacts(container.Image).dataFolders?.value ?? [];
-  // Images also declare volumes for their caches and logs.
-  const folders = declared.filter((folder) => !cacheFolder.test(folder) && !logFolder.test(folder));
   if (chosen) folders.push(chosen);
 
-  const target = Target.replace(/(?<=.)\/$/, '');
-  const isOtherPart = cacheFolder.test(target) || logFolder.test(target) || settingsFile.test(target);
-  if (folders.length === 0) return isDatabase(container) && usualDataFolder.test(target) && !isOtherPart;
+  // Servers such as Kafka, Loki and NATS keep their data in a folder under /tmp by default.
+  const ownPart = target.replace(temporaryParent, '');
+  const isOtherPart = [cacheFolder, logFolder, settingsFile].some((pattern) => pattern.test(ownPart));
+  const isUsual = usualDataFolder.test(target) || ownPart !== target;
+  if (folders.length === 0) return isDatabase(container) && isUsual && !isOtherPart;
 
-  return folders.some(
-    (folder) => (isAtOrBelow(folder, target) && target !== '/') || (isAtOrBelow(target, folder) && !isOtherPart),
-  );
+  return folders.some((folder) => isMounted(folder) || (isAtOrBelow(target, folder) && !isOtherPart));
 }
 
 const cacheName = /(?:^|[_.-])(?:caches?|te?mp)(?:$|[_.-])|cache$/i;

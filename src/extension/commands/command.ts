@@ -254,7 +254,7 @@ export function pickerCandidates({ model }: App, type: ObjectType): Candidate[] 
     case 'container':
       return [];
     default: {
-      const users = usersByName(services.values(), type);
+      const users = usersByName(services.values(), type, model.data.named(type));
       return model.data.named(type).map((object) => make(object, usersText(users.get(object.name))));
     }
   }

@@ -2,9 +2,9 @@
 import { shownText } from '../../formats/credentials';
 import { oneLine } from '../../formats/one-line';
 import type { FieldChange } from '../../stack/compare/compare-stack';
+import { fieldText } from '../../trials/plan/field-text';
 import type { Plan } from '../../trials/plan/plan';
 import type { Change } from '../../trials/prepared/changes';
-import { fieldText } from '../../trials/report/changes';
 import type { Consequence } from '../../trials/report/consequences';
 import { consequencesOf } from '../../trials/report/consequences';
 import type { PlanReport } from '../../trials/report/of-plan';

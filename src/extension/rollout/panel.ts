@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { LabServicePast, Service, ServiceSpec } from '../../api';
+import { formatMessage } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { parseTimestamp } from '../../simulation/runtime';
 import { rewordEngineError } from '../../views/model/forms/plain-words';
@@ -253,6 +254,7 @@ export class RolloutPanel implements vscode.Disposable {
         side,
         asked,
         rolloutChart,
+        outage: trial.outage && formatMessage(trial.outage, t),
         notes: [...notes, ...trial.doubts],
       });
     })().catch((error: unknown) => {

@@ -48,6 +48,7 @@ export type ToPage =
       readonly asked: number;
       readonly rolloutChart: RolloutChart;
       readonly command: string;
+      readonly outage: string | undefined;
       readonly notes: readonly string[];
     }
   | {

@@ -1,5 +1,7 @@
 import type { ProfileName, Service } from '../../api';
 import type { ClusterView } from '../../stack/checks';
+import { readManagerImages } from '../../stack/images/manager-images';
+import { mayBeTraefik } from '../../trials/connections/roles';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
@@ -25,15 +27,17 @@ export async function trialInputOf(
   const others = app.model.objects.services.values().filter(({ ID }) => ID !== service.ID);
   const tasks = others.reduce((sum, { ServiceStatus }) => sum + (ServiceStatus?.DesiredTasks ?? 0), 0);
   const alone = tasks > maxOtherTasks;
-  const services = alone ? [service] : [...others, service];
+  // Traefik's refresh is a part of the outage.
+  const services = [...(alone ? others.filter(mayBeTraefik) : others), service];
   const uses = (kind: 'Secrets' | 'Configs') =>
     services.some(({ Spec }) => (Spec.TaskTemplate.ContainerSpec?.[kind] ?? []).length > 0);
-  const [secrets, configs] = await Promise.all([
+  const [secrets, configs, images] = await Promise.all([
     uses('Secrets') ? app.client.secrets.list() : [],
     uses('Configs') ? app.client.configs.list() : [],
+    app.real === undefined ? [] : readManagerImages(app.client, [service]),
   ]);
   return {
-    cluster: { nodes: nodes.values(), networks: networks.values(), services, secrets, configs },
+    cluster: { nodes: nodes.values(), networks: networks.values(), services, secrets, configs, images },
     state: app.real === undefined && !alone ? await app.client.lab.state() : undefined,
     profile: await profileOf(app.client),
     notes: [

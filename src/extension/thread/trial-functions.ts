@@ -1,13 +1,13 @@
 import { openProject } from '../../stack/project/open';
 import { tryChaos } from '../../trials/chaos/stack-chaos';
 import { copySwarm } from '../../trials/copy/copy-swarm';
-import { tryUpdate } from '../../trials/copy/try-update';
 import { fullReport } from '../../trials/doctor/examine';
 import { expectedAnswers } from '../../trials/doctor/expected';
 import { probeCopy } from '../../trials/doctor/probe-copy';
 import { withTriedRepairs } from '../../trials/doctor/try-repairs';
 import { whatIf } from '../../trials/doctor/what-if';
 import { forecastRequests } from '../../trials/forecast/forecast-requests';
+import { tryUpdate } from '../../trials/forecast/try-update';
 import { recordImages } from '../../trials/recording/record-images';
 import { runTest } from '../../trials/scenario/run-scenario';
 import { tryLiveConnections, tryLiveRepair } from '../../views/connections/live-trial';

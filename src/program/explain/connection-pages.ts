@@ -139,8 +139,14 @@ export const connectionPages: Readonly<Record<ConnectionCode, ConnectionPage>> =
   'other-password': {
     result: 'fails',
     title: 'A client has another password than its server',
-    what: 'The connection reaches the server, but the password in the client’s URL or in a variable such as `DB_PASSWORD` differs from the one that the server sets.',
+    what: 'The connection reaches the server, but the password in the client’s URL or in a variable such as `DB_PASSWORD` differs from the one that the server sets. In a plan, it also fails if the server gets its first password and the client has none.',
     fix: 'Give both services the same password. A database that already has data keeps its old password until you change it there too.',
+  },
+  'first-start-setting': {
+    result: 'partly checked',
+    title: 'A client relies on a setting that its server ignores',
+    what: 'The client uses a new database or user. The server creates those only at its first start, and it already has data.',
+    fix: 'Create the database or user in the running server before you deploy.',
   },
   'unknown-setting': {
     result: 'partly checked',

@@ -137,6 +137,12 @@ export const doctorPages: Readonly<Record<FindingCode, ShortPage>> = {
     example: causeOf('split-data', 'shop_db', 'node-1, node-2').message,
     fix: 'Back up the data of each task, and merge it. Then run one replica, and constrain it to the node that has the merged data.',
   },
+  'split-volume': {
+    title: 'Services that share a volume run on different nodes',
+    what: 'Each node has its own local volume of that name, so one service doesn’t find the files that another has written.',
+    example: causeOf('split-volume', 'shop_web, shop_worker', 'shop_uploads').message,
+    fix: 'Copy the files to one node, and constrain all services of the volume to it. Or use storage that all nodes share.',
+  },
   'broken-connection': {
     title: 'A declared connection fails',
     what: 'A host name in a service’s settings, a route of a proxy or a published port doesn’t work on a copy of the swarm.',

@@ -40,6 +40,9 @@ export interface LabelReading {
   readonly network: string | undefined;
 }
 
+/** Stands for any part of a host name or path. No other route is likely to ask for it. */
+export const anyWord = 'swarmscope';
+
 export interface RouteRequest {
   /** The port in the proxy's container. */
   readonly port: number;

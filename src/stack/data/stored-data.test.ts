@@ -14,6 +14,13 @@ it.each<[string, object, string | undefined]>([
     { Mounts: bind('/srv/db', '/var/lib'), Env: ['PGDATA=/var/lib/pg'] },
     undefined,
   ],
+  ['misspells its data folder', { Mounts: bind('/srv/db', '/var/lib/postgres/data') }, folder],
+  ['names another folder in its command', { Mounts: bind('/srv/db', '/pg'), Args: ['-D', '/pg/main'] }, undefined],
+  [
+    'may name another folder in a file',
+    { Mounts: [...bind('/srv/db', '/pg'), ...bind('/srv/a', '/etc/postgresql')] },
+    undefined,
+  ],
   ['only makes a dump', { Args: ['pg_dump'] }, undefined],
 ])('PostgreSQL that %s has the unmounted data %j', (_, container, expected) => {
   expect(unmountedDataFolder({ Image: 'postgres:16', ...container })).toBe(expected);

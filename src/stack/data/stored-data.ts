@@ -4,7 +4,12 @@ import type { ContainerSpec, Mount } from '../../api';
 import type { VolumeSummary } from '../../client/engine-client';
 import type { DataPlace } from '../../diagnosis/data/mounts';
 import { chosenDataFolder, dataPlaceOf } from '../../diagnosis/data/mounts';
-import { isAppendOnlyRedis, runsDatabaseServer, runsStandaloneDatabase } from '../../diagnosis/data/servers';
+import {
+  commandLineOf,
+  isAppendOnlyRedis,
+  runsDatabaseServer,
+  runsStandaloneDatabase,
+} from '../../diagnosis/data/servers';
 import { isAtOrBelow } from '../../formats/paths';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 
@@ -63,8 +68,27 @@ export function unmountedDataFolder(container: ContainerSpec, images?: string): 
   const isHeld = container.Mounts?.some((mount) => {
     const target = mount.Target?.replace(/\/$/, '') ?? '';
     if (ownVolume?.startsWith(`${target}/`)) return false;
-    // A configuration file may name another folder, so any mount that looks like data counts.
-    return isAtOrBelow(folder, target) || (!chosen && mount.Type !== 'tmpfs' && mayHoldDatabase(mount));
+    if (isAtOrBelow(folder, target)) return true;
+    if (chosen || mount.Type === 'tmpfs' || !mayHoldDatabase(mount)) return false;
+    return isAtOrBelow(target, folder) || namesFolder(container, target, images) || hasOwnSettings(container, images);
   });
   return isHeld ? undefined : folder;
+}
+
+const absolutePath = /(?<![\w./-])\/[\w./-]+/g;
+
+/** True if a variable or the command names a folder, or a path inside it. */
+export function namesFolder(container: ContainerSpec, folder: string, images?: string): boolean {
+  const ofImage = imageFacts(container.Image, images).variables?.value ?? [];
+  const settings = [...ofImage, ...(container.Env ?? []), commandLineOf(container)].join(' ');
+  return settings.match(absolutePath)?.some((path) => isAtOrBelow(path, folder)) ?? false;
+}
+
+const settingsPath = /^\/etc\/(?!localtime|timezone)|conf(?!igdb)|\.(?:cnf|ini|xml|ya?ml|toml)$/;
+
+/** True if a server may read a file of the user's, which can choose another data folder. */
+function hasOwnSettings({ Image, Configs = [], Secrets = [], Mounts = [] }: ContainerSpec, images?: string): boolean {
+  const paths = [...[...Configs, ...Secrets].map(({ File }) => File?.Name), ...Mounts.map(({ Target }) => Target)];
+  const isBuilt = imageFacts(Image, images).definition?.parent !== undefined;
+  return isBuilt || paths.some((path = '') => settingsPath.test(path));
 }

@@ -8,9 +8,9 @@ import type { NamedStack } from '../../stack/project/together';
 import { causeKey } from '../connections/causes';
 import type { Connection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
+import { outagesOf } from '../plan/outages';
 import type { MountedLine } from '../plan/places';
 import type { Plan, PlanOptions } from '../plan/plan';
-import { outagesOf } from '../plan/verdict';
 import { problemsOfPlan } from '../problems/of-plan';
 import { declarationOf } from '../project/declaration';
 

@@ -12,8 +12,6 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import type { WaitingTask } from '../copy/waiting-tasks';
 import { dataLeftBehind } from '../data/left-data';
 import { assumedImages } from '../fitting/assumed-images';
-import type { ObjectChange } from '../plan/changes';
-import type { PlannedConnections } from '../plan/connections';
 import { withoutQuotedValues } from '../plan/credentials';
 import { imageOf } from '../plan/deployment';
 import type { Doubt } from '../plan/doubts';
@@ -24,14 +22,15 @@ import type { Guess } from '../plan/guesses';
 import { guessFor, guessForPeer, isSameGuess } from '../plan/guesses';
 import type { KnownNames, LostName } from '../plan/names';
 import { lostNameDoubts } from '../plan/names';
+import { adviseOnOutages } from '../plan/outage-advice';
 import type { Failure, Outcome } from '../plan/outcome';
 import type { Plan, PlannedRollout } from '../plan/plan';
+import type { TriedPart } from '../plan/services';
 import { servicePlans } from '../plan/services';
 import type { Warning } from '../plan/warnings';
 import { warningsOf } from '../plan/warnings';
 import type { Baseline } from './touched';
 import { triedServices } from './tried-services';
-import type { MadeChange } from './try-change';
 
 /** What a trial saw, in all parts of its change. */
 export interface Course extends Outcome {
@@ -52,13 +51,6 @@ export interface Course extends Outcome {
   /** The original's running tasks, by their service's ID. */
   readonly runningTasks: ReadonlyMap<string | undefined, readonly Task[]>;
   readonly evidence: Evidence;
-}
-
-export interface TriedPart extends MadeChange {
-  readonly reachable: ReadonlySet<string>;
-  readonly judged: ReadonlySet<string>;
-  readonly objects: readonly ObjectChange[];
-  readonly connections: PlannedConnections;
 }
 
 export interface TriedChange {
@@ -97,7 +89,8 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
 
   const warnings: Warning[] = [
     ...guesses.flatMap(({ warning }) => (warning ? { code: 'guess' as const, message: warning } : [])),
-    ...warningsOf(context, services, written),
+    ...warningsOf(context, services),
+    ...adviseOnOutages(context, services, written, part.connections.compared?.connections),
     ...course.warnings.filter(isOwn).map(({ code, message }) => ({ code, message })),
   ];
 
@@ -113,6 +106,7 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
   ];
 
   const works = failures.length === 0 && !context.signal?.aborted;
+  const healthCheckTime = Math.max(0, ...rollouts.map(({ delays }) => delays?.allHealthChecks ?? 0));
   const plan: Plan = {
     stack: context.stack ?? '',
     ...(refusal !== undefined && { refusal }),
@@ -138,7 +132,7 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
     lostNames,
     ...part.connections,
     ...(nodes && managerChanges(given.cluster ?? {}, nodes)),
-    ...(works && { settledAt: course.settledAt ?? readyTime(rollouts) }),
+    ...(works && { settledAt: (course.settledAt ?? readyTime(rollouts)) + healthCheckTime }),
     ...doubtLists(doubts.map((doubt) => ({ ...doubt, message: words(doubt.message) }))),
     assumedImages: unknown,
   };

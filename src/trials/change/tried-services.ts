@@ -10,7 +10,8 @@ import { shortName } from '../../stack/convert/namespace';
 import { imageOf, withoutDigest } from '../plan/deployment';
 import type { ChangeContext, TrialService } from '../plan/evidence';
 import type { PlannedRollout } from '../plan/plan';
-import type { Course, TriedPart } from './result';
+import type { TriedPart } from '../plan/services';
+import type { Course } from './result';
 import type { Baseline } from './touched';
 
 /** Returns the judged services that exist after the change, except those that a stack's files no longer have. */

@@ -5,9 +5,10 @@ import type { ClusterView } from '../../stack/checks';
 import { stackOf } from '../connections/testing/stacks';
 import type { ForecastOptions } from '../forecast/forecast-requests';
 import { forecastRequests } from '../forecast/forecast-requests';
+import { outagesOf } from '../plan/outages';
 import type { Plan } from '../plan/plan';
 import { planStack, planStacks } from '../plan/plan-stacks';
-import { isPartial, outagesOf, planSucceeds } from '../plan/verdict';
+import { isPartial, planSucceeds } from '../plan/verdict';
 import { objectionsTo } from '../problems/objections';
 import { stackOptions, swarmAfter } from './testing/swarm';
 

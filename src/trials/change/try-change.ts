@@ -1,9 +1,8 @@
 // The one trial behind a plan, a forecast and a power loss: it makes a change in a copy, and reports what happened.
-import type { Service, ServiceSpec } from '../../api';
-import { isJob, isRunning } from '../../diagnosis/observation';
+import type { Service } from '../../api';
+import { isRunning } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
-import type { Message } from '../../formats/message';
-import { lowestCapacity, RolloutRecorder, timeWithoutTasks } from '../copy/rollout';
+import { RolloutRecorder } from '../copy/rollout';
 import type { TrialCluster } from '../copy/trial-cluster';
 import { waitingTasks } from '../copy/waiting-tasks';
 import { inventionsOf } from '../inventions/inventions';
@@ -14,8 +13,8 @@ import type { ChangeContext } from '../plan/evidence';
 import { provenSettings } from '../plan/evidence';
 import { knownNames, lostNames } from '../plan/names';
 import { outcomeOf } from '../plan/outcome';
-import type { PlannedRollout } from '../plan/plan';
-import type { RequestedChange } from '../plan/services';
+import { summarizeRollouts } from '../plan/rollouts';
+import type { MadeChange } from '../plan/services';
 import { runToEnd } from './end';
 import { addPrecedents } from './precedents';
 import type { Course, TriedChange } from './result';
@@ -34,18 +33,6 @@ export interface ChangePart {
   /** True if nobody reads the part's result, so that its connections go to the parts at their other ends. */
   readonly isBackground?: boolean;
   make(): Promise<MadeChange>;
-}
-
-export interface MadeChange {
-  readonly refusal?: string;
-  /** The changes that were asked for, by service name. */
-  readonly requested?: ReadonlyMap<string, RequestedChange>;
-  /** The specs that the original swarm would get, by name. If absent, they are the specs that the copy got. */
-  readonly sent?: ReadonlyMap<string, ServiceSpec>;
-  /** Reasons for replacing tasks that the changed fields don't show, by service name. */
-  readonly reasons?: ReadonlyMap<string, Message>;
-  /** The services that the user rolls back. Their rollback is no failure. */
-  readonly rolledBack?: readonly string[];
 }
 
 /** Makes the parts of a change in their order, runs the copy to the trial's end, and returns a result for each part. */
@@ -93,7 +80,7 @@ export async function tryChange(
 
   const isJudged = (name: string) => judged.has(name);
   const pending = await waitingTasks(trial, isJudged);
-  const rollouts = rolloutsOf(trial, recorder, judged, cluster?.services);
+  const rollouts = summarizeRollouts(trial, recorder, judged, cluster?.services);
   const rolledBack = new Set(done.flatMap(({ made }) => made.rolledBack ?? []));
   const course: Course = {
     ...(await outcomeOf(trial, isJudged, rollouts, pending, rolledBack)),
@@ -152,28 +139,4 @@ async function watchObjects(trial: TrialCluster, parts: readonly ChangePart[]) {
       return groupBy(changes, ({ kind, name }) => writers.get(`${kind} ${name}`));
     },
   };
-}
-
-/** Returns the rollouts of the named services in which something happened. */
-function rolloutsOf(
-  trial: TrialCluster,
-  recorder: RolloutRecorder,
-  names: ReadonlySet<string>,
-  originals: readonly Service[] = [],
-): PlannedRollout[] {
-  const jobs = new Set([...originals, ...trial.all('service')].filter(isJob).map(({ Spec }) => Spec.Name));
-
-  return recorder.rollouts
-    .filter(({ service }) => names.has(service))
-    .filter(
-      ({ tasks, updates, capacity }) =>
-        updates.length > 0 || capacity.length > 1 || tasks.some(({ states }) => states.length > 1),
-    )
-    .map((rollout) => ({
-      ...rollout,
-      before: rollout.capacity[0]?.running ?? 0,
-      lowest: lowestCapacity(rollout),
-      down: timeWithoutTasks(rollout),
-      ...(jobs.has(rollout.service) && { isJob: true }),
-    }));
 }

@@ -68,7 +68,7 @@ const cases: Readonly<Record<string, Case>> = {
   'a route that is removed': {
     before: { proxy, web: shared(routedSite('web')) },
     after: { proxy, web: shared({ ...routedSite('web'), deploy: {} }) },
-    changes: ['s_web vanished'],
+    changes: ['s_web unserved doubt', 's_web vanished'],
   },
   'a server that moves out of the swarm': {
     before: { app: calling('http://api'), api },

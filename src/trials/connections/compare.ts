@@ -1,5 +1,6 @@
 // Compares the connections before and after a change, and says how serious each difference is.
 
+import { shortList } from '../../diagnosis/finding';
 import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import type { FileLine } from '../../formats/file-line';
@@ -11,6 +12,7 @@ import { bareName } from '../../stack/checks/discovery/names';
 import type { Connection, ConnectionQuestion, TriedConnection } from './connection';
 import { connectionKey } from './connection';
 import type { CopyView } from './copy-view';
+import { findLostHosts } from './lost-hosts';
 import { fails, noTaskOutcome } from './outcomes';
 import { declaresRoutes, hasRouteLabels } from './roles';
 import { connectionLine, connectionTitle, openReason } from './words';
@@ -21,6 +23,8 @@ const kinds = {
   broken: { code: 'broken-connection', level: 'harm' },
   lost: { code: 'lost-server', level: 'harm' },
   mismatched: { code: 'other-port', level: 'harm' },
+  shifted: { code: 'changed-port', level: 'doubt' },
+  unserved: { code: 'lost-host', level: 'doubt' },
   unchecked: { code: 'unchecked-connection', level: 'doubt' },
   redirected: { code: 'redirected-connection', level: undefined },
   vanished: { code: 'vanished-connection', level: undefined },
@@ -82,6 +86,7 @@ export function compareConnections(
 
     connections.push(change?.connection ?? connection);
     if (change) changes.push(change);
+    if (worked && !change?.level) changes.push(...unservedHosts(worked, connection, old.copy, now.copy));
   }
 
   // A router that got another name on its way to the containers already fails under that name.
@@ -90,7 +95,11 @@ export function compareConnections(
   );
   for (const earlier of gone) {
     if (earlier.kind === 'route' && misplaced.has(earlier.service)) continue;
-    if (earlier.result === 'works' && isOwn(earlier)) changes.push(changeOfMissing(earlier, old.copy, now.copy));
+    if (earlier.result !== 'works' || !isOwn(earlier)) continue;
+
+    const change = changeOfMissing(earlier, old.copy, now.copy);
+    changes.push(change);
+    if (!change.level) changes.push(...unservedHosts(earlier, earlier, old.copy, now.copy));
   }
 
   return { connections, changes: distinct(changes) };
@@ -188,6 +197,9 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
     return changeOf('redirected', tried, say('{0} reaches {1} instead of {2}.', title, serversOf(tried), former));
   }
 
+  const shifted = shiftedPort(earlier, tried, old, now);
+  if (shifted) return shifted;
+
   if (!tried.isPartial || earlier.isPartial) return undefined;
 
   const message = say(
@@ -196,6 +208,45 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
     causeOf(tried),
   );
   return { ...changeOf('unchecked', tried, message), level: undefined };
+}
+
+const serverPortOf = ({ port, question }: TriedConnection) => question?.port ?? port;
+
+/** The port that worked is evidence, as long as its server stays the same and no source confirms the new port. */
+function shiftedPort(
+  earlier: TriedConnection,
+  tried: TriedConnection,
+  old: CopyView,
+  now: CopyView,
+): Change | undefined {
+  const was = serverPortOf(earlier);
+  const is = serverPortOf(tried);
+  if (tried.kind === 'port' || !tried.hasOpenPort || !was || !is || was === is) return undefined;
+
+  const containerIn = (copy: CopyView, name: string) => copy.services.get(name)?.Spec.TaskTemplate.ContainerSpec;
+  const server = tried.leadsTo?.find((name) => sameSpec(containerIn(old, name), containerIn(now, name)));
+  if (!server) return undefined;
+
+  const message = say(
+    '{0} moves from port {1} to port {2}, but the image and settings of {3} stay the same.',
+    [connectionTitle(tried)],
+    was,
+    is,
+    server,
+  );
+  return {
+    ...changeOf('shifted', tried, message),
+    fix: say('Keep port {0}, unless {1} also listens on port {2}.', was, server, is),
+  };
+}
+
+function unservedHosts(earlier: TriedConnection, tried: TriedConnection, old: CopyView, now: CopyView): Change[] {
+  const hosts = findLostHosts(earlier, old, now);
+  if (hosts.length === 0) return [];
+
+  const message = say('Requests for {0} no longer reach {1}.', shortList(hosts), serversOf(earlier));
+  const fix = say('Check the spelling of the host name. If the site moves, keep a route for its old name.');
+  return [{ ...changeOf('unserved', tried, message), fix, question: undefined }];
 }
 
 const serversOf = ({ leadsTo, host }: TriedConnection): string => leadsTo?.join(', ') || host;

@@ -2,6 +2,7 @@
 import { say } from '../../formats/message';
 import { hasTls } from '../../simulation/daemon/guest';
 import { traceConnection } from '../../simulation/engine/lab/http';
+import { judgeChangedServer } from './changed-server';
 import type { Declared } from './collect';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
@@ -37,8 +38,12 @@ function tryFrom(copy: CopyView, task: RunningTask, connection: Declared): Outco
   const [server] = leadsTo ?? [];
   const hops = [{ host, port, service: server }];
 
+  if (outcome.result !== 'works' || !server) return { ...outcome, question, hops };
+
   // The DNS panel can't show a refused login, so that outcome has no question.
-  const refusal = outcome.result === 'works' && login && server && refusedLogin(copy, service, server, login);
+  const refusal =
+    (login && refusedLogin(copy, service, server, login)) ??
+    judgeChangedServer(copy, service, server, login !== undefined);
   return refusal ? { ...refusal, leadsTo, hops } : { ...outcome, question, hops };
 }
 

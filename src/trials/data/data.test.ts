@@ -129,11 +129,19 @@ describe('all tools agree on where a mount keeps its data', () => {
     const { losses } = await whatIf({ cluster, host });
 
     const codeOf = ({ severity, code }: { severity: string; code: string }) => `${severity} ${code}`;
+    // The table's services use the same volumes only to keep it short.
+    const isOwn = ({ code }: { code: string }) => code !== 'split-volume';
     answersFor = (name) => ({
-      check: checked.filter(({ subject }) => subject === name).map(codeOf),
+      check: checked
+        .filter(isOwn)
+        .filter(({ subject }) => subject === name)
+        .map(codeOf),
       plan: levelsOf(planned, name),
       forecast: levelsOf(forecast, name),
-      doctor: findings.filter(({ subject }) => subject.name === `s_${name}`).map(codeOf),
+      doctor: findings
+        .filter(isOwn)
+        .filter(({ subject }) => subject.name === `s_${name}`)
+        .map(codeOf),
       whatIf: losses
         .flatMap(({ dataLeft }) => dataLeft.filter(({ service }) => service === `s_${name}`))
         .map((entry) => ['lost', 'mayBeShared'].find((key) => key in entry) ?? 'stays'),
@@ -187,6 +195,7 @@ describe('changes of a service that has data', () => {
     ['second-replica', [], files, { ...files, ...on(undefined, 2) }],
     ['second-database', ['harm'], database, { ...database, ...on(undefined, 2) }],
     ['volume-above-the-data', ['harm'], pinned, { ...pinned, volumes: ['data:/var/lib/postgresql'] }],
+    ['volume-beside-the-data', ['harm'], pinned, { ...pinned, volumes: ['data:/var/lib/postgres/data'] }],
     ['volume-still-above-the-data', ['harm'], misplaced, { ...misplaced, hostname: 'new' }],
     ['two-databases-on-nfs', ['shared-data'], onNfs, { ...onNfs, ...on(undefined, 2) }],
     ['two-applications-on-nfs', [], app('nfs:/data'), { ...app('nfs:/data'), ...on(undefined, 2) }],
@@ -232,4 +241,28 @@ it('doctor warns of database replicas with separate data, unless their spec sets
 it('no data stays behind without a swarm', async () => {
   const { leftData } = await planStack({ stack: 's', loaded: load({ db: postgres }), host, read });
   expect(leftData).toEqual([]);
+});
+
+it('check and doctor report a volume once if its services run on different nodes', async () => {
+  const services = {
+    site: { ...app('data:/data'), ...on(2) },
+    worker: { ...app('data:/data:ro'), ...on(3) },
+    near: { ...app('other:/data'), ...on(2) },
+    beside: { ...app('other:/data'), ...on(2) },
+    agent: { ...app('other:/data'), deploy: { mode: 'global' } },
+  };
+  const [cluster = {}] = await deployed(services);
+
+  const found = [
+    ...checkStacks([{ stack: load(services), name: 's' }], { cluster }),
+    ...reportOfSnapshot(cluster).findings,
+  ];
+  expect(
+    found
+      .filter(({ code }) => code === 'split-volume')
+      .map(({ severity, message }) => `${severity} ${english(message)}`),
+  ).toEqual([
+    expect.stringContaining('warning The services "site", "worker" mount "data"'),
+    expect.stringContaining('warning The services s_site, s_worker mount the volume s_data'),
+  ]);
 });

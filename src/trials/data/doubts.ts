@@ -1,14 +1,13 @@
 // Doubts about the data that a service's new tasks open.
 
-import type { ContainerSpec } from '../../api';
 import { isPerSlot } from '../../diagnosis/data/mounts';
 import { isDatabase } from '../../diagnosis/data/servers';
 import { shortList } from '../../diagnosis/finding';
 import { replicasOf } from '../../diagnosis/slots';
 import { say } from '../../formats/message';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
+import { findIgnoredSettings } from '../../stack/data/first-start';
 import { mayHoldDatabase, storedDataOf } from '../../stack/data/stored-data';
-import { imageDefinitionOf } from '../fitting/assumed-images';
 import type { Doubt } from '../plan/doubts';
 import type { ChangeContext, ChangedService } from '../plan/evidence';
 import { nodesFor } from '../plan/evidence';
@@ -54,47 +53,36 @@ export function* writerDoubts(
   yield { kind: 'specific', code: 'shared-data', services: [name], message };
 }
 
-/** Yields a doubt if the change sets a password that the image reads only while it creates its data. */
-export function* passwordDoubts(
+/** Yields doubts about the changed settings that the image reads only while it creates its data. */
+export function* firstStartDoubts(
   { name, before, wanted }: ChangedService,
-  { cluster, images }: Pick<ChangeContext, 'cluster' | 'images'>,
+  { cluster, images, isPresumedWorking }: ChangeContext,
 ): Generator<Doubt> {
   const container = wanted.TaskTemplate.ContainerSpec;
   if (!before || !cluster || !container?.Mounts?.length) return;
-  const variables = imageDefinitionOf(container.Image ?? '', images)?.firstStartPasswords;
-  if (!variables) return;
 
   const tasks = cluster.tasks?.filter(({ ServiceID }) => ServiceID === before.ID) ?? [];
-  const old = lastHoldersOf(before, tasks, cluster)[0]?.spec.ContainerSpec;
-  const existing = storedDataOf(container, cluster.volumes).find(
-    ({ mount }) => mount.Source && mayHoldDatabase(mount) && old?.Mounts?.some(({ Source }) => Source === mount.Source),
-  );
-  if (!old || !existing) return;
+  const lastSpec = isPresumedWorking ? before.Spec.TaskTemplate : lastHoldersOf(before, tasks, cluster)[0]?.spec;
+  const old = lastSpec?.ContainerSpec;
+  const ignored = old && findIgnoredSettings(old, container, images);
+  if (!ignored) return;
 
-  // A value that only moves to another spelling of its variable, as from MYSQL_ to MARIADB_, isn't new.
-  const renamed = variables.filter((variable) => !passwordOf(container, variable)).map((gone) => passwordOf(old, gone));
-  const changed = variables.filter((variable) => {
-    const password = passwordOf(container, variable);
-    return password && password !== passwordOf(old, variable) && !renamed.includes(password);
-  });
-  if (changed.length === 0) return;
+  if (ignored.settings.length > 0) {
+    const message = say(
+      '{0} reads {1} only at its first start, and already has data in {2}. The change has no effect, unless you also make it in the server by hand.',
+      name,
+      shortList(ignored.settings),
+      ignored.storage,
+    );
+    yield { kind: 'specific', code: 'first-start-setting', services: [name], message };
+  }
+  if (ignored.passwords.length === 0) return;
 
   const message = say(
     'Swarmscope doesn’t know whether {0} accepts the new {1}. The service’s image reads the password only at the first start, and the existing data in {2} keeps the old password. If the old and new passwords differ, change the password in the database first.',
     name,
-    shortList(changed),
-    existing.name,
+    shortList(ignored.passwords),
+    ignored.storage,
   );
   yield { kind: 'specific', code: 'first-start-password', services: [name], message };
-}
-
-/** Returns a text that changes whenever a password may change. A secret never changes, so its name stands for it. */
-function passwordOf({ Env, Secrets, Configs }: ContainerSpec, variable: string): string | undefined {
-  const read = (key: string) => Env?.findLast((pair) => pair.startsWith(`${key}=`))?.slice(key.length + 1);
-  const path = read(`${variable}_FILE`);
-  if (!path) return read(variable);
-
-  const secret = Secrets?.find(({ File }) => [File?.Name, `/run/secrets/${File?.Name}`].includes(path));
-  const config = Configs?.find(({ File }) => [File?.Name, `/${File?.Name}`].includes(path));
-  return `file ${secret?.SecretName ?? config?.ConfigName ?? path}`;
 }

@@ -37,12 +37,7 @@ const firstTaskDelay = 1_000;
 
 /** Returns the nodes on which a service has written last. `tasks` are all of its tasks that the swarm remembers. */
 export function lastHoldersOf(service: Service, tasks: readonly Task[], cluster: ClusterView): Holder[] {
-  const writers = tasks
-    .filter((task) => isRunning(task) || hasWrittenData(task))
-    .sort((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt));
-  const lastWriters = [...groupBy(writers, ({ Slot, NodeID }) => Slot || NodeID).values()].flatMap((slot) =>
-    slot.slice(-1),
-  );
+  const lastWriters = lastTaskOfEachSlot(tasks.filter((task) => isRunning(task) || hasWrittenData(task)));
   if (lastWriters.length > 0) return holdersOf(lastWriters, cluster);
 
   // Scaling to 0 deletes all tasks, and a failing spec pushes those of the previous spec out of the history.
@@ -54,4 +49,9 @@ export function lastHoldersOf(service: Service, tasks: readonly Task[], cluster:
   return (cluster.nodes ?? [])
     .filter((node) => nodeMeetsConstraints(spec.Placement?.Constraints, node))
     .map((node) => ({ spec, node: hostnameOf(node), isForgotten: true }));
+}
+
+export function lastTaskOfEachSlot(tasks: readonly Task[]): Task[] {
+  const byAge = tasks.toSorted((a, b) => Date.parse(a.CreatedAt) - Date.parse(b.CreatedAt));
+  return [...groupBy(byAge, ({ Slot, NodeID }) => Slot || NodeID).values()].flatMap((slot) => slot.slice(-1));
 }

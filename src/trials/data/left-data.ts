@@ -12,11 +12,12 @@ import { pathsOverlap } from '../../formats/paths';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ClusterView } from '../../stack/checks';
 import type { StoredData } from '../../stack/data/stored-data';
-import { mayHoldDatabase, storedDataOf, unmountedDataFolder, unreplicatedDataOf } from '../../stack/data/stored-data';
+import { storedDataOf, unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { ChangeContext, TrialService } from '../plan/evidence';
 import { nodesFor } from '../plan/evidence';
+import { findBypassingFolder } from './bypassed-mount';
 import type { Holder } from './holders';
-import { holdersOf, isScaledToZero, lastHoldersOf } from './holders';
+import { holdersOf, isScaledToZero, lastHoldersOf, lastTaskOfEachSlot } from './holders';
 import type { Separation } from './words';
 import { dependsOnPlace, separationMessage, separationSummary } from './words';
 
@@ -58,7 +59,7 @@ interface KnownSwarm extends ClusterView {
 
 /** Returns the data that the `services` and the `removed` services leave behind. */
 export function dataLeftBehind(
-  { cluster: given, stack, images }: Pick<ChangeContext, 'cluster' | 'stack' | 'images'>,
+  { cluster: given, stack, images, isPresumedWorking }: ChangeContext,
   services: readonly Succession[],
   removed: readonly Service[] = [],
 ): LeftData[] {
@@ -73,8 +74,9 @@ export function dataLeftBehind(
   const ofFormer = heldData(holdersOf(former.flatMap(tasksOf).filter(isRunning), cluster), cluster);
 
   const found: LeftData[] = [];
-  for (const service of services) {
-    const { name, before, wanted } = service;
+  for (const tried of services) {
+    const { name, before, wanted } = tried;
+    const service = isPresumedWorking && before ? presumeRunning(tried, tasksOf(before)) : tried;
     if (wanted.Mode?.ReplicatedJob || wanted.Mode?.GlobalJob) continue;
     // A task that crashes and restarts during a deployment would have done so without it.
     const onlyRestarts = !service.isReplaced && service.stopped.length > 0 && service.started.length > 0;
@@ -101,6 +103,15 @@ export function dataLeftBehind(
   return found;
 }
 
+/** Treats the last task of each slot as one that ran, and that a working task replaces. */
+function presumeRunning(service: Succession, tasks: readonly Task[]): Succession {
+  if (!service.isReplaced) return service;
+
+  const stopped = lastTaskOfEachSlot(tasks);
+  const started = service.started.length > 0 ? service.started : stopped;
+  return { ...service, stopped, kept: [], started };
+}
+
 /** Returns the nodes of the tasks that the change ends or, if it starts a service that was down, of the last tasks. */
 function leavingHolders(service: Succession, before: Service, tasks: readonly Task[], cluster: KnownSwarm): Holder[] {
   const { stopped, kept, started, isReplaced } = service;
@@ -120,7 +131,7 @@ function heldData(holders: readonly Holder[], { volumes, imagesText }: KnownSwar
   );
   return [...groupBy(uses, ({ name }) => name).values()].map((same) => ({
     ...same[0]!,
-    nodes: [...new Set(same.map(({ holder }) => holder.node))].sort(),
+    nodes: [...new Set(same.map(({ holder }) => holder.node))].filter(Boolean).sort(),
   }));
 }
 
@@ -150,9 +161,8 @@ function separationOf(service: Succession, data: HeldData, cluster: KnownSwarm):
     return next ? { kind: 'exchanged', nodes, next } : { kind: 'dropped', nodes };
   }
 
-  const folder = unmountedDataFolder(container, cluster.imagesText);
-  if (folder && mayHoldDatabase(mount) && !unmountedDataFolder(holder.spec.ContainerSpec ?? {}, cluster.imagesText))
-    return { kind: 'bypassed', nodes, folder };
+  const folder = findBypassingFolder(mount, holder.spec.ContainerSpec ?? {}, container, cluster.imagesText);
+  if (folder && started.length > 0) return { kind: 'bypassed', nodes, folder };
 
   return data.place === 'shared' ? undefined : moveOf(service, data, cluster);
 }

@@ -63,7 +63,7 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
       );
     case 'bypassed':
       return say(
-        'The service {0} starts empty, because it has no volume at {1}. Its data stays behind in the {2}.',
+        'The service {0} starts empty, because its files are no longer mounted at {1}. Its data stays behind in the {2}.',
         service,
         separation.folder,
         noun,

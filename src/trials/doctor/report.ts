@@ -20,7 +20,7 @@ import { movedFromData } from './moved';
 import { withMutualWaits } from './mutual-wait';
 import type { Risk } from './risks';
 import { runningSpecRisks, runningStacks, withRisks } from './risks';
-import { splitDatabases } from './split-data';
+import { findSplitVolumes, splitDatabases } from './split-data';
 import { stoppedProxies } from './stopped-proxy';
 import type { PowerLoss, WhatIf } from './what-if';
 
@@ -81,6 +81,7 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     ...diagnosis.findings.map((finding) => asNoteIfUnused(finding, swarm, tried)),
     ...stoppedProxies(swarm, services ?? []),
     ...movedFromData(swarm, services ?? []),
+    ...findSplitVolumes(swarm, services ?? []),
     ...splitDatabases(swarm, services ?? []),
   ];
   const open = [

@@ -84,6 +84,7 @@ const repeats: Readonly<Record<string, PageCode | undefined>> = {
   'mutual-wait': 'health-check-cycle',
   'data-left-behind': 'local-data',
   'split-data': 'split-data',
+  'split-volume': 'split-volume',
 } satisfies Partial<Record<FindingCode, PageCode>>;
 
 /** Returns the findings about failing tasks, by the ID of their service. */
@@ -168,10 +169,11 @@ export function runningSpecRisks(swarm: ClusterView, stacks: readonly RunningSta
 /** Adds each finding of `check` that can explain a failure to that failure's evidence. The others stand alone. */
 export function withRisks(findings: readonly Finding[], risks: readonly Risk[]): Finding[] {
   const failures = failuresByService(findings);
-  const own = groupBy(findings, ({ subject }) => subject.id);
+  const repeating = findings.filter(({ code }) => repeats[code]);
   const isReported = ({ code, service }: Risk) =>
-    [failures.get(service?.ID ?? ''), ...(own.get(service?.ID ?? '') ?? [])].some(
-      (finding) => finding && repeats[finding.code] === code,
+    repeating.some(
+      (finding) =>
+        repeats[finding.code] === code && [finding.subject.id, ...(finding.services ?? [])].includes(service?.ID ?? ''),
     );
   const explained = groupBy(
     risks.filter((risk) => !isReported(risk)),

@@ -1,4 +1,4 @@
-// Finds databases whose running replicas each have their own data.
+// Finds databases whose running replicas each have their own data, and volumes whose services run apart.
 
 import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
@@ -6,8 +6,10 @@ import { causeOf } from '../../diagnosis/causes';
 import { isPerSlot } from '../../diagnosis/data/mounts';
 import { aboutService, shortList } from '../../diagnosis/finding';
 import { isGlobal, isJob, isRunning, nodeNameOf, tasksByService } from '../../diagnosis/observation';
+import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
+import { findCommonVolumes } from '../../stack/data/common-volumes';
 import { unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { ExaminedSwarm } from './report';
 
@@ -37,5 +39,31 @@ export function splitDatabases(swarm: ExaminedSwarm, services: readonly Service[
 
     const cause = causeOf('split-data', service.Spec.Name, shortList(nodes));
     return [{ ...cause, severity: 'warning', subject: aboutService(service), evidence, services: [service.ID] }];
+  });
+}
+
+/** Returns the volumes of the `services` whose users, in any stack, run on different nodes. */
+export function findSplitVolumes(swarm: ExaminedSwarm, services: readonly Service[]): Finding[] {
+  const uses = (swarm.services ?? []).flatMap((owner) => {
+    const running = isGlobal(owner) ? [] : (tasksByService(swarm).get(owner.ID)?.filter(isRunning) ?? []);
+
+    return running.flatMap((task) => {
+      const container = task.Spec.ContainerSpec ?? {};
+      return (container.Mounts ?? []).map((mount) => ({ service: owner.Spec.Name, owner, container, mount, task }));
+    });
+  });
+
+  return findCommonVolumes(uses, swarm.volumes).flatMap(([volume, same]): Finding[] => {
+    const owners = [...new Set(same.map(({ owner }) => owner))];
+    const subject = owners.find((owner) => services.includes(owner));
+    const byNode = groupBy(same, ({ task }) => nodeNameOf(swarm, task));
+    if (!subject || byNode.size < 2) return [];
+
+    const listServices = (some: typeof same) => shortList(some.map(({ service }) => service).sort());
+    const evidence = [...byNode].slice(0, 3).map(([node, there]) => say('{0} on {1}', listServices(there), node));
+    const cause = causeOf('split-volume', listServices(same), volume);
+    return [
+      { ...cause, severity: 'warning', subject: aboutService(subject), evidence, services: owners.map(({ ID }) => ID) },
+    ];
   });
 }

@@ -17,7 +17,7 @@ import { statesOf } from '../copy/sick-services';
 import { TrialCluster } from '../copy/trial-cluster';
 import type { LeftData, Succession } from '../data/left-data';
 import { dataLeftBehind } from '../data/left-data';
-import { outagesOf } from '../plan/verdict';
+import { outagesOf } from '../plan/outages';
 import { stackServiceFilter } from './report';
 import type { Downtime } from './what-if-clients';
 import { withClients } from './what-if-clients';

@@ -1,11 +1,11 @@
 import { byID } from '../../diagnosis/observation';
 import type { ClusterView } from '../../stack/checks';
-import type { MadeChange } from '../change/try-change';
 import { tryChange } from '../change/try-change';
 import { copyCluster } from '../copy/copy-cluster';
 import { TrialCluster } from '../copy/trial-cluster';
 import type { Guess } from '../plan/guesses';
 import type { Plan, PlanOptions } from '../plan/plan';
+import type { MadeChange } from '../plan/services';
 import { changesOf } from './changes';
 import { forecastScope } from './copy';
 import type { WriteRequest } from './requests';

@@ -16,6 +16,8 @@ const marks: Readonly<Record<ConnectionChange['kind'], ArrowChange | undefined>>
   vanished: 'lost',
   redirected: 'new',
   mismatched: undefined,
+  shifted: undefined,
+  unserved: undefined,
   unchecked: undefined,
 };
 

@@ -5,16 +5,17 @@ import { incremented } from '../../api/exact-integers';
 import { isJob } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { imageFacts, onlySoundsMissing } from '../../simulation/daemon/images/facts';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { namesByID } from '../../stack/compare/compare-stack';
 import { minimalUpdateSpec } from '../../stack/compare/minimal-update-spec';
 import { imageLabel } from '../../stack/convert/namespace';
 import { deployStack } from '../../stack/deploy/deploy';
 import { pinImage, taggedImage, withDigest, withTag } from '../../stack/deploy/image';
-import type { MadeChange } from '../change/try-change';
 import type { TrialCluster } from '../copy/trial-cluster';
 import { movedPorts } from './moved-ports';
 import type { PlanOptions } from './plan';
+import type { MadeChange } from './services';
 
 export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSpec?.Image ?? '';
 export const withoutDigest = (image: string): string => image.replace(/@.*/, '');
@@ -118,7 +119,8 @@ async function resolve(
   const [written, image] = [imageOf(given.TaskTemplate), imageOf(spec.TaskTemplate)];
   const stored = service?.Spec;
   const answer = options.registry?.get(image);
-  if (answer?.kind === 'found' || answer?.kind === 'local') trial.provideImage(image);
+  const isAssumed = !trial.isExact && answer?.kind !== 'missing' && onlySoundsMissing(image, options.images);
+  if (answer?.kind === 'found' || answer?.kind === 'local' || isAssumed) trial.provideImage(image);
   if (!queriesRegistry(options, written, stored))
     return stored?.Labels?.[imageLabel] === written ? withImageOf(stored.TaskTemplate, spec) : spec;
   if (answer?.kind === 'found') {
@@ -133,7 +135,28 @@ async function resolve(
   const known = [stored?.TaskTemplate, ...tasks.map(({ Spec }) => Spec), service?.PreviousSpec?.TaskTemplate].find(
     (task) => task && [imageOf(task), withoutDigest(imageOf(task))].map(taggedImage).includes(image),
   );
-  return known && !trial.isExact ? withImageOf(known, spec) : (await pinImage(trial.client, spec)).spec;
+  if (known && !trial.isExact) return withImageOf(known, spec);
+
+  const pinned = (await pinImage(trial.client, spec)).spec;
+  const Platforms = findRecordedPlatforms(image, options);
+  return Platforms.length > 0 ? withImageOf({ ...pinned.TaskTemplate, Placement: { Platforms } }, pinned) : pinned;
+}
+
+/** Returns the platforms that the images file records. They decide nothing on nodes that are only invented. */
+function findRecordedPlatforms(image: string, { images, cluster, isPresumedWorking }: PlanOptions) {
+  if (!cluster || isPresumedWorking) return [];
+
+  const { described, records = [] } = imageFacts(image, images).definition ?? {};
+  const current = records.filter(({ isHint }) => !isHint);
+  if (described?.platforms || current.some(({ dockerfile }) => dockerfile)) return [];
+
+  return current
+    .flatMap(({ platforms = [] }) => platforms)
+    .map((platform) => {
+      const [OS, architecture] = platform.split('/');
+      // Docker leaves out 32-bit ARM, because nodes report it under other names.
+      return { OS, Architecture: architecture === 'arm' ? '' : architecture };
+    });
 }
 
 function withImageOf(other: TaskSpec, spec: ServiceSpec): ServiceSpec {

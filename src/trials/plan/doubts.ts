@@ -13,7 +13,7 @@ import { isFailure } from '../../simulation/swarm/precedent';
 import { scopedName } from '../../stack/convert/namespace';
 import { taggedImage } from '../../stack/deploy/image';
 import { hasUnclearExits, mayComplete } from '../copy/failures';
-import { passwordDoubts, writerDoubts } from '../data/doubts';
+import { firstStartDoubts, writerDoubts } from '../data/doubts';
 import type { PlanCode } from './codes';
 import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
 import type { ChangeContext, ChangedService, Evidence, TrialService } from './evidence';
@@ -71,7 +71,7 @@ export function* doubtsOf(
     if (isJob(after) && rollout!.capacity.at(-1)!.running > 0)
       yield specificDoubt('job', name, say('Swarmscope doesn’t know whether the job {0} completes.', name));
     yield* writerDoubts(service, options, rollout!.updates.length > 0);
-    yield* passwordDoubts(service, options);
+    yield* firstStartDoubts(service, options);
     if (state) continue;
     yield* settingDoubts(service, options, evidence, unknown.includes(service.image));
     yield* portDoubts(service, options);

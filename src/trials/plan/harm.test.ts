@@ -25,21 +25,3 @@ it('a variable that names a missing secret is harm only in the deployment that a
   expect(await harmOf(app(key), app({ ...key, MODE: 'fast' }))).toEqual([]);
   expect(await harmOf(app({}), app(key, { volumes: ['data:/run/secrets:ro'] }))).toEqual([]);
 });
-
-it.each([
-  ['a virtual IP', {}, {}, 'traefik.swarm.lbswarm'],
-  ['labels for Docker', {}, { 'traefik.docker.network': 'shop_default' }, 'traefik.docker.lbswarm'],
-  ['dnsrr', { endpoint_mode: 'dnsrr' }, {}, undefined],
-  ['a sticky cookie', {}, { 'traefik.http.services.web.loadbalancer.sticky.cookie': 'true' }, undefined],
-])('the advice against stopped tasks fits a service with %s', async (_, deploy, labels, advised) => {
-  const stack = (image: string) => ({
-    proxy: { image: 'traefik:v3.3' },
-    web: { image, deploy: { ...deploy, labels: { 'traefik.enable': 'true', ...labels } } },
-  });
-  const { warnings = [] } = await planAfter(stack('acme/web:1'), stack('acme/web:2'));
-
-  const advice = warnings
-    .filter(({ code }) => code === 'stale-proxy')
-    .map(({ message }) => /\S+lbswarm/.exec(message)?.[0]);
-  expect(advice).toEqual([advised]);
-});

@@ -73,6 +73,18 @@ export const objectionPages = {
     what: 'A connection worked before the change, and Swarmscope can’t test it afterwards. The plan doesn’t object if the connection is still partly checked, or if one end has no task.',
     fix: 'Test the connection yourself after the deployment.',
   },
+  'changed-port': {
+    level: 'doubt',
+    title: 'A connection leaves the port that it used',
+    what: 'A route or a client uses another port of a server that doesn’t change. Nothing shows that the server listens on the new port.',
+    fix: 'Keep the old port, or make sure that the server listens on the new one.',
+  },
+  'lost-host': {
+    level: 'doubt',
+    title: 'A host name is no longer served',
+    what: 'A proxy sends the requests for a host name to a service. The service stays, but after the change those requests no longer reach it.',
+    fix: 'Check the spelling of the host name. If the site moves, keep a route or a redirect for its old name.',
+  },
   'lost-names': {
     level: 'doubt',
     title: 'Names no longer resolve',
@@ -196,6 +208,12 @@ export const objectionPages = {
     title: 'A database ignores its new password',
     what: 'The image reads this password only when it creates a new database. An existing database keeps its old password.',
     fix: 'Change the password inside the database too.',
+  },
+  'first-start-setting': {
+    level: 'doubt',
+    title: 'A server ignores a setting after its first start',
+    what: 'The image reads this variable or script only when it creates its data. For example, a new `POSTGRES_DB` creates no database in an existing volume.',
+    fix: 'Make the same change in the running server before you deploy, or keep the old value.',
   },
   'image-name': {
     level: 'doubt',

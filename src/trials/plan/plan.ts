@@ -1,4 +1,4 @@
-import type { ProfileName } from '../../api';
+import type { DnsHop, ProfileName } from '../../api';
 import type { Quorum } from '../../diagnosis/quorum';
 import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import type { FileLine } from '../../formats/file-line';
@@ -15,7 +15,6 @@ import type { WaitingTask } from '../copy/waiting-tasks';
 import type { LeftData } from '../data/left-data';
 import type { Assumption } from '../fitting/assumption';
 import type { Examples, MissingInputs } from '../fitting/complete-stack';
-import type { PlannedLookup } from '../prepared/lookups';
 import type { ObjectChange } from './changes';
 import type { PlanCode } from './codes';
 import type { PlannedConnections } from './connections';
@@ -92,6 +91,16 @@ export interface Plan extends PlannedConnections {
   readonly places?: PlanPlaces;
 }
 
+export interface PlannedLookup {
+  /** The client's service. */
+  readonly from: string;
+  readonly name: string;
+  /** The services that own the answer's addresses. */
+  readonly services: readonly string[];
+  /** The search through the client's networks. The other steps have addresses and times that the trial made up. */
+  readonly trace: readonly DnsHop[];
+}
+
 export interface PlanWarning {
   readonly code: PlanCode;
   readonly message: string;
@@ -135,6 +144,20 @@ export interface PlannedRollout extends Rollout {
   /** The time for which a previously running service had no running task. */
   readonly down?: number;
   readonly isJob?: true;
+  /** Set if the change stops a running task. */
+  readonly delays?: RolloutDelays | undefined;
+}
+
+/** What keeps requests from a service for longer than the copy's tasks show. Times are milliseconds. */
+export interface RolloutDelays {
+  /** The Traefik that sends requests straight to the tasks, and the time between its readings of their list. */
+  readonly proxy?: { readonly service: string; readonly refresh: number } | undefined;
+  /** The time until a new task's first health check, if the copy can't run that check. */
+  readonly firstHealthCheck: number;
+  /** The time that those checks add to the whole rollout. */
+  readonly allHealthChecks: number;
+  /** True if tasks start, and neither their spec nor the known facts of their image have a health check. */
+  readonly lacksHealthCheck: boolean;
 }
 
 export interface PlanOptions {
@@ -148,6 +171,8 @@ export interface PlanOptions {
   readonly state?: readonly string[] | undefined;
   /** True if the stack is deployed only for the sake of the others, and gets no plan. */
   readonly isNeighbour?: boolean;
+  /** True if `cluster` only simulates an earlier version, whose services are presumed to work even if they fail there. */
+  readonly isPresumedWorking?: boolean;
   readonly prune?: boolean;
   readonly resolveImage?: ResolveImage;
   readonly withRegistryAuth?: boolean;

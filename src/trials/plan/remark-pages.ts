@@ -16,7 +16,7 @@ export const remarkPages = {
   },
   'reverted-change': {
     title: 'The deployment reverts a change to a running service',
-    what: 'A service has a setting that its stack file lacks, such as the image of a hotfix, and the deployment replaces it. Docker doesn’t record who changed a service. So the plan reports an image that no deployment has set, and the settings that the service’s latest update changed.',
+    what: 'A service has a setting that its stack file lacks, such as the image of a hotfix, and the deployment replaces it. Docker doesn’t record who changed a service. So the plan reports an image that no deployment has set, and the settings that the service’s latest update changed, if that update scaled it, bears the marks of `docker service update`, or left the rest of the stack alone.',
     fix: 'To keep that change, write it into the stack file. `swarmscope diff` shows all differences.',
   },
   guess: {
@@ -53,7 +53,12 @@ export const remarkPages = {
   'stale-proxy': {
     title: 'A proxy may use stopped tasks during an update',
     what: 'Traefik refreshes its list of tasks only at intervals. Until the next refresh, it sends requests to tasks that the update has stopped.',
-    fix: 'Update with `order: start-first`, and add the label that the message names, so that Traefik uses the virtual IP.',
+    fix: 'Take the step that the message names. The steps are `order: start-first`, a health check, and then the label `lbswarm` or an application that keeps serving after SIGTERM.',
+  },
+  'update-outage': {
+    title: 'Requests fail during an update',
+    what: 'The service has a published port or a route. Its old task stops before the application in the new one listens.',
+    fix: 'Update with `order: start-first`, and give the service a health check.',
   },
   programs: {
     title: 'The plan doesn’t run your applications',

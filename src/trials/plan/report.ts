@@ -3,8 +3,9 @@ import { fileLineText } from '../../formats/file-line';
 import type { Gate } from '../problems/gate';
 import { defaultGate } from '../problems/gate';
 import { objectionsTo } from '../problems/objections';
+import { outagesOf } from './outages';
 import type { Plan } from './plan';
-import { outagesOf, planFails, planSucceeds } from './verdict';
+import { planFails, planSucceeds } from './verdict';
 
 /** Formats an entry's place as `file:line`. */
 const withPlaceText = <Entry extends object>(entry: Entry & { readonly place?: FileLine | undefined }) => ({

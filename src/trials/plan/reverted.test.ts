@@ -16,11 +16,16 @@ function specOf(web: object, deployedImage?: string) {
   return deployedImage ? { ...spec, Labels: { ...spec.Labels, [imageLabel]: deployedImage } } : spec;
 }
 
+const byHand = (spec: Service['Spec']) => ({
+  ...spec,
+  TaskTemplate: { ...spec.TaskTemplate, Resources: { Limits: {} } },
+});
+
 /** Returns what the deployment of `files` would revert. A change by hand leaves the label of the deployed image. */
 function reverted(previous: object | undefined, running: object, files: object, deployedImage?: string): string {
   const service = {
     ID: 'a',
-    Spec: specOf(running, deployedImage),
+    Spec: byHand(specOf(running, deployedImage)),
     PreviousSpec: previous && specOf(previous),
   } as Service;
   const cluster = { services: [service] };
@@ -72,20 +77,23 @@ it('gives the values of three fields, and only the names of the others', () => {
   expect(reverted({}, { environment }, {})).toMatch(/loses the variable C=\S+; environment\.D$/);
 });
 
-it("puts a reverted change into a plan's warnings, with its fix", async () => {
-  const web = (name: string) => ({ web: { image: 'acme/web:1', user: name } });
-  const { warnings } = await planStack({
-    ...stackOptions(web('1000')),
-    cluster: await swarmAfter(web('1000'), web('0')),
-  });
-  expect(warnings?.[0]).toMatchObject({
-    code: 'reverted-change',
-    fix: expect.stringContaining('write it into the stack file'),
-  });
+const cache = { image: 'memcached' };
+const web = { image: 'acme/web:1', user: '1000' };
+
+it.each([
+  ['a deployment of the whole stack', 0, { web: { ...web, user: '0' }, cache }],
+  ['an update of one service alone', 1, { web: { ...web, user: '0' } }],
+  ['scaling', 1, { web: { ...web, deploy: { replicas: 2 } }, cache }],
+])('the return from %s gets %i warnings', async (_, count, latest) => {
+  const files = { web: { ...web, deploy: { replicas: 1 } }, cache };
+  const { warnings } = await planStack({ ...stackOptions(files), cluster: await swarmAfter(files, latest) });
+
+  const warning = { code: 'reverted-change', fix: expect.stringContaining('write it into the stack file') };
+  expect(warnings).toMatchObject(Array(count).fill(warning));
 });
 
 it("suspects nothing if Docker would refuse the files, so that the earlier version can't be compared", () => {
-  const service = { ID: 'a', Spec: specOf(user('root')), PreviousSpec: specOf(user('app')) } as Service;
+  const service = { ID: 'a', Spec: byHand(specOf(user('root'))), PreviousSpec: specOf(user('app')) } as Service;
   const cluster = { services: [service] };
   const fields = compareStack(cluster, optionsOf(user('app')).loaded.config, 'shop')[0]?.fields ?? [];
   const plan = planWith({ services: [{ service: 'shop_web', change: 'replace', fields }] });

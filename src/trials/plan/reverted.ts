@@ -1,14 +1,16 @@
 // Finds the changes to running services that a deployment would undo, such as a hotfix that the files lack.
 import type { Service } from '../../api';
 import { shortList } from '../../diagnosis/finding';
+import { isRolledBack, stackOf } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../stack/checks';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import { compareStack } from '../../stack/compare/compare-stack';
 import { imageLabel, scopedName } from '../../stack/convert/namespace';
 import { taggedImage } from '../../stack/deploy/image';
-import { fieldText } from '../report/changes';
+import { fieldText } from './field-text';
 import type { Plan, PlanOptions } from './plan';
 import type { Warning } from './warnings';
 
@@ -22,13 +24,33 @@ function hasImageByHand({ Spec }: Service): boolean {
   return deployed !== undefined && withoutDigest(deployed) !== withoutDigest(Spec.TaskTemplate.ContainerSpec?.Image);
 }
 
-/** False if a service's latest update is known to be a deployment, or the rollback of one. */
-const mayBeByHand = ({ Spec, PreviousSpec }: Service): boolean =>
-  PreviousSpec !== undefined && deployedImageOf(Spec) === deployedImageOf(PreviousSpec);
+/** True if something suggests that a service's latest update was no deployment. */
+function seemsUpdatedByHand(service: Service, cluster: ClusterView): boolean {
+  const { Spec, PreviousSpec } = service;
+  if (!PreviousSpec || deployedImageOf(Spec) !== deployedImageOf(PreviousSpec) || isRolledBack(service)) return false;
+
+  const isScaled = !sameSpec(Spec.Mode, PreviousSpec.Mode) && sameSpec(Spec.TaskTemplate, PreviousSpec.TaskTemplate);
+  return isScaled || hasEmptySections(Spec) || wasUpdatedAlone(service, cluster);
+}
+
+/** `docker service update` leaves empty sections in a spec, which a deployment omits. */
+const hasEmptySections = ({ TaskTemplate: { ContainerSpec, Resources } }: Service['Spec']): boolean =>
+  [ContainerSpec?.DNSConfig, Resources?.Limits, Resources?.Reservations].some(
+    (section) => section && Object.keys(section).length === 0,
+  );
+
+/** A deployment writes each service of its stack within this many milliseconds of another, even an unchanged one. */
+const deploymentTime = 30_000;
+
+function wasUpdatedAlone(service: Service, { services = [] }: ClusterView): boolean {
+  const others = services.filter((other) => other !== service && stackOf(other) === stackOf(service));
+  const updated = Date.parse(service.UpdateStatus?.StartedAt ?? service.UpdatedAt);
+  return others.length > 0 && others.every(({ UpdatedAt }) => Date.parse(UpdatedAt) < updated - deploymentTime);
+}
 
 /**
- * Docker doesn't record who changed a service. Apart from the image, a change counts if the latest update made it, and
- * the files still have the value from before.
+ * Docker doesn't record who changed a service. Apart from the image, a change counts if the latest update made it,
+ * that update seems to be by hand, and the files still have the value from before.
  */
 export function revertedChanges({ services = [] }: Plan, cluster: ClusterView, files: PlanOptions): Warning[] {
   const running = new Map(cluster.services?.map((service) => [service.Spec.Name, service]));
@@ -42,7 +64,7 @@ export function revertedChanges({ services = [] }: Plan, cluster: ClusterView, f
     const differedBefore = (field: FieldChange) => earlier.get(name)?.some((other) => isSameEdit(field, other));
     const image = fields.filter(({ path }) => path[0] === 'image' && hasImageByHand(service));
     const latest = fields.filter(
-      (field) => field.path[0] !== 'image' && mayBeByHand(service) && !differedBefore(field),
+      (field) => field.path[0] !== 'image' && seemsUpdatedByHand(service, cluster) && !differedBefore(field),
     );
     if (image.length + latest.length === 0) return [];
 

@@ -1,8 +1,10 @@
+import type { ServiceSpec } from '../../api';
 import { isJob } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
-import type { TriedPart } from '../change/result';
+import type { ObjectChange } from './changes';
+import type { PlannedConnections } from './connections';
 import type { TrialService } from './evidence';
 
 export interface ServicePlan {
@@ -20,6 +22,25 @@ export interface ServicePlan {
 
 /** A service's change as the files or the requests ask for it. Only the trial shows whether it replaces tasks. */
 export type RequestedChange = Pick<ServicePlan, 'change' | 'fields'>;
+
+export interface MadeChange {
+  readonly refusal?: string;
+  /** The changes that were asked for, by service name. */
+  readonly requested?: ReadonlyMap<string, RequestedChange>;
+  /** The specs that the original swarm would get, by name. If absent, they are the specs that the copy got. */
+  readonly sent?: ReadonlyMap<string, ServiceSpec>;
+  /** Reasons for replacing tasks that the changed fields don't show, by service name. */
+  readonly reasons?: ReadonlyMap<string, Message>;
+  /** The services that the user rolls back. Their rollback is no failure. */
+  readonly rolledBack?: readonly string[];
+}
+
+export interface TriedPart extends MadeChange {
+  readonly reachable: ReadonlySet<string>;
+  readonly judged: ReadonlySet<string>;
+  readonly objects: readonly ObjectChange[];
+  readonly connections: PlannedConnections;
+}
 
 /** Returns a plan for each judged service. After a refusal, only the services that did change are listed. */
 export function servicePlans(

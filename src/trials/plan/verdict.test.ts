@@ -8,11 +8,12 @@ import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
 import { planMarkdown } from '../report/testing/drawn';
+import { outagesOf } from './outages';
 import type { PlanOptions } from './plan';
 import { planStack } from './plan-stacks';
 import { queryRegistries } from './registry';
 import { planText } from './text';
-import { hasChanges, outagesOf, planSucceeds } from './verdict';
+import { hasChanges, planSucceeds } from './verdict';
 
 const read = async () => new TextEncoder().encode('contents');
 const load = (stack: object) =>
@@ -91,7 +92,9 @@ describe('the verdict of a plan', () => {
     const textOf = async (before: object) =>
       planText(await plan(web({ ...before, environment: { A: '1' } }), await swarmAfter(web(before))));
     expect(await textOf(slow)).toMatch(/is down for about 3\d.*Connections that are already open keep working/);
-    expect(await textOf({ image: 'nginx' })).toMatch(/is down for about [\d.]+s\.\n/);
+    expect(await textOf({ image: 'nginx' })).toMatch(
+      /is down for about \d to \d seconds, plus the time that the application needs to start\.\n/,
+    );
   });
 
   it('plan prints the verdict first, then outages, unchecked items and changes, within a size limit', async () => {
@@ -99,7 +102,9 @@ describe('the verdict of a plan', () => {
     const stack = web({ deploy, stop_grace_period: '1m', networks: ['back'] }, { networks: { back: {} } });
     const found = await plan(stack, await swarmAfter(web()));
     for (const text of [planText(found), planMarkdown(found).split('<details>')[0]!]) {
-      expect(text).toMatch(/^[^\n]*would work.*is down for about [2-9].*Not checked.*acme\/web:1.*tasks are replaced/s);
+      expect(text).toMatch(
+        /^[^\n]*would work.*is down for about [1-9] to.*Not checked.*acme\/web:1.*tasks are replaced/s,
+      );
       for (const value of [/memory: 512M/, /period: 1m\b/, /joins the network back/]) expect(text).toMatch(value);
     }
     const services = Array.from({ length: 3_000 }, () => found.services![0]!);
@@ -201,7 +206,9 @@ describe('the verdict of a plan', () => {
       'stale-proxy',
     ]);
     const mended = stack(changed, { 'traefik.swarm.lbswarm': 'true' });
-    expect((await plan(mended, cluster, { logins, withRegistryAuth: true })).warnings).toEqual([]);
+    expect((await plan(mended, cluster, { logins, withRegistryAuth: true })).warnings).toMatchObject([
+      { code: 'update-outage' },
+    ]);
   });
 
   it('plan reports a changed credential without showing it, even if a program prints it', async () => {

@@ -1,4 +1,3 @@
-import type { RolloutTask } from '../copy/rollout';
 import type { BrokenConnection } from './connections';
 import type { Plan, PlanFlaw, PlanWarning } from './plan';
 
@@ -54,48 +53,3 @@ export const defaultedCode = 'defaulted-value';
 export const isLostValue = ({ code }: PlanWarning): boolean => code === emptiedCode || code === defaultedCode;
 
 export const losesQuorum = ({ quorum }: Plan): boolean => quorum !== undefined && quorum.after.spare < 0;
-
-/** A period in which a currently running service has no running task. */
-export interface Outage {
-  readonly service: string;
-  /** The outage's duration; absent if the service never recovers. */
-  readonly milliseconds?: number;
-  /** True if an old task keeps serving its open connections during its grace period (DISC-110). */
-  readonly keepsConnections?: true;
-}
-
-export const outagesOf = ({ rollouts, pending }: Pick<Plan, 'rollouts' | 'pending'>): Outage[] =>
-  rollouts
-    .filter(({ before, lowest, isJob }) => before > 0 && lowest === 0 && !isJob)
-    .map(({ service, capacity, tasks }) => {
-      // A crash-looping task may happen to be running at the end, so it doesn't count as recovered.
-      const failing = new Set(pending.flatMap((task) => (task.service === service ? task.slot : [])));
-      const isBack = capacity.at(-1)!.running > 0 && tasks.some(({ slot }) => !failing.has(slot));
-      if (!isBack) return { service };
-      const milliseconds = downtime(tasks, acceptsAfterStop);
-      const keepsConnections = milliseconds - downtime(tasks, Infinity) > promptStopTime;
-      return { service, milliseconds, ...(keepsConnections && { keepsConnections }) };
-    });
-
-/** Milliseconds after a stop request until a task gets no new connections, however long it keeps running (ORCH-120). */
-const acceptsAfterStop = 1_000;
-
-/** A task that handles its stop signal exits within this many milliseconds. */
-const promptStopTime = 3_000;
-
-/**
- * Returns the downtime in milliseconds, assuming that each task keeps serving for `lasts` milliseconds after it is
- * asked to stop.
- */
-function downtime(tasks: readonly RolloutTask[], lasts: number): number {
-  const spans = tasks.flatMap(({ states, stopAt = Infinity, lostAt = Infinity }) => {
-    const at = states.findIndex(({ state }) => state === 'running');
-    return at < 0 ? [] : { from: states[at]!.at, to: Math.min(states[at + 1]?.at ?? Infinity, stopAt + lasts, lostAt) };
-  });
-  let [sum, served] = [0, 0];
-  for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {
-    sum += Math.max(0, from - served);
-    served = Math.max(served, to);
-  }
-  return Math.round(sum);
-}

@@ -1,6 +1,6 @@
 // A surprising effect of a deployment that doesn't make it fail.
 
-import type { Labels, NetworkResource, Service } from '../../api';
+import type { Labels, NetworkResource } from '../../api';
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
@@ -12,7 +12,6 @@ import { taggedImage } from '../../stack/deploy/image';
 import type { PlanCode } from './codes';
 import { portHolder } from './deployment';
 import type { ChangeContext, TrialService } from './evidence';
-import { staleProxies } from './warnings-of-proxies';
 
 export interface Warning {
   readonly code: PlanCode;
@@ -21,17 +20,11 @@ export interface Warning {
   readonly fix?: Message;
 }
 
-/** Returns a change's warnings. `all` holds the copy's services after the change. */
-export const warningsOf = (
-  options: ChangeContext,
-  services: readonly TrialService[],
-  all: ReadonlyMap<string, Pick<Service, 'Spec'>>,
-): Warning[] => [
+export const warningsOf = (options: ChangeContext, services: readonly TrialService[]): Warning[] => [
   ...ignoredNetworkEdits(options),
   ...ignoredVolumeEdits(options, services),
   ...missingLogins(options, services),
   ...heldPorts(options, services),
-  ...staleProxies(services, all),
 ];
 
 /** Returns the keys whose values differ, without the values, which may be credentials. */

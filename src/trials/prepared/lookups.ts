@@ -1,19 +1,7 @@
-// Looks up the names of a plan's connections in the planned state, before the copy of the swarm is thrown away.
-import type { DnsHop } from '../../api';
 import { isAddress } from '../../simulation/daemon';
 import { CopyView } from '../connections/copy-view';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { Plan } from '../plan/plan';
-
-export interface PlannedLookup {
-  /** The client's service. */
-  readonly from: string;
-  readonly name: string;
-  /** The services that own the answer's addresses. */
-  readonly services: readonly string[];
-  /** The search through the client's networks. The other steps have addresses and times that the trial made up. */
-  readonly trace: readonly DnsHop[];
-}
+import type { Plan, PlannedLookup } from '../plan/plan';
 
 /** Beyond this many lookups, only the connections that fail or change get one. */
 const maxOtherLookups = 200;

@@ -59,6 +59,8 @@ function* ofTasks(plan: Plan): Generator<Problem> {
 
 const changeClauses: Partial<Record<ConnectionChange['kind'], string>> = {
   lost: 'a connection loses its server',
+  shifted: 'a connection leaves the port that it used',
+  unserved: 'a host name is no longer served',
   mismatched: 'a port no longer matches its server',
 };
 

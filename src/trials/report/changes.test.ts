@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import type { FieldChange } from '../../stack/compare/compare-stack';
+import { fieldText } from '../plan/field-text';
 import type { Plan } from '../plan/plan';
-import { changesOf, fieldText, rolloutLines, waitingEntries } from './changes';
+import { changesOf, rolloutLines, waitingEntries } from './changes';
 import { newTask, oldTask, planWith, rollout, service } from './testing/plans';
 
 it.each<[string, FieldChange]>([

@@ -2,16 +2,14 @@
 import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { formatDuration } from '../../formats/duration';
-import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
-import type { FieldChange } from '../../stack/compare/compare-stack';
-import { formatValue } from '../../stack/compare/format-value';
 import type { RolloutTask } from '../copy/rollout';
 import type { ObjectChange } from '../plan/changes';
 import type { Plan, PlannedRollout } from '../plan/plan';
 import type { ServicePlan } from '../plan/services';
 import type { Entry } from '../problems/problem';
 import type { ChangeRow, Report, Words } from './report';
+import { fieldText } from '../plan/field-text';
 
 const maxSlots = 20;
 /** A slot that ran more tasks than this is summarized instead of listed. */
@@ -21,34 +19,6 @@ const specPrefix = /^TaskTemplate\.(ContainerSpec\.)?/;
 
 /** Formats milliseconds as a Go duration, rounded to a tenth of a second. */
 export const seconds = (milliseconds: number): string => formatDuration(Math.round(milliseconds / 100) * 100e6);
-
-/** Words a changed field, such as `deploy.replicas: 2 → 3` or "joins the network back". `shorten` gets each value. */
-export function fieldText(
-  { path, old, new: now }: FieldChange,
-  shorten = (value: string) => value,
-  name = path.join('.'),
-): Message {
-  const [before, after] = [old, now].map((value) => (value === undefined ? value : shorten(formatValue(path, value))));
-
-  const [key, network] = path;
-  if (key === 'networks' && network !== undefined && path.length === 2) {
-    if (before === undefined && after === '') return say('joins the network {0}', network);
-    if (after === undefined && before === '') return say('leaves the network {0}', network);
-  }
-
-  if (before === undefined && after === undefined)
-    return say('{0} (another order, or a value that no stack file can set)', name);
-
-  const value = after || before || '(empty)';
-  const setting =
-    key === 'environment' && path.length > 1
-      ? say('the variable {0}={1}', path.slice(1).join('.'), value)
-      : say('the setting {0}: {1}', name, value);
-  if (before === undefined) return say('gets {0}', [setting]);
-  if (after === undefined) return say('loses {0}', [setting]);
-  if (before === after) return say('gets a new value for {0} {1}', name, value);
-  return say('{0}: {1} → {2}', name, before || '(empty)', after || '(empty)');
-}
 
 const serviceChanges = {
   none: ['none', say('unchanged')],

@@ -36,7 +36,7 @@ describe('the reassurance', () => {
 
   it('leaves out the services if one goes down for a moment', () => {
     expect(consequences({ rollouts: [briefOutage('web')] })).toEqual([
-      'warn: web is down for about 3s.',
+      'warn: web is down for about 2 to 4 seconds.',
       'good: No data stays behind on a node.',
     ]);
   });

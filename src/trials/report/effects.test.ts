@@ -17,8 +17,8 @@ it('lists the outages that end, the longest first', () => {
   const plan = planWith({ rollouts: [briefOutage('web'), lastingOutage('db'), slowStop] });
 
   expect(briefOutages(plan).map(({ text }) => english(text))).toEqual([
-    expect.stringMatching(/^proxy is down for about 10s\. Connections that are already open keep working/),
-    'web is down for about 3s.',
+    expect.stringMatching(/^proxy is down for about 9 to 11 seconds\. Connections that are already open keep working/),
+    'web is down for about 2 to 4 seconds.',
   ]);
 });
 

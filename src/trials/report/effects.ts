@@ -1,16 +1,19 @@
 // Words what a change does to tasks and managers.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Plan, PlannedRollout } from '../plan/plan';
-import { outagesOf } from '../plan/verdict';
-import { seconds } from './changes';
+import { describeBriefOutage, outagesOf } from '../plan/outages';
+import type { Plan, PlannedRollout, PlanWarning } from '../plan/plan';
 
 const startsTasks = ({ tasks }: PlannedRollout): boolean =>
   tasks.some(({ states }) => states.length > 1 && states[0]?.state !== 'running');
 
-/** Words the outages that don't end, by service. */
+/** Words the outages that don't end, by service. A deployment removes a service only if the user asks it to prune. */
 export function lastingOutages(plan: Plan): Map<string, Message> {
-  const lasting = outagesOf(plan).filter(({ milliseconds }) => milliseconds === undefined);
+  const isPruned = (name: string) =>
+    plan.stack !== '' && plan.services?.some(({ service, change }) => service === name && change === 'remove');
+  const lasting = outagesOf(plan).filter(
+    ({ service, milliseconds }) => milliseconds === undefined && !isPruned(service),
+  );
   return new Map(lasting.map(({ service }) => [service, lastingOutageText(service, plan)]));
 }
 
@@ -23,25 +26,25 @@ function lastingOutageText(service: string, { rollouts }: Plan): Message {
     : say('{0} goes down: its {1} tasks stop.', service, rollout.before);
 }
 
-/** Returns the outages that end by themselves, the longest first. */
-export function briefOutages(plan: Plan): { readonly service: string; readonly text: Message }[] {
-  const outages = outagesOf(plan).flatMap(({ milliseconds, ...outage }) =>
-    milliseconds === undefined ? [] : { ...outage, milliseconds },
-  );
+interface BriefOutage {
+  readonly service: string;
+  readonly text: Message;
+  /** The plan's warning that names the next step towards no outage. */
+  readonly advice: PlanWarning | undefined;
+}
 
-  return outages
-    .sort((a, b) => b.milliseconds - a.milliseconds)
-    .map(({ service, milliseconds, keepsConnections }) => {
-      const time = seconds(Math.max(100, milliseconds));
-      const text = keepsConnections
-        ? say(
-            '{0} is down for about {1}. Connections that are already open keep working until the old task exits.',
-            service,
-            time,
-          )
-        : say('{0} is down for about {1}.', service, time);
-      return { service, text };
-    });
+/** Returns the outages that end by themselves, the longest first. */
+export function briefOutages(plan: Plan): BriefOutage[] {
+  const steps = plan.warnings?.filter(({ code }) => code === 'stale-proxy' || code === 'update-outage');
+
+  return outagesOf(plan)
+    .filter(({ milliseconds }) => milliseconds !== undefined)
+    .sort((a, b) => (b.maxMilliseconds ?? 0) - (a.maxMilliseconds ?? 0))
+    .map((outage) => ({
+      service: outage.service,
+      text: describeBriefOutage(outage),
+      advice: steps?.find(({ services }) => services?.includes(outage.service)),
+    }));
 }
 
 /** Says how many tasks a service keeps, unless nothing happens to them. */

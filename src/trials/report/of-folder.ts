@@ -4,12 +4,13 @@ import { groupBy } from '../../formats/collections';
 import { english } from '../../formats/message';
 import { distinctAssumptions } from '../fitting/assumption';
 import type { Plan } from '../plan/plan';
-import { outagesOf, planFails } from '../plan/verdict';
+import { planFails } from '../plan/verdict';
 import type { Gate } from '../problems/gate';
 import { defaultGate } from '../problems/gate';
 import { sumOfSilenced } from '../problems/of-plan';
 import { rolloutLines } from './changes';
 import { assumptionSentences, connectionCount, counted, silencedSentence, withFirstStacks } from './counts';
+import { briefOutages } from './effects';
 import type { ReportOptions } from './of-plan';
 import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, warningEntries } from './of-plan';
 import { openQuestionSummary, openQuestions } from './open-questions';
@@ -113,7 +114,7 @@ function needsAttention(plan: Plan, gate: Gate): boolean {
   const problems = problemsOf([plan], { gate, words: english, maxAffected: 0 });
   const isMinor = ({ kind, level, gate }: ReportedProblem) => kind === 'revert' || (level === 'doubt' && !gate);
 
-  return !problems.every(isMinor) || outagesOf(plan).length > 0;
+  return !problems.every(isMinor) || briefOutages(plan).length > 0;
 }
 
 function folderVerdict(plans: readonly Plan[], troubled: number, problems: readonly ReportedProblem[]): Verdict {

@@ -63,9 +63,11 @@ export function reportOfPlan(plan: Plan, options: PlanReportOptions = {}): PlanR
   ];
 
   const warnings = warningEntries(plan, words);
+  // Good and bad changes alike give a program new settings.
+  const questions = openQuestions([plan], gate, words).filter(({ code }) => isVerbose || code !== 'program-settings');
   const sections = [
     ...effectSections([plan], words),
-    { title: words(say('Not checked')), entries: openQuestions([plan], gate, words) },
+    { title: words(say('Not checked')), entries: questions },
     assumedSection(plan.assumed ?? []),
     { title: words(say('Warnings')), entries: isVerbose ? warnings : foldWarnings(warnings, words) },
     { title: words(say('Tasks that would not run')), entries: waitingEntries(unexplainedTasks(plan), words) },
@@ -95,13 +97,15 @@ const deletionProblem = (message: string): ReportedProblem => ({
 
 /** Returns the effects that are no problems, but that the user may not expect. */
 export function effectSections(plans: readonly Plan[], words: Words): Section[] {
-  const outages = plans.flatMap(briefOutages).map(({ text }) => words(text));
+  const outages = plans
+    .flatMap(briefOutages)
+    .map(({ text, advice }) => ({ message: words(text), code: advice?.code, fix: advice?.message }));
   const managers = plans.filter((plan) => !losesQuorum(plan)).flatMap(quorumTexts);
   const changed = plans.flatMap(otherConnectionChanges).filter(({ level }) => level === undefined);
   const unused = plans.flatMap(({ unusedData = [] }) => unusedData);
 
   return [
-    { title: words(say('Goes down')), entries: entriesOf(outages) },
+    { title: words(say('Goes down')), entries: outages },
     { title: words(say('Managers')), entries: entriesOf(managers.map(words)) },
     { title: words(say('Connections that would change')), entries: changed },
     { title: words(say('Data that is no longer used')), entries: unused },
@@ -116,7 +120,10 @@ export const assumedSection = (lines: readonly string[]): Section => ({
 /** Returns the warnings that are no problems. */
 export function warningEntries(plan: Plan, words: Words): Entry[] {
   const objected = new Set(problemsOfPlan(plan).map(({ source }) => source));
-  const remarks = (plan.warnings ?? []).filter(({ code }) => !objectionPageOf(code) && code !== 'reverted-change');
+  const besideOutages = new Set(briefOutages(plan).map(({ advice }) => advice));
+  const remarks = (plan.warnings ?? [])
+    .filter((warning) => !besideOutages.has(warning))
+    .filter(({ code }) => !objectionPageOf(code) && code !== 'reverted-change');
   const flaws = flawsOf(plan, 'warning').filter((flaw) => !objected.has(flaw));
   const texts = [
     ...sharedNameConnections(plan.compared?.connections ?? []).map(connectionLine),

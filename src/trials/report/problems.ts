@@ -74,9 +74,11 @@ function* foundIn(plan: Plan, { gate, words }: ProblemOptions): Generator<Proble
     if (!failing.has(service)) yield { plan, kind: 'outage', message: words(text), ...about([service], plan) };
 }
 
-/** True for a doubt that the gate neither stops nor accepts. Data that may stay behind is too serious for that list. */
+const dataCodes: readonly Problem['code'][] = ['data-left-behind', 'first-start-setting', 'first-start-password'];
+
+/** True for a doubt that the gate neither stops nor accepts. A doubt about existing data is too serious for that list. */
 export const isOpenQuestion = (problem: Problem, gate: Gate): boolean =>
-  problem.level === 'doubt' && problem.kind !== 'data' && !isBlocking(problem, gate) && !isAccepted(problem, gate);
+  problem.level === 'doubt' && !dataCodes.includes(problem.code) && !isBlocking(problem, gate) && !isAccepted(problem, gate);
 
 const about = (services: readonly string[], plan: Plan) => ({
   services,

@@ -1,4 +1,5 @@
 import type { EngineClient } from '../../client/engine-client';
+import { isRecord } from '../../formats/collections';
 import { describeOutage, outageOf } from './connection';
 import type { DataType, RowObject } from './rows/rows';
 import { byName } from './rows/rows';
@@ -9,7 +10,11 @@ export const isDataType = (type: string): type is DataType => dataTypes.some((ca
 export interface DataObject extends RowObject {
   readonly created?: string;
   readonly driver?: string;
+  /** The running task that mounts an anonymous volume. No service's spec names such a volume. */
+  readonly user?: { readonly serviceID: string; readonly path: string } | undefined;
 }
+
+const anonymousName = /^[0-9a-f]{64}$/;
 
 /** Events within this many wall milliseconds share one listing. */
 const debounce = 200;
@@ -75,14 +80,30 @@ export class DataListing {
     this.failures = {};
   }
 
+  async #listVolumes(): Promise<DataObject[]> {
+    const volumes = await this.client.volumes.list();
+    const hasAnonymous = volumes.some(({ Name }) => anonymousName.test(Name));
+    // A socket proxy may allow volumes and refuse containers.
+    const containers = hasAnonymous ? await this.client.containers.list().catch(() => []) : [];
+
+    const users = new Map<unknown, DataObject['user']>();
+    for (const { Labels, Mounts } of containers) {
+      const serviceID = Labels?.['com.docker.swarm.service.id'];
+      for (const { Name, Destination } of Mounts?.filter(isRecord) ?? [])
+        if (serviceID && anonymousName.test(String(Name))) users.set(Name, { serviceID, path: String(Destination) });
+    }
+
+    return volumes.map(({ Name, Driver }) => ({
+      type: 'volume',
+      id: Name,
+      name: Name,
+      driver: Driver,
+      user: users.get(Name),
+    }));
+  }
+
   async #list(type: DataType): Promise<DataObject[]> {
-    if (type === 'volume')
-      return (await this.client.volumes.list()).map(({ Name, Driver }) => ({
-        type,
-        id: Name,
-        name: Name,
-        driver: Driver,
-      }));
+    if (type === 'volume') return this.#listVolumes();
     return (await this.client[`${type}s`].list()).map(({ ID, Spec, CreatedAt }) => ({
       type,
       id: ID,

@@ -1,4 +1,4 @@
-import type { UpdateTrial } from '../../../trials/copy/try-update';
+import type { UpdateTrial } from '../../../trials/forecast/try-update';
 import type { UpdateHistory } from './rollout-chart';
 
 /**

@@ -191,7 +191,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       const side = plans[data.side];
       if (!side || data.asked !== side.asked) return;
       if (data.kind === 'wrong') side.showError(data.message, data.fields);
-      else side.showResult(data.rolloutChart, data.notes, data.command);
+      else side.showResult(data.rolloutChart, data.notes, data.command, data.outage);
       if (view === 'plan') redraw();
       break;
     }

@@ -147,7 +147,7 @@ export class SideView {
     for (const button of this.#buttons.querySelectorAll('button')) button.disabled = true;
   }
 
-  showResult(rolloutChart: RolloutChart, notes: readonly string[], command = ''): void {
+  showResult(rolloutChart: RolloutChart, notes: readonly string[], command = '', outage = ''): void {
     this.#command.textContent = command && `$ ${command}`;
     this.rolloutChart = rolloutChart;
     this.element.classList.remove('waiting');
@@ -156,6 +156,7 @@ export class SideView {
     for (const button of this.#buttons.querySelectorAll('button'))
       button.disabled = readOnly && button.dataset.act !== 'copy';
     this.#verdict.replaceChildren(...verdict(rolloutChart, this.planned));
+    if (outage) this.#verdict.append(make('span', 'why', outage));
     this.#notes.textContent = notes.join(' ');
     this.#notes.hidden = notes.length === 0;
     if (!this.planned)

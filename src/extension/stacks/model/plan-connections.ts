@@ -1,8 +1,7 @@
 import { formatMessage } from '../../../formats/message';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
 import { connectionCounts } from '../../../trials/connections/words';
-import type { Plan } from '../../../trials/plan/plan';
-import type { PlannedLookup } from '../../../trials/prepared/lookups';
+import type { Plan, PlannedLookup } from '../../../trials/plan/plan';
 import { traceText } from '../../../views/dns/model/trace-text';
 import { t } from '../../../views/model/l10n';
 import { staticMapSvg } from '../../../views/topology/map/static-map';

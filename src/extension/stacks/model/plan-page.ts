@@ -1,9 +1,9 @@
 import { shownText } from '../../../formats/credentials';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
+import { fieldText } from '../../../trials/plan/field-text';
 import type { Plan, PlannedRollout } from '../../../trials/plan/plan';
 import { planText } from '../../../trials/plan/text';
 import type { Change } from '../../../trials/prepared/changes';
-import { fieldText } from '../../../trials/report/changes';
 import type { PlanReport } from '../../../trials/report/of-plan';
 import { reportOfPlan } from '../../../trials/report/of-plan';
 import { nextStepsOf } from '../../../trials/report/open-questions';

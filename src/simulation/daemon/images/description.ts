@@ -100,6 +100,7 @@ const knownSoftware = [
   'schemes',
   'settingsFiles',
   'logins',
+  'firstStartSettings',
   'versionInTag',
   'versionVariable',
 ];
@@ -325,6 +326,7 @@ class FieldReader {
       ...read.optional('schemes', read.words, 'schemes'),
       ...read.optional('settingsFiles', read.words, 'settingsFiles'),
       ...read.optional('logins', read.logins, 'logins'),
+      ...read.optional('firstStartSettings', read.words, 'firstStartSettings'),
       ...read.optional('versionInTag', read.flag, 'versionInTag'),
       ...read.optional('versionVariable', read.text, 'versionVariable'),
     };

@@ -281,6 +281,12 @@ export const hasTrait = ({ software }: ImageFacts, trait: Trait): boolean => sof
 /** Returns the software in an image, or else the proxy or tunnel that its name suggests. */
 export const likelySoftware = ({ software, resembles }: ImageFacts): Software => resembles ?? software;
 
+/** Tutorials expect the simulated registry to refuse a name with "invalid", but a user's own image may have that word. */
+export const onlySoundsMissing = (image: string, images?: string): boolean =>
+  image.includes('invalid') && !imageFacts(image, images).definition?.tags;
+
 /** Returns true if the simulated registry refuses a name, as it does for `ngnix` and `nginx:broken`. */
 export const isMissingImage = (image: string, images?: string): boolean =>
-  isImageReference(image) && lookupFor(images).registry.known(parseReference(image)) === undefined;
+  isImageReference(image) &&
+  !onlySoundsMissing(image, images) &&
+  lookupFor(images).registry.known(parseReference(image)) === undefined;

@@ -37,6 +37,8 @@ export interface ImageRecord {
   readonly digest?: string;
   /** The image's `Config`, as `docker image inspect` prints it. A Dockerfile's has only what its own lines set. */
   readonly config: object;
+  /** The platforms for which a registry has the image, such as `linux/arm64/v8`. */
+  readonly platforms?: readonly string[];
   readonly dockerfile?: DockerfileFacts;
 }
 
@@ -68,7 +70,7 @@ function readDockerfileFacts(stored: Readonly<Record<string, unknown>>) {
 /** Checks a stored record. Returns undefined unless it has an image's name and a known source. */
 export function readImageRecord(value: unknown): ImageRecord | undefined {
   if (!isRecord(value)) return undefined;
-  const { name, digest, config, dockerfile } = value;
+  const { name, digest, config, platforms, dockerfile } = value;
   const source = sources.find((known) => known === value.source);
   if (typeof name !== 'string' || !isImageReference(name) || !source) return undefined;
 
@@ -77,6 +79,7 @@ export function readImageRecord(value: unknown): ImageRecord | undefined {
     source,
     ...(typeof digest === 'string' && { digest }),
     config: isRecord(config) ? config : {},
+    ...(Array.isArray(platforms) && { platforms: stringsInArray(platforms) }),
     ...(isRecord(dockerfile) && { dockerfile: readDockerfileFacts(dockerfile) }),
   };
 }

@@ -54,6 +54,8 @@ export interface Software {
   /** The files and folders from which the server reads its settings. */
   readonly settingsFiles?: readonly string[];
   readonly logins?: readonly LoginVariables[];
+  /** The variables that the server reads only while it creates its data, besides the image's `firstStartPasswords`. */
+  readonly firstStartSettings?: readonly string[];
   /** Whether a tag starts with the server's version. It does, unless the entry is `like` a certain tag. */
   readonly versionInTag?: boolean;
   /** The image's variable that holds the server's version. */

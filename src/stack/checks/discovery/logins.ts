@@ -95,10 +95,21 @@ function accountsOf({ facts, variables, command }: ServerSettings): Map<string, 
   return accounts;
 }
 
+function trustsEveryone({ variables, command }: ServerSettings): boolean {
+  const settings = [...Object.entries(variables).map((pair) => pair.join('=')), ...command];
+  return settings.some((setting) => acceptsAnyPassword.test(setting));
+}
+
+/** Returns the passwords of which a client needs one. A password that the settings don't show is undefined. */
+export function requiredPasswords(server: ServerSettings): (string | undefined)[] {
+  if (trustsEveryone(server)) return [];
+
+  return [...accountsOf(server).values()].map((password) => (password && isLiteral(password) ? password : undefined));
+}
+
 /** Returns the passwords that a server accepts for a login. The list is empty if they aren't known. */
 export function acceptedPasswords(server: ServerSettings, { user, password }: Login): string[] {
-  const settings = [...Object.entries(server.variables).map((pair) => pair.join('=')), ...server.command];
-  if (!isLiteral(password) || settings.some((setting) => acceptsAnyPassword.test(setting))) return [];
+  if (!isLiteral(password) || trustsEveryone(server)) return [];
 
   const accounts = accountsOf(server);
   // A client that names no user has one in its code, unless the server has only the default user.

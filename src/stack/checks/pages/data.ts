@@ -44,6 +44,13 @@ export const dataPages = {
     rule: 'A swarm starts replicas and balances connections among them. It never copies their data.',
     mend: 'Run one replica. If you need several database servers, create a service for each one, and set up replication between them.',
   },
+  'split-volume': {
+    title: 'Services that share a volume may run on different nodes',
+    what: 'One service doesn’t find the files that another has written, such as the uploads that a worker should process.',
+    rule: 'Each node has its own volume of that name. The scheduler doesn’t keep the services of a volume together.',
+    mend: 'Give all services of the volume the same constraint, which only one node meets. Or use storage that all nodes share.',
+    example: 'deploy:\n  placement: {constraints: [node.labels.uploads == true]}',
+  },
   'moved-data': {
     stopsTasks: { keys: ['image', 'volumes'] },
     title: 'A newer version of the image stores its data in a different folder',

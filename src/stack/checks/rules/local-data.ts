@@ -2,13 +2,17 @@ import type { ContainerSpec, Mount, Node } from '../../../api';
 import type { DataPlace } from '../../../diagnosis/data/mounts';
 import { dataPlaceOf, isPerSlot, isPerTask } from '../../../diagnosis/data/mounts';
 import { isAppendOnlyRedis, isDatabase } from '../../../diagnosis/data/servers';
+import { shortList } from '../../../diagnosis/finding';
+import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeMount, ComposeService } from '../../compose/types';
 import { convertMount } from '../../convert/mounts';
 import { withStackLabel } from '../../convert/namespace';
+import { findCommonVolumes } from '../../data/common-volumes';
 import { mayHoldDatabase, unmountedDataFolder, unreplicatedDataOf } from '../../data/stored-data';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
+import type { Demand } from '../cluster/capacity';
 import { capacityFor, demandOf } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
@@ -17,6 +21,8 @@ import type { StackView } from '../stack-view';
 
 /** Reports data that a task leaves behind when it moves to another node, and data that two tasks write at once. */
 export function checkLocalData(view: StackView, report: Report, cluster: ClusterView | undefined): void {
+  checkCommonVolumes(view, report, cluster);
+
   for (const [name, service] of view.services) {
     const replicas = view.replicasOf(service);
     if (replicas === 0 || service.deploy?.mode?.endsWith('-job')) continue;
@@ -29,7 +35,8 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
 
     // Another rule reports anonymous volumes.
     const named = mounts.filter(({ mount }) => mount.Source);
-    const nodes = named.length > 0 ? nodeSpreadOf(service, cluster?.nodes) : 'one';
+    const demand = named.length > 0 && knownDemandOf(service);
+    const nodes = demand ? nodeSpreadOf([demand], cluster?.nodes) : 'one';
     const movable = (wanted: DataPlace) => named.filter(({ place }) => place === wanted && nodes !== 'one');
     const losable = movable('node');
     reportPaths(report, name, movable('disposable').filter(isRelativeBind), nodes);
@@ -47,6 +54,36 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
     if (!isApart) checkConcurrentWriters(view, report, name, service, replicas, data);
     else if (isWhole && replicas > 1 && unreplicatedDataOf(container, cluster?.volumes))
       reportSplit(view, report, name, replicas);
+  }
+}
+
+/** Reports each local volume whose services may run on different nodes. A global service is meant to have one on each. */
+function checkCommonVolumes(view: StackView, report: Report, cluster: ClusterView | undefined): void {
+  const uses = [...view.services].flatMap(([service, settings]) => {
+    const demand = settings.volumes?.length && !settings.deploy?.mode?.startsWith('global') && knownDemandOf(settings);
+    if (!demand) return [];
+
+    const container = programOf(settings);
+    const mounts = (settings.volumes ?? []).flatMap(
+      (mount) => locateMount(view, service, mount, container, cluster) ?? [],
+    );
+    return mounts.map((located) => ({ ...located, service, container, demand }));
+  });
+
+  for (const [, same] of findCommonVolumes(uses, cluster?.volumes)) {
+    const last = same.at(-1);
+    const nodes = nodeSpreadOf(
+      same.map(({ demand }) => demand),
+      cluster?.nodes,
+    );
+    if (!last || nodes === 'one') continue;
+
+    const message = say(
+      'The services {0} mount "{1}", but may run on different nodes, where they don’t see each other’s files. Constrain them to the same node.',
+      shortList(same.map(({ service }) => `"${service}"`)),
+      last.source,
+    );
+    report.add(last.view, last.path, nodes === 'perhaps' ? 'information' : 'warning', 'split-volume', message);
   }
 }
 
@@ -143,15 +180,25 @@ function checkGlobal(report: Report, name: string, mounts: readonly LocatedMount
   }
 }
 
-/** The number of nodes that can run a service's tasks: one, surely several, or perhaps several. */
+/** The number of nodes that can run the tasks of some services: one, surely several, or perhaps several. */
 type NodeSpread = 'one' | 'some' | 'perhaps';
 
-function nodeSpreadOf(service: ComposeService, nodes: readonly Node[] | undefined): NodeSpread {
+/** Returns undefined for invalid placement settings, which other rules report. */
+function knownDemandOf(service: ComposeService): Demand | undefined {
   const demand = demandOf(service);
-  // Skip invalid placement settings, which other rules report.
-  if (!demand || demand.constraints.some(({ key, value }) => `${key}${value}`.includes(unsetText))) return 'one';
-  if (nodes) return capacityFor(demand, nodes).filter(({ tasks }) => tasks > 0).length > 1 ? 'some' : 'one';
-  const { constraints } = demand;
+  return demand?.constraints.some(({ key, value }) => `${key}${value}`.includes(unsetText)) ? undefined : demand;
+}
+
+function nodeSpreadOf(demands: readonly Demand[], nodes: readonly Node[] | undefined): NodeSpread {
+  if (nodes) {
+    const suitable = nodes.filter((node) => demands.some((demand) => capacityFor(demand, [node])[0]?.tasks));
+    return suitable.length > 1 ? 'some' : 'one';
+  }
+
+  const [first = [], ...others] = demands.map(({ constraints }) => constraints);
+  const constraints = first.filter((constraint) =>
+    others.every((list) => list.some((other) => sameSpec(other, constraint))),
+  );
   const choosing = constraints.filter(({ operator, key }) => operator === '==' && !/^node\.platform\./i.test(key));
   // Assume one node: users usually put such a label only on the node that has the data.
   if (choosing.some(({ key }) => /^node\.(id|hostname|ip)$|^(node|engine)\.labels\./i.test(key))) return 'one';

@@ -27,7 +27,27 @@ const files = {
   '/stack/json.env': 'SlNPTj17ImEiOiAiYiJ9Ck5BTUU9aXQncwo=',
 };
 
+const sharing = (first: string, second: string, image = 'acme/app', volume = '') =>
+  `${services(
+    `a: {image: ${image}, volumes: ["data:/data"], deploy: {placement: {constraints: [${first}]}}}`,
+    `b: {image: ${image}, volumes: ["data:/data:ro"], deploy: {placement: {constraints: [${second}]}}}`,
+  )}volumes: {data: {${volume}}}\n`;
+const apart = ['node.hostname==a', 'node.hostname==b'] as const;
+
 export const dataCases = {
+  'split-volume': [
+    {
+      bad: sharing('node.labels.a==1', ''),
+      marks: '"data:/data:ro"',
+      fine: sharing('node.labels.a==1', 'node.labels.a == 1'),
+    },
+    { bad: sharing(...apart), marks: '"data:/data:ro"', fine: sharing(...apart, 'zookeeper') },
+    {
+      bad: sharing(...apart, 'n8nio/n8n'),
+      marks: '"data:/data:ro"',
+      fine: sharing(...apart, 'n8nio/n8n', 'driver_opts: {type: nfs}'),
+    },
+  ],
   'no-volume': [
     {
       bad: services('r: {image: redis, command: --appendonly yes}'),

@@ -1,6 +1,7 @@
 import type { Service } from '../../../api';
 import { formatDateTime } from '../age';
 import type { ClusterModel } from '../cluster-model';
+import type { DataObject } from '../data-listing';
 import { dataTypes, isDataType } from '../data-listing';
 import { t } from '../l10n';
 import { escapeMarkdown, factsMarkdown } from '../markdown';
@@ -21,13 +22,22 @@ function usesOf({ Spec }: Service, type: DataType): [name: string, path: string]
   );
 }
 
-export function usersByName(services: readonly Service[], type: DataType): Map<string, Users> {
+export function usersByName(
+  services: readonly Service[],
+  type: DataType,
+  listed: readonly DataObject[] = [],
+): Map<string, Users> {
   const all = new Map<string, Users>();
   for (const service of services) {
     for (const [name, path] of usesOf(service, type)) {
       const users: Users = all.get(name) ?? new Map();
       all.set(name, users.set(service, [...(users.get(service) ?? []), path]));
     }
+  }
+
+  for (const { name, user } of listed) {
+    const service = user && services.find(({ ID }) => ID === user.serviceID);
+    if (user && service && !all.has(name)) all.set(name, new Map([[service, [user.path]]]));
   }
   return all;
 }
@@ -113,7 +123,7 @@ export class DataRows implements RowSource {
   }
 
   #users(type: DataType) {
-    return usersByName(this.model.objects.services.values(), type);
+    return usersByName(this.model.objects.services.values(), type, this.model.data.named(type));
   }
 
   #objects(type: DataType): Row[] {

@@ -1,9 +1,10 @@
 // Lists Caddy's routes for the connection checks: each `reverse_proxy` or `php_fastcgi` is one.
 import { inCommand } from '../../../../formats/place';
 import type { ProxyRoute, RouteRequest } from '../../../../simulation/daemon/proxy-routes';
+import { anyWord } from '../../../../simulation/daemon/proxy-routes';
 import type { HttpRequest } from '../../../../simulation/unix';
 import { askedHost } from '../../common/site';
-import { anyWord, RequestParts } from '../trial/requests';
+import { RequestParts } from '../trial/requests';
 import type { CaddySite, Directive } from './caddyfile';
 import { conditionsOfMatcher, matcherOf, matchesSiteHost, matchingDirectives, withMatchers } from './matchers';
 import { upstreamsOf } from './upstreams';

@@ -1,8 +1,9 @@
 // Lists HAProxy's routes for the connection checks: each backend that a frontend uses is one.
 import { inFile } from '../../../../formats/place';
 import type { Backend, ProxyRoute } from '../../../../simulation/daemon/proxy-routes';
+import { anyWord } from '../../../../simulation/daemon/proxy-routes';
 import type { Listener } from '../trial/requests';
-import { anyWord, RequestParts } from '../trial/requests';
+import { RequestParts } from '../trial/requests';
 import type { Section } from './rules';
 import { keywordArguments, Passage, readTest, testsOfCondition } from './rules';
 

@@ -1,9 +1,10 @@
 // Lists nginx's routes for the connection checks: each `proxy_pass` or similar directive is one.
 import { inFile } from '../../../../formats/place';
 import type { ProxyRoute, RouteRequest } from '../../../../simulation/daemon/proxy-routes';
+import { anyWord } from '../../../../simulation/daemon/proxy-routes';
 import { askedHost, askedPath } from '../../common/site';
 import type { Listener } from '../trial/requests';
-import { anyHost, anyWord, RequestParts } from '../trial/requests';
+import { anyHost, RequestParts } from '../trial/requests';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
 import { isOpenTo, portsOf } from './listen';

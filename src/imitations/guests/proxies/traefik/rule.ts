@@ -7,11 +7,12 @@ import {
 } from '../../../../formats/proxies/traefik/rules';
 import type { TemplateFunction } from '../../../../formats/template';
 import { Template } from '../../../../formats/template';
+import { anyWord } from '../../../../simulation/daemon/proxy-routes';
 import { cidrsOverlap } from '../../../../simulation/network/ipam';
 import { memoizeByObject } from '../../../../simulation/runtime/once';
 import type { HttpRequest } from '../../../../simulation/unix';
 import { askedHost, askedPath } from '../../common/site';
-import { anyWord, examplesOf, RequestParts } from '../trial/requests';
+import { examplesOf, RequestParts } from '../trial/requests';
 
 export type Rule = (request: HttpRequest) => boolean;
 

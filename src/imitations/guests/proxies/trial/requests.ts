@@ -1,10 +1,9 @@
 // Builds requests that match a route, from the hosts, paths and headers that its rule mentions.
 import type { RouteRequest } from '../../../../simulation/daemon/proxy-routes';
+import { anyWord } from '../../../../simulation/daemon/proxy-routes';
 import type { HttpRequest } from '../../../../simulation/unix';
 import { httpRequest } from '../../../../simulation/unix';
 
-/** Stands for any part of a host name or path. No other route is likely to ask for it. */
-export const anyWord = 'swarmscope';
 export const anyHost = `${anyWord}.test`;
 
 const mostCandidates = 2_000;

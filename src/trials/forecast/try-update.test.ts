@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { ServiceSpec, UpdateConfig } from '../../api';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
-import { lowestCapacity } from './rollout';
-import { TrialCluster } from './trial-cluster';
+import { lowestCapacity } from '../copy/rollout';
+import { TrialCluster } from '../copy/trial-cluster';
 import { tryUpdate } from './try-update';
 
 const spec = (replicas: number, image: string, UpdateConfig?: UpdateConfig): ServiceSpec => ({

@@ -1,12 +1,15 @@
 import type { ProfileName, ServiceSpec } from '../../api';
+import type { Message } from '../../formats/message';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
-import { copyCluster } from './copy-cluster';
-import { machinesOf } from './machines';
-import type { Rollout } from './rollout';
-import { RolloutRecorder } from './rollout';
-import { settle } from './settled';
-import { TrialCluster } from './trial-cluster';
+import { copyCluster } from '../copy/copy-cluster';
+import { machinesOf } from '../copy/machines';
+import type { Rollout } from '../copy/rollout';
+import { RolloutRecorder } from '../copy/rollout';
+import { settle } from '../copy/settled';
+import { TrialCluster } from '../copy/trial-cluster';
+import { describeBriefOutage, outagesOf } from '../plan/outages';
+import { summarizeRollouts } from '../plan/rollouts';
 
 export interface UpdateTrialOptions {
   readonly cluster: ClusterView;
@@ -27,6 +30,8 @@ export interface UpdateTrial {
   /** The engine's error if it rejects the update. */
   readonly refusal?: string;
   readonly rollout?: Rollout;
+  /** The outage of an update that completes, in the words of a plan. */
+  readonly outage?: Message | undefined;
   /** The time of the update's last event. */
   readonly end: number;
   /** True if the update ended, successfully or not. */
@@ -71,7 +76,20 @@ export async function tryUpdate(options: UpdateTrialOptions): Promise<UpdateTria
     await trial.pass(timeAfterUpdate);
     const found = rollout();
     if (found && found.updates.length === 0) ended = true; // The update is over if no task needed replacing.
-    return { ...(found && { rollout: found }), end: lastChangeTime(found), ended, doubts };
+
+    const completed = summarizeRollouts(trial, recorder, new Set([name])).filter(
+      ({ updates }) => updates.at(-1)?.state === 'completed' && !options.newTasksFail,
+    );
+    const outage = outagesOf({ rollouts: completed, pending: [] }).find(
+      ({ milliseconds }) => milliseconds !== undefined,
+    );
+    return {
+      ...(found && { rollout: found }),
+      outage: outage && describeBriefOutage(outage),
+      end: lastChangeTime(found),
+      ended,
+      doubts,
+    };
   } finally {
     await trial.close();
   }

@@ -1,0 +1,72 @@
+// Finds the changed settings that a server ignores, because it reads them only while it creates its data.
+import type { ContainerSpec } from '../../api';
+import { holdsServerData } from '../../diagnosis/data/mounts';
+import { isAtOrBelow } from '../../formats/paths';
+import { imageFacts } from '../../simulation/daemon/images/facts';
+import { mayHoldDatabase, storedDataOf } from './stored-data';
+
+export interface IgnoredSettings {
+  /** The volume or folder with the existing data. */
+  readonly storage: string;
+  /** The names of the changed variables that hold the image's passwords. */
+  readonly passwords: readonly string[];
+  /** The names of the other changed variables, and the paths of new scripts for the first start. */
+  readonly settings: readonly string[];
+}
+
+/** Returns undefined if the new spec doesn't start on the data of the old one. */
+export function findIgnoredSettings(
+  old: ContainerSpec,
+  now: ContainerSpec,
+  images?: string,
+): IgnoredSettings | undefined {
+  const existing = storedDataOf(now).find(
+    ({ mount }) =>
+      mount.Source &&
+      (mayHoldDatabase(mount) || holdsServerData(mount, now)) &&
+      old.Mounts?.some(({ Source }) => Source === mount.Source),
+  );
+  if (!existing) return undefined;
+
+  const { definition, software } = imageFacts(now.Image, images);
+  const oldScripts = listScripts(old);
+  const scripts = [...listScripts(now)].filter(([path, source]) => oldScripts.get(path) !== source);
+
+  return {
+    storage: existing.name,
+    passwords: findChangedVariables(old, now, definition?.firstStartPasswords),
+    settings: [...findChangedVariables(old, now, software.firstStartSettings), ...scripts.map(([path]) => path)],
+  };
+}
+
+function findChangedVariables(old: ContainerSpec, now: ContainerSpec, variables: readonly string[] = []): string[] {
+  // A value that only moves to another spelling of its variable, as from MYSQL_ to MARIADB_, isn't new.
+  const renamed = variables.filter((variable) => !identifyValue(now, variable)).map((gone) => identifyValue(old, gone));
+
+  return variables.filter((variable) => {
+    const value = identifyValue(now, variable);
+    return value && value !== identifyValue(old, variable) && !renamed.includes(value);
+  });
+}
+
+const scriptFolder = '/docker-entrypoint-initdb.d';
+
+/** Maps the paths of the scripts for the first start to their configs. A mount's contents are unknown. */
+function listScripts({ Configs = [], Mounts = [] }: ContainerSpec): Map<string, string> {
+  const files = [
+    ...Configs.map(({ File, ConfigName }) => [File?.Name ?? '', ConfigName] as const),
+    ...Mounts.map(({ Target = '' }) => [Target, ''] as const),
+  ];
+  return new Map(files.filter(([path]) => isAtOrBelow(path, scriptFolder)));
+}
+
+/** Returns a text that changes whenever a variable's value may change. A secret never changes, so its name stands for it. */
+function identifyValue({ Env, Secrets, Configs }: ContainerSpec, variable: string): string | undefined {
+  const read = (key: string) => Env?.findLast((pair) => pair.startsWith(`${key}=`))?.slice(key.length + 1);
+  const path = read(`${variable}_FILE`);
+  if (!path) return read(variable);
+
+  const secret = Secrets?.find(({ File }) => [File?.Name, `/run/secrets/${File?.Name}`].includes(path));
+  const config = Configs?.find(({ File }) => [File?.Name, `/${File?.Name}`].includes(path));
+  return `file ${secret?.SecretName ?? config?.ConfigName ?? path}`;
+}
