@@ -89,7 +89,8 @@ export default async function test(swarm, step) {
   });
 
   await step('plan does not advise lbswarm for dnsrr, and predicts that Traefik then drops the route', async () => {
-    const { warnings } = await plan({ shop: site('shop', { environment: { VERSION: '2' } }) });
+    const deploy = { ...sound.shop.deploy, update_config: { order: 'start-first' } };
+    const { warnings } = await plan({ shop: site('shop', { deploy, healthcheck: { test: 'true' } }) });
     assert.doesNotMatch(warnings.find(({ code }) => code === 'stale-proxy').message, /lbswarm/);
 
     const virtual = {

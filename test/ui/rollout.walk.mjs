@@ -20,6 +20,16 @@ export default async function walk(workbench, step) {
     await workbench.shot('plan');
   });
 
+  await step('the update planner states the outage of replacing all tasks at once', async () => {
+    const parallelism = (await page()).locator('.updateParallelism input');
+    const before = await parallelism.inputValue();
+    await parallelism.fill('0');
+    await shows('.verdict', /web is down for about \d+ to \d+ seconds, plus the time/);
+    await workbench.shot('outage');
+    await parallelism.fill(before);
+    await shows('.verdict', /drops from 3 to 2$/);
+  });
+
   await step(
     'the update planner compares two update orders, and shows that a failing image pauses the update',
     async () => {

@@ -49,10 +49,16 @@ it('many broken connections don’t hide a reverted hotfix, and the dialog stays
 it('a deployment that undoes the latest update says so, unless the files have taken it over', async () => {
   const other = whoami();
   const hotfix = { Env: ['MODE=safe'] };
-  const reverting = await dialog({ ...api('nginx'), other }, hotfix, { ...api('nginx', { environment: { OTHER: 'x' } }), other });
+  const reverting = await dialog({ ...api('nginx'), other }, hotfix, {
+    ...api('nginx', { environment: { OTHER: 'x' } }),
+    other,
+  });
   expect(reverting.lines[1]).toMatch(/may have made by hand: \w+ loses the variable MODE=safe$/);
 
-  const keeping = await dialog({ ...api('nginx'), other }, hotfix, { ...api('nginx', { environment: { MODE: 'safe', OTHER: 'x' } }), other });
+  const keeping = await dialog({ ...api('nginx'), other }, hotfix, {
+    ...api('nginx', { environment: { MODE: 'safe', OTHER: 'x' } }),
+    other,
+  });
   expect([keeping.lines.join(), keeping.isDangerous]).toEqual([expect.not.stringContaining('revert'), false]);
 });
 

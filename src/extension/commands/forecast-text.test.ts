@@ -248,7 +248,9 @@ it("a deployment's forecast shows the outage, lost data and broken connection of
       forecast: await planAndCheck({ ...files, cluster, loaded, host: nodeTimers }),
     });
   };
-  expect(await text(true)).toMatch(/shop_api is removed(?!.*shop_api goes down).*shop_web → api:80.*volume shop_data on/s);
+  expect(await text(true)).toMatch(
+    /shop_api is removed(?!.*shop_api goes down).*shop_web → api:80.*volume shop_data on/s,
+  );
   expect(await text(false)).toMatch(/no setting changes.*No service goes down\. No data stays behind/s);
 });
 

@@ -31,4 +31,3 @@ export function fieldText(
   if (before === after) return say('gets a new value for {0} {1}', name, value);
   return say('{0}: {1} → {2}', name, before || '(empty)', after || '(empty)');
 }
-

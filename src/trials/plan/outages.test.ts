@@ -151,7 +151,7 @@ it.each<[string, string, RegExp, Services[string]]>([
 
 it('the health check of an image delays a new task as the same check in the file does', async () => {
   const Healthcheck = { Test: ['CMD', '/probe'], Interval: 40e9 };
-  const images = JSON.stringify({ recorded: { 'acme/site:1': { config: { Healthcheck } } } });
+  const images = [{ name: 'acme/site:1', source: 'manager', config: { Healthcheck } } as const];
   const before = {
     a: inner(),
     b: inner({ healthcheck: { test: 'true', interval: '40s' } }),
@@ -160,7 +160,7 @@ it('the health check of an image delays a new task as the same check in the file
     e: inner({ deploy: { replicas: 3 } }),
   };
   const after = Object.fromEntries(Object.entries(before).map(([name, service]) => [name, updated(service)]));
-  const plan = await planStack({ ...stackOptions(after), cluster: await swarmAfter(before), images });
+  const plan = await planStack({ ...stackOptions(after), cluster: { ...(await swarmAfter(before)), images } });
 
   expect(outagesOf(plan).map(({ minMilliseconds = 0 }) => Math.floor(minMilliseconds / 10_000))).toEqual([4, 4, 0, 2]);
   expect(plan.settledAt).toBeGreaterThan(120_000);

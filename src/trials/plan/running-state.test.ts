@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { problemsOfPlan } from '../problems/of-plan';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { stackOptions, swarmAfter } from '../change/testing/swarm';
 import { client, postgres, traefik } from '../connections/testing/stacks';
+import { problemsOfPlan } from '../problems/of-plan';
 import type { Plan, PlanOptions } from './plan';
 import { planStack } from './plan-stacks';
 
@@ -14,7 +14,7 @@ async function planChange(before: object, after: object, more: Partial<PlanOptio
 
 const problemsIn = (plan: Plan, ...codes: string[]) =>
   problemsOfPlan(plan)
-    .filter(({ code }) => codes.includes(code))
+    .filter(({ code = '' }) => codes.includes(code))
     .map(({ level, service }) => `${level} ${service}`);
 
 it('a new name for an existing database is a doubt, and its client is only partly checked', async () => {

@@ -5,11 +5,11 @@ import { formatDuration } from '../../formats/duration';
 import { english, say } from '../../formats/message';
 import type { RolloutTask } from '../copy/rollout';
 import type { ObjectChange } from '../plan/changes';
+import { fieldText } from '../plan/field-text';
 import type { Plan, PlannedRollout } from '../plan/plan';
 import type { ServicePlan } from '../plan/services';
 import type { Entry } from '../problems/problem';
 import type { ChangeRow, Report, Words } from './report';
-import { fieldText } from '../plan/field-text';
 
 const maxSlots = 20;
 /** A slot that ran more tasks than this is summarized instead of listed. */

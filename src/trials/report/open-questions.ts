@@ -13,7 +13,14 @@ import { isOpenQuestion } from './problems';
 import type { Words } from './report';
 
 /** These doubts hold for nearly every plan, so a summary leaves them out. */
-const usualDoubts: readonly Entry['code'][] = ['programs', 'program-settings', 'new-images', 'moved-tags', 'contents', 'no-digest'];
+const usualDoubts: readonly Entry['code'][] = [
+  'programs',
+  'program-settings',
+  'new-images',
+  'moved-tags',
+  'contents',
+  'no-digest',
+];
 
 /** Returns the doubts about this change that the gate neither stops nor accepts. Those are problems. */
 export function specificDoubts(plan: Plan, gate: Gate): Entry[] {

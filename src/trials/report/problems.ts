@@ -78,7 +78,10 @@ const dataCodes: readonly Problem['code'][] = ['data-left-behind', 'first-start-
 
 /** True for a doubt that the gate neither stops nor accepts. A doubt about existing data is too serious for that list. */
 export const isOpenQuestion = (problem: Problem, gate: Gate): boolean =>
-  problem.level === 'doubt' && !dataCodes.includes(problem.code) && !isBlocking(problem, gate) && !isAccepted(problem, gate);
+  problem.level === 'doubt' &&
+  !dataCodes.includes(problem.code) &&
+  !isBlocking(problem, gate) &&
+  !isAccepted(problem, gate);
 
 const about = (services: readonly string[], plan: Plan) => ({
   services,

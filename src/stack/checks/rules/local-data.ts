@@ -47,12 +47,12 @@ export function checkLocalData(view: StackView, report: Report, cluster: Cluster
     if (losable.length > 0) reportMove(report, name, losable, nodes);
     else reportUnknownStorage(report, name, movable('unknown'));
 
-    const data = isDatabase(container) ? named.find(({ mount }) => holdsFiles(mount)) : undefined;
+    const data = isDatabase(container, view.sources?.images) ? named.find(({ mount }) => holdsFiles(mount)) : undefined;
     // With one task per node, each task has its own local files.
     const isAlone = service.deploy?.placement?.max_replicas_per_node === 1;
     const isApart = !data || (isPerSlot(data.mount) && replicas > 1) || (isAlone && data.place !== 'shared');
     if (!isApart) checkConcurrentWriters(view, report, name, service, replicas, data);
-    else if (isWhole && replicas > 1 && unreplicatedDataOf(container, cluster?.volumes))
+    else if (isWhole && replicas > 1 && unreplicatedDataOf(container, cluster?.volumes, view.sources?.images))
       reportSplit(view, report, name, replicas);
   }
 }
@@ -119,7 +119,7 @@ function reportPaths(report: Report, name: string, mounts: readonly LocatedMount
 }
 
 function checkUnmountedData(view: StackView, report: Report, name: string, container: ContainerSpec): void {
-  const folder = unmountedDataFolder(container);
+  const folder = unmountedDataFolder(container, view.sources?.images);
   if (folder === undefined) return;
 
   if (isAppendOnlyRedis(container)) {
