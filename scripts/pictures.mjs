@@ -101,7 +101,7 @@ async function tutorials(workbench, step) {
     await openAlone(workbench, 'shop/stack.yml');
     fs.rmSync(path.join(workbench.folder, 'notes-stack.yml'));
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
-    await workbench.runCommand('Swarmscope: Preview Connections');
+    await workbench.runCommand('Swarmscope: Preview Map');
     await workbench.webview(arrow('fails', 'traefik'));
     await takePicture(workbench, 'repository');
   });
@@ -128,7 +128,7 @@ async function repository(workbench, step) {
     await workbench.notification('After this change');
     await workbench.runCommand('View: Close All Editors');
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
-    await workbench.runCommand('Swarmscope: Show Topology');
+    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
     await workbench.webview(arrow('fails', 'cache'));
     await takePicture(workbench, 'map');
   });

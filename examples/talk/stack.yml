@@ -1,5 +1,5 @@
-# A web app (go-demo) with its database, a proxy in front of it, and a container on every node to ask the DNS from.
-# The buttons above "services:" act on the whole stack.
+# A web app, its database and a proxy.
+# Ask the DNS from util, on any node.
 services:
   go-demo-db:
     image: mongo

@@ -25,7 +25,7 @@ export interface SubnetUse {
 export const subnetsOf = ({ IPAM }: NetworkResource): string[] =>
   (IPAM?.Config ?? []).flatMap(({ Subnet }) => Subnet || []);
 
-export const isNearlyFull = ({ size, used }: SubnetUse): boolean => used >= 0.8 * size;
+export const isNearlyFull = ({ size, used }: Pick<SubnetUse, 'size' | 'used'>): boolean => used >= 0.8 * size;
 
 /** Returns the address use of each overlay network, by network ID. */
 export const subnetUses = memoizeByObject(({ networks = [], services = [], tasks = [], nodes = [] }: Observation) => {

@@ -14,6 +14,7 @@ import { registerLessons } from './lessons';
 import { registerNetworkDb } from './networkdb';
 import { registerRollout } from './rollout';
 import { registerScenarios } from './scenarios';
+import { registerServicePage } from './service';
 import { registerSharing } from './sharing';
 import { registerStackFiles } from './stack-files';
 import { registerStacks } from './stacks';
@@ -41,6 +42,7 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   registerDns(context, shared);
   registerDoctor(shared);
   registerTopology(shared);
+  registerServicePage(shared, documents);
   registerRollout(shared);
   registerFaults(shared);
   registerNetworkDb(shared);

@@ -10,7 +10,7 @@ export function siteStrings(): Record<string, string> {
     tryDrain: t('Drain a node'),
     terminal: t('Terminal'),
     terminals: t('Terminals of the nodes'),
-    topology: t('Topology'),
+    topology: t('Map'),
     dns: 'DNS',
     panels: t('Panels'),
     timeline: t('Timeline'),

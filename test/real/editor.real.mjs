@@ -61,6 +61,16 @@ export default async function test(swarm, step, workbench) {
     await workbench.shot('sick');
   });
 
+  await step("a crashing service's page has its exit code and its log", async () => {
+    await (await workbench.row('Services', /^payments.*[3-9] times/)).locator('.label-name').click();
+    const page = await workbench.webview('#service h1');
+    await page.locator('#log', { hasText: /\d payments\.1 \| FATAL: DATABASE_URL is missing/ }).waitFor();
+    await page.locator('#tasks', { hasText: 'non-zero exit (3)' }).waitFor();
+    await workbench.shot('page');
+    await workbench.themeOfShots('light');
+    await workbench.shot('page-light');
+  });
+
   await step('Show Logs shows the line that docker service logs prints', async () => {
     assert.match(await swarm.docker('service', 'logs', 'shop_payments'), /FATAL: DATABASE_URL is missing/);
     // From the second crash on, the stack's row stays the same. VS Code loses a click's row while it refreshes the parent.
@@ -122,18 +132,39 @@ export default async function test(swarm, step, workbench) {
   });
 
   await step("the map's green and red arrows agree with a real task's requests", () => compareArrows(swarm, workbench));
+  await step("the DNS panel's repair lets a real task reach a service by its short name", () =>
+    applyRepair(swarm, workbench),
+  );
+}
+
+async function sendRequest(swarm, service, host) {
+  const caller = await swarm.docker('ps', '--quiet', '--filter', `name=${service}.`);
+  return (await swarm.tryDocker('exec', caller, 'sh', '-c', `timeout 20 wget -O- http://${host}/ 2>&1`)).out;
+}
+
+async function applyRepair(swarm, workbench) {
+  await swarm.docker('service', 'update', '--quiet', '--network-rm', 'calls_front', 'calls_store');
+  const request = () => sendRequest(swarm, 'calls_caller', 'store');
+  await workbench.until(async () => /bad address/.test(await request()), 'the name to be gone');
+
+  await workbench.rowAction('Services', /^caller\s*can't reach store/, 'Ask DNS');
+  const panel = await workbench.webview('#name');
+  await panel.getByRole('button', { name: 'Connect calls_store to calls_front' }).click();
+  await workbench.pick('Choose a repair', 'Add calls_store to the network calls_front');
+  assert.match(await workbench.dialogText('Add calls_store'), /calls_store joins the network/);
+  await workbench.shot('repair');
+  await workbench.dialog('Add calls_store', 'Update');
+  await workbench.until(async () => /404/.test(await request()), 'an answer from store');
 }
 
 async function compareArrows(swarm, workbench) {
   await swarm.deploy('calls', calls);
   for (const name of ['caller', 'api', 'store']) await swarm.replicas(`calls_${name}`, '1/1');
-  const caller = await swarm.docker('ps', '--quiet', '--filter', 'name=calls_caller.');
-  const request = async (host) =>
-    (await swarm.tryDocker('exec', caller, 'sh', '-c', `timeout 20 wget -O- http://${host}/ 2>&1`)).out;
+  const request = (host) => sendRequest(swarm, 'calls_caller', host);
   // The servers have no pages, so a 404 response proves that the connection works.
   const answers = (host) => workbench.until(async () => /404/.test(await request(host)), `an answer from ${host}`);
 
-  await workbench.runCommand('Swarmscope: Show Topology');
+  await workbench.runCommand('Swarmscope: Show Map of the Swarm');
   const map = await workbench.webview('#counts');
   await map.locator('[data-view="connections"]').click();
   const arrow = (host, status) =>

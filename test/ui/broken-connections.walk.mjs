@@ -35,7 +35,7 @@ export default async function walk(workbench, step) {
     assert.match(text, /After this change, 2 connections fail\./);
     await workbench.shot('notification');
 
-    await workbench.notificationButton('After this change', 'Show Connections');
+    await workbench.notificationButton('After this change', 'Show Map');
     const map = await workbench.webview('#counts');
     await workbench.until(async () => (await map.locator('.arrow[data-status="fails"]').count()) === 2, 'red arrows');
   });
@@ -84,7 +84,7 @@ export default async function walk(workbench, step) {
     await workbench.shot('typo');
     await workbench.press('Escape');
 
-    await workbench.runCommand('Swarmscope: Update Settings…', 'shop_web');
+    await workbench.runCommand('Swarmscope: Update Service…', 'shop_web');
     await workbench.question('Update shop_web');
     await workbench.quickInput.fill('dnsrr');
     await workbench.quickRow('Endpoint mode').waitFor();

@@ -29,7 +29,10 @@ export default async function walk(workbench, step) {
 
   await step('the Create Network and Create Service wizards are in Chinese', async () => {
     await workbench.runCommand('Swarmscope: 创建网络…');
-    await workbench.answer('网络的名称', 'backend');
+    await workbench.question('网络的名称');
+    await workbench.quickInput.fill('backend');
+    await workbench.question('overlay backend');
+    await workbench.quickRow('更多…').click();
     await workbench.pick('容器', 'overlay');
     await workbench.question('例如 10.0.3.0/24');
     await workbench.quickInput.fill('10.0.3.0');

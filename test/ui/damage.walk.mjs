@@ -24,9 +24,6 @@ export default async function walk(workbench, step) {
   const createNetwork = async (name) => {
     await workbench.runCommand('Swarmscope: Create Network…');
     await workbench.answer('Name of the network', name);
-    await workbench.pick('Driver that connects the containers', 'overlay');
-    await workbench.answer('Addresses of the network', '');
-    await workbench.pick('Options of the network');
     await workbench.notification(`Network ${name} created.`);
   };
 

@@ -53,18 +53,25 @@ export default async function walk(workbench, step) {
   let map;
   const onScreen = (selector) => workbench.until(() => areOnScreen(map.locator(selector)), `${selector} on the screen`);
 
-  await step('the empty Services view counts the stacks, and offers four choices', async () => {
+  await step('the empty Services view counts the stacks, and offers one button and links', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.until(async () => /Found 14 stacks/.test(await workbench.welcome('Services')), 'the count');
 
     const choices = await workbench.page
       .locator('.pane:has([aria-label^="Services"]) .welcome-view-content a')
       .allInnerTexts();
-    assert.deepEqual(choices, ['Show Connections', 'Run All Stacks', 'Start with an Example', 'Create Service']);
+    assert.deepEqual(choices, [
+      'Show Map',
+      'Connect to a Real Swarm',
+      'Run All Stacks',
+      'Start with an Example',
+      'Create Service',
+    ]);
+    assert.equal(await workbench.page.locator('.welcome-view-content .monaco-button:visible').count(), 1);
   });
 
   await step('one click shows the broken arrows, their proxy and their causes, and deploys nothing', async () => {
-    await workbench.welcomeButton('Services', 'Show Connections');
+    await workbench.welcomeButton('Services', 'Show Map');
     map = await workbench.webview('#map-problems .problem');
     await onScreen('#map [data-name=proxy_traefik], #map [data-red], #map .arrow[data-status=fails][data-id^=service]');
 
@@ -93,7 +100,7 @@ export default async function walk(workbench, step) {
     "a file's preview shows its stack with its neighbours, and an edit brings its arrow into view",
     async () => {
       await workbench.openFile('tickets.stack.yml');
-      await workbench.page.locator('.editor-actions [aria-label^="Preview Connections"]').click();
+      await workbench.page.locator('.editor-actions [aria-label^="Preview Map"]').click();
       map = await workbench.webview('#map .box[data-name=tickets_cache]');
       await onScreen('#map .box[data-name^=tickets_]');
       const boxes = await map.locator('#map .box').evaluateAll((all) => all.map((box) => box.dataset.name));

@@ -1,4 +1,4 @@
-// A new user's first minute: one click starts an example, and each next step takes one click.
+// A new user's first minute: one click starts an example, and a lens offers the next steps.
 import assert from 'node:assert/strict';
 
 /** The same environment variable as `npm start` sets. */
@@ -14,6 +14,10 @@ export default async function walk(workbench, step) {
 
   // Each step brings the topology to the front, so the stack file isn't the active editor.
   const lens = (text) => workbench.page.locator('.codelens-decoration a', { hasText: text }).first().click();
+  const tryMore = async (label) => {
+    await lens('Try More…');
+    await workbench.pick('Choose an action', label);
+  };
   let topology;
   const arrow = (ends, status) =>
     topology.locator(`#map .arrow[data-status="${status}"]`).and(topology.getByLabel(ends));
@@ -52,6 +56,11 @@ export default async function walk(workbench, step) {
     const cause = await panel.locator('.cause p').first().innerText();
     assert.match(cause, /share no network/);
     await topology.getByText(cause).first().waitFor({ state: 'attached' });
+    await workbench.until(async () => {
+      const red = await arrow(toDatabase, 'fails').boundingBox();
+      const map = await topology.locator('#map').boundingBox();
+      return red.y >= map.y && red.y + red.height <= map.y + map.height;
+    }, 'the red arrow to be in view');
     await workbench.shot('dns-cause');
 
     await panel.getByRole('button', { name: 'Connect demo_go-demo-db to demo_go-demo' }).click();
@@ -62,16 +71,16 @@ export default async function walk(workbench, step) {
     await workbench.runCommand('View: Toggle Panel Visibility');
   });
 
-  await step('scaling, draining and updating take one click each, and scaling can be undone', async () => {
+  await step('scaling, draining and updating are in the list of further steps, and scaling can be undone', async () => {
     await workbench.statusItem('1×'); // Time was sped up only until the example was running.
-    await lens('Scale go-demo');
+    await tryMore('Scale go-demo');
     await workbench.notificationButton('has 8 replicas', 'Undo');
     await workbench.row('Services', /^go-demo\s*5\/5/);
-    await lens('Drain swarm-3');
+    await tryMore('Drain swarm-3');
     await workbench.row('Nodes', /swarm-3.*drain/i);
     await topology.locator('[data-view=nodes][aria-pressed=true]').waitFor();
     await workbench.shot('drained');
-    await lens('Update go-demo');
+    await tryMore('Update go-demo');
     await workbench.hoverShows('Services', /^go-demo(?!-db)/, 'vfarcic/go-demo:1.1');
     await workbench.shot('updated');
   });

@@ -38,7 +38,7 @@ export default async function walk(workbench, step) {
   await step('the preview offers to read unknown images, and asks no registry by itself', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.openFile('stack.yml');
-    await workbench.page.locator('.editor-actions [aria-label^="Preview Connections"]').click();
+    await workbench.page.locator('.editor-actions [aria-label^="Preview Map"]').click();
 
     map = await workbench.webview('#map .box');
     await map.locator('#map-note summary').click();

@@ -90,6 +90,9 @@ async function newUserJourneys(workbench, step) {
       partition: 'Break Something',
       pause: 'Swarm Time',
       rollback: 'Roll Back',
+      'update service': 'Update Service',
+      'Swarmscope map': 'Show Map',
+      'new stack': 'New Stack File',
     }))
       await workbench.until(
         async () => (await workbench.commands(word)).join().includes(title),
@@ -126,7 +129,7 @@ async function operatorJourneys(workbench, step) {
     await step("a crashed service's log opens in at most two clicks", async () => {
       const actions = await countActions(workbench, async () => {
         await workbench.rowAction('Services', /^shop_payments/, 'Show Logs');
-        await workbench.outputShows(/\d\d:\d\d:\d\d.*shop_payments.*FATAL:\sDATABASE_URL/);
+        await workbench.outputShows(/\d\d:\d\d:\d\d\spayments\.1\s.*FATAL:\sDATABASE_URL/);
       });
       assert.ok(actions >= 1 && actions <= 2, `${actions} actions`);
       await workbench.shot('log');

@@ -107,7 +107,7 @@ async function readSmallMap(workbench, step) {
       ['edge', edgeStack],
       ['shop', appStack('shop', 'back')],
     ]);
-    await workbench.runCommand('Swarmscope: Show Topology');
+    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
     await counts('works', 3);
     await counts('fails', 1);
 
@@ -129,12 +129,12 @@ async function readSmallMap(workbench, step) {
 
   await step('a service shows what it needs, and the keyboard leads to the cause of its broken arrow', async () => {
     const frame = await page();
-    await frame.locator('#map .box[data-name=shop_api]').click();
+    await frame.locator('#map .box[data-name=shop_api]').press('Enter');
     await frame.locator('.needs li', { hasText: /shop_db.*fails/ }).waitFor();
     await frame.locator('.neededBy li', { hasText: 'shop_web' }).waitFor();
     await workbench.shot('service');
 
-    await frame.locator('#map .box[data-name=shop_db]').click();
+    await frame.locator('#map .box[data-name=shop_db]').focus();
     await workbench.press('ArrowUp', 'Enter');
     await frame.locator('#details', { hasText: /share no network.*shop_db is on shop_back.*db:5432/s }).waitFor();
     await workbench.press('Escape');
@@ -151,13 +151,14 @@ async function readSmallMap(workbench, step) {
     await workbench.until(async () => (await placesIn(frame)).length === 2, 'the ends of the broken arrow');
 
     for (const format of ['svg', 'png']) {
-      fs.rmSync(path.join(workbench.folder, `topology.${format}`), { force: true });
+      fs.rmSync(path.join(workbench.folder, `map.${format}`), { force: true });
+      await frame.locator('#save').click();
       await frame.locator(`#${format}`).click();
       await workbench.question('Save the picture');
       await workbench.press('Enter');
-      await workbench.notification(`topology.${format}`);
+      await workbench.notification(`map.${format}`);
     }
-    assert.match(fs.readFileSync(path.join(workbench.folder, 'topology.svg'), 'utf8'), />db:5432</);
+    assert.match(fs.readFileSync(path.join(workbench.folder, 'map.svg'), 'utf8'), />db:5432</);
     await workbench.clearNotifications();
 
     await frame.locator('[data-view=table]').click();
@@ -179,7 +180,7 @@ async function followChanges(workbench, step) {
   const { page, run, deploy, counts, shots } = mapActions(workbench);
 
   await step('a repair turns the arrow green, and moves no box', async () => {
-    await workbench.runCommand('Swarmscope: Show Topology');
+    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
     await counts('fails', 1);
     const before = await placesIn(await page());
 

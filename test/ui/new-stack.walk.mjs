@@ -10,7 +10,7 @@ export const options = {
 
 export default async function walk(workbench, step) {
   const { page } = workbench;
-  const button = page.locator('.editor-actions [aria-label^="Preview Connections"]');
+  const button = page.locator('.editor-actions [aria-label^="Preview Map"]');
   const type = (text) => page.keyboard.type(text, { delay: 40 });
   const shows = (text) =>
     workbench.until(async () => (await workbench.lines()).some((line) => line.includes(text)), text);
@@ -91,12 +91,11 @@ export default async function walk(workbench, step) {
     await workbench.shot('broken');
   });
 
-  await step('a hint looks like a comment, and the hover knows that a service is alone', async () => {
+  await step('New Stack File opens a stack, and the hover knows that a service is alone', async () => {
     await workbench.runCommand('View: Revert and Close Editor');
-    await newYamlFile();
-    await type('swarm-sta');
-    await accept('swarm-stack', 'driver: overlay');
-    await shows('# needs');
+    await workbench.runCommand('Swarmscope: New Stack File');
+    await shows('driver: overlay');
+    await workbench.press('Escape');
     await shots('hints');
 
     await workbench.goTo(12, 5);
@@ -104,6 +103,30 @@ export default async function walk(workbench, step) {
     await page.locator('.monaco-hover', { hasText: 'web is this stack’s only service' }).waitFor();
     await workbench.shot('hover');
     await workbench.press('Escape');
+    await workbench.runCommand('View: Revert and Close Editor');
+  });
+
+  await step('after a snippet and Enter, "swarm-" offers the next one, which fits the earlier ones', async () => {
+    const insert = async (name, fields, text) => {
+      await type(name);
+      await workbench.suggested(name);
+      await page.locator('.suggest-widget.visible .monaco-list-row', { hasText: name }).first().click();
+      await shows(text);
+      await workbench.press(...Array(fields).fill('Tab'), 'Enter');
+    };
+    await workbench.runCommand('View: Close All Editors');
+    await newYamlFile();
+    await insert('swarm-traefik-https', 4, 'websecure');
+    await insert('swarm-redis', 4, 'redis:8');
+    await insert('swarm-behind-traefik', 5, 'whoami');
+    await shows('routers.app.tls.certresolver=letsencrypt');
+    await insert('swarm-update-no-outage', 3, 'start-first');
+    assert.ok((await workbench.lines()).includes('  app:'));
+
+    await workbench.press('Backspace', 'Backspace');
+    await type('environment:\n  REDIS_URL: ');
+    await accept('redis://redis:6379');
+    await shots('next-snippets');
     await workbench.runCommand('View: Revert and Close Editor');
   });
 }

@@ -97,13 +97,13 @@ async function createServices(workbench, step) {
 async function manageSecrets(workbench, step) {
   const { run, setting } = editorActions(workbench);
 
-  await step('Update Settings adds a secret, a volume and a health check to a service', async () => {
+  await step('Update Service adds a secret, a volume and a health check to a service', async () => {
     await run('Create Secret…');
     await workbench.answer('Name that services use to refer to the secret or config', 'key');
     await workbench.pick('Choose the source', 'Type the content as one line');
     await workbench.answer('Enter the content as one line', 'one');
     await workbench.row(data, /^key\s*no service uses it/);
-    await run('Update Settings…', 'web');
+    await run('Update Service…', 'web');
     await setting('Environment');
     assert.match((await workbench.choices('Add an entry')).join(), /DB_PASSWORD ?\(hidden\)/);
     await workbench.shot('variables');

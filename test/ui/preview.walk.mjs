@@ -33,7 +33,7 @@ export default async function walk(workbench, step) {
   await step("the button in a stack file's title shows it among the other stacks, and deploys nothing", async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.openFile('shop/stack.yml');
-    await page.locator('.editor-actions [aria-label^="Preview Connections"]').click();
+    await page.locator('.editor-actions [aria-label^="Preview Map"]').click();
 
     map = await workbench.webview('#map .box[data-name="shop_cache"]');
     await map.locator('#map .box[data-name="proxy_traefik"]').waitFor();
@@ -119,7 +119,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('without a project file, the preview finds the other stacks by itself', async () => {
-    await workbench.runCommand('Swarmscope: Preview Connections');
+    await workbench.runCommand('Swarmscope: Preview Map');
     map = await workbench.webview('#map .box[data-name="shop_cache"]');
     fs.rmSync(path.join(workbench.folder, 'swarmscope.yml'));
 

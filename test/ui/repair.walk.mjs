@@ -60,7 +60,7 @@ export default async function walk(workbench, step) {
 
   await step("each cause on the project's map offers its repair, and Undo takes the edit back", async () => {
     await workbench.openContainer('Swarmscope');
-    await workbench.welcomeButton('Services', 'Show Connections');
+    await workbench.welcomeButton('Services', 'Show Map');
     map = await workbench.webview('#map-problems .problem');
     await problems(3);
     assert.deepEqual(await workbench.accessibility('body', map), []);
@@ -112,7 +112,7 @@ export default async function walk(workbench, step) {
     await workbench.pick('Choose a repair', /Add cache to a new network cache-net/);
 
     await workbench.runCommand('View: Toggle Panel Visibility');
-    await workbench.runCommand('Swarmscope: Show Connections');
+    await workbench.runCommand('Swarmscope: Show Map');
     map = await workbench.webview('#map .arrow[data-status=works][aria-label*="to cache"]');
     await offer('Change the port 81 to 80 in docs').waitFor();
     await shots('running');

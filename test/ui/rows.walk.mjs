@@ -35,7 +35,7 @@ export default async function walk(workbench, step) {
     await workbench.clearNotifications();
     fs.rmSync(file);
 
-    await workbench.row('Services', /^migrate\s*completed$/);
+    await workbench.row('Services', /^migrate\s*completed · alpine:latest$/);
     await workbench.row('Services', /^storefront\s*can't reach orders-db$/);
     assert.deepEqual(await workbench.cutOffRows(), []);
 

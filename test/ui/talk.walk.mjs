@@ -5,9 +5,16 @@ import { changeSettings, createService as makeService } from './web-service.mjs'
 
 export const options = { theme: 'dark', viewport: { width: 1440, height: 900 }, settings: { 'swarmscope.speed': 10 } };
 
+async function openNetworkOptions(workbench, name) {
+  await workbench.question('Name of the network');
+  await workbench.quickInput.fill(name);
+  await workbench.question(`overlay ${name}`);
+  await workbench.quickRow('More…').click();
+}
+
 async function createNetwork(workbench, { name, subnet = '', encrypted = false }) {
   await workbench.runCommand('Swarmscope: Create Network…');
-  await workbench.answer('Name of the network', name);
+  await openNetworkOptions(workbench, name);
   await workbench.pick('Driver that connects the containers', 'overlay');
   await workbench.answer('Addresses of the network', subnet);
   if (subnet) await workbench.answer('Address of the gateway', '');
@@ -75,7 +82,7 @@ async function createCollabnet(workbench, step) {
 
   await step('TALK-9: Create Network suggests /24 for a subnet without a prefix length', async () => {
     await workbench.runCommand('Swarmscope: Create Network…');
-    await workbench.answer('Name of the network', 'collabnet');
+    await openNetworkOptions(workbench, 'collabnet');
     await workbench.pick('Driver that connects the containers', 'overlay');
     await workbench.question('Addresses of the network');
     await workbench.quickInput.fill('10.0.3.0');
@@ -234,8 +241,6 @@ async function scaleAndUpdate(workbench, step) {
       'true',
       'the row that was clicked stays chosen while it changes',
     );
-    // Collapses the row that the click expanded, because the rows counted later must fit on the screen.
-    await chosen.locator('.monaco-tl-twistie').click();
     const frame = await workbench.webview('#name');
     const text = await workbench.until(async () => {
       const answer = await ask(workbench, frame, { from: 'util', node: 'swarm-3', name: 'tasks.go-demo' });
@@ -252,7 +257,7 @@ async function scaleAndUpdate(workbench, step) {
   });
 
   await step('TALK-18: a rolling update with a 5-second delay moves all tasks to go-demo 1.1', async () => {
-    await workbench.rowMenu('Services', /^go-demo\s*5\//, 'Update Settings…');
+    await workbench.rowMenu('Services', /^go-demo\s*5\//, 'Update Service…');
     await changeSettings(workbench, { Image: 'vfarcic/go-demo:1.1', 'Update delay': '5s' });
     await workbench.pick('Press Enter to finish', 'Apply the changes');
     await workbench.hoverShows('Services', /^go-demo(?!-db)/, 'vfarcic/go-demo:1.1');

@@ -34,9 +34,6 @@ export default async function walk(workbench, step) {
     await page.locator('#where', { hasText: 'PAST' }).waitFor();
     await workbench.runCommand('Swarmscope: Create Network…');
     await workbench.answer('Name of the network', 'late');
-    await workbench.pick('Driver that connects the containers', 'overlay');
-    await workbench.answer('Addresses of the network', '');
-    await workbench.pick('Options of the network');
     await workbench.question('this is the past');
     await workbench.shot('refused');
     await workbench.press('Escape');
@@ -50,7 +47,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('Show in Timeline jumps to a moment of a task, and filters the timeline to that task', async () => {
-    await (await workbench.row('Services', /^web/)).click();
+    await workbench.expand('Services', /^web/);
     await workbench.rowMenu('Services', /^Task 1/, 'Show in Timeline');
     await workbench.question('Choose an event in the history of web.1');
     await workbench.shot('history');
@@ -60,8 +57,8 @@ export default async function walk(workbench, step) {
     await page.locator('#only', { hasText: 'web.1' }).waitFor();
     assert.equal(await page.locator('tr', { hasText: 'web.2' }).count(), 0);
     await workbench.row('Services', /^Task 1.*Starting/);
-    await workbench.runCommand('Swarmscope: Show Topology');
-    await workbench.activeTab('Topology · PAST');
+    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+    await workbench.activeTab('Map · PAST');
     await workbench.shot('topology');
     await page.locator('#now').click();
     await page.locator('#all').click();

@@ -43,14 +43,14 @@ async function changeSwarm(workbench, step) {
     await makeNetwork(workbench, 'frontend');
     await makeWeb(workbench, 'backend');
     await workbench.clearNotifications();
-    await workbench.viewAction('Nodes', 'Show Topology');
+    await workbench.viewAction('Nodes', 'Show Map of the Swarm');
     await shows('#counts', '3 nodes · 1 service · 3 tasks');
     await workbench.shot('open');
   });
 
   await step("the topology opened from a service's row selects that service, and follows its scaling", async () => {
     await workbench.runCommand('View: Close All Editors');
-    await workbench.rowMenu('Services', /^web/, 'Show Topology');
+    await workbench.rowMenu('Services', /^web/, 'Show Map of the Swarm');
     await shows('#details-title', 'web');
     await (await page()).locator('#details-actions button', { hasText: 'Scale' }).click();
     await workbench.answer('Number of tasks', '6');
@@ -161,17 +161,19 @@ async function exportAndShowTables(workbench, step) {
   const { page, shows } = topologyActions(workbench);
 
   await step('the topology is saved as SVG and as PNG', async () => {
+    await (await page()).locator('#save').click();
     await (await page()).locator('#svg').click();
     await workbench.question('Save the picture');
     await workbench.press('Enter');
-    await workbench.notification('The picture is saved in topology.svg');
-    const text = fs.readFileSync(path.join(workbench.folder, 'topology.svg'), 'utf8');
+    await workbench.notification('The picture is saved in map.svg');
+    const text = fs.readFileSync(path.join(workbench.folder, 'map.svg'), 'utf8');
     assert.match(text, /^<svg .*>web\.1<.*<\/svg>\s*$/s);
+    await (await page()).locator('#save').click();
     await (await page()).locator('#png').click();
     await workbench.question('Save the picture');
     await workbench.press('Enter');
-    await workbench.notification('The picture is saved in topology.png');
-    const png = fs.readFileSync(path.join(workbench.folder, 'topology.png'));
+    await workbench.notification('The picture is saved in map.png');
+    const png = fs.readFileSync(path.join(workbench.folder, 'map.png'));
     assert.equal(png.subarray(1, 4).toString(), 'PNG');
     // The PNG has twice the screen's resolution and covers the whole picture.
     const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
@@ -222,10 +224,10 @@ async function showPast(workbench, step) {
       await frame.locator('#details').waitFor({ state: 'hidden' });
       await workbench.shot('nobody-to-ask');
       const tab = (text) => workbench.page.locator('.tabs-container .tab', { hasText: text });
-      await tab(/Topology · PAST/).waitFor();
+      await tab(/Map · PAST/).waitFor();
       await workbench.runCommand('Swarmscope: Guided Experiments');
       await timeline.locator('#now').click();
-      await tab(/^Topology$/).waitFor();
+      await tab(/^Map$/).waitFor();
     },
   );
 }

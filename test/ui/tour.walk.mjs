@@ -66,9 +66,6 @@ async function createServicesAndNetworks(workbench, step) {
   await step("a network that a service uses can't be removed", async () => {
     await workbench.runCommand('Swarmscope: Create Network…');
     await workbench.answer('Name of the network', 'backend');
-    await workbench.pick('Driver that connects the containers', 'overlay');
-    await workbench.answer('Addresses of the network', '');
-    await workbench.pick('Options of the network');
     await workbench.row('Networks', 'backend');
     await createService(workbench, { name: 'db', image: 'mongo', networks: ['backend'] });
     await rowLike(workbench, 'Services', /^db 1\/1/);

@@ -111,7 +111,7 @@ async function previewFile(workbench, step, picture) {
     await workbench.runCommand('View: Close All Editors');
     await workbench.runCommand(named('View: Toggle Panel Visibility'));
     await workbench.openFile(edit.file);
-    await workbench.page.locator(`.editor-actions [aria-label^="${named('Preview Connections')}"]`).click();
+    await workbench.page.locator(`.editor-actions [aria-label^="${named('Preview Map')}"]`).click();
     await workbench.webview(arrow('works', 'cache'));
 
     await workbench.goTo(7, '    networks: [front,'.length);

@@ -4,9 +4,6 @@
 export async function makeNetwork(workbench, name) {
   await workbench.runCommand('Swarmscope: Create Network…');
   await workbench.answer('Name of the network', name);
-  await workbench.pick('Driver that connects the containers', 'overlay');
-  await workbench.answer('Addresses of the network', '');
-  await workbench.pick('Options of the network');
   await workbench.row('Networks', name);
   await workbench.notification(`Network ${name} created`);
 }

@@ -365,9 +365,23 @@ export class Workbench {
     await this.menuItem(item);
   }
 
-  /** Chooses an item of the open menu. */
+  /** Opens the submenus of the open menu one after another, until `visit` returns true. */
+  async #visitSubmenus(visit) {
+    const parents = this.page.locator('.monaco-menu .monaco-submenu-item');
+    for (const parent of await parents.all()) {
+      await this.until(async () => {
+        await parent.click();
+        return (await parent.getAttribute('aria-expanded')) === 'true';
+      }, 'a submenu');
+      if (await visit()) return;
+    }
+  }
+
+  /** Chooses an item of the open menu, or of one of its submenus. */
   async menuItem(item) {
     const label = this.page.locator('.monaco-menu .action-label', { hasText: exactly(item) }).first();
+    await this.page.locator('.monaco-menu .action-label').first().waitFor();
+    if (!(await label.isVisible())) await this.#visitSubmenus(() => label.isVisible());
     await label.waitFor();
     // Retries the click, because a menu ignores clicks just after it opens, to prevent accidental choices.
     await this.until(async () => {
@@ -379,15 +393,18 @@ export class Workbench {
     }, `the menu with ${item} to close`);
   }
 
-  /** Returns the enabled items of a row's context menu, from top to bottom. */
+  /** Returns the enabled items of a row's context menu from top to bottom, and then those of its submenus. */
   async menuOf(view, text) {
     await (await this.row(view, text)).click({ button: 'right' });
     const labels = this.page.locator('.monaco-menu .action-item:not(.disabled) .action-label:not(.separator)');
     await labels.first().waitFor();
     const entries = await labels.allInnerTexts();
-    await this.press('Escape');
-    await labels.first().waitFor({ state: 'hidden' });
-    return entries.map((entry) => entry.replace(/\s+/g, ' ').trim()).filter(Boolean);
+    await this.#visitSubmenus(async () => void entries.push(...(await labels.allInnerTexts())));
+    await this.until(async () => {
+      await this.press('Escape');
+      return labels.first().isHidden();
+    }, 'the menu to close');
+    return [...new Set(entries)].map((entry) => entry.replace(/\s+/g, ' ').trim()).filter(Boolean);
   }
 
   /** Hovers over a row, and returns the tooltip's text and whether it is Markdown. */
@@ -455,12 +472,12 @@ export class Workbench {
     return content.innerText();
   }
 
-  /** Clicks a button in an empty view's welcome text. */
+  /** Clicks a button or a link in an empty view's welcome text. */
   async welcomeButton(view, button) {
     const pane = this.page.locator('.pane', {
       has: this.page.locator('.pane-header .title', { hasText: exactly(view) }),
     });
-    await pane.locator('.welcome-view-content .monaco-button', { hasText: exactly(button) }).click();
+    await pane.locator('.welcome-view-content a', { hasText: exactly(button) }).click();
   }
 
   /** Clicks an action in a view's title bar. A view that is alone in its container uses the container's title bar. */

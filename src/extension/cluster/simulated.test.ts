@@ -79,7 +79,7 @@ describe('the cluster model on a simulated cluster', () => {
       ...spec,
       TaskTemplate: { ...spec.TaskTemplate, Networks: [{ Target: 'collabnet' }] },
     });
-    await expect.poll(() => texts(new ServiceRows(model))).toEqual(['web: 3/3 · port 80']);
+    await expect.poll(() => texts(new ServiceRows(model))).toEqual(['web: 3/3 · port 80 · nginx:latest']);
     const service = await client.services.inspect(ID);
     await client.services.update(ID, service.Version.Index, withReplicaCount(service.Spec, 5));
     await until(() => texts(new ServiceRows(model)).some((text) => text.startsWith('web: 5/5')));

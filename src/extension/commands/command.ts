@@ -11,6 +11,7 @@ import { selectedRows, TreeElement } from '../../views/model/rows/row-tree';
 import type { ObjectType, RowObject } from '../../views/model/rows/rows';
 import { byName, joinDescription } from '../../views/model/rows/rows';
 import { replicasOf, serviceIcon, serviceProblemText, sickFirst } from '../../views/model/rows/service-rows';
+import { stackNameOfRow } from '../../views/model/rows/stack-rows';
 import { isEndedOrStopping } from '../../views/model/rows/task-group';
 import { nodeName, sortTasks, taskName } from '../../views/model/rows/task-rows';
 import type { App } from '../app';
@@ -35,6 +36,9 @@ export class CommandInput {
   /** The list entries, such as node labels, that a diagnosis suggests adding. */
   readonly proposed: readonly string[] = [];
 
+  /** The stack that the row or the program names. */
+  readonly stack: string | undefined;
+
   constructor(argument: unknown, selection?: unknown) {
     // Skip History rows: they carry their service or node as their object, but selecting one doesn't select that
     // object.
@@ -49,6 +53,8 @@ export class CommandInput {
     } else if (menuRow) this.row = menuRow;
     else if (typeof argument === 'string') this.form = { id: argument };
     else if (typeof argument === 'object' && argument !== null) this.form = argument as Record<string, unknown>;
+
+    this.stack = argument instanceof TreeElement ? stackNameOfRow(argument.row) : this.text('stack');
   }
 
   /** Returns the first of the named arguments that the calling program passed, as a string. */

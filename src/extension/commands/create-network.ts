@@ -15,6 +15,11 @@ import type { CommandInput } from './command';
 import { formTitle } from './command';
 import { sendWrite } from './confirm-write';
 
+interface Answers extends NetworkForm {
+  /** True if the user wants the questions after the name. */
+  readonly wantsMore?: boolean;
+}
+
 type Created = { readonly Id: string; readonly Warning: string };
 
 /**
@@ -37,8 +42,8 @@ export async function createNetwork(app: App, input: CommandInput): Promise<Crea
   return runWizard(quickInput, {
     title: formTitle(app, t('Create Network')),
     command,
-    questions: questions(app),
-    state: { name: '', driver: 'overlay' } as NetworkForm,
+    questions: [nameQuestion(app), ...furtherQuestions(app).map(onRequest)],
+    state: { name: '', driver: 'overlay' } as Answers,
     finish: create,
   });
 }
@@ -52,22 +57,40 @@ function command({ name, driver, subnet, gateway, encrypted, attachable, interna
   );
 }
 
-function questions(app: App): WizardQuestion<NetworkForm>[] {
+function nameQuestion(app: App): WizardQuestion<Answers> {
+  const names = app.model.objects.networks.values().map((network) => network.Name);
+  return {
+    kind: 'type',
+    title: t('Name'),
+    prompt: t('Name of the network'),
+    placeholder: 'collabnet',
+    value: (form) => form.name,
+    items: () => [
+      { label: t('Create an overlay network'), value: 'create', icon: 'check' },
+      {
+        label: t('More…'),
+        value: 'more',
+        icon: 'settings-gear',
+        description: t('driver, subnet, encryption, attachable, internal'),
+      },
+    ],
+    check: (text) => checkNetworkName(names)(text.trim()),
+    write: (text, picked, form) =>
+      picked === 'more' ? { ...form, name: text.trim(), wantsMore: true } : { name: text.trim(), driver: 'overlay' },
+    blame: /name|already exists/,
+  };
+}
+
+const onRequest = (question: WizardQuestion<Answers>): WizardQuestion<Answers> => ({
+  ...question,
+  when: (form) => form.wantsMore === true && question.when?.(form) !== false,
+});
+
+function furtherQuestions(app: App): WizardQuestion<Answers>[] {
   const networks = app.model.objects.networks.values();
-  const names = networks.map((network) => network.Name);
   const clash = (subnet: string): string | undefined =>
     networks.find((network) => network.Scope === 'swarm' && cidrsOverlap(subnet, subnetOf(network)))?.Name;
   return [
-    {
-      kind: 'input',
-      title: t('Name'),
-      prompt: t('Name of the network'),
-      placeholder: 'collabnet',
-      value: (form) => form.name,
-      check: checkNetworkName(names),
-      write: (name, form) => ({ ...form, name }),
-      blame: /name|already exists/,
-    },
     {
       kind: 'pick',
       title: t('Driver'),

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { t } from '../../views/model/l10n';
 import type { ObjectType, RowObject } from '../../views/model/rows/rows';
+import { stackNameOf } from '../../views/model/rows/stack-rows';
 import type { App } from '../app';
 import type { ExplanationDocuments } from '../documents/explanation';
 import type { InspectDocuments } from '../documents/inspect';
@@ -61,6 +62,15 @@ async function pickLog(app: App): Promise<RowObject | undefined> {
   return picked?.object;
 }
 
+async function showStackLogs({ model }: App, logs: LogChannels, stack: string): Promise<{ stack: string }> {
+  const services = model.objects.services.values().filter((service) => stackNameOf(service) === stack);
+  if (services.length === 0) throw new Error(t('The stack {0} has no services.', stack));
+
+  const sources = services.map(({ ID }) => ({ type: 'service', id: ID }) as const);
+  await logs.show(`stack:${stack}`, stack, sources);
+  return { stack };
+}
+
 export function inspectCommands(inspect: InspectDocuments, why: ExplanationDocuments, logs: LogChannels): Command[] {
   return [
     {
@@ -76,9 +86,11 @@ export function inspectCommands(inspect: InspectDocuments, why: ExplanationDocum
     {
       id: 'showLogs',
       async run(app, input) {
+        if (input.stack !== undefined) return showStackLogs(app, logs, input.stack);
+
         const object = await (input.row || input.form ? anyTarget(app, input, ['service', 'task']) : pickLog(app));
         if (!object) return undefined;
-        await logs.show(object.type as 'service' | 'task', object.id, object.name);
+        await logs.show(object.id, object.name, [{ type: object.type as 'service' | 'task', id: object.id }]);
         return { [object.type]: object.id };
       },
     },

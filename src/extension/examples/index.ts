@@ -68,7 +68,7 @@ async function run(
   const call = { file: exampleUri(example.id), stack: example.id, isProgram, wait: true };
   const deployed = await deploy(app, documents, call, () => {
     restoreSpeed();
-    const text = t('The example "{0}" is running. Try one of these actions, and watch the topology:', example.title());
+    const text = t('The example "{0}" is running. Try one of these actions, and watch the map:', example.title());
     void offerSteps(app, text, nextSteps(app, example));
   });
   // Speed up only now that the services exist: a busy machine needs seconds to create them.

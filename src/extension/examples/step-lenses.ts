@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { eachSecond } from '../ui/each-second';
 import { showError } from '../ui/errors';
@@ -7,6 +8,7 @@ import { exampleUri, isExample } from './files';
 import { nextSteps, takeStep } from './next-steps';
 
 const COMMAND = 'swarmscope.tryStep';
+const servicesKey = /^services:/m;
 
 /**
  * Shows the next steps as code lenses above a running example's stack file, because a notification disappears after a
@@ -27,19 +29,23 @@ export function registerStepLenses(app: App): vscode.Disposable {
       { scheme: exampleUri('').scheme },
       {
         onDidChangeCodeLenses: changed.event,
-        provideCodeLenses: ({ uri }) =>
-          stepsAt(uri).map(({ label, view }, index, steps) => {
-            // Each view's steps have their own line, and only the first has an icon, so that they fit beside the topology.
-            const line = view === steps[0]?.view ? 0 : 1;
-            const title = index === 0 ? `$(play) ${label}` : label;
-            const command = { title, command: COMMAND, arguments: [uri, label] };
-            return new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command);
-          }),
+        provideCodeLenses(document) {
+          const [first, ...others] = stepsAt(document.uri);
+          if (!first) return [];
+
+          // The steps share one row with the stack's own lenses, and that row has to fit beside the map.
+          const { range } = document.lineAt(document.positionAt(document.getText().search(servicesKey)));
+          const lens = (title: string, label?: string) =>
+            new vscode.CodeLens(range, { title, command: COMMAND, arguments: [document.uri, label] });
+          return [lens(`$(play) ${first.label}`, first.label), ...(others.length > 0 ? [lens(t('Try More…'))] : [])];
+        },
       },
     ),
-    vscode.commands.registerCommand(COMMAND, async (uri: vscode.Uri, wanted: string) => {
+    vscode.commands.registerCommand(COMMAND, async (uri: vscode.Uri, wanted?: string) => {
       const steps = stepsAt(uri);
-      const step = steps.find(({ label }) => label === wanted);
+      const step = wanted
+        ? steps.find(({ label }) => label === wanted)
+        : await vscode.window.showQuickPick(steps.slice(1), { placeHolder: t('Choose an action') });
       if (step) await takeStep(app, steps, step).catch((error: unknown) => showError(app.log, error));
     }),
   );

@@ -3,7 +3,7 @@ import type { CommandName } from './commands';
 /** The commands' descriptions for the manual's reference, by topic. `npm run reference` fails if one is missing. */
 export const commandDescriptions: Readonly<Record<string, Partial<Record<CommandName, string>>>> = {
   'Getting started': {
-    startExample: 'Deploys an example stack to the simulated swarm, and opens its file and the topology.',
+    startExample: 'Deploys an example stack to the simulated swarm, and opens its file and the map.',
     openManual: 'Opens this manual in the editor. It needs no network.',
     startLesson: 'Opens a lesson, which gets a new simulated swarm.',
     leaveLesson: 'Closes the lesson, and brings your own swarm back.',
@@ -21,6 +21,10 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     restartService: 'Replaces all tasks of a service, as `docker service update --force` does.',
     rollbackService: 'Returns a service to the settings that it had before its last update.',
     removeService: 'Removes a service and its tasks.',
+    showService:
+      'Shows a service’s state, tasks, connections, names, mounts, variables and last log lines on one page.',
+    openServiceFile: 'Opens a service in its stack file, or else in the YAML of the running stack.',
+    openInBrowser: 'Opens the address of a real swarm’s route in your browser.',
     goToService: 'Finds a service by its name, image, port or address.',
     filterServices: 'Shows only the services that match a text, or only the failing ones.',
     clearServiceFilter: 'Shows all services again.',
@@ -42,6 +46,8 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
       'Opens the map of the swarm’s connections. If the simulated swarm is empty, the map shows the workspace’s stack files, and nothing is deployed.',
     previewConnections:
       'Opens the map of a stack file’s connections beside the file. The map follows your edits, and nothing is deployed.',
+    newStack: 'Opens a new stack file with one service.',
+    showStackYaml: 'Shows a running stack as YAML, with its credentials hidden. It needs no local file.',
     planStack: 'Deploys a stack file to a copy of the swarm, and shows what would happen.',
     deployStack: 'Deploys a stack file to the current swarm, as `docker stack deploy` does.',
     runHere:
@@ -89,7 +95,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     diagnose: 'Lists the swarm’s problems with their causes and fixes, as `swarmscope doctor` does.',
     explainTask: 'Explains why the scheduler chose a task’s node, or why no node suits the task.',
     inspect: 'Opens the JSON that `docker inspect` prints for an object.',
-    showLogs: 'Follows the log of a service or a task.',
+    showLogs: 'Follows the log of a stack, a service or a task.',
     showEvents: 'Follows the swarm’s events.',
     copyName: 'Copies an object’s name to the clipboard.',
     copyId: 'Copies an object’s ID to the clipboard.',

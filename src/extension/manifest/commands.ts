@@ -65,7 +65,7 @@ export const commands = {
     changes: 'swarm',
   },
   updateService: {
-    title: ['Update Settings…', '更新设置…'],
+    title: ['Update Service…', '更新服务…'],
     icon: 'settings-gear',
     changes: 'swarm',
   },
@@ -77,6 +77,9 @@ export const commands = {
   },
   rollbackService: { title: ['Roll Back Service', '回滚服务'], icon: 'discard', changes: 'swarm' },
   removeService: { title: ['Remove Service…', '删除服务…'], icon: 'trash', changes: 'swarm' },
+  showService: { title: ['Open the Page of a Service', '打开服务页面'], icon: 'layers', palette: 'more' },
+  openServiceFile: { title: ['Go to File', '转到文件'], icon: 'go-to-file', palette: false },
+  openInBrowser: { title: ['Open in Browser', '在浏览器中打开'], icon: 'link-external', palette: false },
   goToService: { title: ['Go to Service…', '转到服务…'], icon: 'search' },
   filterServices: { title: ['Filter Services…', '筛选服务…'], icon: 'filter', palette: 'more' },
   clearServiceFilter: { title: ['Clear the Filter', '清除筛选'], icon: 'filter-filled', palette: false },
@@ -92,6 +95,8 @@ export const commands = {
   createVolume: { title: ['Create Volume…', '创建卷…'], icon: 'add', changes: 'swarm', palette: 'more' },
   removeVolume: { title: ['Remove Volume…', '删除卷…'], icon: 'trash', changes: 'swarm', palette: 'more' },
   showEvents: { title: ['Show Events', '显示事件'], icon: 'pulse' },
+  newStack: { title: ['New Stack File (Create Stack)', '新建堆栈文件'], icon: 'new-file' },
+  showStackYaml: { title: ['Show YAML', '显示 YAML'], icon: 'file-code', palette: false },
   runHere: {
     title: ['Run It Here (add what is missing)', '在此运行（补齐缺少的内容）'],
     icon: 'play',
@@ -106,8 +111,8 @@ export const commands = {
   },
   deployStack: { title: ['Deploy Stack (as written)', '部署堆栈（按文件原样）'], icon: 'rocket', changes: 'swarm' },
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
-  showConnections: { title: ['Show Connections', '显示连接'], icon: 'map' },
-  previewConnections: { title: ['Preview Connections', '预览连接'], icon: 'open-preview' },
+  showConnections: { title: ['Show Map', '显示连接图'], icon: 'map' },
+  previewConnections: { title: ['Preview Map', '预览连接图'], icon: 'open-preview' },
   repairConnection: { title: ['Repair Connection…', '修复连接…'], icon: 'wrench', palette: false },
   readImages: {
     title: ['Read Images from Their Registries', '从镜像仓库读取镜像信息'],
@@ -157,7 +162,7 @@ export const commands = {
     changes: 'swarm',
   },
   powerOnNode: { title: ['Power Node On', '打开节点电源'], icon: 'plug', enablement: whenSimulated, changes: 'swarm' },
-  showTopology: { title: ['Show Topology', '显示拓扑图'], icon: 'type-hierarchy', key: 'g' },
+  showTopology: { title: ['Show Map of the Swarm', '显示集群的连接图'], icon: 'map', key: 'g' },
   inspect: { title: ['Inspect', '检视'], icon: 'json' },
   showLogs: { title: ['Show Logs', '显示日志'], icon: 'output' },
   explainTask: {
@@ -166,7 +171,7 @@ export const commands = {
   },
   diagnose: { title: ['Diagnose This Swarm', '诊断此集群'], icon: 'pulse' },
   copyName: { title: ['Copy Name', '复制名称'], icon: 'copy' },
-  copyId: { title: ['Copy ID', '复制 ID'], icon: 'copy' },
+  copyId: { title: ['Copy ID', '复制 ID'], icon: 'copy', palette: 'more' },
   initSwarm: {
     title: ['Create a Swarm', '创建集群'],
     icon: 'rocket',

@@ -17,11 +17,21 @@ it('the command palette has one entry for faults and one for time, not one per a
 });
 
 it('the command palette has the menu actions of nodes, services, networks, stacks and secrets', () => {
-  const actions = menus['view/item/context']!.flatMap((entry) =>
-    'command' in entry && /[ (|](node|service|network|stack|secrets?)[ )|]/.test(entry.when ?? '') ? entry.command : [],
-  );
+  const actions = ['view/item/context', 'swarmscope.update', 'swarmscope.more']
+    .flatMap((menu) => menus[menu]!)
+    .flatMap((entry) =>
+      'command' in entry && /[ (|](node|service|network|stack|secrets?)[ )|]/.test(entry.when ?? '')
+        ? entry.command
+        : [],
+    );
   expect(actions).toContain('rotateSecret');
-  expect([...new Set(actions)].filter((name) => !inPalette.includes(name))).toEqual(['showHistory']);
+  expect([...new Set(actions)].filter((name) => !inPalette.includes(name))).toEqual([
+    'showStackYaml',
+    'showService',
+    'openServiceFile',
+    'showHistory',
+    'copyId',
+  ]);
 });
 
 it("the Ctrl+K R key binding applies only while one of the extension's views has focus", () => {
@@ -42,4 +52,24 @@ it('no two commands have the same key binding', () => {
 it("the writeFiles setting is off by default, and a workspace can't turn it on", () => {
   const settings = Object.assign({}, ...contributes.configuration.map(({ properties }) => properties));
   expect(settings['swarmscope.writeFiles']).toMatchObject({ default: false, scope: 'application' });
+});
+
+it.each([
+  ' service replicated previous paused repairable ',
+  ' node manager active unknown ',
+  ' node worker drain ready ',
+  ' task live running container ',
+  ' container running ',
+  ' network swarm ',
+  ' config ',
+  ' stack file ',
+])('no menu of the row "%s" has more than eight entries', (row) => {
+  const counts = Object.values(menus).map((entries) => {
+    const patterns = entries.flatMap(
+      ({ when = '', group }) => (!group?.startsWith('inline') && /viewItem =~ \/(.*?)\//.exec(when)?.[1]) || [],
+    );
+    return patterns.filter((pattern) => new RegExp(pattern).test(row)).length;
+  });
+  expect(Math.max(...counts)).toBeGreaterThan(2);
+  expect(Math.max(...counts)).toBeLessThanOrEqual(8);
 });

@@ -4,6 +4,9 @@ import type { Text } from './text';
 
 export const submenus = {
   break: ['Break', '制造故障'],
+  update: ['Update', '更新'],
+  more: ['More', '更多'],
+  stackFile: ['Stack File', '堆栈文件'],
 } satisfies Record<string, Text>;
 
 export type Entry = ({ readonly command: CommandName } | { readonly submenu: keyof typeof submenus }) & {
@@ -20,12 +23,12 @@ interface ObjectEntry {
 
 const anyObject = / (node|service|task|network|container|secret|config|volume) /;
 
-/** Matches the commands that act on all selected rows. The menu of a multi-selection shows only these. */
-const forSeveral = /^(remove|restartService|(drain|pause|activate)Node)/;
+/** Matches the commands and submenus that act on all selected rows. The menu of a multi-selection shows only these. */
+const forSeveral = /^(remove|update$|restartService|(drain|pause|activate)Node)/;
 
 /**
  * The context menus of nodes, services, tasks, networks and containers, in the trees and the topology. All have the
- * same groups: change, break, look, data and remove.
+ * same groups: change, break, look, data and remove. None has more than eight entries.
  */
 const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'scaleService', row: / service replicated(?!.* (paused|repairable) )/, group: 'inline@1' },
@@ -34,6 +37,7 @@ const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'showLogs', row: / service /, group: 'inline@2' },
   { command: 'askDns', row: / service /, group: 'inline@3' },
   { command: 'askDns', row: / connection .*dns /, group: 'inline@3' },
+  { command: 'openInBrowser', row: / connection .*url /, group: 'inline@4' },
   { command: 'explainTask', row: / task /, group: 'inline@1' },
   { command: 'showLogs', row: / task /, group: 'inline@2' },
   { command: 'drainNode', row: / node \w+ active ready /, group: 'inline@1' },
@@ -44,17 +48,10 @@ const objects: readonly (Entry & ObjectEntry)[] = [
 
   { command: 'repairConnection', row: / repairable /, group: '1_change@0', treesOnly: true },
   { command: 'scaleService', row: / service replicated/, group: '1_change@1' },
-  { command: 'updateImage', row: / service /, group: '1_change@2' },
-  { command: 'updateService', row: / service /, group: '1_change@3' },
-  { command: 'showRollout', row: / service /, group: '1_change@4' },
-  { command: 'restartService', row: / service /, group: '1_change@5' },
-  { command: 'rollbackService', row: / service .*previous /, group: '1_change@6' },
   { command: 'activateNode', row: / node \w+ (pause|drain) /, group: '1_change@1' },
   { command: 'drainNode', row: / node \w+ (active|pause) /, group: '1_change@2' },
   { command: 'pauseNode', row: / node \w+ (active|drain) /, group: '1_change@3' },
-  { command: 'promoteNode', row: / node worker /, group: '1_change@4' },
-  { command: 'demoteNode', row: / node manager /, group: '1_change@5' },
-  { command: 'editNodeLabels', row: / node /, group: '1_change@6' },
+  { submenu: 'update', row: / (service|node) /, group: '1_change@4' },
 
   {
     command: 'powerOffNode',
@@ -73,21 +70,41 @@ const objects: readonly (Entry & ObjectEntry)[] = [
   { command: 'explainTask', row: / task /, group: '3_look@1' },
   { command: 'showLogs', row: / (service|task) /, group: '3_look@2' },
   { command: 'openShell', row: / task .*container | container running /, group: '3_look@3' },
-  { command: 'openSwarmTerminal', row: / node /, group: '3_look@3' },
   { command: 'askDns', row: / (container|service) /, group: '3_look@4' },
   { command: 'askDns', row: / connection .*dns /, group: '3_look@4', treesOnly: true },
-  { command: 'sendHttp', row: / task .*container | container running /, group: '3_look@5', when: whenSimulated },
-  { command: 'showTopology', row: / (node|service|task|network) /, group: '3_look@6', treesOnly: true },
-  { command: 'showHistory', row: / (task|service|node) /, group: '3_look@7', when: whenSimulated },
+  { command: 'openInBrowser', row: / connection .*url /, group: '3_look@5', treesOnly: true },
 
-  { command: 'inspect', row: anyObject, group: '8_data@1' },
-  { command: 'showNetworkDb', row: / node /, group: '8_data@2', when: whenSimulated },
-  { command: 'copyName', row: anyObject, group: '8_data@3' },
-  { command: 'copyId', row: anyObject, group: '8_data@4' },
+  { command: 'inspect', row: / (service|task|network|container|secret|config|volume) /, group: '8_data@1' },
+  { submenu: 'more', row: anyObject, group: '8_data@2' },
 
   { command: 'removeService', row: / service /, group: '9_remove@1' },
   { command: 'removeNode', row: / node /, group: '9_remove@1' },
   { command: 'removeNetwork', row: / network swarm /, group: '9_remove@1' },
+];
+
+const updates: readonly (Entry & ObjectEntry)[] = [
+  { command: 'updateImage', row: / service /, group: '1_change@1' },
+  { command: 'updateService', row: / service /, group: '1_change@2' },
+  { command: 'showRollout', row: / service /, group: '1_change@3' },
+  { command: 'restartService', row: / service /, group: '1_change@4' },
+  { command: 'rollbackService', row: / service .*previous /, group: '1_change@5' },
+  { command: 'promoteNode', row: / node worker /, group: '1_change@1' },
+  { command: 'demoteNode', row: / node manager /, group: '1_change@1' },
+  { command: 'editNodeLabels', row: / node /, group: '1_change@2' },
+];
+
+const more: readonly (Entry & ObjectEntry)[] = [
+  { command: 'showService', row: / service /, group: '1_look@1' },
+  { command: 'openServiceFile', row: / service /, group: '1_look@2' },
+  { command: 'openSwarmTerminal', row: / node /, group: '1_look@1' },
+  { command: 'sendHttp', row: / task .*container | container running /, group: '1_look@1', when: whenSimulated },
+  { command: 'showTopology', row: / (node|service|task|network) /, group: '1_look@3', when: '!webviewId' },
+  { command: 'showHistory', row: / (task|service|node) /, group: '1_look@4', when: whenSimulated },
+
+  { command: 'inspect', row: / node /, group: '2_data@1' },
+  { command: 'showNetworkDb', row: / node /, group: '2_data@2', when: whenSimulated },
+  { command: 'copyName', row: anyObject, group: '2_data@3' },
+  { command: 'copyId', row: anyObject, group: '2_data@4' },
 ];
 
 /** The context menus of secrets, configs and volumes, and of their group rows. */
@@ -135,7 +152,6 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'goToService', when: services, group: '1_find@1' },
     { command: 'listServices', when: `${services} && !swarmscope.servicesFlat`, group: '1_find@2' },
     { command: 'groupServices', when: `${services} && swarmscope.servicesFlat`, group: '1_find@2' },
-    { command: 'showTopology', when: services, group: '2_look@1' },
     { command: 'openSwarmTerminal', when: services, group: '2_look@2' },
     { command: 'createNetwork', when: 'view == swarmscope.networks', group: 'navigation@1' },
     { command: 'addNode', when: `${nodes} && ${whenSimulated}`, group: 'navigation@1' },
@@ -164,11 +180,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'compareNodes', when: `${nodes} && ${whenSimulated}`, group: '6_break@4' },
   ],
   'view/item/context': [
-    ...objectMenu(trees, [...objects, ...data]).map((entry) =>
-      entry.group?.startsWith('inline') || ('command' in entry && forSeveral.test(entry.command))
-        ? entry
-        : { ...entry, when: `${entry.when} && !listMultiSelection` },
-    ),
+    ...objectMenu(trees, [...objects, ...data]).map(limitToOneRow),
     { command: 'diagnose', when: outageRow, group: 'inline@1' },
     { command: 'deployStack', when: stackRow, group: 'inline@1' },
     { command: 'removeStack', when: stackRow, group: 'inline@2' },
@@ -176,6 +188,8 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'planStack', when: stackRow, group: '1_stack@2' },
     { command: 'showDifferences', when: stackRow, group: '1_stack@3' },
     { command: 'openStackFile', when: `${stackTrees} && viewItem =~ / stack file /`, group: '2_look@1' },
+    { command: 'showStackYaml', when: stackRow, group: '2_look@2' },
+    { command: 'showLogs', when: stackRow, group: '2_look@3' },
     { command: 'removeStack', when: stackRow, group: '9_remove@1' },
     { command: 'healFault', when: 'view == swarmscope.faults', group: 'inline@1' },
     { command: 'healFault', when: 'view == swarmscope.faults', group: '1_heal@1' },
@@ -206,10 +220,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'planStack', when: stackEditor, group: '1_swarmscope@4' },
     { command: 'previewConnections', when: stackEditor, group: '1_swarmscope@4' },
     { command: 'showDifferences', when: stackEditor, group: '1_swarmscope@5' },
-    { command: 'chooseVariables', when: stackEditor, group: '1_swarmscope@6' },
-    { command: 'readImages', when: stackEditor, group: '1_swarmscope@6' },
-    { command: 'nameStack', when: stackEditor, group: '1_swarmscope@6' },
-    { command: 'ignoreStackFile', when: stackEditor, group: '1_swarmscope@7' },
+    { submenu: 'stackFile', when: stackEditor, group: '1_swarmscope@6' },
     { command: 'runSelection', when: dockerScript, group: '1_swarmscope@1' },
     { command: 'runScript', when: dockerScript, group: '1_swarmscope@2' },
     {
@@ -218,6 +229,14 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
       group: '1_modification@90',
     },
   ],
+  'swarmscope.stackFile': [
+    { command: 'chooseVariables', group: '1_file@1' },
+    { command: 'readImages', group: '1_file@2' },
+    { command: 'nameStack', group: '1_file@3' },
+    { command: 'ignoreStackFile', group: '1_file@4' },
+  ],
+  'swarmscope.update': objectMenu('', updates).map(limitToOneRow),
+  'swarmscope.more': objectMenu('', more),
   'swarmscope.break': [
     { command: 'cutNode', when: 'viewItem =~ / node /', group: '1_node@1' },
     { command: 'slowNode', when: 'viewItem =~ / node /', group: '1_node@2' },
@@ -235,6 +254,13 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     objects.filter(({ group, treesOnly }) => !treesOnly && !group?.startsWith('inline')),
   ),
 };
+
+function limitToOneRow(entry: Entry): Entry {
+  const name = 'command' in entry ? entry.command : entry.submenu;
+  if (entry.group?.startsWith('inline') || forSeveral.test(name)) return entry;
+
+  return { ...entry, when: `${entry.when} && !listMultiSelection` };
+}
 
 function objectMenu(where: string, entries: readonly (Entry & ObjectEntry)[]): Entry[] {
   return entries.map(({ row, treesOnly, when, ...entry }) => ({

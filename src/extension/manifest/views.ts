@@ -67,15 +67,22 @@ function foundText(count: number): Text {
   ];
 }
 
+/** VS Code draws a link that is alone on its line as a button, so an icon precedes these. */
+function listLinks(...links: readonly (readonly [icon: string, label: Text, command: string])[]): Text {
+  const inLanguage = (language: 0 | 1) =>
+    links.map(([name, label, command]) => `$(${name}) [${label[language]}](command:swarmscope.${command})`).join('\n');
+  return [inLanguage(0), inLanguage(1)];
+}
+
 const welcomes: readonly { readonly view: string; readonly when: string; readonly contents: Text }[] = [
-  ...[true, false].map((hasMachine) => ({
+  {
     view: 'services',
-    when: `${isEmptySimulation} && ${hasMachine ? '!' : ''}swarmscope.web && !swarmscope.foundStacks`,
+    when: `${isEmptySimulation} && !swarmscope.foundStacks`,
     contents: [
-      `No services yet. See a small web app start on your simulated swarm:\n[Start with an Example](command:swarmscope.startExample?%22demo%22)\n[Create Service](command:swarmscope.createService)${hasMachine ? '\n[Connect to a Real Swarm](command:swarmscope.connectReal)' : ''}\nNew to swarms? [Start a lesson](command:swarmscope.startLesson?%2201-first-service%22).`,
-      `还没有服务。看一个小型 Web 应用在模拟集群中启动：\n[从示例开始](command:swarmscope.startExample?%22demo%22)\n[创建服务](command:swarmscope.createService)${hasMachine ? '\n[连接到真实集群](command:swarmscope.connectReal)' : ''}\n初次接触集群？[开始课程](command:swarmscope.startLesson?%2201-first-service%22)。`,
-    ] as const,
-  })),
+      'No services yet. See a small web app start on your simulated swarm:\n[Start with an Example](command:swarmscope.startExample?%22demo%22)',
+      '还没有服务。看一个小型 Web 应用在模拟集群中启动：\n[从示例开始](command:swarmscope.startExample?%22demo%22)',
+    ],
+  },
   {
     view: 'services',
     when: filtered,
@@ -186,9 +193,35 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
     view: 'services',
     when: `swarmscope.foundStacks && ${isEmptySimulation}`,
     contents: [
-      'See what works and what is broken, without deploying anything:\n[Show Connections](command:swarmscope.showConnections)\nOr use your simulated swarm:\n[Run All Stacks](command:swarmscope.runAllStacks)\n[Start with an Example](command:swarmscope.startExample?%22demo%22)\n[Create Service](command:swarmscope.createService)',
-      '无需部署，即可查看哪些连接正常、哪些已中断：\n[显示连接](command:swarmscope.showConnections)\n或使用模拟集群：\n[运行所有堆栈](command:swarmscope.runAllStacks)\n[从示例开始](command:swarmscope.startExample?%22demo%22)\n[创建服务](command:swarmscope.createService)',
+      'See what works and what is broken, without deploying anything:\n[Show Map](command:swarmscope.showConnections)',
+      '无需部署，即可查看哪些连接正常、哪些已中断：\n[显示连接图](command:swarmscope.showConnections)',
     ],
+  },
+  {
+    view: 'services',
+    when: `${isEmptySimulation} && !swarmscope.web`,
+    contents: listLinks(['plug', ['Connect to a Real Swarm', '连接到真实集群'], 'connectReal']),
+  },
+  {
+    view: 'services',
+    when: `${isEmptySimulation} && swarmscope.foundStacks`,
+    contents: listLinks(
+      ['run-all', ['Run All Stacks', '运行所有堆栈'], 'runAllStacks'],
+      ['rocket', ['Start with an Example', '从示例开始'], 'startExample?%22demo%22'],
+    ),
+  },
+  {
+    view: 'services',
+    when: `${isEmptySimulation} && !swarmscope.foundStacks`,
+    contents: listLinks(
+      ['mortar-board', ['Start a Lesson', '开始课程'], 'startLesson?%2201-first-service%22'],
+      ['new-file', ['New Stack File', '新建堆栈文件'], 'newStack'],
+    ),
+  },
+  {
+    view: 'services',
+    when: isEmptySimulation,
+    contents: listLinks(['add', ['Create Service', '创建服务'], 'createService']),
   },
 ];
 

@@ -14,7 +14,7 @@ import { PreviewPanel } from './panel';
 import type { PreviewSubject } from './session';
 import { UnderlinesWhileTyping } from './while-typing';
 
-/** Registers *Preview Connections*, *Show Connections* and their repairs. A preview needs no swarm. */
+/** Registers *Preview Map*, *Show Map* and their repairs. A preview needs no swarm. */
 export function registerPreview(app: App, documents: StackDocuments, checks: StackDiagnostics): void {
   const context = { app, documents, checks };
   let open: PreviewPanel | undefined;

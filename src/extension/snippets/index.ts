@@ -1,7 +1,9 @@
+import * as path from 'node:path';
 import * as vscode from 'vscode';
 import shellSnippets from '../../../media/snippets/shell.json';
 import type { StackView } from '../../stack/checks/stack-view';
 import { behindTraefik } from '../../stack/language/server-snippets';
+import type { MountedFiles } from '../../stack/language/snippets';
 import { stackSnippets } from '../../stack/language/snippets';
 import { t } from '../../views/model/l10n';
 import { lessonLanguage } from '../manifest/lesson-language';
@@ -9,6 +11,8 @@ import { usesDocker } from '../scripts/context';
 import { say } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import type { TraefikStacks } from '../stack-files/traefik';
+import { contentsOf } from '../stack-files/traefik';
+import { pathOfUri, readerFor } from '../stacks/files';
 
 function snippetItem(label: string, description: string, body: string, range: vscode.Range): vscode.CompletionItem {
   const item = new vscode.CompletionItem(label, vscode.CompletionItemKind.Snippet);
@@ -19,14 +23,20 @@ function snippetItem(label: string, description: string, body: string, range: vs
 }
 
 /** `text` is the document's text when completion began. The user may have typed on since. */
-function inStackFile(text: string, offset: number, isStack: boolean, others: readonly StackView[]) {
+function inStackFile(
+  text: string,
+  offset: number,
+  isStack: boolean,
+  others: readonly StackView[],
+  files?: MountedFiles,
+) {
   const positionAt = (at: number) => {
     const lines = text.slice(0, at).split('\n');
     return new vscode.Position(lines.length - 1, lines.at(-1)?.length ?? 0);
   };
 
-  const found = stackSnippets(text, offset, isStack, others);
-  return found.map(({ prefix, detail, body, range, declarations, isIndented }) => {
+  const found = stackSnippets(text, offset, isStack, others, files);
+  return found.map(({ prefix, detail, body, range, declarations, isIndented, isOutdented }) => {
     const item = snippetItem(
       prefix,
       say(detail),
@@ -34,6 +44,7 @@ function inStackFile(text: string, offset: number, isStack: boolean, others: rea
       new vscode.Range(positionAt(range.start), positionAt(range.end)),
     );
     item.keepWhitespace = isIndented;
+    if (isOutdented) item.sortText = `~${prefix}`;
     // Rank the `swarm-stack` snippet above the Compose keys. It is offered only in a file without services.
     if (prefix === 'swarm-stack') Object.assign(item, { sortText: '!', preselect: true });
     item.additionalTextEdits = declarations.map(({ offset, text }) => vscode.TextEdit.insert(positionAt(offset), text));
@@ -55,6 +66,13 @@ function inScript(document: vscode.TextDocument, position: vscode.Position) {
   );
 }
 
+/** Opens an untitled file with the snippet for a whole stack, which is the only one for an empty file. */
+async function openNewStack(): Promise<void> {
+  const editor = await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ language: 'yaml' }));
+  const [whole] = stackSnippets('', 0, false);
+  await editor.insertSnippet(new vscode.SnippetString(whole?.body));
+}
+
 /**
  * Registers the snippets' completion. With a `prefix` in the manifest, they would appear everywhere in every YAML file
  * and script.
@@ -65,6 +83,7 @@ export function registerSnippets(
   traefikStacks: TraefikStacks,
 ): void {
   context.subscriptions.push(
+    vscode.commands.registerCommand('swarmscope.newStack', openNewStack),
     vscode.languages.registerCompletionItemProvider(
       ['yaml', 'dockercompose'],
       {
@@ -76,7 +95,10 @@ export function registerSnippets(
           if (!alone.some(({ label }) => label === behindTraefik)) return alone;
 
           const others = await traefikStacks.beside(document);
-          return others.length > 0 ? inStackFile(...place, isStack, others) : alone;
+          const own = isStack ? await documents.readable(document) : undefined;
+          const stacks = [own?.stack ?? [], others.map(({ loaded }) => loaded)].flat();
+          const contents = await contentsOf(stacks, readerFor(document.uri));
+          return inStackFile(...place, isStack, others, { folder: path.dirname(pathOfUri(document.uri)), contents });
         },
       },
       '-',

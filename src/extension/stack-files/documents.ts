@@ -16,6 +16,8 @@ import type { StackVariables, Variables } from './variables';
 
 /** The URI scheme of documents that show a stack file with the deployed values. */
 export const runningScheme = 'swarmscope-running';
+/** The scheme of a running stack's YAML, which has hidden values and must not be deployed. */
+export const exportedScheme = 'swarmscope-exported';
 
 /** One parsed version of a stack file, shared by all language features. */
 export class ParsedStack {
@@ -67,7 +69,7 @@ export class StackDocuments implements vscode.Disposable {
    * Returns true if a document is a stack file for a swarm. The diff view's document of deployed values never counts.
    */
   isStackDocument(document: vscode.TextDocument): boolean {
-    if (document.uri.scheme === runningScheme) return false;
+    if ([runningScheme, exportedScheme].includes(document.uri.scheme)) return false;
     if (document.languageId !== 'yaml' && document.languageId !== 'dockercompose') return false;
     const choice = this.names.choiceFor(document.uri);
     if (choice !== undefined) return choice;

@@ -30,7 +30,7 @@ export class TraefikStacks {
 }
 
 /** Reads the files that several stacks refer to. */
-async function contentsOf(stacks: readonly LoadedStack[], read: (path: string) => Promise<Uint8Array>) {
+export async function contentsOf(stacks: readonly LoadedStack[], read: (path: string) => Promise<Uint8Array>) {
   const all = await Promise.all(stacks.map((stack) => readContents(stack, read)));
   return new Map(all.flatMap((contents) => [...contents]));
 }

@@ -9,6 +9,7 @@ import { hasCompleted, replicasOf, serviceProblemText } from '../../views/model/
 import { stackCount } from '../../views/model/rows/stack-rows';
 import { outageText } from '../../views/model/status';
 import type { App } from '../app';
+import { isExample } from '../examples/files';
 import { changesSwarm } from '../manifest/commands';
 import type { ParsedStack, StackDocuments } from '../stack-files/documents';
 import { eachSecond } from '../ui/each-second';
@@ -82,7 +83,8 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
             ),
           ]
         : []),
-      ...(isThere
+      // A running example's next steps take this room.
+      ...(isThere && !isExample(uri)
         ? [
             lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the swarm', stack)),
             new vscode.CodeLens(range, {

@@ -10,7 +10,7 @@ import { TopologyPanel } from './panel';
 const showTimeout = 3_000;
 
 export function registerTopology(app: App): void {
-  const tab = oneTab(app, TopologyPanel.viewType, t('Topology'), (panel) => new TopologyPanel(app, panel));
+  const tab = oneTab(app, TopologyPanel.viewType, t('Map'), (panel) => new TopologyPanel(app, panel));
   registerAll(app, [
     {
       id: 'showTopology',

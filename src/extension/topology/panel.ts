@@ -59,7 +59,7 @@ export class TopologyPanel implements vscode.Disposable {
     });
     const { webview } = panel;
     void showPage(webview, extensionUri, 'topology', topologyHtml);
-    setTabIcon(panel, 'type-hierarchy');
+    setTabIcon(panel, 'map');
     this.#disposables = [
       this.#host,
       webview.onDidReceiveMessage((message) => this.#receive(message)),
@@ -93,7 +93,7 @@ export class TopologyPanel implements vscode.Disposable {
 
   /** Names the displayed swarm in the tab's title, which stays visible behind other tabs. */
   #updateTitle(): void {
-    const title = [t('Topology'), viewTitleMarks(this.#app)].filter(Boolean).join(' · ');
+    const title = [t('Map'), viewTitleMarks(this.#app)].filter(Boolean).join(' · ');
     if (this.#panel.title !== title) this.#panel.title = title;
   }
 

@@ -6,7 +6,7 @@ import { notify } from '../ui/notify';
 /** Prompts for a path and saves the topology there. `data` is SVG text, or a PNG in base64. */
 export async function savePicture(format: 'svg' | 'png', data: string): Promise<void> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
-  const name = `topology.${format}`;
+  const name = `map.${format}`;
   const uri = await vscode.window.showSaveDialog({
     title: t('Save the picture'),
     filters: format === 'svg' ? { SVG: ['svg'] } : { PNG: ['png'] },

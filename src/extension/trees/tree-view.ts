@@ -94,6 +94,10 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     item.description = row.description;
     item.contextValue = row.context;
     if (row.id === outageRowID) item.command = { title: t('Diagnose'), command: 'swarmscope.diagnose' };
+    if (row.kind === 'service') {
+      const call = { webview: 'tree', row: row.object };
+      item.command = { title: t('Show Details'), command: 'swarmscope.showService', arguments: [call] };
+    }
     item.iconPath = new vscode.ThemeIcon(
       row.icon.name,
       row.icon.color ? new vscode.ThemeColor(row.icon.color) : undefined,

@@ -68,7 +68,7 @@ async function settledConnections({ connections }: App): Promise<ConnectionsStat
 
 export async function warnOfConnections(text: string, undo?: () => Promise<unknown>): Promise<void> {
   const show = () => vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
-  const actions = new Map<string, () => Thenable<unknown>>([[t('Show Connections'), show]]);
+  const actions = new Map<string, () => Thenable<unknown>>([[t('Show Map'), show]]);
   if (undo) actions.set(t('Undo'), undo);
 
   const chosen = await notify('warning', text, ...actions.keys());

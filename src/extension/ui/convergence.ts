@@ -129,7 +129,7 @@ async function reportOutcome(
   const actions = new Map<string, () => Thenable<unknown>>();
   if (app.model.objects.tasksOfService(service.ID).some(({ Status }) => Status.ContainerStatus?.ContainerID))
     actions.set(t('Show Logs'), command('showLogs'));
-  actions.set(t('Update Settings…'), command('updateService'));
+  actions.set(t('Update Service…'), command('updateService'));
   if (undo) actions.set(t('Undo'), undo.run);
   else if (service.PreviousSpec && outcome === 'failed') actions.set(t('Roll Back'), command('rollbackService'));
   await actions.get((await notify('warning', text, ...actions.keys())) ?? '')?.();

@@ -148,10 +148,10 @@ export class ViewHosts {
         break;
       }
       case 'save':
-        if (message.format === 'svg') save('topology.svg', 'image/svg+xml', message.data);
+        if (message.format === 'svg') save('map.svg', 'image/svg+xml', message.data);
         else
           save(
-            'topology.png',
+            'map.png',
             'image/png',
             Uint8Array.from(atob(message.data), (char) => char.charCodeAt(0)),
           );

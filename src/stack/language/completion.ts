@@ -6,6 +6,7 @@ import type { ComposeFileObject } from '../compose/types';
 import { stackLabel } from '../convert/namespace';
 import type { Cursor } from './cursor';
 import { cursorAt } from './cursor';
+import { buildServiceUrl } from './service-url';
 import type { StackSymbols, SymbolKind } from './symbols';
 
 /** A completion item: a name or key that is valid at the cursor. */
@@ -44,9 +45,18 @@ export function complete(text: string, offset: number, symbols: StackSymbols, cl
   const host = hostTyped(cursor, rest);
   if (!host) return [];
 
-  // `DB_HOST` most likely means the service `db`.
-  const isMeant = ({ label }: Name) => host.variable.toLowerCase().includes(label.toLowerCase().replaceAll('-', '_'));
-  const ranked = hosts(symbols, service).sort((a, b) => Number(isMeant(b)) - Number(isMeant(a)));
+  const names = hosts(symbols, service);
+  const values = urlKey.test(host.variable) ? names.flatMap((name) => proposeUrl(name, symbols)) : names;
+
+  // `DB_HOST` most likely means the service `db`, and `REDIS_URL` a service with that name or scheme.
+  const variable = host.variable.toLowerCase();
+  const isMeant = ({ label }: Name) =>
+    label
+      .toLowerCase()
+      .replaceAll('-', '_')
+      .split(urlSeparator)
+      .some((part) => variable.includes(part));
+  const ranked = values.sort((a, b) => Number(isMeant(b)) - Number(isMeant(a)));
   return ranged(ranked, { start: offset - host.typed.length, end: offset });
 }
 
@@ -111,6 +121,13 @@ function hosts({ view }: StackSymbols, service: string): Name[] {
   });
 }
 
+function proposeUrl(name: Name, { view }: StackSymbols): Name[] {
+  const service = view.config.services[name.label];
+  return service ? [{ ...name, label: buildServiceUrl(name.label, service) }] : [];
+}
+
+const urlKey = /ur[li]s?$/i;
+const urlSeparator = /[:/]+/;
 const hostKey =
   /(host|hosts|hostname|addr|addrs|address|addresses|servers?|ur[li]s?|endpoints?|brokers?|seeds|upstream|peers)$/i;
 

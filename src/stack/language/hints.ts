@@ -1,3 +1,4 @@
+import { isNearlyFull } from '../../diagnosis/subnets';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
@@ -18,7 +19,7 @@ const maxNamedNodes = 4;
 const restOfLine = /.*/y;
 
 /**
- * Returns inlay hints for the addresses that networks need, and for the nodes on which replicas run or fit. A hint has
+ * Returns inlay hints for nearly full subnets, and for the nodes on which replicas run or fit. A hint has
  * the form of a comment at the end of its line, so that it doesn't look like a value.
  */
 export function hints({ view }: StackSymbols, cluster?: LiveCluster): Hint[] {
@@ -52,7 +53,7 @@ function endOfLine(view: StackView, path: Path): number {
 
 function addressHint(view: StackView, network: string, cluster: LiveCluster | undefined): Message | undefined {
   const use = addressUse(view, network, cluster);
-  if (!use || use.needs === 0) return undefined;
+  if (!use || !isNearlyFull({ size: use.has, used: use.needs })) return undefined;
 
   return use.needs > use.has
     ? say('needs {0} addresses, but has only {1}', use.needs, use.has)

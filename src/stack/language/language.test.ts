@@ -324,14 +324,13 @@ describe('hovers in a stack file', () => {
   });
 });
 
-it('inlay hints show the fitting nodes after "replicas", and the used addresses after each network', () => {
+it('inlay hints show the fitting nodes after "replicas", and the used addresses after a nearly full network', () => {
   const found = hints(symbols, cluster).map(({ offset, text: hint }) => [
     text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset).trim(),
     english(hint),
   ]);
   expect(found).toEqual([
     ['replicas: 3', '# fits on 2 of 3 nodes'],
-    ['front:', '# needs 7 of 253 addresses'],
     ['back:', '# needs 11 of 13 addresses'],
   ]);
 });

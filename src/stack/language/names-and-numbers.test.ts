@@ -64,10 +64,13 @@ it('a hint is a comment at the end of its line, and names its network if the lin
       services + networks,
     );
 
-  expect(shown('networks:\r\n  front: {}\r\n  back:\r\n')).toContain(
-    'front: {} # needs 3 of 253 addresses\r\n  back: # needs 5',
+  const small = (bits: number) => `{ipam: {config: [subnet: 10.1.${bits}.0/${bits}]}}`;
+  expect(shown(`networks:\r\n  front: {}\r\n  back: ${small(29)}\r\n`)).toContain(
+    `front: {}\r\n  back: ${small(29)} # needs 5 of 5 addresses\r\n`,
   );
-  expect(shown('networks: {front: {}, back: {}}')).toContain('}} # front needs 3 of 253 addresses; back needs 5');
+  expect(shown(`networks: {front: ${small(30)}, back: ${small(29)}}`)).toContain(
+    '}} # front needs 3 addresses, but has only 1; back needs 5',
+  );
   expect(shown('networks: {back: {ipam: {config: [subnet: 10.1.0.0/30]}}}')).toContain(
     '# needs 5 addresses, but has only 1',
   );

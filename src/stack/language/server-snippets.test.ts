@@ -104,3 +104,11 @@ it.each([
   expect(text).toContain('\n    networks: [back]');
   expect(text).not.toContain('secrets');
 });
+
+it('a route works through the Traefik with HTTPS, and takes its entry point and resolver', async () => {
+  const shop = withSnippets('', ['traefik-https', 'behind-traefik']);
+
+  expect(shop).toMatch(/routers.app.entrypoints=websecure\n.*routers.app.tls.certresolver=letsencrypt\n/);
+  expect(checkStacks([{ stack: loaded(shop) }]).map(({ message }) => english(message))).toEqual([]);
+  expect(await routesOf({ shop })).toEqual(['works']);
+});

@@ -1,8 +1,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: snippets use this syntax for placeholders
 // The snippets for the services that most stacks begin with. Each fits the services that the project already has.
+
 import { traefikSettings } from '../../formats/proxies/traefik/table';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { say } from '../checks/diagnostic';
+import type { FileContents } from '../checks/rules/files';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import { unsetText } from '../compose/interpolate';
@@ -11,6 +13,7 @@ import { traefikSetupsFor } from '../proxies/traefik-names';
 import type { TraefikSetup } from '../proxies/traefik-setup';
 import { settingOf } from '../proxies/traefik-setup';
 import { scalar } from '../yaml/flow';
+import { chooseRouterOptions } from './router-options';
 import type { Declaration, FileNames, StackSnippet } from './snippet-fields';
 import { externalObject, literal, unusedName, unusedNameField } from './snippet-fields';
 
@@ -21,13 +24,18 @@ const postgresImage = 'postgres:17';
 const secretsFolder = '/run/secrets/';
 
 /** `view` is the edited file, and `others` are the other stacks of its project. */
-export function serverSnippets(names: FileNames, view: StackView, others: readonly StackView[]): StackSnippet[] {
-  const traefiks = traefikSetupsFor(view, others, new Map()).filter(({ isFirstVersion }) => !isFirstVersion);
+export function serverSnippets(
+  names: FileNames,
+  view: StackView,
+  others: readonly StackView[],
+  contents: FileContents,
+): StackSnippet[] {
+  const traefiks = traefikSetupsFor(view, others, contents).filter(({ isFirstVersion }) => !isFirstVersion);
   const hasOwnTraefik = traefiks.some(({ traefik }) => traefik.stack === view);
 
   return [
-    ...(hasOwnTraefik ? [] : [traefikSnippet(names)]),
-    routedSnippet(names, wayTo(traefiks[0], names, view)),
+    ...(hasOwnTraefik ? [] : [traefikSnippet(names), httpsTraefikSnippet(names)]),
+    routedSnippet(names, wayTo(traefiks[0], names, view), chooseRouterOptions(traefiks[0], [view, ...others])),
     postgresSnippet(names),
     redisSnippet(names),
     migrationSnippet(names, view),
@@ -36,7 +44,46 @@ export function serverSnippets(names: FileNames, view: StackView, others: readon
 
 const proxyNetwork = 'proxy';
 
-function traefikSnippet(names: FileNames): StackSnippet {
+/** The list items that a variant of Traefik's snippet adds. */
+type TraefikExtras = Partial<Record<'flags' | 'ports' | 'volumes', readonly string[]>> & {
+  /** The label of the node that has its volume. */
+  readonly nodeLabel?: string;
+};
+
+function httpsTraefikSnippet(names: FileNames): StackSnippet {
+  const volume = unusedName(names, 'volumes', 'certificates');
+  const acme = '--certificatesResolvers.letsencrypt.acme';
+  const { lines, declares = [] } = traefikSnippet(names, {
+    flags: [
+      '--entryPoints.web.http.redirections.entryPoint.to=websecure',
+      '--entryPoints.websecure.address=:443',
+      `${acme}.email=\${4:you@example.com}`,
+      `${acme}.storage=/certificates/acme.json`,
+      `${acme}.tlsChallenge=true`,
+    ],
+    ports: ["'443:443'"],
+    volumes: [`${volume}:/certificates`],
+    nodeLabel: volume,
+  });
+
+  return {
+    prefix: 'swarm-traefik-https',
+    detail: say('Traefik with HTTPS and Let’s Encrypt, pinned to the manager that has its certificates'),
+    under,
+    lines,
+    declares: [...declares, { section: 'volumes', name: volume, settings: [] }],
+  };
+}
+
+function traefikSnippet(names: FileNames, { flags, ports, volumes, nodeLabel }: TraefikExtras = {}): StackSnippet {
+  const items = (values: readonly string[] = []) => values.map((value) => `\t\t- ${value}`);
+  const placement = nodeLabel
+    ? [
+        `# docker node update --label-add ${nodeLabel}=true MANAGER`,
+        `constraints: [node.role == manager, node.labels.${nodeLabel} == true]`,
+      ]
+    : ['constraints: [node.role == manager]'];
+
   // The fixed name lets other stacks join the network.
   const network: Declaration = { section: 'networks', name: proxyNetwork, settings: [`name: ${proxyNetwork}`] };
   return {
@@ -50,14 +97,17 @@ function traefikSnippet(names: FileNames): StackSnippet {
       '\t\t- --providers.swarm=true',
       '\t\t- --providers.swarm.exposedByDefault=false',
       '\t\t- --entryPoints.web.address=:80',
+      ...items(flags),
       '\tports:',
       "\t\t- '${3:80}:80'",
+      ...items(ports),
       '\tvolumes:',
       '\t\t- /var/run/docker.sock:/var/run/docker.sock:ro',
+      ...items(volumes),
       `\tnetworks: [${proxyNetwork}]`,
       '\tdeploy:',
       '\t\tplacement:',
-      '\t\t\tconstraints: [node.role == manager]',
+      ...placement.map((line) => `\t\t\t${line}`),
     ],
     declares: names('networks').includes(proxyNetwork) ? [] : [network],
   };
@@ -105,7 +155,11 @@ function networkOfRoutes({ traefik, settings }: TraefikSetup, stack: StackView):
   );
 }
 
-function routedSnippet(names: FileNames, { network, label, declares }: WayToTraefik): StackSnippet {
+function routedSnippet(
+  names: FileNames,
+  { network, label, declares }: WayToTraefik,
+  options: readonly string[],
+): StackSnippet {
   const name = unusedNameField(names, 'services', 'app');
   // Traefik picks any of a service's networks, unless a label names one.
   const networks = new Set(label ? [network, 'default'] : [network]);
@@ -123,6 +177,7 @@ function routedSnippet(names: FileNames, { network, label, declares }: WayToTrae
       '\t\t\t- traefik.enable=true',
       ...(label ? [`\t\t\t- ${literal(label)}`] : []),
       `\t\t\t- traefik.http.routers.${name}.rule=Host(\`\${4:${unusedName(names, 'services', 'app')}.example.com}\`)`,
+      ...options.map((option) => `\t\t\t- traefik.http.routers.${name}.${literal(option)}`),
       `\t\t\t- traefik.http.services.${name}.loadbalancer.server.port=\${5:80}`,
     ],
     declares,

@@ -2,8 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';
-import { completeImage } from './index';
+import { complete, completeImage } from './index';
 import { stackSnippets } from './snippets';
+import { StackSymbols } from './symbols';
 import { inserted } from './testing/inserted';
 
 const load = (text: string) =>
@@ -75,4 +76,61 @@ it('completion of images lists all official images before the others', () => {
 
   expect(names.indexOf('redis')).toBeLessThan(names.findIndex((name) => name.includes('/')));
   expect(names.indexOf('traefik')).toBeLessThan(names.indexOf('grafana/grafana'));
+});
+
+const plain = '--entrypoints.in.address=:80';
+const secure = `${plain} --entrypoints.safe.address=:8443`;
+const resolvers = '--certificatesresolvers.test.acme.email=a --certificatesresolvers.live.acme.email=a';
+
+it.each([
+  [`${plain} ${resolvers}`, [], ['entrypoints=in']],
+  [secure, [], ['entrypoints=safe', 'tls=true']],
+  [`${secure} ${resolvers}`, [], ['entrypoints=safe', 'tls.certresolver=test']],
+  [`${secure} ${resolvers}`, ['tls.certResolver=live'], ['entrypoints=safe', 'tls.certresolver=live']],
+  ['', ['entryPoints=https', 'tls.certresolver=le'], ['entrypoints=https', 'tls.certresolver=le']],
+  ['', ['entrypoints=$ENTRY', 'tls=true'], ['tls=true']],
+  ['--entrypoints.metrics.address=:9100', [], []],
+])('with the flags %j and another route with %j, a new route gets %j', (flags, options, wanted) => {
+  const labels = ['rule=x', ...options].map((option) => `traefik.http.routers.old.${option}`);
+  const gate = {
+    image: 'traefik:v3.6',
+    command: `--providers.swarm ${flags}`,
+    ports: ['443:8443'],
+    deploy: { labels },
+  };
+  const config = withSnippet('behind-traefik', web, JSON.stringify({ services: { gate } }));
+
+  const own = Object.entries(config?.services.app?.deploy?.labels ?? {}).flatMap(
+    (label) => label.join('=').split('routers.app.')[1] ?? [],
+  );
+  expect(own.filter((option) => !option.startsWith('rule'))).toEqual(wanted);
+});
+
+it('a route takes the entry point from a mounted file of Traefik', () => {
+  const text = 'services:\n  gate: {image: "traefik:v3.6", volumes: ["./t.yml:/etc/traefik/traefik.yml"]}\n  swarm-';
+  const contents = new Map([['/edge/t.yml', btoa('entryPoints: {door: {address: ":80"}}')]]);
+  const offered = stackSnippets(text, text.length, true, [], { folder: '/edge', contents });
+
+  expect(offered.find(({ prefix }) => prefix === 'swarm-behind-traefik')?.body).toContain('entrypoints=door');
+});
+
+it.each([
+  ['REDIS_URL: ', 'redis://cache:6379'],
+  ['- DB_URI=', 'postgres://db:5432'],
+  ['AMQP_URL: ', 'amqp://queue:5672'],
+  ['API_URL: ', 'http://api:3000'],
+  ['WEB_URL: ', 'http://web'],
+  ['CACHE_HOST: ', 'cache'],
+  ['WEB_URL: http://', 'web'],
+])('%j completes to %s first', (typed, first) => {
+  const start = `services:
+${web}  db: {image: postgres}
+  cache: {image: redis}
+  queue: {image: rabbitmq}
+  api: {image: acme/api, ports: ['80:3000']}
+  app:
+    image: acme/app
+`;
+  const text = `${start}    environment:\n      ${typed}`;
+  expect(complete(text, text.length, new StackSymbols(new StackView(load(start), 'shop')))[0]?.label).toBe(first);
 });

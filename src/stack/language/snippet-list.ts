@@ -27,7 +27,7 @@ function serviceSnippets(names: FileNames): StackSnippet[] {
         '\t\t\t- target: ${4:80}',
         '\t\t\t  published: ${5:8080}',
         '\t\tdeploy:',
-        '\t\t\treplicas: ${6:2}',
+        '\t\t\treplicas: ${6:2}$0',
         '',
         'networks:',
         '\t${3:front}:',
@@ -172,6 +172,24 @@ function deploySnippets(): StackSnippet[] {
         'rollback_config:',
         '\tparallelism: ${7:1}',
         '\torder: ${8|stop-first,start-first|}',
+      ],
+    },
+    {
+      prefix: 'swarm-update-no-outage',
+      detail: say(
+        'An update without an outage: each new task starts before an old one stops, and a failure rolls back',
+      ),
+      under: deploy,
+      lines: [
+        '# A health check keeps requests away from a new task until it is ready.',
+        'update_config:',
+        '\torder: start-first',
+        '\tparallelism: ${1:1}',
+        '\tdelay: ${2:10s}',
+        '\tmonitor: ${3:30s}',
+        '\tfailure_action: rollback',
+        'rollback_config:',
+        '\torder: start-first',
       ],
     },
     {

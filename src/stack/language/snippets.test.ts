@@ -12,9 +12,9 @@ const prefixes = (marked: string, isStack = true) => offered(marked, isStack).ma
 
 const web = 'services:\n  web:\n    image: nginx:alpine\n';
 const declared = 'networks: {front: {}, back: {}}\nsecrets:\n  key: {external: true}\n  token: {external: true}\n';
-const inDeploy = ['dnsrr', 'update', 'resources', 'placement'];
+const inDeploy = ['dnsrr', 'update', 'update-no-outage', 'resources', 'placement'];
 const inService = ['use-network', 'use-secret', 'use-config', 'healthcheck'];
-const servers = ['traefik', 'behind-traefik', 'postgres', 'redis', 'migration'];
+const servers = ['traefik', 'traefik-https', 'behind-traefik', 'postgres', 'redis', 'migration'];
 const places: [string, string[]][] = [
   ['swarm-^', ['stack', 'service', 'global', 'network', 'secrets', 'configs', ...servers]],
   [`${web}sw^\n`, ['network', 'secrets', 'configs']],
@@ -23,8 +23,17 @@ const places: [string, string[]][] = [
   [`${web}  swarm-^\n${declared}`.replaceAll('\n', '\r\n'), ['service', 'global', ...servers]],
   [`volumes: {}\n${web}  ^`, ['service', 'global', ...servers]],
   [`${web}  ^\nvolumes: # data\n\n    # old\n    db_data:\n`, ['service', 'global', ...servers]],
-  [`x-none: &none {}\n${web}  ^\nvolumes: *none\n`, ['service', 'global', ...servers.toSpliced(2, 1)]],
-  [`${web}    swarm-^`, [...inService, ...inDeploy]],
+  [
+    `x-none: &none {}\n${web}  ^\nvolumes: *none\n`,
+    ['service', 'global', ...servers.filter((name) => !['traefik-https', 'postgres'].includes(name))],
+  ],
+  [`${web}    swarm-^`, [...inService, ...inDeploy, 'service', 'global', ...servers]],
+  [
+    `${declared}${web}    deploy:\n      labels:\n        - a=b\n        swarm-^\n\nvolumes: {}\n`,
+    [...inDeploy, ...inService, 'service', 'global', ...servers],
+  ],
+  [`${web}    deploy:\n      replicas: 2\n      swarm-^\n    init: true\n`, [...inDeploy, ...inService]],
+  [`${web}    deploy:\n      swarm-^\n`, inDeploy],
   [`${web}    swarm-^\n    deploy: {replicas: 2}\n${declared}`, inService],
   [`${web}    secrets:\n      ^\nsecrets:\n`, ['use-secret']],
   [`${web}    deploy:\n      ^\n      replicas: 2\n`, inDeploy],

@@ -1,5 +1,6 @@
 import { load } from 'js-yaml';
 import type { Message, TextRange } from '../checks/diagnostic';
+import type { FileContents } from '../checks/rules/files';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';
 import { cursorAt } from './cursor';
@@ -20,6 +21,14 @@ export interface PlacedSnippet {
   readonly declarations: readonly Insertion[];
   /** True if the body is already fully indented. */
   readonly isIndented?: true;
+  /** True if the snippet starts further left than the cursor's word. Its range includes the surplus indentation. */
+  readonly isOutdented?: true;
+}
+
+/** The files that the project's stacks mount, which may have Traefik's settings. `folder` is the edited file's. */
+export interface MountedFiles {
+  readonly folder: string;
+  readonly contents: FileContents;
 }
 
 type Mapping = Readonly<Record<string, unknown>>;
@@ -40,6 +49,55 @@ export function stackSnippets(
   offset: number,
   isStack: boolean,
   others: readonly StackView[] = [],
+  files: MountedFiles = { folder: '/', contents: new Map() },
+): PlacedSnippet[] {
+  const found = placeSnippets(text, offset, isStack, others, files);
+
+  for (const { start, end } of listOutdents(text, offset)) {
+    const cut = end - start;
+    for (const snippet of placeSnippets(text.slice(0, start) + text.slice(end), offset - cut, isStack, others, files)) {
+      if (found.some(({ prefix }) => prefix === snippet.prefix)) continue;
+
+      const declarations = snippet.declarations.map((edit) =>
+        edit.offset < start ? edit : { ...edit, offset: edit.offset + cut },
+      );
+      found.push({ ...snippet, range: { start, end: offset }, declarations, isOutdented: true });
+    }
+  }
+  return found;
+}
+
+const typedPrefix = /^( +)swarm-[\w-]*$/;
+const indentOfContent = /^ *(?=[^\s#])/gm;
+
+/**
+ * Enter keeps the indentation of a snippet's last line, but the next snippet belongs further left. Returns the
+ * indentation to delete for each block that ends at the cursor, the innermost first.
+ */
+function listOutdents(text: string, offset: number): TextRange[] {
+  const lineStart = text.lastIndexOf('\n', offset - 1) + 1;
+  const own = typedPrefix.exec(text.slice(lineStart, offset))?.[1]?.length;
+  if (own === undefined) return [];
+
+  const listIndents = (part: string) => (part.match(indentOfContent) ?? []).map(({ length }) => length);
+  const above = listIndents(text.slice(0, lineStart)).reverse();
+  const [below = 0] = listIndents(text.slice(offset));
+  // A key that has just been opened waits for its first entry.
+  if ((above[0] ?? 0) < own) return [];
+
+  const levels: number[] = [];
+  for (const indent of above) if (indent < (levels.at(-1) ?? own)) levels.push(indent);
+  return levels
+    .filter((level) => level > 0 && level >= below)
+    .map((level) => ({ start: lineStart + level, end: lineStart + own }));
+}
+
+function placeSnippets(
+  text: string,
+  offset: number,
+  isStack: boolean,
+  others: readonly StackView[],
+  { folder, contents }: MountedFiles,
 ): PlacedSnippet[] {
   const cursor = cursorAt(text, offset);
   const isWanted = (isStack ? /^[\w-]*$/ : /^sw[\w-]*$/).test(cursor?.typed ?? '');
@@ -55,7 +113,7 @@ export function stackSnippets(
 
   const takesService = isWanted && (place.length === 0 ? !('services' in file) : place.join() === 'services');
   const servers = takesService
-    ? serverSnippets(names, viewOf(text.slice(0, cursor.start) + text.slice(offset)), others)
+    ? serverSnippets(names, viewOf(text.slice(0, cursor.start) + text.slice(offset), folder), others, contents)
     : [];
 
   return [...snippetList(names), ...servers].flatMap((snippet): PlacedSnippet[] => {
@@ -89,9 +147,9 @@ export function stackSnippets(
 }
 
 /** Reads the file without a stack name, because a snippet must not depend on a guessed one. */
-function viewOf(text: string): StackView {
+function viewOf(text: string, folder: string): StackView {
   return new StackView(
-    loadStack({ files: [{ name: 'edited file', text }], folder: '/', env: {}, keepUnset: true }),
+    loadStack({ files: [{ name: 'edited file', text }], folder, env: {}, keepUnset: true }),
     undefined,
   );
 }

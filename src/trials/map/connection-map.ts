@@ -120,7 +120,7 @@ function arrowOf<C extends MapConnection>(id: string, steps: (Step & { connectio
 
 const plainBox = (kind: 'entrance' | 'host', name: string): Box => ({ id: `${kind} ${name}`, kind, name, label: name });
 /** Matches the part of a host name that a trial has made up for a wildcard. */
-const madeUpPart = /\bswarmscope\.test$|^swarmscope(?=\.)/g;
+export const madeUpPart = /\bswarmscope\.test$|^swarmscope(?=\.)/g;
 const tasksPrefix = /^tasks\./;
 const hostAndPath = /^\w+:\/\/([^/:]*)(?::\d+)?(\/[^?]*)?/;
 

@@ -62,7 +62,7 @@ export function brokenHover(broken: readonly TriedConnection[], isReal: boolean)
     return lines.filter(Boolean).join('  \n');
   });
 
-  if (groups.length > maxNamed) blocks.push(t('The topology shows all broken connections.'));
+  if (groups.length > maxNamed) blocks.push(t('The map shows all broken connections.'));
   if (isReal) blocks.push(t('These results come from a copy of the swarm.'));
   return blocks.join('\n\n');
 }

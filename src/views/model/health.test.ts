@@ -69,7 +69,7 @@ it("a paused update's hover shows the log and the next step, and a corrected ser
     /Next step.*docker service rollback web.*no database, password=\(hidden\)/s,
   );
   await update(id, { image: 'nginx', args: [], updateFailureAction: 'rollback' });
-  await shows('web', /^2\/2$/);
+  await shows('web', /^2\/2 · nginx:\S+$/);
   await expect.poll(() => model.health.sick).toBe(0);
   expect(await ending(id)).toEqual({ outcome: 'ready' });
   await update(id, crash);

@@ -1,4 +1,5 @@
 import { formatMessage } from '../../formats/message';
+import { shortName, stackLabel } from '../../stack/convert/namespace';
 import type { ClusterModel } from './cluster-model';
 import { t } from './l10n';
 import { nodeName } from './rows/task-rows';
@@ -14,6 +15,20 @@ export function splitLine(line: string): { readonly time?: string; readonly task
   const rest = line.slice(stamp.length);
   const [details = '', taskID] = detailsPattern.exec(rest) ?? [];
   return { ...(time && { time: `${time}Z` }), ...(taskID && { taskID }), text: rest.slice(details.length) };
+}
+
+/** Formats a line as `13:52:10 app.1 | text`. A global service's task is named after its node. */
+export function formatLogLine(model: ClusterModel, { time, taskID, text }: ReturnType<typeof splitLine>): string {
+  const start = [time?.slice(11, 19), taskID && nameTask(model, taskID)].filter(Boolean).join(' ');
+  return start ? `${start} | ${text}` : text;
+}
+
+function nameTask(model: ClusterModel, id: string): string {
+  const task = model.objects.tasks.get(id);
+  const spec = model.objects.services.get(task?.ServiceID ?? '')?.Spec;
+  if (!task || !spec) return id.slice(0, 12);
+
+  return `${shortName(spec.Labels?.[stackLabel] ?? '', spec.Name)}.${task.Slot || nodeName(model, task.NodeID)}`;
 }
 
 /** Explains why a log has no lines. */

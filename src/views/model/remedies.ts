@@ -44,7 +44,7 @@ export function remediesOf(
     [isRollback, 'rollbackService', t('Roll Back')],
     [isRollback || isImage, 'updateImage', t('Update Image…')],
     [isRestart, 'restartService', t('Restart All Tasks')],
-    [update && !isImage && !isRestart, 'updateService', t('Update Settings…')],
+    [update && !isImage && !isRestart, 'updateService', t('Update Service…')],
     [command.startsWith('docker node update --label-add '), 'editNodeLabels', t('Edit Node Labels…')],
     [command.startsWith('docker node update --availability active '), 'activateNode', t('Activate Node…')],
     [command.startsWith('docker node promote '), 'promoteNode', t('Promote Node…')],

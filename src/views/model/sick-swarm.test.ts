@@ -71,7 +71,7 @@ it("a failing service's row starts with its problem, and its hover has the ports
   const tree = newTree({ isFlat: true });
   expect(rowOf(tree, 'mail_smtp').description).toMatch(/^[a-z][^·]+ · 0\/2$/);
   expect(tree.tooltip(rowOf(tree, 'mail_smtp'))).toMatch(/mail\/smtp:1.4.*2525->80\/tcp.*VIP on/s);
-  expect(rowOf(tree, 'shop_worker').description).toBe('3/3');
+  expect(rowOf(tree, 'shop_worker').description).toBe('3/3 · worker:1.4');
 });
 
 it("the tree's filter finds services by name, image, port and address", () => {

@@ -115,11 +115,22 @@ function nodeLines(model: ClusterModel, node: Node): Line[] {
 }
 
 function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[] {
-  const { Spec, Endpoint, UpdateStatus } = service;
+  const { Spec, Endpoint } = service;
   const vips = new Map((Endpoint.VirtualIPs ?? []).map(({ NetworkID, Addr }) => [NetworkID, Addr]));
   const targets = (Spec.TaskTemplate.Networks ?? []).map(({ Target = '' }) => Target);
   return [
     [t('Problem'), serviceHealthFields(model, service.ID).sickness],
+    ...listServiceFacts(model, service),
+    ...[...new Set([...targets, ...vips.keys()])].map(
+      (id): Line => [t('Network'), [networkName(model, id), vips.get(id)].filter(Boolean).join(' · '), keys.find(id)],
+    ),
+  ];
+}
+
+/** Lists the facts that the map's details and a service's page share. */
+export function listServiceFacts(model: ClusterModel, service: Service): Line[] {
+  const { Spec, Endpoint, UpdateStatus } = service;
+  return [
     [t('Best node'), model.health.shortfallOfService(service.ID)],
     [t('Mode'), modeOf(service)],
     [t('Replicas'), replicasOf(model, service)],
@@ -128,18 +139,16 @@ function serviceLines(model: ClusterModel, keys: Keys, service: Service): Line[]
     [t('Update'), UpdateStatus && [UpdateStatus.State.replaceAll('_', ' '), UpdateStatus.Message].join(': ')],
     [t('Ports'), formatPorts(Endpoint.Ports ?? Spec.EndpointSpec?.Ports ?? [])],
     [t('Endpoint mode'), Spec.EndpointSpec?.Mode ?? 'vip'],
-    ...[...new Set([...targets, ...vips.keys()])].map(
-      (id): Line => [t('Network'), [networkName(model, id), vips.get(id)].filter(Boolean).join(' · '), keys.find(id)],
-    ),
   ];
 }
 
-/** Returns the two or three most common actions for a tree row, chosen by its `context` tags. */
+/** Returns the most common actions for a tree row, chosen by its `context` tags. */
 function actionsOf({ context }: Row, simulated: boolean): Action[] {
   const offers: readonly (readonly [RegExp, string, string, boolean?])[] = [
     [/ service replicated /, 'scaleService', t('Scale')],
     [/ service /, 'updateImage', t('Update Image')],
     [/ service /, 'showLogs', t('Logs')],
+    [/ service /, 'showService', t('Open Page')],
     [/ task /, 'explainTask', t('Why Here?')],
     [/ task /, 'showLogs', t('Logs')],
     [/ task .*container /, 'openShell', t('Shell')],

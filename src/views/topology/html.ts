@@ -10,15 +10,16 @@ const drawings = {
   smaller: 'M3 7.4h10v1.2H3z',
   larger: 'M7.4 3h1.2v4.4H13v1.2H8.6V13H7.4V8.6H3V7.4h4.4z',
   fit: 'M2 2h4v1.2H3.2V6H2zm8 0h4v4h-1.2V3.2H10zM2 10h1.2v2.8H6V14H2zm10.8 0H14v4h-4v-1.2h2.8zM5 5h6v6H5zm1.2 1.2v3.6h3.6V6.2z',
+  save: 'M7.4 2h1.2v6.7l2.4-2.4.8.9L8 11 4.2 7.2l.8-.9 2.4 2.4zM3 12.8h10V14H3z',
   close: 'M4 3.2l4 4 4-4 .8.8-4 4 4 4-.8.8-4-4-4 4-.8-.8 4-4-4-4z',
 };
 
 /** Returns the topology's HTML. Texts arrive by message, so no cluster data enters the markup. */
 export function topologyHtml(options: PageOptions): string {
   const body = `<header>
-<h1 class="unseen" data-text="title">Topology</h1>
+<h1 class="unseen" data-text="title">Map</h1>
 <div class="choice" role="group" id="views" data-label="view">
-<button type="button" data-view="connections" data-text="viewConnections">Connections</button><button type="button" data-view="nodes" data-text="viewNodes">Nodes</button><button type="button" data-view="networks" data-text="viewNetworks">Networks</button><button type="button" data-view="table" data-text="viewTable">Table</button>
+<button type="button" data-view="connections" data-text="viewServices">Services</button><button type="button" data-view="nodes" data-text="viewNodes">Nodes</button><button type="button" data-view="networks" data-text="viewNetworks">Networks</button><button type="button" data-view="table" data-text="viewTable">Table</button>
 </div>
 <div class="choice" role="group" id="map-scopes" data-label="scope" hidden></div>
 <div class="find" role="search">
@@ -32,8 +33,9 @@ ${icon('only', 'only', drawings.funnel, ' aria-pressed="false"')}
 <div class="choice" role="group" id="sizes" data-label="size">
 ${icon('smaller', 'smaller', drawings.smaller)}${icon('larger', 'larger', drawings.larger)}${icon('fit', 'fit', drawings.fit)}
 </div>
-<div class="choice" role="group" data-label="save">
-<button type="button" id="svg" data-label="saveSvg">SVG</button><button type="button" id="png" data-label="savePng">PNG</button>
+${icon('save', 'save', drawings.save, ' popovertarget="formats"')}
+<div id="formats" popover role="group" data-label="save">
+<button type="button" id="svg" popovertarget="formats" data-text="saveSvg">SVG</button><button type="button" id="png" popovertarget="formats" data-text="savePng">PNG</button>
 </div>
 </header>
 <form id="trace" hidden aria-labelledby="trace-open">
@@ -67,5 +69,5 @@ ${icon('smaller', 'smaller', drawings.smaller)}${icon('larger', 'larger', drawin
 <footer><strong id="real" hidden></strong><span id="counts"></span><span id="story" role="status"></span></footer>
 <div id="tip" hidden aria-hidden="true"></div>
 <div id="ghost" hidden aria-hidden="true"></div>`;
-  return pageHtml('Topology', body, options);
+  return pageHtml('Map', body, options);
 }

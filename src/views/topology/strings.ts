@@ -5,13 +5,14 @@ import { mapStrings } from './map/map-strings';
 export function pageStrings(): Record<string, string> {
   return {
     ...mapStrings(),
-    title: t('Topology'),
+    title: t('Map'),
     real: t('REAL: {0}', '{0}'),
-    view: t('View of the topology'),
+    view: t('View of the map'),
     viewNodes: t('Nodes'),
+    viewServices: t('Services'),
     viewNetworks: t('Networks'),
     viewTable: t('Table'),
-    find: t('Find in the topology'),
+    find: t('Find on the map'),
     findHint: t('Find: web, web.2, swarm-1, 10.0.1.3, failed…'),
     found: t('{0} found', '{0}'),
     only: t('Show only the search results'),

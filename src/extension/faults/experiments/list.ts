@@ -133,7 +133,7 @@ function networkExperiments(): Experiment[] {
       id: 'data',
       title: t('Block overlay network traffic'),
       does: t('A node no longer receives overlay network traffic (VXLAN, port 4789).'),
-      watch: t('Names still resolve, but some requests fail. Use Trace in the topology to see where they stop.'),
+      watch: t('Names still resolve, but some requests fail. Use Trace on the map to see where they stop.'),
       breaks: ({ node }) => ({ faults: [{ kind: 'cut', node, plane: 'data' }] }),
       expects: [stays(minute)],
     },

@@ -71,7 +71,10 @@ it('a finished job reads "completed", and a failed one still shows its missing t
   const finished = { job: exiting(0, { mode: 'replicated-job' }), once: exiting(0, once) };
 
   await deploy(finished);
-  expect(texts([row('s_job'), row('s_once')])).toEqual(['s_job: completed', 's_once: completed']);
+  expect(texts([row('s_job'), row('s_once')])).toEqual([
+    's_job: completed · alpine:latest',
+    's_once: completed · alpine:latest',
+  ]);
   expect(texts(new StackRows(model, () => undefined).roots())).toEqual(['s: completed']);
 
   await deploy({ ...finished, failed: exiting(1, once) });

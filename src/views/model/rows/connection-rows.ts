@@ -1,9 +1,11 @@
 // The rows of the connections that a service declares.
+
 import type { Service } from '../../../api';
 import { formatMessage } from '../../../formats/message';
 import type { ConnectionQuestion, TriedConnection } from '../../../trials/connections/connection';
 import { connectionTitle, openReason } from '../../../trials/connections/words';
 import { brokenHover, isBroken } from '../../connections/broken';
+import { findBrowserUrl } from '../../connections/browser-url';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';
 import { escapeMarkdown } from '../markdown';
@@ -86,7 +88,12 @@ function connectionRow(model: ClusterModel, id: string, connection: TriedConnect
   const isCurrent = model.health.isCurrent(connection);
   const fails = isCurrent && isBroken(connection);
   const dnsQuestion = firstQuestion([connection]);
-  const tags = ['connection', isCurrent && connection.mayBeRepaired && 'repairable', dnsQuestion && 'dns'];
+  const tags = [
+    'connection',
+    isCurrent && connection.mayBeRepaired && 'repairable',
+    dnsQuestion && 'dns',
+    findBrowserUrl(model, connection) && 'url',
+  ];
 
   return {
     id,
@@ -108,19 +115,19 @@ function labelOf({ kind, host, port, targetPort, router, code }: TriedConnection
   return port === undefined || codesOfHost.has(code ?? '') ? host : `${host}:${port}`;
 }
 
-function severityOf({ result, isPartial }: TriedConnection): number {
+export function severityOf({ result, isPartial }: TriedConnection): number {
   if (result === 'works') return isPartial ? 1 : 0;
   return result === 'fails' ? 3 : 2;
 }
 
 /** Returns the colour that the connection's arrow has on the map. */
-function colorOf({ result, isPartial }: TriedConnection): string {
+export function colorOf({ result, isPartial }: TriedConnection): string {
   if (result === 'works') return isPartial ? colors.busy : colors.good;
   return result === 'fails' ? colors.bad : colors.off;
 }
 
 /** Words a result. The usual causes of a failure have a few words of their own. */
-function resultText({ result, isPartial, code }: TriedConnection): string {
+export function resultText({ result, isPartial, code }: TriedConnection): string {
   if (result === 'works') return isPartial ? t('partly checked') : t('works');
   if (result === 'not checked') return t('not checked');
 

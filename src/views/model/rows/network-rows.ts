@@ -230,25 +230,25 @@ export class NetworkRows implements RowSource {
 }
 
 /** Returns a service's DNS names on a network, including aliases. */
-function namesOf({ Spec }: Service, { Id }: NetworkResource): string[] {
+export function namesOf({ Spec }: Service, { Id }: NetworkResource): string[] {
   const aliases = (Spec.TaskTemplate.Networks ?? Spec.Networks)?.find(({ Target }) => Target === Id)?.Aliases ?? [];
   return [...aliases, Spec.Name, `tasks.${Spec.Name}`];
 }
 
 /** Joins DNS names. Returns undefined for ingress and the built-in networks, which have no DNS. */
-function dnsNamesText(network: NetworkResource | undefined, names: readonly string[]): string | undefined {
+export function dnsNamesText(network: NetworkResource | undefined, names: readonly string[]): string | undefined {
   if (!network || network.Ingress || ['bridge', 'host', 'none'].includes(network.Name)) return undefined;
   return [...new Set(names)].filter(Boolean).join(', ');
 }
 
-function addressOf(task: Task, network: string): string | undefined {
+export function addressOf(task: Task, network: string): string | undefined {
   const address = task.NetworksAttachments?.find((attachment) => attachment.Network.ID === network)?.Addresses?.[0];
   return address && withoutPrefixLength(address);
 }
 
 const withoutPrefixLength = (address: string): string => address.split('/')[0] ?? address;
 
-const withoutVipText = ({ Spec }: Service): string =>
+export const withoutVipText = ({ Spec }: Service): string =>
   Spec.EndpointSpec?.Mode === 'dnsrr' ? t('DNS round robin') : t('no address yet');
 
 /** Returns the one trait that sets a network apart most. The hover lists all of them. */

@@ -46,7 +46,7 @@ describe('the tree views', () => {
     const tree = new RowTree(new ServiceRows(model));
     const [api, web] = tree.children();
     expect(api?.row.label).toBe('api');
-    expect(web?.row.description).toBe('2/2 · port 8080');
+    expect(web?.row.description).toBe('2/2 · port 8080 · nginx:latest');
     const below = tree.children(web);
     expect(labels(below)).toEqual(['Task 1', 'Task 2', 'History']);
     expect(below[0]?.row.description).toBe('swarm-1 · Running');

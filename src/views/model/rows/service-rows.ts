@@ -12,11 +12,15 @@ import { t } from '../l10n';
 import { factsMarkdown } from '../markdown';
 import { connectionRows, connectionTooltip, firstQuestion, foldedConnectionRows } from './connection-rows';
 import { taskContainers } from './container-rows';
+import { imageText } from './image-text';
 import { historyRow } from './node-rows';
 import type { Row, RowIcon, RowSource } from './rows';
 import { byName, colors, joinDescription } from './rows';
 import { isEndedOrStopping } from './task-group';
 import { sortTasks, taskRow, taskTooltip } from './task-rows';
+
+/** The characters that fit in a row at the side bar's default width, besides the separator before the image. */
+const rowWidth = 32;
 
 /** A flat list of services, each with its connections and its tasks. Ended tasks are collapsed. */
 export class ServiceRows implements RowSource {
@@ -117,8 +121,8 @@ export function portsOf({ Endpoint, Spec }: Service): string {
   return [portColumn(ports), formatPorts(onHosts)].filter(Boolean).join(', ');
 }
 
-/** Returns a service's row. `note` takes the place of the ports. */
-export function serviceRow(model: ClusterModel, service: Service, note?: string): Row {
+/** Returns a service's row. `note` takes the place of the ports and the image. */
+export function serviceRow(model: ClusterModel, service: Service, note?: string, label = service.Spec.Name): Row {
   const mode = modeOf(service);
   const broken = model.health.brokenConnectionsOf(service);
   const children = model.objects.countOfService(service.ID).all + model.health.connectionsOf(service).length;
@@ -134,9 +138,9 @@ export function serviceRow(model: ClusterModel, service: Service, note?: string)
     id: `service:${service.ID}`,
     kind: 'service',
     object: { type: 'service', id: service.ID, name: service.Spec.Name },
-    label: service.Spec.Name,
+    label,
     dnsQuestion: firstQuestion(broken),
-    description: serviceDescription(model, service, note),
+    description: serviceDescription(model, service, note, label),
     icon: serviceIcon(model, service),
     context: ` ${words.filter(Boolean).join(' ')} `,
     folding: children > 0 ? 'folded' : 'none',
@@ -144,12 +148,17 @@ export function serviceRow(model: ClusterModel, service: Service, note?: string)
 }
 
 /** A failure comes first, and the count follows it only if tasks are missing. Other rows start with the count. */
-function serviceDescription(model: ClusterModel, service: Service, note: string | undefined): string {
+function serviceDescription(model: ClusterModel, service: Service, note: string | undefined, label: string): string {
   const replicas = replicasOf(model, service);
   const trouble = serviceTroubleText(model, service);
   const fails =
     model.health.stateOf(service.ID)?.kind === 'sick' || model.health.brokenConnectionsOf(service).length > 0;
-  if (!fails) return joinDescription(replicas, trouble || note || publishedPortsText(service));
+  if (!fails && (trouble || note)) return joinDescription(replicas, trouble || note);
+  if (!fails) {
+    const facts = joinDescription(replicas, publishedPortsText(service));
+    const room = rowWidth - label.length - facts.length;
+    return joinDescription(facts, imageText(service.Spec.TaskTemplate.ContainerSpec?.Image ?? '', room));
+  }
 
   const { running, completed, wanted } = serviceTaskCounts(model, service);
   return joinDescription(trouble, running + completed < wanted && replicas);

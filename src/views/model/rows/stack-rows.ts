@@ -68,7 +68,7 @@ export class StackRows implements RowSource {
     if (stack === undefined) return this.#services.children(row);
     return (this.#stacks().get(stack) ?? [])
       .sort(byServiceName)
-      .map((service) => ({ ...serviceRow(this.model, service), label: shortName(stack, service.Spec.Name) }));
+      .map((service) => serviceRow(this.model, service, undefined, shortName(stack, service.Spec.Name)));
   }
 
   tooltip(row: Row): string {

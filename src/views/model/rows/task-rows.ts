@@ -105,14 +105,14 @@ function fullLabel(model: ClusterModel, task: Task): string {
 const errorPrefix = /^task: /;
 
 /** Says why a task waits, or why it has failed. */
-function problemText(model: ClusterModel, task: Task): string | undefined {
+export function problemText(model: ClusterModel, task: Task): string | undefined {
   const { Err } = task.Status;
   if (isEndedOrStopping(task)) return Err?.replace(errorPrefix, '');
 
   return model.health.shortfallOf(task) || Err || model.waits.of(task);
 }
 
-function stateText(model: ClusterModel, task: Task): string {
+export function stateText(model: ClusterModel, task: Task): string {
   const { State } = task.Status;
   if (isEndedOrStopping(task))
     return joinDescription(capitalized(State), State === 'running' && t('desired {0}', capitalized(task.DesiredState)));

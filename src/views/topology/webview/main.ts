@@ -95,6 +95,7 @@ const map = new MapView({
     chooseObject(key, open, 0);
     return key !== 0;
   },
+  openService: () => send({ kind: 'run', key: canvas.showing.selected, action: 'showService' }),
   menu: (target, x, y) => input.requestMenu(canvas.showing.selected, target, x, y),
   stateOf: (name) => servicesByName.get(name),
 });
@@ -267,7 +268,7 @@ function show(next: View): void {
   map.draw();
   map.revealStart();
 
-  for (const id of ['smaller', 'larger', 'fit', 'svg', 'png']) element<HTMLButtonElement>(id).disabled = table;
+  for (const id of ['smaller', 'larger', 'fit', 'save']) element<HTMLButtonElement>(id).disabled = table;
   if (view !== 'table' && view !== 'connections' && canvas.showing.view !== view) {
     canvas.showing.view = view;
     canvas.motion.clear();
@@ -398,6 +399,10 @@ for (const button of document.querySelectorAll<HTMLButtonElement>('[data-view]')
 element('smaller').addEventListener('click', () => resize(-1));
 element('larger').addEventListener('click', () => resize(1));
 element('fit').addEventListener('click', () => resize(0));
+element('save').addEventListener('click', () => {
+  const { right, bottom } = element('save').getBoundingClientRect();
+  Object.assign(element('formats').style, { top: `${bottom + 2}px`, left: `max(0px, ${right}px - 10em)` });
+});
 element('svg').addEventListener('click', () => void save('svg'));
 element('png').addEventListener('click', () => void save('png'));
 element('empty')

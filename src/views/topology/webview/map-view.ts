@@ -32,6 +32,8 @@ export interface MapViewOptions {
   readonly send: (message: FromPage) => void;
   /** Selects a service, or nothing, in the other views. Returns true if the host will send its details. */
   readonly chooseService: (name: string | undefined, open: boolean) => boolean;
+  /** Opens the page of the selected service, if one is selected. */
+  readonly openService: () => void;
   /** Opens the menu of the selected service. */
   readonly menu: (target: HTMLElement, x: number, y: number) => void;
   readonly stateOf: (service: string) => ServiceState | undefined;
@@ -92,6 +94,7 @@ export class MapView {
   #hasHostDetails = false;
   #hasBegun = false;
   #fadeTimer: number | undefined;
+  #resizeTimer: number | undefined;
   #timer: number | undefined;
 
   constructor(options: MapViewOptions) {
@@ -103,7 +106,10 @@ export class MapView {
     });
     for (const node of [document.documentElement, document.body])
       themes.observe(node, { attributeFilter: ['style', 'class'] });
-    window.addEventListener('resize', () => this.drawSoon());
+    window.addEventListener('resize', () => {
+      clearTimeout(this.#resizeTimer);
+      this.#resizeTimer = window.setTimeout(() => this.#fitWindow(), drawDelay);
+    });
 
     element('details-map').addEventListener('click', ({ target }) => {
       const { arrow, declaration, action } = (target as HTMLElement).dataset;
@@ -199,6 +205,16 @@ export class MapView {
     else if (troubleIn(map).size > 0) this.#revealTrouble(!this.#isScopeChosen);
     else if (own.length > 0) this.stage.reveal(own.map(({ id }) => id));
     else this.stage.goTo(map.boxes.findLast(({ kind }) => kind === 'proxy')?.id, false);
+  }
+
+  /** Keeps the selection or the problems in view when a panel or another editor takes a part of the window. */
+  #fitWindow(): void {
+    this.draw();
+    if (this.stage.scroller.hidden) return;
+
+    if (this.#selected !== undefined) this.stage.goTo(this.#selected, false);
+    else if (this.#chosenProblem) this.stage.reveal(this.#chosenProblem.ids);
+    else this.#revealTrouble(false);
   }
 
   /** If the problems lie too far apart for one screen, `mayNarrow` lets the map leave out the rest. */
@@ -408,6 +424,7 @@ export class MapView {
     if (id === undefined || (!isFolded && this.#isDrawn(id))) {
       this.#chosenProblem = undefined;
       this.select(id, byKey);
+      if (!byKey) this.#options.openService();
       return;
     }
 

@@ -1,0 +1,47 @@
+import * as vscode from 'vscode';
+import { withoutCredentials } from '../../formats/credentials';
+import { exportStack, stackText } from '../../stack/export/export-stack';
+import { t } from '../../views/model/l10n';
+import { stackNameOf } from '../../views/model/rows/stack-rows';
+import type { App } from '../app';
+import { exportedScheme } from '../stack-files/documents';
+import { eachSecond } from '../ui/each-second';
+
+/** Provides the YAML of running stacks, read-only and without credentials. It follows the swarm while it is visible. */
+export class RunningStacks implements vscode.TextDocumentContentProvider {
+  readonly #changed = new vscode.EventEmitter<vscode.Uri>();
+  readonly onDidChange = this.#changed.event;
+
+  constructor(private readonly app: App) {
+    const refresh = eachSecond(() => {
+      for (const { document } of vscode.window.visibleTextEditors)
+        if (document.uri.scheme === exportedScheme) this.#changed.fire(document.uri);
+    });
+    app.context.subscriptions.push(
+      this.#changed,
+      app.onDidChange(refresh),
+      vscode.window.onDidChangeVisibleTextEditors(refresh),
+      vscode.workspace.registerTextDocumentContentProvider(exportedScheme, this),
+    );
+  }
+
+  /** An empty name stands for the services outside any stack. */
+  open(stack: string): Thenable<vscode.TextDocument> {
+    const path = `/${encodeURIComponent(stack) || 'services'}.running.yml`;
+    return vscode.workspace.openTextDocument(vscode.Uri.from({ scheme: exportedScheme, path, query: stack }));
+  }
+
+  async provideTextDocumentContent({ query: stack }: vscode.Uri): Promise<string> {
+    await this.app.start();
+    const { objects } = this.app.model;
+    const services = objects.services.values().filter((service) => (stackNameOf(service) ?? '') === stack);
+    const { config, lost } = exportStack(withoutCredentials({ services, networks: objects.networks.values() }), stack);
+
+    const notes = [
+      t('These are the running services, with their credentials hidden.'),
+      t('For a file that you can deploy, run "swarmscope export".'),
+      ...lost.map(({ service, member }) => t('A stack file can’t express {0} of {1}.', member, service)),
+    ];
+    return notes.map((note) => `# ${note}\n`).join('') + stackText(config);
+  }
+}
