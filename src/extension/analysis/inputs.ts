@@ -17,8 +17,11 @@ export function sourcesOf({ variables }: StackDocuments, stacks: readonly Chosen
   );
 }
 
-export function sourceOf({ stack, files, project }: ChosenStack, { env }: Pick<EditorStack, 'env'>): EditorStack {
-  return { stack, files: files.map(pathOfUri), env, project };
+export function sourceOf(
+  { stack, files, project, declared }: ChosenStack,
+  { env }: Pick<EditorStack, 'env'>,
+): EditorStack {
+  return { stack, files: files.map(pathOfUri), env, project, evidence: declared?.evidence };
 }
 
 /** `near` is any file or folder on the stacks' file system. */

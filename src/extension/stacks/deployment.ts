@@ -70,8 +70,11 @@ export function planDeployment(
   copy: CopyOptions,
 ): Promise<Plan> {
   const { file, variables, read, prune } = inputs;
+  // A deployment sends the files as they are, also their placeholders.
+  const evidence = { level: 'stated', source: 'argument', isVerbatim: true } as const;
+
   return trials.run('planForPage', {
-    ...editorInputs([sourceOf(inputs, variables)], file),
+    ...editorInputs([{ ...sourceOf(inputs, variables), evidence }], file),
     ...copy,
     read,
     prune,

@@ -9,7 +9,7 @@ import type { AnalysisRequest, TrialRequest, Variables } from '../../../trials/a
 import type { RequestWithTrial } from '../../../trials/analysis/complete';
 
 /** A stack with the name and the variables that the user has chosen in the editor. */
-export interface EditorStack {
+export interface EditorStack extends Pick<OpenedStack, 'evidence'> {
   readonly stack: string;
   readonly files: readonly string[];
   readonly env: Variables;
@@ -31,9 +31,9 @@ const emptyDisk = { list: async () => [], stat: async () => undefined, realPath:
 export function requestFor(inputs: EditorInputs, mounted = new Set<string>()): [OpenedProject, RequestWithTrial] {
   const { sources, read, projectDisk = emptyDisk, unsaved, cluster, ignore, ...trial } = inputs;
   const variables = new Map<OpenedStack, Variables>();
-  for (const { stack, files, env, project } of sources) {
+  for (const { stack, files, env, project, evidence } of sources) {
     const [first = '', ...overrides] = files;
-    variables.set({ name: stack, files: [first, ...overrides], variables: [], project }, env);
+    variables.set({ name: stack, files: [first, ...overrides], variables: [], project, evidence }, env);
   }
 
   const files = {
