@@ -1,14 +1,20 @@
 name: Swarmscope check
-description: Checks your Docker Swarm stack files and reports the findings as SARIF, or tests their deployment.
+description: Checks your Docker Swarm stack files or tests their deployment, and marks the problems in the pull request.
 branding: { icon: check-circle, color: blue }
 inputs:
   command:
     description: check finds mistakes in the files, and plan tests their deployment on a simulated swarm
     default: check
+  base:
+    description: >-
+      The branch or commit to compare with, such as origin/main, so that only new problems count. The checkout
+      needs fetch-depth 0
+    default: ""
   files:
     description: >-
       Stack files, folders or patterns such as deploy/**/*.yml, one on each line. By default, the stacks of
-      swarmscope.yml, or all stacks of the repository. For plan, a base file and its overrides make one stack
+      swarmscope.yml, or all stacks of the repository. For plan, a base file and its overrides make one stack.
+      A pattern skips the files that aren't stacks
     default: ""
   stack:
     description: The name of the stack
@@ -58,6 +64,7 @@ runs:
         NODE_BIN: ${{ steps.install.outputs.bin }}
         FILES: ${{ inputs.files }}
         COMMAND: ${{ inputs.command }}
+        BASE: ${{ inputs.base }}
         STACK: ${{ inputs.stack }}
         FAIL_ON: ${{ inputs.fail-on }}
         ACCEPT: ${{ inputs.accept }}
@@ -68,6 +75,7 @@ runs:
         PATH="${NODE_BIN:+$NODE_BIN:}$PATH"
         IFS=$'\n' # a name may have spaces in it
         files=()
+        options=()
         while IFS=$' \t' read -r pattern; do
           if [ -z "$pattern" ]; then continue; fi
           if [ -e "$pattern" ]; then files+=("$pattern"); continue; fi
@@ -84,9 +92,11 @@ runs:
           if [ ${#files[@]} = "$count" ]; then
             echo "::error::No file matches $pattern"
             files+=("$pattern") # the check ends with 2, and still reports the other files
+          else
+            options+=("--matches=${files[*]:$count}")
           fi
         done <<<"${FILES//$'\r'/}"
-        options=()
+        if [ -n "$BASE" ]; then options+=(--base "$BASE"); fi
         if [ -n "$CLUSTER" ]; then options+=(--cluster "$CLUSTER"); fi
         if [ -n "$VARIABLES" ]; then options+=(--variables "$VARIABLES"); fi
         if [ -n "$STACK" ]; then options+=(--stack "$STACK"); fi
@@ -98,10 +108,10 @@ runs:
         case "${COMMAND:-check}" in
           check)
             swarmscope check "${options[@]}" --format sarif -- "${files[@]}" >"$SARIF" || status=$?
-            swarmscope check "${options[@]}" -- "${files[@]}" || true
+            swarmscope check "${options[@]}" --annotate -- "${files[@]}" || true
             ;;
           plan)
-            swarmscope plan "${options[@]}" --format markdown -- "${files[@]}" | tee -a "$GITHUB_STEP_SUMMARY" || status=$?
+            swarmscope plan "${options[@]}" --annotate --format markdown -- "${files[@]}" | tee -a "$GITHUB_STEP_SUMMARY" || status=$?
             ;;
           *)
             echo "::error::The input command must be check or plan."

@@ -36,7 +36,17 @@ describe.runIf(process.platform === 'linux')('the GitHub action', () => {
     ['deploy/x/**', ['deploy/x/y/b c.yml']],
     ['deploy/*.yml \r\n\r\ndeploy/[d].yaml\n', ['deploy/a.yml', 'deploy/[d].yaml']],
   ])('the action checks every file that matches %j', (FILES, files) => {
-    expect(run({ FILES })).toEqual({ status: 0, lines: ['check', '--', ...files] });
+    const { status, lines } = run({ FILES });
+    expect([status, lines[0], ...lines.slice(lines.indexOf('--'))]).toEqual([0, 'check', '--', ...files]);
+  });
+
+  it('the action passes its base, and says which files only a pattern has named', () => {
+    expect(run({ FILES: 'deploy/[d].yaml\ndeploy/**.yml', BASE: 'origin/main' }).lines.slice(1, 5)).toEqual([
+      '--matches=deploy/a.yml',
+      'deploy/x/y/b c.yml',
+      '--base',
+      'origin/main',
+    ]);
   });
 
   it('the action fails when one of its patterns matches no file', () => {
@@ -45,8 +55,10 @@ describe.runIf(process.platform === 'linux')('the GitHub action', () => {
   });
 
   it('the action leaves the search for stacks to the program, in a folder or without files', () => {
-    expect(run({ FILES: '' })).toEqual({ status: 0, lines: ['check', '--'] });
-    expect(run({ FILES: 'deploy', FAIL_ON: 'warning' }).lines.join(' ')).toBe('check --fail-on warning -- deploy');
+    expect(run({ FILES: '' })).toEqual({ status: 0, lines: ['check', '--annotate', '--'] });
+    expect(run({ FILES: 'deploy', FAIL_ON: 'warning' }).lines.join(' ')).toBe(
+      'check --fail-on warning --annotate -- deploy',
+    );
   });
 
   it.each([0, 1, 134])(
@@ -57,7 +69,7 @@ describe.runIf(process.platform === 'linux')('the GitHub action', () => {
 
       expect(run({ ...inputs, STATUS: `${status}` }).status).toBe(status);
       expect(fs.readFileSync(summary, 'utf8').replaceAll('\n', ' ')).toBe(
-        'plan --fail-on harm --accept a:db --accept b --format markdown -- ',
+        'plan --fail-on harm --accept a:db --accept b --annotate --format markdown -- ',
       );
     },
   );

@@ -101,7 +101,9 @@ const tests = {
   'the CI recipes start a simulated swarm that later steps can use': () => {
     const home = path.join(scratch, 'action');
     const blocks = [...fs.readFileSync(path.join(root, 'docs/ci.md'), 'utf8').matchAll(/```yaml\n(.*?)```/gs)];
-    const [, github, gitlab] = blocks.map(([, text]) => parse(text));
+    const recipes = blocks.map(([, text]) => parse(text));
+    const github = recipes.find(({ jobs }) => jobs?.deploy);
+    const gitlab = recipes.find(({ deploy }) => deploy);
     const isJob = (line) => line && !/npm install|apt-get/.test(line) && (hasDocker || !line.startsWith('docker'));
     // GitHub runs each step in its own shell, with the variables that earlier steps wrote to GITHUB_ENV.
     const steps = github.jobs.deploy.steps.map(({ run }) => run).filter(isJob);

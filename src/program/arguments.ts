@@ -71,3 +71,8 @@ export function parseDurationOption(text: string | undefined, option: string): n
   }
   throw new UsageError(`${option} must be a duration such as 30m or 10s, not '${text}'`);
 }
+
+/** Throws UsageError if the user has given --base, although the swarm says what runs. */
+export function refuseSecondBase({ base }: { readonly base?: string }): void {
+  if (base !== undefined) throw new UsageError('a running swarm or its snapshot is the base already: leave out --base');
+}

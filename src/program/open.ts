@@ -1,6 +1,5 @@
 // Turns a command's arguments into an opened project, and gives the analysis this machine's files.
 import path from 'node:path';
-import type { ProjectDisk } from '../stack/project/disk';
 import type { OpenedProject, OpenedStack, OpenRequest } from '../stack/project/open';
 import { openProject } from '../stack/project/open';
 import type { AnalysisFiles, Variables } from '../trials/analysis/analysis';
@@ -34,16 +33,16 @@ export function readPaths(values: StackValues, positionals: readonly string[]) {
 
 /** Opens stacks that are deployed together. Throws if there is none, or if the arguments don't say which. */
 export async function openForTrial(
-  values: StackValues,
+  values: StackValues & { readonly base?: string },
   positionals: readonly string[],
-  disk: ProjectDisk = projectDisk,
 ): Promise<OpenedArguments> {
   const { request, shownPath } = readPaths(values, positionals);
   const { exactFiles, files, folders, name } = request;
   const paths = exactFiles.length > 0 ? { name, exactFiles: [...exactFiles, ...files, ...folders] } : request;
-  const opened = await openProject({ ...paths, mergesFiles: true }, disk);
+  const opened = await openProject({ ...paths, mergesFiles: true }, projectDisk);
 
-  for (const project of opened.folders) requireStacks(project, project.folder);
+  // A change may remove the last stack.
+  if (values.base === undefined) for (const project of opened.folders) requireStacks(project, project.folder);
   requireNamedStack(opened, name);
 
   const given = [...exactFiles, ...files];

@@ -10,15 +10,19 @@ import { gateMessages, gateOf, isBlocking } from '../trials/problems/gate';
 import { problemsOfPlan } from '../trials/problems/of-plan';
 import type { UnreadStack } from '../trials/project/complete-stacks';
 import { reportMarkdown } from '../trials/report/markdown';
+import { reportOfChange } from '../trials/report/of-change';
 import { assumedIn, reportOfFolder } from '../trials/report/of-folder';
 import { reportOfPlan } from '../trials/report/of-plan';
 import type { Report } from '../trials/report/report';
 import { reportText } from '../trials/report/text';
+import { annotateReport } from './annotations';
+import { refuseSecondBase } from './arguments';
 import { openAsDocker, openForTrial } from './open';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
 import { paletteOf } from './palette';
+import { skipOtherFiles } from './patterns';
 import { skippedFiles } from './plans/basis';
 import { askRegistries } from './plans/registries';
 import { shownPath } from './project';
@@ -42,9 +46,12 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
   const { values, positionals } = readCommandLine('plan', args);
   if (values.help) return printHelp('plan');
 
+  if ((values.host ?? values.context) !== undefined) refuseSecondBase(values);
+
   const gate = readGate(values);
+  const paths = await skipOtherFiles(positionals, values.matches);
   const attempt = async () => {
-    const opened = usesProject ? await openForTrial(values, positionals) : openAsDocker(values.stack, positionals);
+    const opened = usesProject ? await openForTrial(values, paths) : openAsDocker(values.stack, paths);
     const result = await tryOpened(opened, values, {
       prune: values.prune,
       resolveImage: values['resolve-image'],
@@ -54,7 +61,7 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
     });
 
     const call = { ...result, values, gate };
-    const [only] = isSeveral(opened, values) ? [] : result.plans;
+    const [only] = isSeveral(opened, values) || result.base ? [] : result.plans;
     return { ...(only ? reportOne(only, call) : reportFolder(opened, call)), tried: result.tried };
   };
   return printTrial(values, attempt, unreadableStatus(values));
@@ -80,13 +87,14 @@ function reportOne(found: Plan, call: Call): Outcome {
 /** A comment has the unfolded report in its details, since its reader can't add --verbose. */
 function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly Plan[], { values }: Call) {
   const report = reportWith(values.verbose === true);
+  if (values.annotate) annotateReport(report);
   if (values.format !== 'markdown') return { text: reportText(report, paletteOf()) };
 
   return { text: reportMarkdown(report, reportText(reportWith(true)), touchedMap(plans)) };
 }
 
 function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outcome {
-  const { values, gate, plans, unread, basis, cluster } = call;
+  const { values, gate, plans, unread, basis, cluster, base, difference } = call;
   const filesAt = (index: number) => basis.stacks[index]?.files ?? [];
   const all = [...plans, ...unread.map((stack, index) => refusedPlan(stack, filesAt(plans.length + index)[0]))];
   const stacks = all.map((plan, index) => ({ plan, files: filesAt(index) }));
@@ -95,6 +103,10 @@ function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outco
   const running = new Set(cluster?.services?.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []));
   const runningWithoutFile = [...running].filter((name) => !withFile.has(name)).sort();
   const options = { gate, basis, skipped: skippedFiles(folders), runningWithoutFile };
+  const reportWith = (isVerbose: boolean) =>
+    base && difference
+      ? reportOfChange(all, { gate, basis, difference, skipped: base.skipped, isVerbose })
+      : reportOfFolder(all, { ...options, isVerbose });
 
   const status = passGate(plans, call);
   return {
@@ -110,8 +122,9 @@ function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outco
         })),
       runningWithoutFile,
       assumed: assumedIn(all),
+      base: base && { name: base.name, commit: base.commit, ...difference, assumptions: undefined },
     },
-    ...drawn((isVerbose) => reportOfFolder(all, { ...options, isVerbose }), plans, call),
+    ...drawn(reportWith, plans, call),
     status: unread.length > 0 ? unreadableStatus(values) : status,
   };
 }

@@ -17,23 +17,27 @@ export const environment = (): Record<string, string> =>
  * Returns the variables for stack files: the `--variables` file, overridden by the environment. Throws if the file
  * can't be read.
  */
-export function variablesOf(options: {
-  readonly variables?: string;
-  readonly 'env-file'?: string;
-}): Record<string, string> {
+export function variablesOf(
+  options: {
+    readonly variables?: string;
+    readonly 'env-file'?: string;
+  },
+  read = readFileUpTo,
+): Record<string, string> {
   if (options['env-file'] !== undefined)
     printError('use --variables instead of --env-file: Node reads that option too, and obeys NODE_OPTIONS in the file');
   const file = options.variables ?? options['env-file'];
-  return file === undefined ? environment() : { ...readEnvFile(file), ...environment() };
+  return file === undefined ? environment() : { ...readEnvFile(file, environment(), read), ...environment() };
 }
 
 /** Adds the variables of a project's files to those of `variablesOf`, which win. Throws if a file can't be read. */
 export function withProjectVariables(
   given: Readonly<Record<string, string>>,
   files: readonly string[] = [],
+  read = readFileUpTo,
 ): Record<string, string> {
   const own: Record<string, string> = {};
-  for (const file of files) Object.assign(own, readEnvFile(file, { ...own, ...given }));
+  for (const file of files) Object.assign(own, readEnvFile(file, { ...own, ...given }, read));
   return { ...own, ...given };
 }
 
@@ -64,8 +68,12 @@ export const stackFiles = {
   read: (path: string): Promise<Uint8Array> => readLimited(createReadStream(path), 'the file'),
 };
 
-function readEnvFile(file: string, known = environment()): Readonly<Record<string, string>> {
-  const text = readTextFile(file, maxMegabytes.variables);
+function readEnvFile(
+  file: string,
+  known: Record<string, string>,
+  read: typeof readFileUpTo,
+): Readonly<Record<string, string>> {
+  const text = readTextFile(file, maxMegabytes.variables, read);
   try {
     return parseDotEnv(text, lookupIn(known), (name, message) =>
       printError(
@@ -87,9 +95,9 @@ export function readImagesFile(file: string) {
   }
 }
 
-function readTextFile(file: string, megabytes?: number): string {
+function readTextFile(file: string, megabytes?: number, read = readFileUpTo): string {
   try {
-    return decodeStrictText(readFileUpTo(file, megabytes));
+    return decodeStrictText(read(file, megabytes));
   } catch (error) {
     throw new Error(fileErrorText(file, error));
   }

@@ -28,6 +28,7 @@ import { isUsageError, printError } from './usage';
 export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & {
   readonly format: string;
   readonly 'show-values'?: boolean;
+  readonly base?: string;
 };
 
 export interface Outcome {
@@ -65,7 +66,9 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
 
   const progress = new Progress(opened.stacks.length);
   const trial = { ...request.trial, ...more, onProgress: progress.onDeploy };
-  const analysis = await progress.during(() => analyse(opened, { ...request, trial }));
+  const compare = async () => (await import('./base')).analyseChange(opened, { ...request, trial }, values, outside);
+  const change = values.base === undefined ? undefined : await progress.during(compare);
+  const analysis = change ?? (await progress.during(() => analyse(opened, { ...request, trial })));
   for (const notice of analysis.notices) printError(english(notice));
 
   const [unreadable] = analysis.unread;
@@ -75,17 +78,19 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
     plans: analysis.stacks.flatMap(({ plan }) => plan ?? []),
     unread: analysis.unread.map(({ stack, error }) => ({ stack, error })),
     connections: analysis.trial?.connections,
+    difference: change?.difference,
   };
   const stacks = [
     ...analysis.stacks.map(({ stack, written }) => ({ stack, files: written.sources.map(({ name }) => name) })),
     ...analysis.unread.map((one) => ({ stack: one.stack, files: one.opened.files.map(opened.shownPath) })),
   ];
   const { completed = [], nodeCount } = analysis.trial ?? {};
-  const copy = { cluster, nodeCount, profile: profileOf(request) };
+  const copy = { cluster, nodeCount, profile: profileOf(request), comparison: change?.base.title };
 
   return {
-    ...(await outside.hiddenIn(result, { stacks: completed, project, known: cluster })),
+    ...(await outside.hiddenIn(result, { stacks: change?.loaded ?? completed, project, known: cluster })),
     cluster,
+    base: change?.base,
     tried: completed,
     /** Lists the stacks of `plans` in their order, and then those of `unread`. */
     basis: { swarm: await swarmSentences(withProjectCluster(values, project), copy), stacks },

@@ -7,7 +7,8 @@ import { openProject } from '../../stack/project/open';
 import { analyse } from '../../trials/analysis/analyse';
 import { gateOf, isBlocking } from '../../trials/problems/gate';
 import { problemsOfRules } from '../../trials/problems/of-rules';
-import { engineOf, engineVersionOf } from '../arguments';
+import { annotateFindings } from '../annotations';
+import { engineOf, engineVersionOf, refuseSecondBase } from '../arguments';
 import { readIgnoredCodes } from '../explain/codes';
 import { machineFiles, readPaths, requireNamedStack } from '../open';
 import { printHelp } from '../options/help';
@@ -15,6 +16,7 @@ import type { OptionValues } from '../options/read';
 import { readCommandLine } from '../options/read';
 import { OutsideFiles } from '../outside-files';
 import { paletteOf } from '../palette';
+import { skipOtherFiles } from '../patterns';
 import { foundText, noStackText, projectDisk } from '../project';
 import { clusterOf } from '../real-swarm';
 import { variablesOf } from '../stack-files';
@@ -26,9 +28,10 @@ type Values = OptionValues<'check'>;
 export async function check(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('check', args);
   if (values.help) return printHelp('check');
+  if ((values.host ?? values.context) !== undefined) refuseSecondBase(values);
 
   try {
-    return await checkPaths(values, positionals);
+    return await checkPaths(values, await skipOtherFiles(positionals, values.matches));
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError(messageOf(error));
@@ -41,13 +44,18 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
   const ignore = readIgnoredCodes(values.ignore);
 
   const { request, shownPath } = readPaths(values, positionals);
-  const { opened, errors } = await openEach(request);
+  const { opened, errors } = await openEach(request, values);
   for (const error of errors) printError(error);
   if (opened.stacks.length === 0 && errors.length > 0) return 2;
 
   const outside = new OutsideFiles(values['show-values']);
   const files = machineFiles(variablesOf(values), { read: outside.read, shownPath });
-  const analysis = await analyse(opened, { files, cluster: await clusterOf(values), engine, ignore });
+  const settings = { files, cluster: await clusterOf(values), engine, ignore };
+  const change =
+    values.base === undefined
+      ? undefined
+      : await (await import('../base')).analyseChange(opened, settings, values, outside);
+  const analysis = change ?? (await analyse(opened, settings));
   const { stacks, unread, notices } = analysis;
   for (const line of new Set([...notices.map(english), ...unread.map(({ error }) => error)])) printError(line);
 
@@ -64,7 +72,9 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
     silenced: isTTY ? distinctFindings(stacks.flatMap(({ silenced }) => silenced)).length : 0,
     palette: paletteOf(),
   };
-  (values.format === 'text' ? process.stdout : process.stderr).write(escapeCiCommands(searchSummary(opened)));
+  const summary = change ? `${change.base.summary}\n` : searchSummary(opened);
+  (values.format === 'text' ? process.stdout : process.stderr).write(escapeCiCommands(summary));
+  if (values.annotate) annotateFindings(found, documents);
   process.stdout.write(checkFormats[values.format](found, documents, style));
 
   // An unreadable file gives the status 2, but doesn't hide the findings in the others.
@@ -75,13 +85,16 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
 }
 
 /** Opens what it can. A folder without a stack, or a project file with a mistake, gives an error. */
-async function openEach(request: OpenRequest) {
+async function openEach(request: OpenRequest, { base }: Values) {
   const errors = new Set<string>();
   const onError = (error: unknown) => void errors.add(messageOf(error));
   const opened = await openProject({ ...request, includesVariants: true, onError }, projectDisk);
   requireNamedStack(opened, request.name);
 
-  const empty = opened.folders.flatMap((project) => noStackText(project, project.folder) ?? []);
+  // A change may remove the last stack.
+  const empty = (base === undefined ? opened.folders : []).flatMap(
+    (project) => noStackText(project, project.folder) ?? [],
+  );
   return { opened, errors: [...errors, ...empty] };
 }
 

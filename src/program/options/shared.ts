@@ -78,3 +78,13 @@ export const newSwarm = {
 export function format<const Others extends readonly string[]>(...others: Others) {
   return { value: 'FORMAT', choices: ['text', ...others], default: 'text', text: 'Format of the output' } as const;
 }
+
+export const pullRequest = {
+  base: { value: 'REF', text: 'Compare with this Git revision, and report only the new problems' },
+  annotate: { text: 'Also mark the lines of the problems in GitHub Actions' },
+  matches: {
+    value: 'LINES',
+    isRepeatable: true,
+    text: "The arguments that one pattern has matched. If one is a stack, those that aren't are skipped",
+  },
+} as const;

@@ -150,6 +150,7 @@ export const commands = {
       ...shared.targetSwarm,
       engine: shared.engine,
       'show-values': shared.showOutsideValues,
+      ...shared.pullRequest,
       format: shared.format('json', 'sarif'),
       'fail-on': {
         value: 'LEVEL',
@@ -270,6 +271,7 @@ export const commands = {
     takes: 'files',
     options: {
       ...shared.trial,
+      ...shared.pullRequest,
       prune: { text: 'Plan to remove the services that the files no longer have, as docker does' },
       'resolve-image': {
         value: 'WHEN',

@@ -18,23 +18,27 @@ export interface TriedSwarm {
   readonly profile: ProfileName;
   /** The nodes of the simulated swarm. Undefined if no stack got as far as a trial. */
   readonly nodeCount?: number | undefined;
+  /** The start of the sentence, if the swarm runs a commit. */
+  readonly comparison?: string | undefined;
 }
 
 /** `options` includes the cluster of the project file. */
 export async function swarmSentences(options: SwarmOptions, swarm: TriedSwarm): Promise<string[]> {
-  const { cluster, profile, nodeCount = cluster?.nodes?.length } = swarm;
+  const { cluster, profile, comparison, nodeCount = cluster?.nodes?.length } = swarm;
   const isChosen = (options.engine ?? options.profile) !== undefined;
   const manager = cluster?.nodes?.find(({ ManagerStatus }) => ManagerStatus);
   const running = cluster?.engine ?? manager?.Description?.Engine?.EngineVersion;
   const docker = `Docker ${running && !isChosen ? running : profile}`;
+  const start = comparison ? `${comparison}, on` : 'On';
 
   if (cluster) {
     const nodes = counted(cluster.nodes?.length ?? nodeCount ?? 0, 'node');
-    return [`On a copy of ${swarmName(options)}: ${nodes} with ${docker}.`];
+    return [`${start} a copy of ${swarmName(options)}: ${nodes} with ${docker}.`];
   }
 
   const size = nodeCount === undefined ? '' : ` of ${counted(nodeCount, 'node')}`;
-  return [`On an invented swarm${size} with ${docker}. ${await ownSwarmAdvice()}`];
+  const advice = comparison ? '' : ` ${await ownSwarmAdvice()}`;
+  return [`${start} an invented swarm${size} with ${docker}.${advice}`];
 }
 
 function swarmName({ cluster, context, host, format }: SwarmOptions): string {

@@ -187,6 +187,17 @@ async function readSmallText(path: string, disk: ProjectDisk): Promise<string | 
   return text === undefined || isUtf16(text) ? undefined : text;
 }
 
+/** False only for a file that is plainly something else. A damaged stack or an override without services may be one. */
+export async function mayBeStackFile(path: string, disk: ProjectDisk): Promise<boolean> {
+  const text = await readSmallText(path, disk);
+  if (text === undefined || (hasServices(text) && !nodesKey.test(text)) || isDamagedStack(text)) return true;
+
+  const { value } = new SourceDocument(text);
+  return isMap(value) && Object.keys(value).every((key) => otherSection.test(key));
+}
+
+const otherSection = /^(?:version|networks|volumes|secrets|configs|x-.*)$/;
+
 /** Reads a file that the user has named. Returns undefined if it is unreadable, or if it is a pipe. */
 export async function readCandidate(path: string, disk: ProjectDisk): Promise<Candidate | undefined> {
   const text = (await disk.stat(path))?.kind === 'file' ? await readSmallText(path, disk) : undefined;

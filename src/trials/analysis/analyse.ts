@@ -30,7 +30,7 @@ export async function analyse(opened: OpenedProject, request: AnalysisRequest): 
 }
 
 /** Divides the stacks into those that share a swarm. A variant gets a round of its own, in place of its twin. */
-function roundsOf(stacks: readonly ReadStack[], neighbours: readonly ReadStack[]): Round[] {
+export function roundsOf(stacks: readonly ReadStack[], neighbours: readonly ReadStack[]): Round[] {
   const byName = groupBy(
     stacks.filter(({ opened }) => opened.replaces === undefined),
     (read) => read.knownName ?? read,

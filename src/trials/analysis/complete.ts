@@ -27,6 +27,8 @@ import { readSettings } from './settings';
 
 export type RequestWithTrial = AnalysisRequest & { readonly trial: TrialRequest };
 
+export type Completion = Awaited<ReturnType<typeof completeRound>>;
+
 /** Returns the stacks in the order of deployment, and the assumptions about those that aren't reported. */
 export async function completeRound(round: Round, request: RequestWithTrial) {
   const { files, cluster, imagesFile, trial } = request;
@@ -85,6 +87,7 @@ export function completeOne(read: ReadStack, { cluster, trial }: RequestWithTria
     fillsUncommitted: read.isSearched && !cluster,
     readsDotEnv: trial.readsDotEnv,
     ...more,
+    exampleValues: new Map([...(more.exampleValues ?? []), ...(read.exampleValues ?? [])]),
   });
 }
 
@@ -104,7 +107,7 @@ async function joinProjects({ stacks, neighbours }: Round, request: AnalysisRequ
 }
 
 /** A swarm that lists its services has its own neighbours. On an invented one, only those matter that touch a stack. */
-function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: AnalysisRequest): readonly ReadStack[] {
+export function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: AnalysisRequest): readonly ReadStack[] {
   if (cluster) return cluster.services ? [] : neighbours;
 
   const named = ({ stack, written }: ReadStack): NamedStack => ({ stack, loaded: written });

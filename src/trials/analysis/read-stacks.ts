@@ -32,6 +32,8 @@ export interface ReadStack {
   readonly isBaseAssumed: boolean;
   /** True if a search has found the stack, so that the user hasn't said where its uncommitted inputs are. */
   readonly isSearched: boolean;
+  /** The example values that a trial must use, by variable. */
+  readonly exampleValues?: ReadonlyMap<string, string>;
   readonly dotEnv?: DotEnv | undefined;
   /** The missing files about which the rules say nothing. */
   readonly assumedFiles?: readonly string[];

@@ -12,7 +12,7 @@ import { planStack, planStacks } from '../plan/plan-stacks';
 import type { UnreadStack } from '../project/complete-stacks';
 import { rivalWarning } from '../project/rival-stacks';
 import type { AnalysedStack, AnalysisRequest, CompletedStack, TrialResult } from './analysis';
-import type { RequestWithTrial } from './complete';
+import type { Completion, RequestWithTrial } from './complete';
 import { absentStack, completeOne, completeRound } from './complete';
 import { joinConnections, listConnections } from './connections';
 import { connectionsOfCrashed } from './crashed-clients';
@@ -49,8 +49,19 @@ export async function tryRounds(
 }
 
 async function tryRound(round: Round, absent: readonly UnreadStack[], request: RequestWithTrial) {
+  const completion = await completeRound(round, request);
+  const assumptions = [...completion.assumptions, ...absent.map(absentStack)];
+  return tryCompleted(round, { ...completion, assumptions }, request);
+}
+
+/** `chooseFindings` returns the findings of the rules that a stack's plan shows. */
+export async function tryCompleted(
+  round: Round,
+  { stacks: completed, unread, rivalries, assumptions: ofNeighbours }: Completion,
+  request: RequestWithTrial,
+  chooseFindings = ({ diagnostics }: AnalysedStack) => diagnostics,
+) {
   const { cluster, files, trial } = request;
-  const { stacks: completed, unread, rivalries, assumptions } = await completeRound(round, request);
   const { plans, options, ofCrashed, nodeCount } = await deploy(completed, request);
 
   const reported = completed.filter(({ isNeighbour }) => !isNeighbour);
@@ -60,7 +71,6 @@ async function tryRound(round: Round, absent: readonly UnreadStack[], request: R
 
   const finder = new PlaceFinder(completed, files.shownPath);
   const silencer = new Silencer(checked.stacks, finder, request);
-  const ofNeighbours = [...assumptions, ...absent.map(absentStack)];
   const isAlone = completed.length === 1;
 
   const stacks: AnalysedStack[] = [];
@@ -69,7 +79,8 @@ async function tryRound(round: Round, absent: readonly UnreadStack[], request: R
     const result = checked.stacks.find(({ opened }) => opened === stack.source.opened);
     if (!tried || !result) continue;
 
-    const { written, diagnostics } = result;
+    const { written } = result;
+    const diagnostics = chooseFindings(result);
     const clashes = rivalries.filter((rivalry) => rivalry.stack === stack.stack).map(rivalWarning);
     const hosts = isAlone && !cluster ? assumedHosts(written, tried) : [];
     const examples = reported.length === 1 && tried.missing && (await completeOne(stack.source, request, allExamples));

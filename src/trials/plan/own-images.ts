@@ -5,7 +5,9 @@ import type { PlanOptions } from './plan';
 /** Adds the records of all stacks to each stack's `images`, because they share one copy of the swarm. */
 export function withOwnImages(stacks: readonly PlanOptions[]): readonly PlanOptions[] {
   const byName = new Map(
-    stacks.flatMap(({ imageRecords = [] }) => imageRecords).map((record) => [record.name, record]),
+    [...(stacks[0]?.earlier?.stacks ?? []), ...stacks]
+      .flatMap(({ imageRecords = [] }) => imageRecords)
+      .map((record) => [record.name, record]),
   );
   // A simulated swarm has its own images, and its exact copy must run the same ones.
   if (byName.size === 0 || stacks[0]?.state) return stacks;

@@ -160,6 +160,15 @@ export interface RolloutDelays {
   readonly lacksHealthCheck: boolean;
 }
 
+/** What the copy runs before the planned stacks are deployed. A stack that isn't `changed` runs as it is. */
+export interface EarlierStacks {
+  /** The names of the new, edited and removed stacks. */
+  readonly changed: ReadonlySet<string>;
+  /** The earlier forms of those stacks. */
+  readonly stacks: readonly Pick<PlanOptions, 'stack' | 'loaded' | 'read' | 'imageRecords'>[];
+  readonly disk: Files | undefined;
+}
+
 export interface PlanOptions {
   readonly stack: string;
   readonly loaded: LoadedStack;
@@ -174,6 +183,7 @@ export interface PlanOptions {
   /** True if `cluster` only simulates an earlier version, whose services are presumed to work even if they fail there. */
   readonly isPresumedWorking?: boolean;
   readonly prune?: boolean;
+  readonly earlier?: EarlierStacks;
   readonly resolveImage?: ResolveImage;
   readonly withRegistryAuth?: boolean;
   /** The registries' answers; absent if they can't be queried. */

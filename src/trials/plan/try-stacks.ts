@@ -10,6 +10,7 @@ import { taggedImage } from '../../stack/deploy/image';
 import { beforeDeploy } from '../../stack/deploy/read';
 import { combinedConfig } from '../../stack/project/together';
 import { fingerprint } from '../../stack/snapshot/fingerprint';
+import { EarlierState } from '../change/earlier-state';
 import { runToEnd } from '../change/end';
 import type { TriedChange } from '../change/result';
 import { doubtLists, wordsFor } from '../change/result';
@@ -95,8 +96,10 @@ async function deployTogether(
   if (!shared) return [];
 
   const { host, seed, profile, images, state, signal } = shared;
-  const config = combinedConfig(stacks.map(withExpandedPaths));
-  const files = new Map([...boundProxyFiles(shared.cluster, stacks), ...mountedFiles(config, shared.disk)]);
+  const earlier = shared.earlier && new EarlierState(shared.earlier, shared, stacks);
+  const config = earlier?.config ?? combinedConfig(stacks.map(withExpandedPaths));
+  const files =
+    earlier?.files ?? new Map([...boundProxyFiles(shared.cluster, stacks), ...mountedFiles(config, shared.disk)]);
   const fitting = shared.cluster ? undefined : fittingCluster(config, files);
   const assumed = [...(fitting?.assumptions ?? []), ...neighbours.map(neighbourAssumption)];
 
@@ -126,15 +129,20 @@ async function deployTogether(
       await runToEnd(trial, new RolloutRecorder(trial), own, signal);
     }
 
-    const known = { cluster: shared.cluster && cluster, uncopied, guesses, secrets: secretsIn(contents) };
-    const parts = inputs.map(
+    const running = await earlier?.start(trial, guesses, signal);
+    const changes = running
+      ? stacks.map((options) => ({ options: { ...options, cluster: running }, ...requestedChanges(running, options) }))
+      : inputs;
+    const known = { cluster: running ?? (shared.cluster && cluster), uncopied, guesses, secrets: secretsIn(contents) };
+    const parts = changes.map(
       ({ options, requested, staying }): ChangePart => ({
         services: new Set(requested.keys()),
         context: { ...options, ...known },
         isBackground: options.isNeighbour,
         async make() {
           options.onDeploy?.();
-          return { ...(await deploy(trial, options, staying)), requested };
+          const made = { ...(await deploy(trial, options, staying)), requested };
+          return earlier?.applyEditedFiles(trial, made) ?? made;
         },
       }),
     );

@@ -1,5 +1,7 @@
 // The sentences that count what a report doesn't list.
+
 import { groupBy } from '../../formats/collections';
+import type { Difference } from '../compare/comparison';
 import type { Outcome } from '../connections/connection';
 import type { Assumption, AssumptionKind } from '../fitting/assumption';
 import type { ArrowStatus } from '../map/connection-map';
@@ -89,4 +91,14 @@ export function withFirstStacks(basis: Basis): Basis {
   if (rest <= 1) return basis;
 
   return { ...basis, stacks: basis.stacks.slice(0, maxStacks), moreStacks: `and ${rest} more, which --verbose lists` };
+}
+
+/** Returns "1 problem is repaired, and 3 older ones remain.", or its part that counts something. */
+export function olderSentence({ repaired, olderCount }: Difference): string | undefined {
+  const noun = repaired.length > 0 ? 'older one' : 'older problem';
+  const parts = [];
+  if (repaired.length > 0) parts.push(`${counted(repaired.length, 'problem is', 'problems are')} repaired`);
+  if (olderCount > 0) parts.push(counted(olderCount, `${noun} remains`, `${noun}s remain`));
+
+  return parts.length > 0 ? `${parts.join(', and ')}.` : undefined;
 }

@@ -26,6 +26,7 @@ export class RevisionDisk {
     private readonly revision: Revision,
     /** Reads a file that is the same on both sides. */
     private readonly readShared: (file: string) => Promise<Uint8Array>,
+    private readonly sharedMounts: Files = disk,
   ) {
     for (const [key, file] of revision.files) {
       const names = file ? key.split('/') : [];
@@ -68,7 +69,7 @@ export class RevisionDisk {
       if (real === undefined) return undefined;
 
       const bytes = this.#committedBytes(real);
-      return bytes ? contentOf(bytes) : disk.read(shownPath(real));
+      return bytes ? contentOf(bytes) : this.sharedMounts.read(shownPath(real));
     },
   };
 

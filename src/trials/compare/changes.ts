@@ -1,0 +1,44 @@
+// Says whether a stack would be deployed differently, and what ran before.
+
+import type { ImageRecord } from '../../simulation/daemon/images/records';
+import { toBase64 } from '../../simulation/runtime/base64';
+import type { Files } from '../../simulation/unix/files';
+import { taggedImage } from '../../stack/deploy/image';
+import type { CompletedStack } from '../analysis/analysis';
+import { mountedFiles } from '../copy/mounted-files';
+
+const toText = (data: unknown): string =>
+  JSON.stringify(data, (_, value) => (typeof value === 'bigint' ? String(value) : value));
+
+/** A comment in a Dockerfile moves its lines, but makes no other image. */
+const describeImage = ({ name, config, dockerfile }: ImageRecord): string =>
+  toText([name, config, { ...dockerfile, path: undefined, lines: undefined }]);
+
+/** Returns a text that is the same for two stacks if all their inputs are, apart from comments and layout. */
+export async function describeInputs({ loaded, read, imageRecords = [] }: CompletedStack, mounts?: Files) {
+  const { config, sources } = loaded;
+  const files = [...Object.values(config.configs), ...Object.values(config.secrets)].flatMap(({ file }) => file ?? []);
+  const contents = await Promise.all(files.map((file) => read(file).then(toBase64, () => undefined)));
+
+  const written = sources.map(({ raw }) => raw);
+  return toText([config, written, contents, [...mountedFiles(config, mounts)], imageRecords.map(describeImage)]);
+}
+
+/** One copy runs both sides, so an image that is built differently under the same tag needs another tag in the base. */
+export function retagRebuiltImages(before: CompletedStack, later: readonly ImageRecord[]): CompletedStack {
+  const { loaded, imageRecords = [] } = before;
+  const isRebuilt = (old: ImageRecord) =>
+    later.some((record) => record.name === old.name && describeImage(record) !== describeImage(old));
+  const rebuilt = new Set(imageRecords.filter(isRebuilt).map(({ name }) => taggedImage(name)));
+  const retag = (image: string) =>
+    rebuilt.has(taggedImage(image)) && !image.includes('@') ? `${taggedImage(image)}-before` : image;
+
+  const services = Object.entries(loaded.config.services).map(
+    ([key, service]) => [key, { ...service, image: service.image && retag(service.image) }] as const,
+  );
+  return {
+    ...before,
+    loaded: { ...loaded, config: { ...loaded.config, services: Object.fromEntries(services) } },
+    imageRecords: imageRecords.map((record) => ({ ...record, name: retag(record.name) })),
+  };
+}

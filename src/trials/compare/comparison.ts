@@ -1,0 +1,29 @@
+// What a comparison with an earlier state of the files needs, and what it gives.
+import type { Files } from '../../simulation/unix/files';
+import type { Analysis, AnalysisFiles } from '../analysis/analysis';
+import type { Assumption } from '../fitting/assumption';
+import type { Entry } from '../problems/problem';
+
+/** The project before the change. Its files have the same paths as now. */
+export interface Base {
+  readonly files: AnalysisFiles;
+  /** The same files, for bind mounts. */
+  readonly mounts?: Files;
+}
+
+export interface Difference {
+  /** The number of stacks that were compared. */
+  readonly stackCount: number;
+  /** The number of problems that both sides have. */
+  readonly olderCount: number;
+  readonly repaired: readonly Entry[];
+  /** The stacks that only the base has. */
+  readonly removed: readonly string[];
+  /** What a trial assumes only for the change. */
+  readonly assumptions: readonly Assumption[];
+}
+
+/** An analysis with only the new problems. After a trial, it has only the stacks that the change affects. */
+export interface Comparison extends Analysis {
+  readonly difference: Difference;
+}

@@ -1,0 +1,138 @@
+// Plans the stacks that a change affects, on a copy that runs the base.
+import { beforeDeploy } from '../../stack/deploy/read';
+import type { AnalysedStack, CompletedStack, TrialResult } from '../analysis/analysis';
+import type { Completion, RequestWithTrial } from '../analysis/complete';
+import { completeRound, neighboursToDeploy } from '../analysis/complete';
+import type { ReadStack } from '../analysis/read-stacks';
+import type { Round } from '../analysis/rules';
+import { joinResults } from '../analysis/rules';
+import { profileOf, tryCompleted } from '../analysis/trial';
+import { wordsFor } from '../change/result';
+import type { Assumption } from '../fitting/assumption';
+import { distinctAssumptions } from '../fitting/assumption';
+import { hasMissingInputs } from '../fitting/complete-stack';
+import { describeInputs, retagRebuiltImages } from './changes';
+import type { Finding } from './findings';
+import { compareFindings } from './findings';
+import type { Matched } from './match';
+import { comparePlans, doubtUsualMoves, isError } from './plans';
+import type { Sides } from './sides';
+import { findEarlierRound } from './sides';
+
+interface Change {
+  readonly sides: Sides;
+  readonly checked: readonly (AnalysedStack & { readonly findings: Matched<Finding> })[];
+  readonly now: RequestWithTrial;
+  readonly past: RequestWithTrial;
+}
+
+export async function tryChangedStacks(rounds: readonly Round[], change: Change) {
+  const parts = [];
+  for (const round of rounds) parts.push(await tryRound(round, change));
+
+  const { stacks, unread } = joinResults(parts);
+  const compared = parts.flatMap((part) => part.stacks);
+  const untried = change.checked.filter(({ opened }) => !stacks.some((stack) => stack.opened === opened));
+  const errors = (part: 'kept' | 'gone') => untried.flatMap(({ findings }) => findings[part]).filter(isError);
+  const trial: TrialResult = {
+    profile: profileOf(change.now),
+    nodeCount: parts.find(({ nodeCount }) => nodeCount)?.nodeCount,
+    completed: parts.flatMap(({ completed }) => completed),
+    rivalries: parts.flatMap(({ rivalries }) => rivalries),
+  };
+
+  return {
+    stacks,
+    unread,
+    trial,
+    olderCount: compared.reduce((sum, { olderCount }) => sum + olderCount, errors('kept').length),
+    repaired: [...compared.flatMap(({ repaired }) => repaired), ...errors('gone')],
+    assumptions: parts.flatMap(({ assumptions }) => assumptions),
+  };
+}
+
+async function tryRound(round: Round, change: Change) {
+  const { sides, checked, now, past } = change;
+  const after = await completeRound(round, now);
+  const oldRound = shareExamples(findEarlierRound(round, sides), after);
+  const before = await completeRound(oldRound, past);
+
+  const changed = await findChanged(before, after, change);
+  const hasNews = (read: ReadStack) =>
+    checked.some(({ opened, findings }) => opened === read.opened && findings.added.some(({ level }) => level));
+  const affected = new Set(round.stacks.filter((read) => changed.has(read.stack) || hasNews(read)).map(nameOf));
+  const focus = (whole: Round): Round => ({
+    stacks: whole.stacks.filter(({ stack }) => affected.has(stack)),
+    neighbours: [...whole.stacks.filter(({ stack }) => !affected.has(stack)), ...whole.neighbours],
+  });
+  const listNear = (own: Round) => (now.cluster ? own.neighbours : neighboursToDeploy(own, now));
+  const near = new Set([round, oldRound].map(focus).flatMap(listNear).map(nameOf));
+  const narrow = (whole: Completion): Completion => ({
+    ...whole,
+    stacks: whole.stacks
+      .filter(({ stack }) => affected.has(stack) || (near.has(stack) && affected.size > 0))
+      .map((stack) => ({ ...stack, isNeighbour: !affected.has(stack.stack) })),
+  });
+
+  const old = await tryCompleted(focus(oldRound), narrow(before), past);
+  const oldFormOf = ({ stack }: AnalysedStack) => old.stacks.find((other) => other.stack === stack);
+
+  const records = after.stacks.flatMap(({ imageRecords = [] }) => imageRecords);
+  const running = old.completed
+    .filter((stack) => changed.has(stack.stack) && isDeployable(stack))
+    .map((stack) => retagRebuiltImages(stack, records));
+  const trial = { ...now.trial, earlier: { stacks: running, changed, disk: past.trial.disk }, isPresumedWorking: true };
+  const keepNew = (stack: AnalysedStack) => compareFindings(oldFormOf(stack), stack).added.map(({ source }) => source);
+  const tried = await tryCompleted(focus(round), narrow(after), { ...now, trial }, keepNew);
+
+  const stacks = tried.stacks.flatMap((stack) => {
+    if (!stack.plan) return [];
+
+    const plan = now.cluster ? stack.plan : doubtUsualMoves(stack.plan);
+    const findings = compareFindings(oldFormOf(stack), stack);
+    const compared = comparePlans(oldFormOf(stack)?.plan, plan, findings, wordsFor(trial));
+    return { ...stack, ...compared, diagnostics: findings.added.map(({ source }) => source) };
+  });
+  return { ...tried, stacks, assumptions: findNewAssumptions(old.stacks, stacks) };
+}
+
+const nameOf = ({ stack }: { readonly stack: string }): string => stack;
+
+const isDeployable = ({ loaded, missing }: CompletedStack): boolean =>
+  !hasMissingInputs(missing) && beforeDeploy(loaded).refusal === undefined;
+
+/** Gives the base the example values of the later side, because another example would look like a change. */
+function shareExamples({ stacks, neighbours }: Round, after: Completion): Round {
+  const share = (read: ReadStack): ReadStack => {
+    const open = after.stacks.find(({ stack }) => stack === read.stack)?.gaps.variables ?? [];
+    return { ...read, exampleValues: new Map(open.map(({ name, example }) => [name, example])) };
+  };
+  return { stacks: stacks.map(share), neighbours: neighbours.map(share) };
+}
+
+/** Returns the names of the new, edited and removed stacks. */
+async function findChanged(before: Completion, after: Completion, { sides, now, past }: Change): Promise<Set<string>> {
+  const oldInputs = new Map<string, string>();
+  for (const stack of before.stacks) oldInputs.set(stack.stack, await describeInputs(stack, past.trial.disk));
+
+  const changed = new Set(oldInputs.keys());
+  for (const stack of after.stacks) {
+    const old = oldInputs.get(stack.stack);
+    // The base may not have needed this neighbour, which ran all the same.
+    const isSame =
+      old === undefined
+        ? stack.isNeighbour && sides.earlier.has(stack.source.opened)
+        : old === (await describeInputs(stack, now.trial.disk));
+    if (isSame) changed.delete(stack.stack);
+    else changed.add(stack.stack);
+  }
+  return changed;
+}
+
+function findNewAssumptions(before: readonly AnalysedStack[], after: readonly AnalysedStack[]): Assumption[] {
+  const list = (stacks: readonly AnalysedStack[]) => stacks.flatMap(({ plan }) => plan?.assumptions ?? []);
+  const keyOf = ({ kind, name, line }: Assumption) => (kind === 'node' ? line : `${kind} ${name}`);
+  const known = new Set(list(before).map(keyOf));
+
+  return distinctAssumptions(list(after).filter((assumption) => !known.has(keyOf(assumption))));
+}
