@@ -51,6 +51,7 @@ describe('plan --base', () => {
       /data stays behind\n.*shop_rows.*data-left-behind:shop_db/s,
     ],
     ['a wrong host', one(shop), one(edited('//db', '//store')), /✗ stack.yml:4 .*store/],
+    ['another crash', one(crashing('a')), one(crashing('a').replace('exit 3', 'exit 4')), /exits with 4/],
     ['a new crash', one(web()), one(crashing('a')), /the deployment would fail/],
     [
       'a new stack that crashes',
@@ -114,11 +115,11 @@ describe('plan --base', () => {
     ['an update of a database that could always move', one(shop), one(edited('UTC', 'CET')), /data may stay behind/],
     ['an old crash', one(crashing('a')), one(`# Moved\n${crashing('b')}`), /would work.*1 older problem remains/s],
     ['a repaired crash', one(crashing('a')), one(web()), /1 problem is repaired\..*Repaired:\n.*shop_web/s],
-    ['a repaired host', one(edited('//db', '//store')), one(shop), /1 problem is repaired\..*Repaired:\n.*store/s],
+    ['a repaired port', one(edited('5432', '5433')), one(shop), /1 problem is repaired\..*Repaired:\n.*5433/s],
     [
-      'an old wrong host',
-      one(edited('//db', '//store')),
-      one(edited('//db', '//store').replace('info', 'debug')),
+      'an old wrong port',
+      one(edited('5432', '5433')),
+      one(edited('5432', '5433').replace('info', 'debug')),
       /shop_api\. 1 older problem remains/,
     ],
     ['an old refusal', one(web('mem_limit: 64m')), one(web('mem_limit: 32m')), /couldn’t be checked.*1 older problem/s],

@@ -37,6 +37,9 @@ const roughKey = (finding: Finding): string =>
 export function compareFindings(before: AnalysedStack | undefined, after: AnalysedStack): Matched<Finding> {
   const closeKey = (finding: Finding) => `${roughKey(finding)} ${finding.line}`;
   const matched = matchItems(before ? listFindings(before) : [], listFindings(after), [closeKey, roughKey]);
+  // A new refusal may only hide the other findings.
+  const isRefusedAnew = after.written.problems.length > 0 && before?.written.problems.length === 0;
+  if (isRefusedAnew) return { added: matched.added, kept: [...matched.kept, ...matched.gone], gone: [] };
   if (!before?.written.problems.some(({ kind }) => kind === 'syntax')) return matched;
 
   // The rules couldn't look into the base, so its repair uncovers findings on lines that it had already.

@@ -18,12 +18,13 @@ export interface ComparedPlan {
   readonly repaired: readonly Problem[];
 }
 
-/** A connection's code says what a change does to it, and so differs between the sides. */
-const keyOf = (problem: Problem): string =>
-  identityOf(problem.isConnection ? { ...problem, code: undefined } : problem);
+function keyOf(problem: Problem): string {
+  // A connection's code says what a change does to it, and so differs between the sides.
+  if (problem.isConnection) return identityOf({ ...problem, code: undefined });
 
-/** One service can raise many doubts with one code, which only their texts tell apart. */
-const exactKeyOf = (problem: Problem): string => keyOf(problem) + (problem.kind === 'doubt' ? problem.message : '');
+  // One service can raise many doubts with one code, which only their texts tell apart.
+  return identityOf(problem) + (problem.kind === 'doubt' ? problem.message : '');
+}
 
 /** `before` is the plan of the base alone. `after` is that of the change, with only the new findings of the rules. */
 export function comparePlans(
@@ -32,31 +33,45 @@ export function comparePlans(
   findings: Matched<Finding>,
   words: (message: Message) => string,
 ): ComparedPlan {
-  const isOfRules = ({ source }: Problem, { flaws = [] }: Plan) => flaws.some((flaw) => flaw === source);
-  const earlier = before ? problemsOfPlan(before) : [];
-  const later = problemsOfPlan(after).filter((problem) => !isOfRules(problem, after));
-  const { added, gone } = matchItems(earlier, later, [exactKeyOf]);
+  const earlier = before ? listTriedProblems(before) : [];
+  const later = listTriedProblems(after);
+  const { added, gone } = matchItems(earlier, later, [keyOf, (problem) => problem.taskError ?? keyOf(problem)]);
 
-  const older = later.filter((problem) => problem.kind === 'old-connection' || !added.includes(problem));
+  const older = later.filter((problem) => !added.includes(problem) || isIndependent(problem, after));
   const rest = dropProblems(after, older);
-  const hasNewError = findings.added.some(({ level }) => level === 'failure');
-  const plan = before && isStillRefused(before, after) && !hasNewError ? markUntried(rest, words) : rest;
+  const plan =
+    before && isStillRefused(before, after) && !findings.added.some(isError) ? markUntried(rest, words) : rest;
 
-  // A refused change shows nothing about what would run. An error that explains a refusal stands for it.
-  const isAmong = (some: readonly Finding[], { places = [] }: Problem) =>
-    some.some(({ level, places: [own] = [] }) => level && own && places.map(fileLineText).includes(fileLineText(own)));
-  const isRepaired = (problem: Problem) =>
-    before && isOfRules(problem, before)
-      ? isAmong(
-          findings.gone.filter(({ code }) => code === problem.code),
-          problem,
-        )
-      : gone.includes(problem) && after.refusal === undefined && !isAmong(findings.kept.filter(isError), problem);
-  const isExplained = [...findings.kept, ...findings.gone].some(isError);
-  const counted = earlier.filter(({ kind }) => kind !== 'doubt' && !(kind === 'refusal' && isExplained));
+  // A finding of the rules stands for the refusal or the failure that it explains.
+  const known = [...findings.kept.filter(isError), ...findings.gone.filter(({ level }) => level)];
+  const lines = new Set(known.flatMap(({ places = [] }) => places.map(fileLineText)));
+  const isExplained = ({ kind, places = [] }: Problem) =>
+    kind === 'refusal' ? known.some(isError) : places.some((place) => lines.has(fileLineText(place)));
+  const counted = [...known, ...earlier.filter((problem) => problem.kind !== 'doubt' && !isExplained(problem))];
 
-  const repaired = counted.filter(isRepaired);
+  // What doesn't run shows no repair.
+  const runs = ({ service }: Problem) =>
+    after.refusal === undefined && !after.failures?.some((failure) => failure.service === service);
+  const absent = new Set<Problem>([...findings.gone, ...gone.filter(runs)]);
+  const repaired = counted.filter((problem) => absent.has(problem));
   return { plan, repaired, olderCount: counted.length - repaired.length };
+}
+
+/** Lists the problems that don't come from the rules. One fault has another code in an update, but the same error. */
+function listTriedProblems(plan: Plan): (Problem & { readonly taskError?: string })[] {
+  return problemsOfPlan({ ...plan, flaws: [] }).map((problem) => {
+    const isFailure = plan.failures?.some((failure) => failure === problem.source);
+    const task = isFailure ? plan.pending.find(({ service }) => service === problem.service) : undefined;
+    return { ...problem, taskError: task && `${task.service} ${task.message}` };
+  });
+}
+
+/** True if the trial itself shows that a problem doesn't come from the change. */
+function isIndependent({ kind, code, services }: Problem, plan: Plan): boolean {
+  const stays = (name: string) => plan.services?.some(({ service, change }) => service === name && change === 'none');
+  const isAboutSettings = code === 'program-settings' || code === 'node-settings';
+
+  return kind === 'old-connection' || (isAboutSettings && services.every(stays));
 }
 
 export const isError = ({ level }: Finding): boolean => level === 'failure';
