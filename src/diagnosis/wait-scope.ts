@@ -1,6 +1,9 @@
 // Decides which updates, dependencies and one-shot services belong to the deployment that is being awaited.
 
 import type { Service, Task } from '../api';
+import type { Message } from '../formats/message';
+import { say } from '../formats/message';
+import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 import {
   healthCheckTimes,
   isDeclaredOneShot,
@@ -11,7 +14,7 @@ import {
 } from './ends';
 import { historyOf } from './history';
 import type { Observation } from './observation';
-import { isJob, isUpdating, stackOf } from './observation';
+import { isJob, isRunning, isUpdating, stackOf, stateSince, tasksByService } from './observation';
 
 /**
  * The longest pause between two requests of one deployment, and the longest time from a deployment's end to its wait, in
@@ -22,23 +25,59 @@ const limits = { pause: minute / 2, age: 60 * minute };
 const requestTimeOf = ({ UpdateStatus, UpdatedAt }: Service): number =>
   Date.parse(UpdateStatus?.StartedAt ?? UpdatedAt);
 
-/**
- * Returns the services whose last update ended long ago, or before the latest deployment began. A deployment creates a
- * service or replaces tasks: a new label or a new number of replicas is none.
- */
-export function updatedEarlier(services: readonly Service[], now: number): Service[] {
+/** A deployment creates a service or replaces tasks: a new label or a new number of replicas is none. */
+function findDeploymentStart(services: readonly Service[]): number {
   const latest = services.reduce(
     (time, { UpdateStatus, CreatedAt }) => Math.max(time, Date.parse(UpdateStatus?.StartedAt ?? CreatedAt)),
     0,
   );
   const requests = [latest, ...services.map(requestTimeOf).filter((time) => time < latest)].sort((a, b) => b - a);
-  const start = requests.find((time, index) => time - (requests[index + 1] ?? 0) > limits.pause) ?? 0;
+  return requests.find((time, index) => time - (requests[index + 1] ?? 0) > limits.pause) ?? 0;
+}
 
+/** Returns the services whose last update ended long ago, or before the latest deployment began. */
+export function updatedEarlier(services: readonly Service[], now: number): Service[] {
+  const start = findDeploymentStart(services);
   return services.filter((service) => {
     if (!service.UpdateStatus || isUpdating(service)) return false;
     const end = Date.parse(service.UpdateStatus.CompletedAt ?? service.UpdatedAt);
     return requestTimeOf(service) < start || now - end > limits.age;
   });
+}
+
+/** `unknown` means that newer tasks have pushed all earlier ones out of the history. */
+export type EarlierState = 'failing' | 'unknown';
+
+export const failedBefore = (service: string): Message =>
+  say('{0} is unchanged, and was already failing before this deployment.', service);
+
+/** Returns the services that the latest deployment left unchanged, by ID, unless they ran before it. */
+export function findEarlierFaults(swarm: Observation): Map<string, EarlierState> {
+  const { services = [] } = swarm;
+  const start = findDeploymentStart(services);
+  const faults = new Map<string, EarlierState>();
+
+  for (const { ID, Spec, PreviousSpec, UpdatedAt } of services) {
+    // `docker stack deploy` also updates the services that stay the same.
+    const isResent =
+      PreviousSpec && sameSpec(PreviousSpec.TaskTemplate, Spec.TaskTemplate) && sameSpec(PreviousSpec.Mode, Spec.Mode);
+    if (!isResent && Date.parse(UpdatedAt) >= start) continue;
+
+    const deployed = Math.max(start, Date.parse(UpdatedAt));
+    const older =
+      tasksByService(swarm)
+        .get(ID)
+        ?.filter(({ CreatedAt }) => Date.parse(CreatedAt) < deployed) ?? [];
+    const isEarlier = (task: Task) => Date.parse(stateSince(task)) < deployed;
+    const hadLasted = (task: Task) =>
+      (isRunning(task) || !isEarlier(task)) && deployed - Date.parse(task.CreatedAt) > minute;
+
+    if (older.some(hadLasted)) continue;
+    if (older.some((task) => task.Status.Err && isEarlier(task))) faults.set(ID, 'failing');
+    else if (older.length === 0) faults.set(ID, 'unknown');
+  }
+
+  return faults;
 }
 
 /** True if a task is on a network from outside its stack, where a dependency may be starting. */

@@ -9,7 +9,7 @@ import { escapeCiCommands, oneLine } from '../formats/one-line';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { Report } from '../trials/doctor/report';
-import type { WaitLimits } from '../trials/doctor/wait';
+import type { StackWaitOptions, WaitLimits } from '../trials/doctor/wait';
 import { progressOf, waitForStack } from '../trials/doctor/wait';
 import { watchSites } from './doctor-sites';
 import { paletteOf } from './palette';
@@ -20,7 +20,7 @@ import { withSwarm } from './real-swarm';
 export function waitWithProgress(
   place: SwarmLocation,
   stack: string,
-  limits: WaitLimits,
+  limits: WaitLimits & Pick<StackWaitOptions, 'excuses'>,
   urls: readonly URL[],
 ): Promise<Report> {
   const began = performance.now();

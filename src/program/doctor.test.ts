@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { ContainerSpec } from '../api';
 import { EngineClient } from '../client/engine-client';
 import { openSimulation } from '../client/simulation';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
@@ -13,6 +14,7 @@ import { catchOutput } from './testing/testbed';
 describe('swarmscope doctor', () => {
   let client: EngineClient;
   let host: string;
+  let folder: string;
   let methods: Set<string>;
   let answer: unknown;
   let broken: { readonly route: RegExp; readonly type: string } | undefined;
@@ -20,7 +22,8 @@ describe('swarmscope doctor', () => {
   let err: string;
 
   beforeEach(async () => {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'doctor-'));
+    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'doctor-'));
+    vi.spyOn(process, 'cwd').mockReturnValue(folder);
     const simulation = await openSimulation({ host: nodeTimers, paused: true });
     client = new EngineClient(simulation.transportFor('swarm-1'));
     [host, methods, answer, out, err] = [`unix://${folder}/s`, new Set(), undefined, '', ''];
@@ -145,6 +148,69 @@ describe('swarmscope doctor', () => {
 
     expect(await doctor(['--host', host, '--wait', 'shop', '--timeout', '1s'])).toBe(1);
     expect(err.match(/shop_job.*/g)).toEqual([expect.stringContaining('keeps crashing')]);
+  });
+
+  describe('in a project', () => {
+    const write = (name: string, text: string) => fs.writeFileSync(path.join(folder, name), text);
+    const run = (...args: string[]) => {
+      out = '';
+      return doctor(['--host', host, ...args]);
+    };
+
+    /** Deploys the stack `shop` again, as Docker does: it also updates the services that stay the same. */
+    async function deploy(services: Readonly<Record<string, ContainerSpec>>, milliseconds: number) {
+      const Labels = { 'com.docker.stack.namespace': 'shop' };
+      for (const [name, ContainerSpec] of Object.entries(services)) {
+        const spec = { Name: `shop_${name}`, Labels, TaskTemplate: { ContainerSpec } };
+        const old = await client.services.inspect(spec.Name).catch(() => undefined);
+        await (old ? client.services.update(old.ID, old.Version.Index, spec) : client.services.create(spec));
+      }
+      await client.lab.step({ milliseconds });
+    }
+
+    it.each([[[]], [['--wait', 'shop']]])('doctor %j obeys a comment and the project file', async (args) => {
+      const stack = (comment: string) =>
+        `services:\n  cache: {image: redis, deploy: {replicas: 1}}\n  web:\n    image: nginx\n    environment:\n      URL: redis://cache:6379 # swarmscope-ignore-line ${comment}\n`;
+      const project = 'stacks: {shop: stack.yml}\n';
+      const gated = () => run(...args, '--fail-on', 'harm');
+      await deploy({ cache: { Image: 'redis' }, web: { Image: 'nginx', Env: ['URL=redis://cache:6379'] } }, 60_000);
+
+      write('swarmscope.yml', project);
+      write('stack.yml', stack('no-shared-network'));
+      expect(await gated()).toBe(0);
+      expect(out).toContain('that the project silences: 1.');
+
+      write('stack.yml', stack('local-data'));
+      expect(await gated()).toBe(1);
+
+      write('swarmscope.yml', `${project}ignore: [no-shared-network]`);
+      expect(await gated()).toBe(0);
+
+      write('swarmscope.yml', 'ignore: [');
+      expect(await gated()).toBe(1);
+      expect(err).toContain('so it silences nothing');
+    });
+
+    it('the wait tells an old fault from a new one, and passes it on request', async () => {
+      const services = { web: { Image: 'nginx' }, job: { Image: 'busybox', Command: ['false'] } };
+      const wait = (...more: string[]) => run('--wait', 'shop', '--timeout', '0s', ...more);
+
+      write('swarmscope.yml', 'ignore: [crash-loop]');
+      await deploy(services, 120_000);
+      expect(await wait()).toBe(1);
+      expect(out).not.toContain('unchanged');
+
+      await deploy(services, 1_000);
+      expect(await wait()).toBe(0);
+
+      write('swarmscope.yml', 'ignore: []');
+      expect(await wait('--accept', 'crash-loop:web')).toBe(1);
+      expect(out).toMatch(/shop_job is unchanged, and was already failing.*add --accept crash-loop:shop_job/s);
+
+      await deploy(services, 120_000);
+      expect(await wait('--accept', 'crash-loop:job')).toBe(0);
+      expect(out).toMatch(/is well .*, apart from shop_job.*warning: shop_job.*may have been failing/s);
+    });
   });
 
   it("doctor --probe needs --yes, and reports a probe that can't run as an error", async () => {

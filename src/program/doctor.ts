@@ -15,15 +15,26 @@ import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
 import { reportData, reportMarkdown, reportText } from '../trials/doctor/formats';
-import { withGate } from '../trials/doctor/harm';
+import type { Excuse } from '../trials/doctor/known-faults';
 import type { Report } from '../trials/doctor/report';
-import { reportOfSnapshot, withFailure, withoutIgnored, withProbe, withWhatIf } from '../trials/doctor/report';
+import {
+  applyGate,
+  reportOfSnapshot,
+  withFailure,
+  withoutIgnored,
+  withProbe,
+  withWhatIf,
+} from '../trials/doctor/report';
+import { dropSilenced } from '../trials/doctor/silences';
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
+import type { WaitLimits } from '../trials/doctor/wait';
 import { whatIf } from '../trials/doctor/what-if';
 import { logReader } from '../trials/logs/read';
 import type { Gate } from '../trials/problems/gate';
-import { gateOf } from '../trials/problems/gate';
+import { gateOf, isAccepted } from '../trials/problems/gate';
+import { problemOfFinding } from '../trials/problems/of-findings';
 import { parseDurationOption } from './arguments';
+import { readProjectSilences } from './doctor-project';
 import { waitWithProgress } from './doctor-wait';
 import { readIgnoredCodes } from './explain/codes';
 import { printHelp } from './options/help';
@@ -74,13 +85,13 @@ export async function doctor(args: readonly string[]): Promise<number> {
     throw new UsageError("--wait can't be combined with --cluster, --what-if or --probe");
   try {
     const work = values.wait
-      ? waitWithProgress(values, stack!, { timeout, minUptime, gracePeriod }, urls)
+      ? wait(values, stack!, gate, { timeout, minUptime, gracePeriod }, urls)
       : examine(values, stack);
     const whole = await work.finally(() => showProgress());
     if (!whole) return 130;
 
     // A wait ends at its first error, so without that error nothing shows that the other services are well.
-    const { report, idle } = withGate(withoutIgnored(whole, ignored, { keepsErrors: values.wait }), gate, stack);
+    const { report, idle } = applyGate(withoutIgnored(whole, ignored, { keepsErrors: values.wait }), gate, stack);
     process.stdout.write(print(report));
     for (const text of idle) printError(`--accept ${text} matches no finding`);
 
@@ -95,13 +106,30 @@ export async function doctor(args: readonly string[]): Promise<number> {
 }
 
 function readGate(values: Values): Gate {
-  if (values.accept?.length && values['fail-on'] !== 'harm') throw new UsageError('--accept needs --fail-on harm');
-
   try {
     return gateOf({ failOn: values['fail-on'], accept: values.accept });
   } catch (error) {
     throw new UsageError((error as Error).message);
   }
+}
+
+/** The project silences only standing problems: not the failures of this deployment, nor data that it left behind. */
+async function wait(
+  values: Values,
+  stack: string,
+  gate: Gate,
+  limits: WaitLimits,
+  urls: readonly URL[],
+): Promise<Report> {
+  const isSilenced = await readProjectSilences(stack);
+  const excuses: Excuse = async (finding, wasFailing) =>
+    isAccepted(problemOfFinding({ ...finding, severity: 'error' }, stack), gate) || (wasFailing && isSilenced(finding));
+
+  const report = await waitWithProgress(values, stack, { ...limits, excuses }, urls);
+  return dropSilenced(
+    report,
+    async (finding) => finding.severity !== 'error' && finding.code !== 'data-left-behind' && isSilenced(finding),
+  );
 }
 
 /** Builds the doctor's report. Returns undefined if a signal interrupted the probe. */
@@ -111,7 +139,7 @@ async function examine(values: Values, stack: string | undefined): Promise<Repor
     const cluster = (await clusterOf(values))!;
     const found = reportOfSnapshot(cluster, stack, await connectionsIn({ cluster, stack, host: nodeTimers }));
     const findings = await withTriedRepairs({ findings: found.findings, cluster, host: nodeTimers });
-    const report = { ...found, findings };
+    const report = await dropSilenced({ ...found, findings }, await readProjectSilences(stack, cluster));
     return values['what-if'] ? addWhatIf(report, async () => cluster, stack) : report;
   }
   const { swarm, diagnosis } = await withSwarm(values, async (client) => {
@@ -122,7 +150,7 @@ async function examine(values: Values, stack: string | undefined): Promise<Repor
     };
   });
 
-  let report = diagnosis;
+  let report = await dropSilenced(diagnosis, await readProjectSilences(stack, swarm));
   if (values['what-if']) report = await addWhatIf(report, () => withSwarm(values, readCluster), stack);
   return values.probe ? addProbe(report, swarm, values) : report;
 }

@@ -27,6 +27,7 @@ import { showPage } from '../ui/webview-page';
 import { messageLine, toPageReport } from './page';
 import type { Page } from './protocol';
 import { ReportWatch } from './report-watch';
+import { silenceInWorkspace } from './silences';
 
 interface Results {
   readonly swarm: Observation;
@@ -108,9 +109,10 @@ export class DoctorTab implements Tab {
       const isSmall = real === undefined && swarm.tasks !== undefined && swarm.tasks.length <= maxExactTasks;
       const state = isSmall ? await client.lab.state() : undefined;
       const readLogs = logReader(client, signal);
-      const diagnosis = await trials.run('fullReport', { swarm, state, host: timers, signal, readLogs });
+      const whole = await trials.run('fullReport', { swarm, state, host: timers, signal, readLogs });
+      const diagnosis = await silenceInWorkspace(whole, swarm, signal);
       if (!signal.aborted) this.app.connections.showLogged(diagnosis.connections?.logged ?? []);
-      return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, diagnosis.findings) };
+      return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, whole.findings) };
     });
     return this.#report;
   }

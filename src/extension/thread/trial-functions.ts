@@ -4,6 +4,7 @@ import { copySwarm } from '../../trials/copy/copy-swarm';
 import { fullReport } from '../../trials/doctor/examine';
 import { expectedAnswers } from '../../trials/doctor/expected';
 import { probeCopy } from '../../trials/doctor/probe-copy';
+import { silenceReport } from '../../trials/doctor/silences';
 import { withTriedRepairs } from '../../trials/doctor/try-repairs';
 import { whatIf } from '../../trials/doctor/what-if';
 import { forecastRequests } from '../../trials/forecast/forecast-requests';
@@ -31,6 +32,7 @@ export const trialFunctions = {
   rehearse,
   repairInFiles,
   runTest,
+  silenceReport,
   tryChaos,
   tryLiveConnections,
   tryLiveRepair,

@@ -360,7 +360,7 @@ export const commands = {
       accept: {
         value: 'CODE[:SERVICE]',
         isRepeatable: true,
-        text: 'Accept the harm with this code, for one service or for all',
+        text: 'Accept the failure or harm with this code, for one service or for all',
       },
       'what-if': { text: 'Power off each node in a simulated copy, and show the effects' },
       probe: { text: 'Test names, traffic and virtual IPs with a temporary service' },

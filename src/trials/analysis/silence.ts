@@ -13,8 +13,7 @@ import type { Plan } from '../plan/plan';
 import { problemsOfPlan } from '../problems/of-plan';
 import type { Problem } from '../problems/problem';
 import { codesOf, identityOf } from '../problems/problem';
-import type { AnalysedStack } from './analysis';
-import type { RequestWithTrial } from './complete';
+import type { AnalysedStack, AnalysisRequest } from './analysis';
 import { reportsConnection } from './flaws';
 import type { PlaceFinder } from './places';
 
@@ -32,7 +31,7 @@ export class Silencer {
   constructor(
     stacks: readonly AnalysedStack[],
     private readonly finder: PlaceFinder,
-    private readonly request: RequestWithTrial,
+    private readonly request: AnalysisRequest,
   ) {
     this.#ignored = new Set(request.ignore?.flatMap(silencedCodes));
     this.#findings = stacks.flatMap(({ stack, silenced }) =>
@@ -58,7 +57,7 @@ export class Silencer {
       connections: compared.connections.filter((connection) => !dropped.includes(connection)),
       changes: compared.changes.filter(({ connection }) => !dropped.includes(connection)),
     };
-    return { ...plan, ...plannedConnections(rest, wordsFor(this.request.trial)), compared: rest, silencedCount };
+    return { ...plan, ...plannedConnections(rest, wordsFor(this.request.trial ?? {})), compared: rest, silencedCount };
   }
 
   /** Marks the other silenced problems of a plan, which must have its places. */
@@ -81,6 +80,12 @@ export class Silencer {
     const declared = await this.finder.declarationLine(connection);
     const places = [...(declared ? [declared] : []), ...this.finder.serviceLines([service, fault?.service]).values()];
     return this.#isMarked(['broken-connection', code, ...connectionCodes(connection)], places);
+  }
+
+  /** True if one of these codes is silenced for a service: at its first line, or at the line where a rule found it. */
+  silencesAt(service: string, codes: readonly string[]): boolean {
+    const isFound = this.#findings.some((own) => own.service === service && codes.includes(own.finding.code));
+    return isFound || this.#isMarked(codes, [...this.finder.serviceLines([service]).values()]);
   }
 
   #findingsAbout(connection: TriedConnection): Diagnostic[] {

@@ -7,6 +7,7 @@ import { quorumOf } from '../../diagnosis/quorum';
 import type { Message } from '../../formats/message';
 import { english, formatMessage, say } from '../../formats/message';
 import type { StoredService } from '../../simulation/swarm/objects';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../stack/checks';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { WaitingTask } from '../copy/waiting-tasks';
@@ -29,6 +30,7 @@ import type { TriedPart } from '../plan/services';
 import { servicePlans } from '../plan/services';
 import type { Warning } from '../plan/warnings';
 import { warningsOf } from '../plan/warnings';
+import { noteEarlierFault } from './earlier-fault';
 import type { Baseline } from './touched';
 import { triedServices } from './tried-services';
 
@@ -62,7 +64,7 @@ export interface TriedChange {
 }
 
 export const wordsFor =
-  ({ translations }: ChangeContext) =>
+  ({ translations }: Pick<ChangeContext, 'translations'>) =>
   (message: Message): string =>
     formatMessage(message, (text, ...values) => english({ text: translations?.[text] ?? text, values }));
 
@@ -105,6 +107,8 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
     ...digestDoubts(context, services),
   ];
 
+  const keepsTasks = (name: string) =>
+    sameSpec(course.old.services.get(name)?.Spec.TaskTemplate, written.get(name)?.Spec.TaskTemplate);
   const works = failures.length === 0 && !context.signal?.aborted;
   const healthCheckTime = Math.max(0, ...rollouts.map(({ delays }) => delays?.allHealthChecks ?? 0));
   const plan: Plan = {
@@ -116,7 +120,7 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
       service,
       code,
       message: words(message),
-      evidence: evidence.map(words),
+      evidence: [...evidence, ...(keepsTasks(service) ? noteEarlierFault(service, given.cluster) : [])].map(words),
       fix: fix ? words(fix) : '',
     })),
     warnings: warnings.map(({ code, message, services, fix }) => ({

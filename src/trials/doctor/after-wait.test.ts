@@ -7,7 +7,7 @@ import { nodeTimers as host } from '../../simulation/engine/listeners/host-timer
 import '../../imitations/guests/install';
 import { gate } from '../report/testing/plans';
 import { reportText } from './formats';
-import { withGate } from './harm';
+import { applyGate } from './report';
 import { waitForStack } from './wait';
 
 const Labels = { 'com.docker.stack.namespace': 'shop' };
@@ -65,7 +65,7 @@ async function wait(
 describe('a wait whose tasks are steady', () => {
   it('reports harm as a warning, which only the gate turns into an error', async () => {
     const { report, text, examinations } = await wait({ cache, worker: worker(forever('WRONGPASS invalid password')) });
-    const gated = (...accept: string[]) => withGate(report, gate('harm', ...accept), 'shop');
+    const gated = (...accept: string[]) => applyGate(report, gate('harm', ...accept), 'shop');
 
     expect(examinations).toBe(1);
     expect(text).toMatch(/^The tasks of shop are steady .* doesn't work as it should.*warning: worker.*exit status 0/s);

@@ -21,7 +21,7 @@ import {
   distinctBrokenConnections,
   reasonLines,
 } from '../connections/words';
-import type { Connections } from './report';
+import type { Connections, ReportedFinding } from './report';
 import type { Risk } from './risks';
 import { failuresByService } from './risks';
 
@@ -77,7 +77,7 @@ function findingOf(
   group: CauseGroup,
   byName: ReadonlyMap<string, Service>,
   quoteOf: (connection: TriedConnection) => Message | undefined,
-): Finding {
+): ReportedFinding {
   const { connections, fault } = group;
   const first = connections[0]!;
   const isShared = connections.length > 1;
@@ -103,6 +103,7 @@ function findingOf(
       connections.map(quoteOf).find(Boolean) ?? copyNote,
     ],
     affects,
+    connections,
     services: [...new Set([name, ...involved])].flatMap((other) => byName.get(other)?.ID ?? []),
     question: service && first.question,
   };

@@ -10,10 +10,9 @@ import { broken, gate } from '../report/testing/plans';
 import { completeWaitReport } from './after-wait';
 import { withBrokenConnections, withoutConnectionRisks } from './broken';
 import { reportText } from './formats';
-import { withGate } from './harm';
 import { withRivals } from './repair-scope';
 import type { Report } from './report';
-import { reportOf } from './report';
+import { applyGate, reportOf } from './report';
 import type { Risk } from './risks';
 
 const finding = (code: Finding['code'], name: string, severity: Finding['severity'] = 'warning'): Finding => ({
@@ -118,7 +117,7 @@ describe('the report of a wait with steady tasks', () => {
     ['warning', gate('harm'), finding('crash-loop', 'shop_web')],
     ['note', gate('harm'), finding('old-task', 'shop_web', 'note')],
   ])('has the severity "%s" after the gate %j', (severity, own, found) => {
-    const { report } = withGate({ ...steady, findings: [found], unchecked: [basis, say('Other')] }, own, 'shop');
+    const { report } = applyGate({ ...steady, findings: [found], unchecked: [basis, say('Other')] }, own, 'shop');
     expect(report.findings).toMatchObject([{ severity }]);
     expect(report.unchecked).toEqual(severity === 'error' ? [say('Other')] : [basis, say('Other')]);
   });

@@ -15,6 +15,9 @@ import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-user
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../logs/evidence';
+import type { Gate } from '../problems/gate';
+import { idleAcceptances, isBlocking } from '../problems/gate';
+import { problemOfFinding } from '../problems/of-findings';
 import { uncheckedConnections, withBrokenConnections, withoutConnectionRisks } from './broken';
 import { movedFromData } from './moved';
 import { withMutualWaits } from './mutual-wait';
@@ -24,7 +27,14 @@ import { findSplitVolumes, splitDatabases } from './split-data';
 import { stoppedProxies } from './stopped-proxy';
 import type { PowerLoss, WhatIf } from './what-if';
 
+/** A finding with its parts, each of which a comment in a stack file can silence. */
+export interface ReportedFinding extends Finding {
+  readonly connections?: readonly TriedConnection[];
+  readonly serviceNames?: readonly string[];
+}
+
 export interface Report extends Diagnosis {
+  readonly findings: readonly ReportedFinding[];
   /** The numbers of objects that were examined; absent when one of the lists couldn't be read. */
   readonly examined?: { readonly nodes: number; readonly services: number; readonly networks: number } | undefined;
   /** A first line that replaces the counts of findings. */
@@ -162,17 +172,38 @@ export function withoutIgnored(report: Report, spellings: readonly string[], { k
   const codes = new Set(
     spellings.flatMap((code) => [...causeCodesFor('doctor', code), ...causeCodesFor('check', code)]),
   );
-  const findings = report.findings.filter(
-    ({ code, otherCodes = [], severity }) =>
-      ![code, ...otherCodes].some((own) => codes.has(own)) || (keepsErrors && severity === 'error'),
+  const isIgnored = ({ code, otherCodes = [], severity }: Finding) =>
+    [code, ...otherCodes].some((own) => codes.has(own)) && !(keepsErrors && severity === 'error');
+
+  return hideFindings(report, isIgnored, (count) => say('Number of findings that --ignore hides: {0}.', count));
+}
+
+export function hideFindings(
+  report: Report,
+  isHidden: (finding: Finding, index: number) => boolean,
+  describe: (count: number) => Message,
+): Report {
+  const findings = report.findings.filter((finding, index) => !isHidden(finding, index));
+  const count = report.findings.length - findings.length;
+  return count === 0 ? report : { ...report, findings, unchecked: [...report.unchecked, describe(count)] };
+}
+
+/** Returns the report in which just the findings that the gate stops are errors, and the acceptances that match nothing. */
+export function applyGate(report: Report, gate: Gate, stack: string | undefined) {
+  const judged = report.findings.map((finding) => ({ finding, problem: problemOfFinding(finding, stack) }));
+  const findings = judged.map(
+    ({ finding, problem }): Finding =>
+      problem.level ? { ...finding, severity: isBlocking(problem, gate) ? 'error' : 'warning' } : finding,
   );
 
-  const count = report.findings.length - findings.length;
-  if (count === 0) return report;
+  const passes = findings.every(({ severity }) => severity !== 'error');
+  const unchecked = report.unchecked.filter((line) => passes || line !== report.steady?.basis);
   return {
-    ...report,
-    findings,
-    unchecked: [...report.unchecked, say('Number of findings that --ignore hides: {0}.', count)],
+    report: { ...report, findings: findings.sort(bySeverity), unchecked },
+    idle: idleAcceptances(
+      judged.map(({ problem }) => problem),
+      gate,
+    ),
   };
 }
 

@@ -19,6 +19,7 @@ import { loadStack } from '../../stack/compose/load';
 import { shortName } from '../../stack/convert/namespace';
 import { exportConfig, stackText } from '../../stack/export/export-stack';
 import { withStandIns } from '../manager/stand-ins';
+import type { ReportedFinding } from './report';
 
 /**
  * The codes of `check` that the doctor skips, because they concern a file's syntax or deployment, or because the
@@ -39,7 +40,7 @@ const aboutData: ReadonlySet<string> = new Set<PageCode>(['local-data', 'no-volu
  */
 const aboutRequests: ReadonlySet<string> = new Set([
   ...Object.keys(proxyPages),
-  ...(['hidden-client', 'misplaced-labels', 'needs-all-tasks'] satisfies PageCode[]),
+  ...(['hidden-client', 'needs-all-tasks'] satisfies PageCode[]),
 ]);
 
 /** The codes of `check` for mistakes that can stop a task. */
@@ -192,7 +193,7 @@ export function withRisks(findings: readonly Finding[], risks: readonly Risk[]):
 
 /** Returns one finding for each kind of risk. */
 function groupRisks(risks: readonly Risk[]): Finding[] {
-  return [...groupBy(risks, ({ code }) => code)].map(([code, group]): Finding => {
+  return [...groupBy(risks, ({ code }) => code)].map(([code, group]): ReportedFinding => {
     const { service, name, message, stack, severity } = group[0]!;
     const others = shortList(
       group.flatMap((risk) => (risk.name === name ? [] : [risk.name])),
@@ -213,6 +214,7 @@ function groupRisks(risks: readonly Risk[]): Finding[] {
           : say('Change the settings of the service.'),
       ),
       command: stack ? `swarmscope export ${quoteIfNeeded(stack)}` : undefined,
+      serviceNames: group.map((risk) => risk.name),
       services: group.flatMap((risk) => risk.service?.ID ?? []),
     };
   });

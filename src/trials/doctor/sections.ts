@@ -6,7 +6,7 @@ import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { unlessShared } from '../data/words';
-import { isHarm } from './harm';
+import { isHarm } from '../problems/of-findings';
 import type { Report } from './report';
 import type { PowerLoss } from './what-if';
 import type { Downtime } from './what-if-clients';

@@ -13,6 +13,7 @@ import { formatDuration } from '../../formats/duration';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
+import type { KnownFaults } from './known-faults';
 import type { Report } from './report';
 
 export interface WaitResult {
@@ -26,6 +27,7 @@ export interface WaitResult {
   readonly problem: string | undefined;
   /** The findings by service ID, with more evidence than a poll collects. */
   readonly explained: ReadonlyMap<string, readonly ServiceFinding[]>;
+  readonly faults: KnownFaults;
   /** The hint about one-shot services, unless the user has seen it already. */
   readonly guess: Message | undefined;
 }
@@ -37,7 +39,7 @@ const namesOf = (services: readonly WatchedService[]): string =>
     20,
   );
 
-export function reportOfWait({ stack, verdict, swarm, took, problem, explained, guess }: WaitResult): Report {
+export function reportOfWait({ stack, verdict, swarm, took, problem, explained, faults, guess }: WaitResult): Report {
   const { services, outcome } = verdict;
   const failures = new Map(verdict.failures.map((failure) => [failure.service, failure]));
   const used = new Set(verdict.failures.flatMap(({ service, finding }) => peersUsedBy(service, finding.task, swarm)));
@@ -62,8 +64,11 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
   const open = services.filter(
     (entry) => entry.state.kind !== 'well' && !failures.has(entry.service) && !isDeadDependency(entry),
   );
+  const excused = shortList(faults.findings.map(({ subject }) => subject.name));
   const headlines = {
-    well: say('The stack {0} is well after {1}.', stack, durationOf(took)),
+    well: excused
+      ? say('The stack {0} is well after {1}, apart from {2}.', stack, durationOf(took), excused)
+      : say('The stack {0} is well after {1}.', stack, durationOf(took)),
     failed: say('The deployment of {0} has failed after {1}.', stack, durationOf(took)),
     open: say("The stack {0} isn't well after {1}, and the time is up.", stack, durationOf(took)),
   };
@@ -71,7 +76,7 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
   return {
     headline: headlines[outcome ?? 'open'],
     steady,
-    findings: mergeByCause(dependenciesFirst(findings, swarm)),
+    findings: [...mergeByCause(dependenciesFirst(findings, swarm)), ...faults.findings].map(faults.explain),
     unchecked: [
       ...(problem === undefined
         ? []

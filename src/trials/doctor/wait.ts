@@ -20,6 +20,8 @@ import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Examination } from './after-wait';
 import { completeWaitReport, examineStack } from './after-wait';
+import type { Excuse } from './known-faults';
+import { KnownFaults } from './known-faults';
 import type { Report } from './report';
 import type { SiteWatch } from './sites';
 import { areSitesSettled } from './sites';
@@ -54,6 +56,7 @@ export interface StackWaitOptions extends WaitLimits {
   readonly crash?: (finding: Finding) => void;
   /** With timers for a copy, the wait examines a steady stack, and tries the fixes that it suggests. */
   readonly host?: HostTimers;
+  readonly excuses?: Excuse;
   /** The sites that have to answer. The wait stops their watch at its end. */
   readonly siteWatch?: SiteWatch | undefined;
 }
@@ -71,11 +74,23 @@ const maxExplained = 20;
 export async function waitForStack(
   client: EngineClient,
   stack: string,
-  { timeout, minUptime = 30_000, gracePeriod, clock, progress, hint, crash, host, siteWatch }: StackWaitOptions,
+  {
+    timeout,
+    minUptime = 30_000,
+    gracePeriod,
+    clock,
+    progress,
+    hint,
+    crash,
+    host,
+    excuses,
+    siteWatch,
+  }: StackWaitOptions,
 ): Promise<Report> {
   const began = clock.now();
   const elapsed = () => clock.now() - began;
   const watch = new DeploymentWatch({ awaitsOneShots: true, followsPause: true, minUptime, gracePeriod });
+  const faults = new KnownFaults(excuses);
   let guess: Message | undefined;
   let swarm: Observation = { now: 0 };
   let verdict: Verdict | undefined;
@@ -96,7 +111,9 @@ export async function waitForStack(
       if (seen.services.length === 0) throw new Error(`the swarm has no stack ${stack}`);
       problem = undefined;
       swarm = withMemory(swarm, seen);
-      verdict = watch.evaluate(seen.services, swarm.tasks ?? [], swarm);
+      do verdict = watch.evaluate(seen.services.filter(faults.isAwaited), swarm.tasks ?? [], swarm);
+      while (await faults.update(verdict, swarm));
+
       if (!guess) {
         guess = oneShotHint(verdict.services);
         if (guess) hint?.(guess);
@@ -138,6 +155,7 @@ export async function waitForStack(
     took,
     problem,
     explained,
+    faults,
     guess: hint ? undefined : guess,
   });
   const sites = siteWatch?.sites ?? [];

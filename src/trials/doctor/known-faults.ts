@@ -1,0 +1,57 @@
+// Lets a wait go on beside the services whose faults the user knows.
+import type { Service } from '../../api';
+import type { Finding, Observation } from '../../diagnosis';
+import type { Verdict } from '../../diagnosis/wait';
+import type { EarlierState } from '../../diagnosis/wait-scope';
+import { failedBefore, findEarlierFaults } from '../../diagnosis/wait-scope';
+import { say } from '../../formats/message';
+
+/** Says whether the wait may leave out a failing service. `wasFailing` is true if it surely failed before. */
+export type Excuse = (finding: Finding, wasFailing: boolean) => Promise<boolean>;
+
+export class KnownFaults {
+  #earlier: ReadonlyMap<string, EarlierState> | undefined;
+  readonly #excused = new Map<string, Finding>();
+
+  constructor(private readonly excuses?: Excuse) {}
+
+  /** The faults of the services that the wait leaves out, as warnings. */
+  get findings(): Finding[] {
+    return [...this.#excused.values()].map((finding) => ({ ...finding, severity: 'warning' }));
+  }
+
+  readonly isAwaited = ({ ID }: Service): boolean => !this.#excused.has(ID);
+
+  /** Takes in a poll's verdict. Returns true if the wait now leaves out a further service. */
+  async update({ services, failures }: Verdict, swarm: Observation): Promise<boolean> {
+    // The swarm soon deletes the tasks from before the deployment.
+    this.#earlier ??= findEarlierFaults(swarm);
+
+    const before = this.#excused.size;
+    for (const { service, state, pause } of services) {
+      const sickness = state.kind === 'sick' ? (pause ?? state.findings[0]) : undefined;
+      const fault = failures.find((failure) => failure.service === service)?.finding ?? sickness;
+      const wasFailing = this.#earlier.get(service.ID) === 'failing';
+      if (fault && (await this.excuses?.(fault, wasFailing))) this.#excused.set(service.ID, fault);
+    }
+    return this.#excused.size > before;
+  }
+
+  /** Adds to a finding that its service is unchanged, and was failing before. */
+  readonly explain = (finding: Finding): Finding => {
+    const { code, severity, subject, evidence } = finding;
+    const earlier = this.#earlier?.get(subject.id);
+    if (!earlier) return finding;
+
+    const history =
+      earlier === 'failing'
+        ? failedBefore(subject.name)
+        : say(
+            '{0} is unchanged, and may have been failing before this deployment. Its older tasks are gone.',
+            subject.name,
+          );
+    const advice =
+      severity === 'error' ? [say('To deploy beside this fault, add --accept {0}:{1}.', code, subject.name)] : [];
+    return { ...finding, evidence: [...evidence, history, ...advice] };
+  };
+}

@@ -1,0 +1,49 @@
+// Applies a project's `ignore` and the comments in its stack files to the doctor's findings.
+
+import { say } from '../../formats/message';
+import { decodeTextFile } from '../../formats/text';
+import { silencedCodes } from '../../stack/checks/silencing';
+import type { OpenedProject } from '../../stack/project/open';
+import { analyse } from '../analysis/analyse';
+import type { AnalysisRequest } from '../analysis/analysis';
+import { PlaceFinder } from '../analysis/places';
+import { Silencer } from '../analysis/silence';
+import type { Report, ReportedFinding } from './report';
+import { hideFindings } from './report';
+
+export type SilenceTest = (finding: ReportedFinding) => Promise<boolean>;
+
+const silencingComment = /swarmscope-ignore/i;
+
+/** A finding about several connections or services is silenced only if each of them is. */
+export async function readSilences(opened: OpenedProject, request: AnalysisRequest): Promise<SilenceTest> {
+  const ignore = [...(request.ignore ?? []), ...opened.folders.flatMap((project) => project.ignore ?? [])];
+  const { read } = request.files.disk;
+
+  // Most projects have no such comment, and needn't wait for the rules.
+  const paths = opened.stacks.flatMap(({ files }) => files);
+  const texts = await Promise.all(paths.map((path) => read(path).then(decodeTextFile, () => '')));
+  const stacks = texts.some((text) => silencingComment.test(text)) ? (await analyse(opened, request)).stacks : [];
+
+  const finder = new PlaceFinder(stacks.map(({ stack, written }) => ({ stack, loaded: written, read })));
+  const silencer = new Silencer(stacks, finder, { ...request, ignore });
+
+  return async ({ code, subject, connections, serviceNames = [subject.name] }) => {
+    if (!connections) return serviceNames.every((service) => silencer.silencesAt(service, silencedCodes(code)));
+
+    return (await Promise.all(connections.map((connection) => silencer.silences(connection)))).every(Boolean);
+  };
+}
+
+export async function dropSilenced(report: Report, isSilenced: SilenceTest): Promise<Report> {
+  const silenced = await Promise.all(report.findings.map(isSilenced));
+  return hideFindings(
+    report,
+    (_, index) => silenced[index] === true,
+    (count) => say('Number of findings that the project silences: {0}.', count),
+  );
+}
+
+/** Takes both steps in one call, for a caller in another thread. */
+export const silenceReport = async (report: Report, opened: OpenedProject, request: AnalysisRequest): Promise<Report> =>
+  dropSilenced(report, await readSilences(opened, request));

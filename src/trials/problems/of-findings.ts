@@ -1,0 +1,37 @@
+// Gives the doctor's findings the form that the gate judges.
+import type { Finding } from '../../diagnosis';
+import type { FindingCode } from '../../diagnosis/causes';
+import { english } from '../../formats/message';
+import type { Level, PlanCode } from '../plan/codes';
+import type { Problem } from './problem';
+
+const harmCodes: ReadonlySet<string> = new Set<FindingCode>([
+  'broken-connection',
+  'ambiguous-name',
+  'proxy-stopped',
+  'data-left-behind',
+  'split-data',
+  'old-task',
+]);
+
+/** True for a finding that makes steady tasks useless: requests that fail or go astray, or data that is out of reach. */
+export const isHarm = ({ code, severity }: Finding): boolean => severity !== 'note' && harmCodes.has(code);
+
+const levelOfSeverity = { error: 'failure', warning: 'doubt', note: undefined } as const;
+
+export function problemOfFinding(source: Finding, stack: string | undefined): Problem {
+  const { code, otherCodes, severity, subject, affects, message } = source;
+  const level: Level | undefined = severity === 'warning' && isHarm(source) ? 'harm' : levelOfSeverity[severity];
+
+  return {
+    source,
+    stack,
+    code: code as PlanCode,
+    otherCodes,
+    level,
+    kind: level ?? 'doubt',
+    services: affects?.map(({ service }) => service) ?? [subject.name],
+    culprit: subject.name,
+    message: english(message),
+  };
+}
