@@ -1,4 +1,4 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { decodeStrictText } from '../formats/text';
 import type { ClusterView } from '../stack/checks';
@@ -59,13 +59,17 @@ async function readLimited(stream: AsyncIterable<Uint8Array>, subject: string): 
 
 export const readInput = (): Promise<Uint8Array> => readLimited(process.stdin, 'the standard input');
 
+const isPlainFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+
 export const stackFiles = {
   from(env: StackFiles['env']): StackFiles {
     // The standard input can be read only once.
     let input: Promise<Uint8Array> | undefined;
     return { folder: process.cwd(), env, read: stackFiles.read, stdin: () => (input ??= readInput()) };
   },
-  read: (path: string): Promise<Uint8Array> => readLimited(createReadStream(path), 'the file'),
+  /** A stream costs several times as much as a small file, so only a pipe, which may block, gets one. */
+  read: async (path: string): Promise<Uint8Array> =>
+    isPlainFile(path) ? readFileUpTo(path) : readLimited(createReadStream(path), 'the file'),
 };
 
 function readEnvFile(

@@ -114,6 +114,8 @@ export interface Process {
    * the file.
    */
   lacks?(path: string, isIncluded?: boolean): boolean;
+  /** Notes that a script's course depends on the file at an absolute path, whether or not the simulation has it. */
+  dependsOn?(path: string): void;
   /** True for a program of the host machine that shares only the container's network. */
   readonly isOfMachine?: boolean;
   /** True if the process runs as a build step. */

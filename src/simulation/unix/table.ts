@@ -131,6 +131,8 @@ function withAnyFile(program: Program, name: string, { anyFile, isBuild, argv, m
     };
     const result = program(derive(process, { stderr }));
     const code = typeof result === 'number' ? result : yield* result;
+    if (misses || name === 'grep')
+      for (const word of argv.slice(name === 'grep' ? -1 : 1)) if (word.startsWith('/')) process.dependsOn?.(word);
     if (misses && isAlone)
       process.stderr("# The simulation doesn't have all files of this image, and takes this one as there\n");
     // `grep` reports a missing file only through its exit code.
@@ -250,6 +252,7 @@ export function findProgram(process: Process, asked: string): Program | 'missing
       return 'denied';
   }
   if (namesContainer.test(command)) return 'missing';
+  if (command.includes('/') && !systemFolder.test(command)) process.dependsOn?.(normalizePath(command, process.cwd));
   if (isAssumed(process, command)) return programs.get(name) ?? process.serverFor?.(process.argv, false) ?? unsimulated;
   // An `install` script from an unpacked archive isn't the system's `install`.
   const isOwn = name === 'install' && process.anyFile === true;

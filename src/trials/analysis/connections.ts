@@ -3,12 +3,12 @@
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { scopedName } from '../../stack/convert/namespace';
+import { unreadInputDoubts } from '../change/unread-inputs';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import { connectionCodes } from '../connections/words';
 import type { Assumption } from '../fitting/assumption';
 import { distinctAssumptions } from '../fitting/assumption';
-import { unreadInputDoubts } from '../fitting/unread-inputs';
 import type { MapService } from '../map/connection-map';
 import type { Plan, PlanFailure, PlanOptions } from '../plan/plan';
 import { problemsOfPlan, sumOfSilenced } from '../problems/of-plan';

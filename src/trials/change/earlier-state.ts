@@ -9,13 +9,13 @@ import { copyMountedFiles, mountedFiles } from '../copy/mounted-files';
 import { RolloutRecorder } from '../copy/rollout';
 import type { TrialCluster } from '../copy/trial-cluster';
 import { withExpandedPaths } from '../fitting/path-templates';
-import { withUsableDescriptions } from '../fitting/unread-inputs';
 import { deploy } from '../plan/deployment';
 import type { Guess } from '../plan/guesses';
 import type { EarlierStacks, PlanOptions } from '../plan/plan';
 import { runToEnd } from './end';
 import { addPrecedents } from './precedents';
 import type { MadeChange } from './try-change';
+import { withUsableDescriptions } from './unread-inputs';
 
 export class EarlierState {
   /** What the swarm must offer for both sides. */

@@ -1,58 +1,79 @@
-// The rule for a trial's end: each service has either settled, or is stuck.
-import { isJob } from '../../diagnosis/observation';
+// The rule for a trial's end: each service has either settled or is stuck, or the budget is spent.
+
 import type { StoredService } from '../../simulation/swarm/objects';
 import { isTaskDirty } from '../../simulation/swarm/orchestrator/dirty';
 import { isLive } from '../../simulation/swarm/orchestrator/slot';
-import { crashesOnDistantName } from '../copy/crashes';
 import { mayComplete } from '../copy/failures';
 import type { RolloutRecorder } from '../copy/rollout';
 import { settle } from '../copy/settled';
 import type { TrialCluster } from '../copy/trial-cluster';
-import { isOnlyPolling } from './polling';
+import { StuckServices, updateTime } from './stuck';
 
-/**
- * A slot is in a lasting crash loop if it has had more than `tasks` tasks after `after` milliseconds. Until then, its
- * program may be waiting for a slow server.
- */
-const crashLoop = { after: 5 * 60_000, tasks: 25 };
-/** After this many tasks in a slot, a crash loop also counts as lasting if its cause can't go away. */
-const tasksOfHopelessLoop = 4;
 /** The simulated milliseconds between two searches for stuck services. */
-const stuckCheckInterval = 15_000;
+const stuckCheckInterval = 5_000;
 /** The time allowed for a change, on top of the delays that its services configure. */
 const changeTimeout = 30 * 60_000;
 /** The time for which the trial keeps watching tasks that end with 0 and start again. */
 const furtherRunsTime = 60_000;
 
-/**
- * Advances the clock to the trial's end. A stuck service doesn't cut the others' updates short. Returns the time at
- * which the services settled, or undefined if one of them didn't.
- */
+/** The events that a trial may run: a base, and more for each task that its services want. */
+export const eventBudget = { base: 50_000, perTask: 1_000 };
+
+export interface TrialEnd {
+  /** The time at which the services settled, or undefined if one of them didn't. */
+  readonly settledAt: number | undefined;
+  /** The services that had neither settled nor got stuck when the budget was spent. */
+  readonly undecided: ReadonlySet<string>;
+  readonly budget: number;
+}
+
+/** Gets failed services, and returns true if it has started some of them again. */
+type Retry = (names: ReadonlySet<string>) => Promise<boolean>;
+
+/** Advances the clock to the trial's end. A stuck service doesn't cut the others' updates short. */
 export async function runToEnd(
   trial: TrialCluster,
   recorder: RolloutRecorder,
   names: ReadonlySet<string>,
   signal?: AbortSignal,
-): Promise<number | undefined> {
+  retry: Retry = async () => false,
+): Promise<TrialEnd> {
   const { store } = trial.swarm;
   const nodes = trial.all('node').length;
   const services = [...names].flatMap((name) => store.named('service', name) ?? []);
   const longest = services.reduce((most, service) => Math.max(most, updateTime(service, nodes)), 0);
 
-  let stuck = new Set<string>();
+  const tasks = services.reduce(
+    (sum, { Spec }) => sum + (Spec.Mode?.Global ? nodes : (Spec.Mode?.Replicated?.Replicas ?? 1)),
+    0,
+  );
+  const budget = eventBudget.base + eventBudget.perTask * tasks;
+  const lastEvent = trial.events + budget;
+  const stop = {
+    get aborted() {
+      return signal?.aborted === true || trial.events >= lastEvent;
+    },
+  };
+
+  const watch = new StuckServices(trial, recorder, names);
+  const isAwaited = (name: string) => names.has(name) && !watch.stuck.has(name);
+  const look = watchServices(trial, watch, services, retry);
   let nextCheck = recorder.began + stuckCheckInterval;
-  const isAwaited = (name: string): boolean => {
-    if (trial.now >= nextCheck) {
-      nextCheck = trial.now + stuckCheckInterval;
-      stuck = stuckServices(trial, recorder, services);
-    }
-    return names.has(name) && !stuck.has(name);
+  const pass: TrialCluster['pass'] = (milliseconds, enough = () => stop.aborted, pulse) => {
+    const isEnough = async () => {
+      if (trial.now >= nextCheck) {
+        await look();
+        nextCheck = trial.now + stuckCheckInterval;
+      }
+      return enough();
+    };
+    return trial.pass(milliseconds, isEnough, pulse, lastEvent);
   };
 
   const goesOn = ({ ID, Spec }: StoredService) => isAwaited(Spec.Name) && updatesWithoutStatus(trial, ID);
   const unseen = services.filter(goesOn);
-  await trial.pass(longest, () => signal?.aborted || !unseen.some(goesOn));
-  const waitForRest = () => settle(trial, changeTimeout + longest, signal, isAwaited);
+  await pass(longest, () => stop.aborted || !unseen.some(goesOn));
+  const waitForRest = () => settle(trial, changeTimeout + longest, stop, isAwaited, pass);
   let settledAt = await waitForRest();
 
   // A first run includes the pull, so only further runs tell periodic work from a program that exits at once.
@@ -60,8 +81,13 @@ export async function runToEnd(
     settledAt !== undefined &&
     services.some((service) => isAwaited(service.Spec.Name) && runsAgain(trial, service))
   ) {
-    await trial.pass(furtherRunsTime, () => signal?.aborted === true);
+    await pass(furtherRunsTime);
     if ((await waitForRest()) === undefined) settledAt = undefined;
+  }
+
+  while (!stop.aborted && (await retry(names))) {
+    await look();
+    settledAt = await waitForRest();
   }
 
   // The tasks of removed services may still be stopping.
@@ -70,42 +96,33 @@ export async function runToEnd(
     .all('task')
     .filter((task) => task.DesiredState === 'remove' && names.has(task.ServiceAnnotations.Name))
     .filter(({ NodeID = '' }) => !poweredOff.has(NodeID));
-  await trial.pass(changeTimeout, () => leaving.every(({ ID }) => store.get('task', ID)?.Status.State !== 'running'));
+  await pass(changeTimeout, () => leaving.every(({ ID }) => store.get('task', ID)?.Status.State !== 'running'));
 
-  return stuck.size === 0 ? settledAt : undefined;
+  // A further change may follow in this copy.
+  for (const { daemon } of trial.engines) for (const { health } of daemon.containers.list()) health?.trust(false);
+
+  if (trial.events < lastEvent)
+    return { settledAt: watch.stuck.size === 0 ? settledAt : undefined, undecided: new Set(), budget };
+
+  await watch.look();
+  return { settledAt: undefined, undecided: watch.open, budget };
 }
 
-function stuckServices(
-  trial: TrialCluster,
-  recorder: RolloutRecorder,
-  services: readonly StoredService[],
-): Set<string> {
-  const elapsed = trial.now - recorder.began;
-  const nodes = trial.all('node').length;
-  const failing: string[] = [];
-  const unplaced: string[] = [];
+/** Returns a function that looks for stuck services, retries the hopeless ones once, and lets the settled ones rest. */
+function watchServices(trial: TrialCluster, watch: StuckServices, services: readonly StoredService[], retry: Retry) {
+  const offered = new Set<string>();
+  // A change of one service can make another running service unhealthy, so only new ones may rest.
+  const areNew = services.every(({ ID }) => trial.tasksOf(ID).every(({ Status }) => Status.State !== 'running'));
 
-  for (const service of services) {
-    const { mostTasks, isRejected, isPending, changedAt } = recorder.progressOf(service.ID);
-    const isLasting = elapsed > crashLoop.after && mostTasks > crashLoop.tasks;
-    // An update may still roll back, and a limit of attempts ends the loop by itself.
-    const isEndless = !service.PreviousSpec && !service.Spec.TaskTemplate.RestartPolicy?.MaxAttempts;
-    const isHopeless = () => isEndless && mostTasks >= tasksOfHopelessLoop && crashesOnDistantName(trial, service);
+  return async (): Promise<void> => {
+    await watch.look();
+    for (const { ID } of areNew ? watch.newlyWell : [])
+      for (const { health } of trial.containersOf(ID)) health?.trust(true);
 
-    if (isRejected || isLasting || isHopeless()) failing.push(service.Spec.Name);
-    else if (isPending && elapsed - changedAt > updateTime(service, nodes)) unplaced.push(service.Spec.Name);
-  }
-
-  const { store } = trial.swarm;
-  const others = services.flatMap(({ ID, Spec }) =>
-    failing.includes(Spec.Name) ? [] : (store.get('service', ID) ?? []),
-  );
-  if (isOnlyPolling(trial, recorder, others))
-    return new Set([...failing, ...unplaced, ...others.filter(isJob).map(({ Spec }) => Spec.Name)]);
-
-  // A pending task may still get the room of a job or of a stopping task. Waiting for that costs nothing, unless another
-  // service keeps making tasks.
-  return new Set(failing.length > 0 ? [...failing, ...unplaced] : []);
+    const failed = watch.hopeless.filter(({ ID }) => !offered.has(ID));
+    for (const { ID } of failed) offered.add(ID);
+    if (failed.length > 0 && (await retry(new Set(failed.map(({ Spec }) => Spec.Name))))) await watch.look();
+  };
 }
 
 /** True if a task of the service has ended with 0, and the swarm starts another one. */
@@ -124,13 +141,4 @@ function updatesWithoutStatus({ swarm: { store } }: TrialCluster, id: string): b
     if (!isLive(task) || node?.Spec.Availability === 'pause') return false;
     return task.DesiredState === 'ready' || isTaskDirty(service, task, node);
   });
-}
-
-/** Returns an upper bound, in milliseconds, for a service's successful update. */
-function updateTime({ Spec: { Mode, UpdateConfig, TaskTemplate } }: StoredService, nodes: number): number {
-  const { Parallelism = 1, Delay = 0, Monitor = 0 } = UpdateConfig ?? {};
-  const { Healthcheck, StopGracePeriod = 0 } = TaskTemplate.ContainerSpec ?? {};
-  const step = Delay + StopGracePeriod + (Healthcheck?.StartPeriod ?? 0) + (Healthcheck?.Interval ?? 0) + 60e9;
-  const steps = Parallelism ? Math.ceil((Mode?.Replicated?.Replicas ?? nodes) / Parallelism) : 1;
-  return ((steps + 1) * step + Monitor) / 1e6;
 }

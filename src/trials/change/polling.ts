@@ -1,4 +1,5 @@
 // Recognizes the moment from which a trial would only follow containers that poll in a loop.
+import type { Service } from '../../api';
 import { isJob, isUpdating } from '../../diagnosis/observation';
 import { isLive } from '../../diagnosis/slots';
 import type { Container } from '../../simulation/daemon';
@@ -6,7 +7,6 @@ import { mainProcessOf } from '../../simulation/daemon/containers/processes/main
 import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';
 import type { Micros } from '../../simulation/runtime';
 import { second } from '../../simulation/runtime';
-import type { StoredService } from '../../simulation/swarm/objects';
 import type { RolloutRecorder } from '../copy/rollout';
 import type { TrialCluster } from '../copy/trial-cluster';
 
@@ -25,19 +25,13 @@ function polls(container: Container, now: Micros): boolean {
  * Returns true if a container polls, and nothing is on its way that could end a job's loop or place a pending task.
  * `services` are those that may still make progress.
  */
-export function isOnlyPolling(
-  trial: TrialCluster,
-  recorder: RolloutRecorder,
-  services: readonly StoredService[],
-): boolean {
+export function isOnlyPolling(trial: TrialCluster, recorder: RolloutRecorder, services: readonly Service[]): boolean {
   const elapsed = trial.now - recorder.began;
   if (services.some((service) => isUpdating(service) || elapsed - recorder.progressOf(service.ID).changedAt < patience))
     return false;
 
   const now = trial.clock * 1_000;
-  const containers = trial.engines.flatMap(({ daemon }) =>
-    [...daemon.containers.list()].filter(({ running }) => running),
-  );
+  const containers = trial.engines.flatMap(({ daemon }) => daemon.containers.list().filter(({ running }) => running));
   const polling = new Set(containers.filter((container) => polls(container, now)).map(({ task }) => task?.taskID));
   if (polling.size === 0 || containers.some((container) => isStarting(container, now))) return false;
 

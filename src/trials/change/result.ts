@@ -20,7 +20,7 @@ import { doubtsOf, uncopiedDoubts } from '../plan/doubts';
 import type { ChangeContext, Evidence, TrialService } from '../plan/evidence';
 import { nodesFor } from '../plan/evidence';
 import type { Guess } from '../plan/guesses';
-import { guessFor, guessForPeer, isSameGuess } from '../plan/guesses';
+import { findNewGuess } from '../plan/guesses';
 import type { KnownNames, LostName } from '../plan/names';
 import { lostNameDoubts } from '../plan/names';
 import { adviseOnOutages } from '../plan/outage-advice';
@@ -31,11 +31,12 @@ import { servicePlans } from '../plan/services';
 import type { Warning } from '../plan/warnings';
 import { warningsOf } from '../plan/warnings';
 import { noteEarlierFault } from './earlier-fault';
+import type { TrialEnd } from './end';
 import type { Baseline } from './touched';
 import { triedServices } from './tried-services';
 
 /** What a trial saw, in all parts of its change. */
-export interface Course extends Outcome {
+export interface Course extends Outcome, Pick<TrialEnd, 'undecided' | 'budget'> {
   readonly trial: TrialCluster;
   readonly old: Baseline;
   /** The copy's services right after the change, before any rollback, by name. */
@@ -101,6 +102,7 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
   const doubts = [
     ...guesses.flatMap(({ doubt }) => doubt ?? []),
     ...course.outside.filter((name) => part.reachable.has(name)).map(outsideDoubt),
+    ...budgetDoubts(course, judged),
     ...uncopiedDoubts(context.uncopied ?? []),
     ...doubtsOf(context, services, evidence, unknown),
     ...(breaksConnection ? [] : lostNameDoubts(course.trial, course.oldNames, lostNames)),
@@ -165,13 +167,12 @@ function furtherGuesses(
   // An exact copy needs no assumptions, because its original runs in the same simulation.
   if (trial.isExact) return [];
 
-  const guesses = failures.flatMap(({ service, end }) => {
+  return failures.flatMap(({ service, end }) => {
     const tried = services.find(({ name }) => name === service);
     if (!tried || !end) return [];
 
-    return guessFor(tried, end, context, evidence) ?? guessForPeer(trial, service, end) ?? [];
+    return findNewGuess(trial, tried, end, context, evidence) ?? [];
   });
-  return guesses.filter((guess) => !context.guesses?.some((known) => isSameGuess(known, guess)));
 }
 
 /** Returns the files' images that have no description. On a given swarm, only those of new tasks count. */
@@ -188,6 +189,18 @@ const outsideDoubt = (service: string): Doubt => ({
   services: [service],
   message: say('Swarmscope doesn’t know what happens to {0}, whose tasks don’t run in the simulated copy.', service),
 });
+
+function budgetDoubts({ undecided, budget }: Course, judged: ReadonlySet<string>): Doubt[] {
+  const services = [...undecided].filter((name) => judged.has(name));
+  if (services.length === 0) return [];
+
+  const message = say(
+    'Swarmscope doesn’t know what happens to {0}, because the simulation reached its limit of {1} events first.',
+    shortList(services),
+    budget,
+  );
+  return [{ kind: 'specific', code: 'event-limit', services, message }];
+}
 
 /** A running image without a digest may exist only on the nodes that have run it. */
 function digestDoubts({ cluster, state, registry }: ChangeContext, services: readonly TrialService[]): Doubt[] {

@@ -19,6 +19,7 @@ import { runToEnd } from './end';
 import { addPrecedents } from './precedents';
 import type { Course, TriedChange } from './result';
 import { resultOf, wordsFor } from './result';
+import { Retries } from './retries';
 import { baselineOf, nodesAfterChange, servicesByName, servicesOutsideCopy, touchedServices } from './touched';
 
 /** A part of a change that gets a result of its own, such as one of several stacks. */
@@ -76,11 +77,21 @@ export async function tryChange(
 
   // Wait only for these services, because others may be permanently broken.
   const judged = isDeployment ? reachable : await touchedServices(trial, old);
-  const settledAt = await runToEnd(trial, recorder, judged, signal);
+  // An update can't be made a second time, and a single stack gains nothing, so those need a whole new trial.
+  const newStacks = cluster || trial.isExact || parts.length === 1 ? [] : done;
+  const retries = new Retries(
+    trial,
+    recorder,
+    newStacks.map(({ part, made }) => ({ context: part.context ?? context, sent: made.sent })),
+  );
+  const { settledAt, undecided, budget } = await runToEnd(trial, recorder, judged, signal, (names) =>
+    retries.retry(names),
+  );
 
-  const isJudged = (name: string) => judged.has(name);
+  const decided = new Set([...judged].filter((name) => !undecided.has(name)));
+  const isJudged = (name: string) => decided.has(name);
   const pending = await waitingTasks(trial, isJudged);
-  const rollouts = summarizeRollouts(trial, recorder, judged, cluster?.services);
+  const rollouts = summarizeRollouts(trial, retries, decided, cluster?.services);
   const rolledBack = new Set(done.flatMap(({ made }) => made.rolledBack ?? []));
   const course: Course = {
     ...(await outcomeOf(trial, isJudged, rollouts, pending, rolledBack)),
@@ -88,6 +99,8 @@ export async function tryChange(
     old,
     written,
     oldNames,
+    undecided,
+    budget,
     pending,
     rollouts,
     settledAt: isDeployment && parts.length === 1 && settledAt !== undefined ? settledAt - recorder.began : undefined,
@@ -105,7 +118,7 @@ export async function tryChange(
   const connections = isOver ? [] : await connectionsAfter?.(listed.map(({ services }) => services));
 
   return done.map(({ part, made }) =>
-    resultOf(course, part.context ?? context, {
+    resultOf(course, retries.addGuessesTo(part.context ?? context), {
       ...made,
       reachable: part.services,
       judged: isDeployment ? part.services : judged,

@@ -101,6 +101,8 @@ function hostsInVariable(text: ServiceText, isKnown: HostFilter): Reference[] {
     .map((reference) => ({ ...reference, in: text }));
 }
 
+const hostWord = /\w[\w.-]*/g;
+
 /** Finds URLs and `name:port` in a file. Only known names count, because a file's format is unknown. */
 export function mentionsInFile({ path, text }: TextFile, isKnown: HostFilter): Mention[] {
   const backends = varnishBackends({ path, text });
@@ -108,6 +110,8 @@ export function mentionsInFile({ path, text }: TextFile, isKnown: HostFilter): M
 
   return text.split(/\r?\n/).flatMap((line, index) => {
     if (!line.includes(':') || line.length > maxLineLength) return [];
+    // Most lines name no known host, and a look at their words is much cheaper than reading them.
+    if (!line.match(hostWord)?.some((word) => isKnown(word))) return [];
 
     return hostsIn(textOf('command', '', line.replace(comment, '')), isKnown)
       .filter(({ host, scheme, port }) => (scheme ?? port) !== undefined && isKnown(host))

@@ -2,7 +2,7 @@ import type { LabFile, LabFiles } from '../../api';
 import { labFileFromText } from '../../client/user-files/user-files';
 import type { Files } from '../../simulation/unix/files';
 import type { ComposeConfig } from '../../stack/compose/types';
-import { foldersOf, nonSystemFolders } from '../fitting/fitting-cluster';
+import { findOwnMounts } from '../fitting/fitting-cluster';
 import type { TrialCluster } from './trial-cluster';
 
 /** A mount above these limits is assumed to hold data, which no server needs in order to start. */
@@ -25,11 +25,7 @@ export function mountedFiles(config: ComposeConfig, disk?: Files): MountedFiles 
 export const oversizedMounts = (config: ComposeConfig, disk?: Files): string[] =>
   disk ? localMounts(config).filter((path) => contentsOf(disk, path) === 'too large') : [];
 
-function localMounts(config: ComposeConfig): string[] {
-  // Include paths deep under /tmp: every node has /tmp, but not the files of a project that is stored there.
-  const paths = [...nonSystemFolders(config), ...foldersOf(config).filter((path) => /^\/tmp\/[^/]+\/./.test(path))];
-  return paths.filter((path) => path.startsWith('/'));
-}
+const localMounts = (config: ComposeConfig): string[] => findOwnMounts(config).filter((path) => path.startsWith('/'));
 
 function contentsOf(disk: Files, source: string): LabFiles | 'too large' | undefined {
   const contents: Record<string, LabFile> = {};

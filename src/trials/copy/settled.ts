@@ -2,7 +2,8 @@ import type { Task } from '../../api';
 import { isUpdating } from '../../diagnosis/observation';
 import { isLive } from '../../diagnosis/slots';
 import { lastingTime } from '../../diagnosis/state';
-import { isAtRest, judgeService, observe } from './sick-services';
+import { pollInterval, readStates } from './service-states';
+import { isAtRest } from './sick-services';
 import type { TrialCluster } from './trial-cluster';
 
 /**
@@ -11,9 +12,6 @@ import type { TrialCluster } from './trial-cluster';
 export const copySettleTimeout = 2 * 60_000;
 
 export type ServiceNameFilter = (service: string) => boolean;
-
-/** Milliseconds between polls while the swarm is unchanged, because time alone can change a service's state. */
-const pollInterval = 1_000;
 
 const isMoving = (task: Task | undefined): boolean =>
   task !== undefined && isLive(task) && task.Status.State !== 'running';
@@ -41,12 +39,12 @@ export async function settle(
   };
   const look = async (): Promise<'restless' | 'verifying' | 'lasted'> => {
     if (stands()) return 'restless';
-    const swarm = await observe(trial);
-    const services = (swarm.services ?? []).filter(({ Spec }) => counts(Spec.Name));
+    const swarm = await readStates(trial);
+    const services = swarm.services.filter(({ Spec }) => counts(Spec.Name));
     const last = services.filter(({ ID }) => ID === obstacle?.service);
     let isVerifying = false;
     for (const service of new Set([...last, ...services.reverse()])) {
-      const state = judgeService(trial, service, swarm);
+      const state = swarm.stateOf(service);
       isVerifying ||= state.isVerifying === true;
       if (isAtRest(state)) continue;
       // A periodic service counts as settled while its next task waits.
@@ -61,8 +59,8 @@ export async function settle(
     const rests = await pass(end - trial.now, async () => stop?.aborted || (await look()) !== 'restless', pollInterval);
     const since = trial.now;
     if (!rests || stop?.aborted) return undefined;
-    if (await pass(lastingTime, async () => (await look()) === 'restless')) continue;
-    await pass(copySettleTimeout, async () => (await look()) !== 'verifying', pollInterval);
+    if (await pass(lastingTime, async () => stop?.aborted || (await look()) === 'restless')) continue;
+    await pass(copySettleTimeout, async () => stop?.aborted || (await look()) !== 'verifying', pollInterval);
     if ((await look()) !== 'restless') return since;
   }
   return undefined;

@@ -31,15 +31,19 @@ async function listsOf(trial: TrialCluster): Promise<Lists> {
 
 /**
  * Returns the trial's current state for diagnosis, including powered-off machines that the managers haven't noticed
- * yet.
+ * yet. `known` is an earlier result whose nodes, services and networks haven't changed.
  */
-export async function observe(trial: TrialCluster): Promise<Observation> {
+export async function observe(trial: TrialCluster, known?: Observation): Promise<Observation> {
+  const nodes = known?.nodes ?? (await trial.client.nodes.list());
+  const { services, networks } = known ?? (await listsOf(trial));
+
   let tasks: Observation['tasks'];
   return {
     now: trial.clock,
     poweredOff: trial.poweredOff,
-    nodes: await trial.client.nodes.list(),
-    ...(await listsOf(trial)),
+    nodes,
+    services,
+    networks,
     get tasks() {
       tasks ??= trial.all('task');
       return tasks;

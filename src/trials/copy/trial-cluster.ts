@@ -4,6 +4,7 @@ import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { familiarName, isImageReference, parseReference } from '../../formats/reference';
+import type { Container } from '../../simulation/daemon';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import { digestFromName } from '../../simulation/daemon/images/registry';
@@ -160,6 +161,19 @@ export class TrialCluster {
     return this.#simulation.cluster.engines;
   }
 
+  /** Returns the containers that a service's tasks have on the machines, the oldest first. */
+  containersOf(serviceID: string): Container[] {
+    return [...this.#store.tasksOfService(serviceID).values()].flatMap(({ NodeID, Status }) => {
+      const engine = this.engines.find(({ membership }) => membership?.nodeID === NodeID);
+      return engine?.daemon.containers.find(Status.ContainerStatus?.ContainerID ?? '') ?? [];
+    });
+  }
+
+  /** The number of events that have run. It measures the trial's work, and is the same on every machine. */
+  get events(): number {
+    return this.#simulation.cluster.sim.executed;
+  }
+
   get poweredOff(): ReadonlySet<string> {
     const { engines } = this.#simulation.cluster;
     return new Set(
@@ -203,12 +217,14 @@ export class TrialCluster {
 
   /**
    * Advances the clock by up to `milliseconds`, and returns true as soon as `enough` does. `enough` is called after
-   * each change in the swarm, and every `pulse` milliseconds for changes that bypass the managers.
+   * each change in the swarm, and every `pulse` milliseconds for changes that bypass the managers. The clock stops
+   * early once `events` has reached `lastEvent`.
    */
   async pass(
     milliseconds: number,
     enough: () => Promise<boolean> | boolean = () => false,
     pulse = Number.POSITIVE_INFINITY,
+    lastEvent = Number.POSITIVE_INFINITY,
   ): Promise<boolean> {
     const { live, cluster } = this.#simulation;
     // Round a remainder below a microsecond up, or a loop that waits for a deadline would never end.
@@ -223,7 +239,7 @@ export class TrialCluster {
         look = cluster.sim.now - changed < quietPeriod ? cluster.sim.now + pulse * 1_000 : Number.POSITIVE_INFINITY;
         if (await enough()) return true;
       }
-      if (cluster.sim.now >= until) return false;
+      if (cluster.sim.now >= until || this.events >= lastEvent) return false;
       await live.pacer.advanceTo(Math.min(cluster.sim.next ?? until, until, look));
       await this.yieldToHost();
     }

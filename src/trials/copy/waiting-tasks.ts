@@ -13,6 +13,7 @@ import { nodeMatches, parseConstraints } from '../../simulation/swarm/constraint
 import type { ServiceNameFilter } from './settled';
 import { observe } from './sick-services';
 import type { TrialCluster } from './trial-cluster';
+import { findUnseenFile } from './unseen-files';
 
 /** A task that finds no node, or whose container does not stay up. */
 export interface WaitingTask {
@@ -136,6 +137,10 @@ export interface TaskEnd {
   readonly output: string;
   /** A sentence for the user. */
   readonly message: string;
+  /** The files that the container's script has run, read or looked for. */
+  readonly usedFiles?: readonly string[];
+  /** A file of the image on which the end may rest, and whose contents or owner we haven't seen. */
+  readonly unseenFile?: string | undefined;
 }
 
 export async function containerExitOf(trial: TrialCluster, task: Task, nodes: readonly Node[]) {
@@ -165,7 +170,8 @@ async function readContainerExit(
   if (!found) return undefined;
   const { ExitCode, Health, OOMKilled } = found.State;
   const checked = Health?.Status === 'unhealthy' ? Health.Log?.at(-1) : undefined;
-  if (checked) {
+  // Docker calls every stopped container unhealthy, also one whose last check has passed.
+  if (checked && checked.ExitCode !== 0) {
     const output = stripRuntimePrefix(checked.Output).trim().split('\n').at(-1)!;
     const message = `its health check ends with ${checked.ExitCode}: ${output || 'no output'}`;
     return { reason: 'unhealthy', exitCode: checked.ExitCode, output, message };
@@ -180,14 +186,19 @@ async function readContainerExit(
   }
   const output = (await lastLine(containers.logs(id, { stdout: true, stderr: true, tail: '20' }))) ?? '';
   const message = `exits with ${ExitCode}${output ? `: ${output}` : ' and writes nothing'}`;
-  if (!isComplete) return { ...exit, output, message };
+  const container = trial.engines.find(({ name }) => name === hostname)?.daemon.containers.find(id);
+  const files = container && {
+    usedFiles: [...(container.usedFiles ?? [])],
+    unseenFile: findUnseenFile(container, output),
+  };
+  if (!isComplete) return { ...exit, ...files, output, message };
   const image = found.Config.Cmd?.length ? undefined : (await images.inspect(found.Config.Image ?? '')).Config;
   const isSameScript = image?.Entrypoint?.length === 1 && found.Config.Entrypoint?.join(' ') === image.Entrypoint[0];
   const usual = isSameScript ? image.Cmd : undefined;
   const advice = usual?.length
     ? `With "entrypoint", a service loses the command of its image: ${usual.join(' ')}`
     : 'Its command finishes; set restart_policy condition: on-failure to run it only once';
-  return { ...exit, output, message: `${message}. ${advice}` };
+  return { ...exit, ...files, output, message: `${message}. ${advice}` };
 }
 
 /** Returns the first log line that looks like an error, or else the last non-empty line. */

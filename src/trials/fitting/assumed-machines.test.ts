@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Files } from '../../simulation/unix/files';
 import { loadStack } from '../../stack/compose/load';
+import { unreadInputDoubts, withUsableDescriptions } from '../change/unread-inputs';
 import { mountLimits } from '../copy/mounted-files';
 import type { PlanOptions } from '../plan/plan';
 import { imageDefinitionOf } from './assumed-images';
 import { fittingCluster } from './fitting-cluster';
 import type { Machine } from './machines';
 import { commandsFor } from './machines';
-import { unreadInputDoubts, withUsableDescriptions } from './unread-inputs';
 
 function load(web: object) {
   const volumes = {

@@ -13,7 +13,7 @@ import type { StackFiles } from '../../stack/deploy/read';
 import { readStack } from '../../stack/deploy/read';
 import type { Assumption } from './assumption';
 import { statedAssumption } from './assumption';
-import { requiredLines } from './required-variables';
+import { findNeededVariables, requiredLines } from './required-variables';
 import { withSampleValues } from './sample-variables';
 import type { OpenVariable } from './variables';
 import { openVariables } from './variables';
@@ -39,6 +39,8 @@ export function missingText({ variables, files }: MissingInputs): string {
 /** The inputs that were invented in place of missing ones. A failure that rests on one of them proves nothing. */
 export interface Examples {
   readonly variables: readonly string[];
+  /** The optional variables that stay unset, although the real deployment may set them. */
+  readonly unset?: readonly string[];
   /** The absolute paths of the stand-ins for config, secret and env files. */
   readonly files: readonly string[];
 }
@@ -113,13 +115,19 @@ export async function completeStack(
     }
   }
   const sampled = await withSampleValues(openVariables(files, lookupIn(env)), folder, samples, from.read);
+  const needed = findNeededVariables(Object.values(first.config.services));
+  const unset = sampled
+    .filter(({ name, isOptional, sample }) => isOptional && !sample && !needed.includes(name))
+    .map(({ name }) => name);
   const open = sampled.map((variable): OpenVariable => {
-    const example = exampleValues?.get(variable.name);
-    return example === undefined ? variable : { ...variable, example, sample: undefined };
+    const { name, isRequired } = variable;
+    const example = unset.includes(name) ? '' : exampleValues?.get(name);
+    return example === undefined ? variable : { name, isRequired, example };
   });
   // Another tool always fills a placeholder in, so it is never empty.
   const filled = open.filter(
-    ({ name, isRequired }) => findPlaceholder(first, name) || (isRequired ? fillsRequired : fillsGaps),
+    ({ name, isRequired }) =>
+      findPlaceholder(first, name) || (isRequired ? fillsRequired : fillsGaps && !unset.includes(name)),
   );
   env = { ...env, ...Object.fromEntries(filled.map(({ name, example }) => [name, example])) };
   assumptions.push(...filled.map(variableAssumption));
@@ -155,11 +163,8 @@ export async function completeStack(
     const isExpected = services || guessed.has(path) || (fillsUncommitted && ignored.has(path));
     if (fillsAll || (fillsGaps && isExpected)) examples.set(path, [...new Set(lines)].join('\n'));
   }
-  const loaded = await readStack(names, {
-    ...from,
-    env,
-    read: async (path) => (examples.has(path) ? new TextEncoder().encode(examples.get(path)) : from.read(path)),
-  });
+  const hasAssumedEnvFile = [...variables.keys()].some((path) => examples.has(path));
+  const loaded = hasAssumedEnvFile ? await readStack(names, { ...from, env, read }) : whole;
   for (const [path, text] of examples) assumptions.push({ kind: 'file', name: path, line: fileCommand(path, text) });
   return {
     loaded,
@@ -167,7 +172,7 @@ export async function completeStack(
     read,
     assumptions,
     ignoredFiles: [...ignored].filter((path) => examples.has(path)),
-    examples: { variables: filled.map(({ name }) => name), files: [...examples.keys()] },
+    examples: { variables: filled.map(({ name }) => name), files: [...examples.keys()], ...(fillsGaps && { unset }) },
     gaps: { variables: open, files: [...absent] },
     missing: {
       variables: open.filter(({ isRequired }) => isRequired && !fillsRequired).map(({ name }) => name),
@@ -176,9 +181,10 @@ export async function completeStack(
   };
 }
 
-/** A sample's value stays out of the output, because people leave real passwords in such files. */
-function variableAssumption({ name, example, sample }: OpenVariable): Assumption {
+/** A sample's value and a default stay out of the output, because people leave real passwords there. */
+function variableAssumption({ name, example, sample, isDefault }: OpenVariable): Assumption {
   if (sample !== undefined) return statedAssumption('variable', name, `${name} has its value from ${sample}`);
+  if (isDefault) return statedAssumption('variable', name, `${name} has its default value everywhere`);
 
   return { kind: 'variable', name, line: `export ${name}=${example && quoteIfNeeded(example)}` };
 }

@@ -60,7 +60,7 @@ export function fittingCluster(
   for (const { Name } of plugins)
     assume('plugin', Name, onEach(`docker plugin install --grant-all-permissions ${quoteIfNeeded(Name)}`));
 
-  for (const path of nonSystemFolders(config)) assume('folder', path, folderCommand(path, files.has(path)));
+  for (const path of findOwnMounts(config)) assume('folder', path, folderCommand(path, files.has(path)));
   assumptions.push(...sharesOf(config));
 
   const view = { ...viewOf(secrets, configs), networks, nodes: nodesOf(config, assumptions) };
@@ -118,6 +118,13 @@ function viewOf(secrets: readonly string[], configs: readonly string[]): Cluster
 /** Returns the mounted folders that a plain Linux machine lacks. */
 export const nonSystemFolders = (config: ComposeConfig): string[] =>
   foldersOf(config).filter((folder) => !systemPath.test(folder));
+
+/** Matches paths deep under /tmp: every node has /tmp, but not the files of a project that is stored there. */
+const inTemporaryProject = /^\/tmp\/[^/]+\/./;
+
+/** Returns the mounted paths that the user has to bring to the nodes. */
+export const findOwnMounts = (config: ComposeConfig): string[] =>
+  foldersOf(config).filter((path) => !systemPath.test(path) || inTemporaryProject.test(path));
 
 /** Returns the host folders that services mount, directly or through bind volumes. */
 export function foldersOf(config: ComposeConfig): string[] {

@@ -143,7 +143,7 @@ services:
     stop_signal: \${STOP}
     ulimits: {nofile: "\${FILES}"}
     command: nginx --port \${OUTSIDE}
-    environment: [DATABASE_URL, EMAIL_HOST, EMAIL_PASS]
+    environment: [DATABASE_URL=$DATABASE_URL, EMAIL_HOST=$EMAIL_HOST, EMAIL_PASS=$EMAIL_PASS]
     ports: ["\${ADDRESS}:\${OUTSIDE}:80"]
     volumes: ["/srv/\${OUTSIDE}:/data"]
     secrets: [key]

@@ -10,3 +10,15 @@ export function requiredLines({ image = '', environment }: ComposeService, image
     return isSet ? [] : any.slice(0, 1).map((variable) => (variable.includes('=') ? variable : `${variable}=example`));
   });
 }
+
+const variableTag = /:[^/]*\$.*/;
+
+/** Returns the variables that services pass on from the shell, and without which their images don't start. */
+export const findNeededVariables = (services: readonly ComposeService[]): string[] =>
+  services.flatMap(({ image = '', environment = {} }) => {
+    const passed = Object.keys(environment).filter((name) => typeof environment[name] !== 'string');
+    if (passed.length === 0) return [];
+
+    const required = imageDefinitionOf(image.replace(variableTag, ''))?.required ?? [];
+    return required.flatMap(({ any }) => any.find((name) => passed.includes(name)) ?? []);
+  });

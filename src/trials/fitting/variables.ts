@@ -11,6 +11,10 @@ export interface OpenVariable {
   readonly example: string;
   /** The repository's file that has the example, such as `.env.example`. */
   readonly sample?: string;
+  /** True if the example is the default that the files give the variable in another place. */
+  readonly isDefault?: true;
+  /** True if only entries of `environment` without a value use it. Docker leaves those unset. */
+  readonly isOptional?: true;
 }
 
 interface Use {
@@ -21,19 +25,21 @@ interface Use {
   readonly declared?: string | undefined;
   readonly before: string;
   readonly after: string;
+  /** `passed` is an entry of `environment` without a value. */
+  readonly kind: 'plain' | 'required' | 'passed' | 'default';
+  readonly fallback?: string | undefined;
 }
 
 /** Matches a required variable, and captures its operator: `?` accepts an empty value, and `:?` doesn't. */
 const requiredForm = /^\$\{?\w+(:?\?)/;
 
-/** Returns the variables with neither a value nor a default, in file order. */
+/** Returns the variables with no value that some place uses without a default, in file order. */
 export function openVariables(files: readonly YamlValue[], lookup: Lookup): OpenVariable[] {
-  const found = new Map<string, { isRequired: boolean; uses: Use[] }>();
-  const note = (name: string, isRequired: boolean, use: Use): void => {
-    const entry = found.get(name) ?? { isRequired, uses: [] };
-    found.set(name, entry);
-    entry.isRequired ||= isRequired;
-    entry.uses.push(use);
+  const found = new Map<string, Use[]>();
+  const note = (name: string, use: Use): void => {
+    const uses = found.get(name) ?? [];
+    found.set(name, uses);
+    uses.push(use);
   };
   const look = (value: YamlValue, path: Path): void => {
     if (isList(value)) for (const [index, item] of value.entries()) look(item, [...path, index]);
@@ -43,30 +49,53 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
       // An `environment` entry without a value also uses a variable, because it takes its value from the shell.
       const item = typeof value === 'string' ? value : '';
       const alone = typeof name === 'number' ? item : value === null ? String(name) : '';
-      if (/^\w+$/.test(alone) && lookup(alone) === undefined) note(alone, false, { path, before: '', after: '' });
+      if (/^\w+$/.test(alone) && lookup(alone) === undefined)
+        note(alone, { path, kind: 'passed', before: '', after: '' });
     }
     if (typeof value !== 'string' || !value.includes('$')) return;
     for (const { name, start, end, fallback } of variablesIn(value)) {
       const demand = requiredForm.exec(value.slice(start, end))?.[1];
-      const isRequired = demand !== undefined;
       const given = lookup(name);
       const isMissing = given === undefined || (given === '' && demand === ':?');
-      if (fallback !== undefined || !isMissing) continue;
-      note(name, isRequired, { path, before: value.slice(0, start), after: value.slice(end) });
+      if (!isMissing) continue;
+
+      const plainKind = demand === undefined ? 'plain' : 'required';
+      const kind = fallback === undefined ? plainKind : 'default';
+      note(name, { path, kind, fallback, before: value.slice(0, start), after: value.slice(end) });
     }
   };
   for (const file of files) look(file, []);
-  for (const { uses } of found.values())
-    for (const [index, use] of uses.entries())
-      uses[index] = { ...use, checked: checkedPort(files, use.path), declared: declaredName(files, use) };
+
   let unused = 100;
-  return [...found].map(([name, { isRequired, uses }]) => {
-    const examples = uses.map((use) => exampleFor(name, use, () => unused++));
-    // Prefer the example value of the variable's most restricted use: a port or size is also valid in a path or name.
-    const bound = examples.filter(({ isBound }) => isBound);
-    const { text } = bound.find(({ isFree }) => !isFree) ?? bound[0] ?? examples[0]!;
-    return { name, isRequired, example: text };
+  return [...found].flatMap(([name, uses]): OpenVariable[] => {
+    const open = uses.filter(({ kind }) => kind !== 'default');
+    if (open.length === 0) return [];
+
+    const placed = uses.map((use) => ({
+      ...use,
+      checked: checkedPort(files, use.path),
+      declared: declaredName(files, use),
+    }));
+    const { text, isDefault } = chooseExample(name, placed, () => unused++);
+    const isRequired = open.some(({ kind }) => kind === 'required');
+    const isOptional = open.every(({ kind }) => kind === 'passed');
+    return [{ name, isRequired, example: text, ...(isDefault && { isDefault }), ...(isOptional && { isOptional }) }];
   });
+}
+
+/** Returns the example of the variable's most restricted use: a port or size is also valid in a path or name. */
+function chooseExample(name: string, uses: readonly Use[], unused: NextNumber): ChosenExample {
+  // A block such as `x-settings` has its effect only where a service merges it in.
+  const effective = uses.filter(({ path }) => !String(path[0]).startsWith('x-'));
+  const examples = (effective.length > 0 ? effective : uses).map((use): ChosenExample => {
+    const example = exampleFor(name, use, unused);
+    const { fallback } = use;
+    return fallback && !fallback.includes('$') ? { ...example, text: fallback, isDefault: true } : example;
+  });
+
+  const restriction = ({ isBound, isFree }: ChosenExample) => Number(isBound) + Number(!isFree);
+  examples.sort((a, b) => restriction(b) - restriction(a) || Number(!a.isDefault) - Number(!b.isDefault));
+  return examples[0]!;
 }
 
 type NextNumber = () => number;
@@ -157,6 +186,7 @@ interface ChosenExample {
   readonly isBound: boolean;
   /** True if the example derives from the variable's name, so that any other word would do. */
   readonly isFree: boolean;
+  readonly isDefault?: true;
 }
 
 function exampleFor(name: string, use: Use, unused: NextNumber): ChosenExample {

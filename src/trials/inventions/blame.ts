@@ -6,6 +6,7 @@ import { isAtOrBelow } from '../../formats/paths';
 import { hasTraefikSettingError } from '../../formats/proxies/traefik/faults';
 import { closestSpelling } from '../../formats/spelling';
 import type { ImageDefinition } from '../../simulation/daemon/images/definition';
+import { pathsIn } from '../copy/unseen-files';
 import type { TaskEnd } from '../copy/waiting-tasks';
 import { unknownHost } from '../fitting/neighbours';
 import type { Invention } from './inventions';
@@ -19,15 +20,15 @@ export interface FailedTask {
 
 /** Returns the invention that the error names, or else one that the failed program reads. */
 export function inventionBehind(task: FailedTask, inventions: readonly Invention[]): Invention | undefined {
-  const { reason, output } = task.end;
-  if (reason === 'out-of-memory')
+  if (task.end.reason === 'out-of-memory')
     return inventions.find((invention) => isValueOf(invention, ['limits']) && isValueOf(invention, ['memory']));
 
   // If the image asks for a variable, only an env file or the real value of that variable could satisfy it.
-  const requirement = task.image?.required?.find(({ log }) => output !== '' && log.includes(output));
+  const requirement = findUnmetRequirement(task);
   if (requirement) {
     const names = requirement.any.map((pair) => pair.split('=')[0]);
-    const isGiven = (value: string) => names.some((name) => task.container.Env?.includes(`${name}=${value}`));
+    const isGiven = (value: string) =>
+      names.some((name) => task.container.Env?.includes(value === '' ? `${name}` : `${name}=${value}`));
     return inventions.find((one) => one.kind === 'variables' || (one.kind === 'value' && isGiven(one.value)));
   }
 
@@ -37,11 +38,19 @@ export function inventionBehind(task: FailedTask, inventions: readonly Invention
   );
 }
 
+/** Returns the image's own file that a failed script has touched, unless its error shows another cause. */
+export function unseenFileBehind(task: FailedTask): string | undefined {
+  const { output, unseenFile } = task.end;
+  const isExplained = findUnmetRequirement(task) || isRefusedSetting(task) || unknownHost.test(output);
+  return isExplained ? undefined : unseenFile;
+}
+
+const findUnmetRequirement = ({ image, end: { output } }: FailedTask) =>
+  image?.required?.find(({ log }) => output !== '' && log.includes(output));
+
 const isValueOf = (invention: Invention, keys: readonly string[]): boolean =>
   invention.kind === 'value' && invention.path.some((key) => keys.includes(key));
 
-const absolutePath = /(?<![\w/.-])\/(?!\/)[^\s"'`:,;()[\]]+/g;
-const pathsIn = (text: string): string[] => text.match(absolutePath) ?? [];
 const namesPath = (text: string, target: string): boolean => pathsIn(text).some((path) => isAtOrBelow(path, target));
 
 /** Matches the errors that the spec's own modes and mounts cause, whatever the file contains. */
@@ -73,6 +82,9 @@ function isRead(invention: Invention, task: FailedTask): boolean {
   const line = isUnhealthy ? (container.Healthcheck?.Test ?? []).join(' ') : commandLineOf(container);
   const folder = container.Dir || image?.workingDir || '/';
   const runsInFolder = invention.kind === 'folder' && isAtOrBelow(folder, invention.target);
+  const isUsed = 'target' in invention && (end.usedFiles ?? []).some((path) => isAtOrBelow(path, invention.target));
+  // A script that misses a file in an unseen folder takes a course that the real one may never take.
+  if (isUsed && invention.kind === 'folder' && !isRefusedSetting(task) && !unknownHost.test(end.output)) return true;
   if (isMissing) return runsInFolder && end.output.includes('./');
 
   const namesOtherFile = pathsIn(end.output).some((path) => !path.includes('/bin/'));
@@ -87,6 +99,7 @@ function isRead(invention: Invention, task: FailedTask): boolean {
 
   return (
     namesPath(line, invention.target) ||
+    isUsed ||
     (readsVariables && namesPath((container.Env ?? []).join(' '), invention.target)) ||
     (complains && (runsInFolder || settingsPath.test(invention.target)))
   );

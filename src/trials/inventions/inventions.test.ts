@@ -40,6 +40,7 @@ const script = (text: string, more: object = {}) => ({
   command: ['sh', '-c', `${text} && sleep 1d`],
   ...more,
 });
+const entry = (image: string, text: string, more: object = {}) => ({ image, entrypoint: ['sh', '-ec', text], ...more });
 const checks = (test: string) => ({ healthcheck: { test, interval: '1s', retries: 1 } });
 
 it.each<[string, string, object, Record<string, string>?]>([
@@ -51,6 +52,15 @@ it.each<[string, string, object, Record<string, string>?]>([
   ['a wrong path beside a secret', 'fails', script('cat /run/secrets/other', { secrets: ['key'] })],
   ['a file in an assumed folder', 'stand-in', script('cat /data/x', { volumes: ['/srv/x:/data'] })],
   ['a file outside an assumed folder', 'fails', script('cat /x', { volumes: ['/srv/x:/data'] })],
+  ['a sourced script of the image', 'program', entry('grafana/grafana', '. /run.sh')],
+  ['a test for a file of the image', 'program', entry('grafana/grafana', 'test -d /usr/share/grafana/public')],
+  ['a script that touches no file', 'fails', entry('grafana/grafana', 'exit 3')],
+  ['a test for a file that no image has', 'fails', entry('grafana/grafana', 'test -f /run/secrets/key')],
+  ['a sourced script that a plain system lacks', 'fails', entry('alpine', '. /run.sh')],
+  ['the owner of the image’s settings', 'program', entry('prom/alertmanager', 'echo > /etc/alertmanager/a.yml')],
+  ['the owner of a system file', 'fails', entry('prom/alertmanager', 'echo > /etc/passwd')],
+  ['a computed path in an assumed folder', 'stand-in', script('d=data; test -f /$$d/x', { volumes: ['/srv/x:/data'] })],
+  ['an optional variable', 'stand-in', script('test -n "$$MODE"', { environment: ['MODE'] })],
   ['an example value', 'stand-in', script('test ${MODE} = live')],
   ["the user's value", 'fails', script('test ${MODE} = live'), { MODE: 'mode' }],
   ['an example env file', 'stand-in', script('test -n "$$MODE"', { env_file: 'absent.env' })],
@@ -173,4 +183,25 @@ it.each([
   const found = await plan({ image: 'acme/web', networks: ['shared'], deploy: { replicas } });
   expect(planSucceeds(found)).toBe(true);
   expect(found.assumed).toContain(`docker network create --driver overlay ${words}`);
+});
+
+it('gives a variable the default that another place has, and doesn’t print it', async () => {
+  const environment = { FEED: '${FEED}', KEY: '${KEY}', OLD_KEY: '${KEY:-hunter2}' };
+  const { env, assumptions } = await complete({ image: 'nginx', environment, ports: ['${FEED:-7100}:${OTHER:-80}'] });
+
+  expect(env).toEqual({ FEED: '7100', KEY: 'hunter2' });
+  expect(JSON.stringify(assumptions)).not.toContain('hunter2');
+});
+
+it('leaves an optional variable unset, unless the image needs it', async () => {
+  const { env } = await complete({ image: 'postgres:${TAG:-17}', environment: ['PGOPTIONS', 'POSTGRES_PASSWORD'] });
+
+  expect(env).toEqual({ POSTGRES_PASSWORD: 'changeme' });
+});
+
+it('names the mounted folder of a project under /tmp, but not /tmp itself', async () => {
+  const { loaded } = await complete({ image: 'redis', volumes: ['/tmp/shop/inbox:/in', '/tmp:/tmp'] });
+  const folders = fittingCluster(loaded.config).assumptions.filter(({ kind }) => kind === 'folder');
+
+  expect(folders.map(({ name }) => name)).toEqual(['/tmp/shop/inbox']);
 });

@@ -69,12 +69,13 @@ function* exampleValues(name: string, { loaded, stack = '', examples, env }: Cha
     if (examples.files.includes(toAbsolutePath(loaded.folder, file)))
       yield { kind: 'variables', what: say('contents of {0}', file) };
 
+  const unknown = [...examples.variables, ...(examples.unset ?? [])];
   for (const { raw } of loaded.sources) {
     const written = isMap(raw) && isMap(raw.services) ? raw.services[service] : undefined;
     for (const { text, path } of textsIn(written ?? {}, [])) {
       // An entry of `environment` without a value takes it from the variable with its name.
       const used = [...variablesIn(text).map((use) => use.name), ...(path[0] === 'environment' ? [text] : [])];
-      for (const variable of used.filter((candidate) => examples.variables.includes(candidate)))
+      for (const variable of used.filter((candidate) => unknown.includes(candidate)))
         yield { kind: 'value', path, value: env?.[variable] ?? '', what: say('value of {0}', variable) };
     }
   }

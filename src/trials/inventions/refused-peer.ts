@@ -1,4 +1,5 @@
 // Recognizes a task that failed because the copy doesn't know where another service listens.
+import { standIn } from '../../simulation/daemon/agent/stand-in';
 import { CopyView } from '../connections/copy-view';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { TaskEnd } from '../copy/waiting-tasks';
@@ -16,6 +17,8 @@ export function unknownRefuser(trial: TrialCluster, client: string, { output }: 
     (word) => copy.ownerOf(word) ?? copy.names.near(service, word).map(({ Spec }) => Spec.Name),
   );
   return named.find(
-    (name) => name !== client && copy.tasksOf(name).some(({ container }) => container.definition.unknown),
+    (name) =>
+      name !== client &&
+      copy.tasksOf(name).some(({ container }) => container.definition.unknown || container.argv.includes(standIn)),
   );
 }

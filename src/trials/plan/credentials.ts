@@ -80,7 +80,8 @@ export function withoutQuotedValues(
     return shownOutput(text, known);
   };
   const { onOutput } = context;
-  if (onOutput) quotedOutputs(trial, shown).forEach(onOutput);
+  const mayQuote = plan.pending.length > 0 || Boolean(plan.failures?.length);
+  if (onOutput && mayQuote) quotedOutputs(trial, shown).forEach(onOutput);
 
   return {
     ...plan,

@@ -143,8 +143,12 @@ export function* settingDoubts(
   const nodes = nodesFor(wanted, cluster);
   yield* healthMountDoubts({ name, running, wanted }, nodes);
   const settings = uncertainSettings(wanted.TaskTemplate);
-  const shown =
-    showValues || settings.length === 0 ? settings : uncertainSettings(withoutCredentials(wanted).TaskTemplate);
+  let shown = showValues ? settings : undefined;
+  const showSetting = (index: number): string => {
+    shown ??= uncertainSettings(withoutCredentials(wanted).TaskTemplate);
+    const whole = shown[index]?.text ?? '';
+    return whole.length > 100 ? `${whole.slice(0, 100)}…` : whole;
+  };
   // A job has no running task to prove its settings, so trust them. If its last run failed, the copy reproduces that
   // failure.
   const hasEnded = before !== undefined && running.length === 0 && mayComplete(before);
@@ -160,10 +164,8 @@ export function* settingDoubts(
     if (current.some((old) => isRaised(old, setting))) continue;
     const { on, key, text } = setting;
     const proven = evidence.get(key);
-    const whole = shown[index]?.text ?? '';
-    const short = whole.length > 100 ? `${whole.slice(0, 100)}…` : whole;
     if (on === 'program') {
-      if (!isRevert && !proven && !present.has(text) && (cluster || isUnknown)) ofProgram.push(short);
+      if (!isRevert && !proven && !present.has(text) && (cluster || isUnknown)) ofProgram.push(showSetting(index));
       continue;
     }
     const isUnchanged =
@@ -171,7 +173,7 @@ export function* settingDoubts(
     const open = nodes.filter((node) => !proven?.has(node.ID) && !(isUnchanged && oldNodes.includes(node)));
     // Without a real swarm, the plan's list of assumed commands already covers folders and volumes.
     if (cluster?.nodes ? open.length === 0 : on === 'place' && !cluster) continue;
-    ofNodes.push(short);
+    ofNodes.push(showSetting(index));
     for (const node of open) unproven.add(node);
   }
   if (ofProgram.length > 0)

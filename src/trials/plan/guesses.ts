@@ -9,7 +9,7 @@ import { shortName } from '../../stack/convert/namespace';
 import type { TrialCluster } from '../copy/trial-cluster';
 import { imageDefinitionOf } from '../fitting/assumed-images';
 import { unknownHost } from '../fitting/neighbours';
-import { inventionBehind, unlistedProgram } from '../inventions/blame';
+import { inventionBehind, unlistedProgram, unseenFileBehind } from '../inventions/blame';
 import { inventionsOf } from '../inventions/inventions';
 import { unknownRefuser } from '../inventions/refused-peer';
 import type { Doubt } from './doubts';
@@ -37,6 +37,18 @@ export const isSameGuess = (a: Guess, b: Guess): boolean =>
 type FailedService = Pick<TrialService, 'name' | 'image' | 'wanted'>;
 type End = NonNullable<Failure['end']>;
 
+/** Returns the guess that gets a service past its failure, unless the trial has made that guess already. */
+export function findNewGuess(
+  trial: TrialCluster,
+  service: FailedService,
+  end: End,
+  context: ChangeContext,
+  evidence: Evidence,
+): Guess | undefined {
+  const guess = guessFor(service, end, context, evidence) ?? guessForPeer(trial, service.name, end);
+  return guess && context.guesses?.some((known) => isSameGuess(known, guess)) ? undefined : guess;
+}
+
 /** Returns the assumption that would avoid a failure, or undefined if the failure is certain. */
 export function guessFor(
   service: FailedService,
@@ -48,7 +60,8 @@ export function guessFor(
   return (
     guessForGap(service, end, context, evidence) ??
     guessForInvention(service, end, context) ??
-    guessForDockerfile(service, end, context)
+    guessForDockerfile(service, end, context) ??
+    guessForImageFile(service, end, context)
   );
 }
 
@@ -87,6 +100,25 @@ function guessForDockerfile({ name, image }: FailedService, end: End, { images }
     kind: isUnhealthy ? 'healthy' : 'runs',
     doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', name, doubt),
   };
+}
+
+/** Handles a script that fails after it has touched one of its image's own files. */
+function guessForImageFile(
+  { name, image, wanted }: FailedService,
+  end: End,
+  { images }: ChangeContext,
+): Guess | undefined {
+  const container = wanted.TaskTemplate.ContainerSpec ?? {};
+  const file = unseenFileBehind({ container, end, image: imageDefinitionOf(image, images) });
+  if (file === undefined) return undefined;
+
+  const doubt = say(
+    'Swarmscope doesn’t know whether {0} keeps running. Its script uses {1}, and Swarmscope hasn’t seen that part of the image {2}.',
+    name,
+    file,
+    image,
+  );
+  return { service: name, kind: 'runs', doubt: specificDoubt('program', name, doubt) };
 }
 
 /** Handles a failure that rests on a stand-in file, an example value, an assumed folder or our list of programs. */

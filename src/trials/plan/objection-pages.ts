@@ -239,6 +239,12 @@ export const objectionPages = {
     what: 'The registry requires a login for this image, and the deployment doesn’t pass yours to the nodes.',
     fix: 'Deploy with `--with-registry-auth`.',
   },
+  'event-limit': {
+    level: 'doubt',
+    title: 'The simulation reached its limit of events',
+    what: 'The service had neither settled nor failed for good when the simulation stopped. Scripts that loop quickly and frequent health checks use up the events. The limit is the same on every machine.',
+    fix: watchTasks,
+  },
   uncopied: {
     level: 'doubt',
     title: 'The copy of the swarm is incomplete',

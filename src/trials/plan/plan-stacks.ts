@@ -1,9 +1,9 @@
 import type { LoadedStack } from '../../stack/compose/load';
 import { shortName } from '../../stack/convert/namespace';
+import { withExampleDoubts } from '../change/example-doubts';
 import { wordsFor } from '../change/result';
 import type { Neighbour } from '../fitting/neighbours';
 import { missedNeighbours } from '../fitting/neighbours';
-import { withExampleDoubts } from '../inventions/examples';
 import { tryWithProxy } from '../project/assumed-proxy';
 import { withFileValues } from './credentials';
 import type { Guess } from './guesses';

@@ -24,7 +24,7 @@ import type { PlannedRollout, RolloutDelays } from './plan';
 /** Returns the rollouts of the named services in which something happened. */
 export function summarizeRollouts(
   trial: TrialCluster,
-  recorder: RolloutRecorder,
+  recorder: Pick<RolloutRecorder, 'rollouts'>,
   names: ReadonlySet<string>,
   originals: readonly Service[] = [],
 ): PlannedRollout[] {

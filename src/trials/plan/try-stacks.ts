@@ -16,6 +16,7 @@ import type { TriedChange } from '../change/result';
 import { doubtLists, wordsFor } from '../change/result';
 import type { ChangePart } from '../change/try-change';
 import { tryChange } from '../change/try-change';
+import { unreadInputDoubts, withUsableDescriptions } from '../change/unread-inputs';
 import { copyCluster } from '../copy/copy-cluster';
 import { machinesOf } from '../copy/machines';
 import { copyMountedFiles, mountedFiles } from '../copy/mounted-files';
@@ -30,7 +31,6 @@ import { defaultMachineSize, fittingCluster, foldersOf } from '../fitting/fittin
 import type { Neighbour } from '../fitting/neighbours';
 import { neighbourAssumption, neighbourService } from '../fitting/neighbours';
 import { withExpandedPaths } from '../fitting/path-templates';
-import { unreadInputDoubts, withUsableDescriptions } from '../fitting/unread-inputs';
 import { boundProxyFiles, withStandIns } from '../manager/stand-ins';
 import { shownRefusal, withFileValues } from './credentials';
 import { deploy } from './deployment';

@@ -13,7 +13,7 @@ export const planSucceeds = (plan: Plan): boolean => !plan.isUntried && !planFai
 
 /** True if the copy can't show what happens to a service, so that outages and lost data may be missing. */
 export const isPartial = ({ notChecked = [], isUntried = false }: Plan): boolean =>
-  isUntried || notChecked.some(({ code }) => code === 'uncopied');
+  isUntried || notChecked.some(({ code }) => code === 'uncopied' || code === 'event-limit');
 
 /** True if the refusal depends on the random order in which Docker deploys services. */
 export const isRefusedByChance = ({ notChecked = [] }: Plan): boolean =>

@@ -1,4 +1,5 @@
 // Keeps the example values of several stacks apart, because a clash of two invented values proves nothing.
+import { parseTraefikKey } from '../../formats/proxies/traefik/labels';
 import { valueAt } from '../../stack/checks/stack-view';
 import type { LoadedStack } from '../../stack/compose/load';
 import { variablesIn } from '../../stack/compose/template';
@@ -12,7 +13,6 @@ interface Claim {
   readonly value: string;
 }
 
-const inRouterName = /^traefik\.\w+\.routers\.[^.=]*$/;
 const startOfHost = /\bHost\w*\(`$|^caddy(?:_\d+)?=$|=Host:$/;
 const startOfSource = /^(?:source=)?$/;
 const firstSparePort = 8_200;
@@ -74,6 +74,11 @@ export function* exampleUses({ loaded, examples }: CompleteStack): Generator<Exa
   }
 }
 
+function endsInRouterName(start: string): boolean {
+  const { kind, name = '' } = parseTraefikKey(`${start}*`) ?? {};
+  return kind === 'routers' && name.endsWith('*') && !name.includes('=');
+}
+
 function* claimsOf(stack: CompleteStack): Generator<Claim> {
   for (const { variable, path, expanded, before } of exampleUses(stack)) {
     const example = stack.env[variable] ?? '';
@@ -81,8 +86,7 @@ function* claimsOf(stack: CompleteStack): Generator<Claim> {
       yield { variable, kind: 'port', value: example };
     else if (path[2] === 'volumes' && startOfSource.test(before) && example.startsWith('/'))
       yield { variable, kind: 'folder', value: expanded.slice(before.length).split(':')[0] ?? '' };
-    else if (inRouterName.test(before))
-      yield { variable, kind: 'router', value: `${expanded.split('.')[3]} ${before}` };
+    else if (endsInRouterName(before)) yield { variable, kind: 'router', value: `${expanded.split('.')[3]} ${before}` };
     else if (startOfHost.test(before)) yield { variable, kind: 'host', value: example };
   }
 }

@@ -147,6 +147,8 @@ export class Container {
   exitCode = 0;
   error = '';
   oomKilled = false;
+  /** The files that the main script has run, read or looked for. They aren't part of the stored state. */
+  declare usedFiles?: Set<string>;
   /**
    * Set if the container runs a build step, so its programs always exit. `guessed` lists programs with unknown results,
    * and `origin` is the stage's base image.

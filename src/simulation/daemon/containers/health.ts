@@ -177,6 +177,7 @@ export function healthPlan(
 export class HealthMonitor {
   status: HealthStatus = 'starting';
   streak = 0;
+  #isTrusted = false;
   readonly #plan: HealthPlan;
   readonly #host: HealthHost;
   readonly #began: Micros;
@@ -232,6 +233,12 @@ export class HealthMonitor {
   resume(): void {
     this.#stopped = false;
     this.#schedule(this.#wait());
+  }
+
+  /** While a trial trusts the check, a probe that passes counts as repeating until the container changes. */
+  trust(isTrusted: boolean): void {
+    if (this.#isTrusted && !isTrusted) this.wake();
+    this.#isTrusted = isTrusted;
   }
 
   /** Resumes skipped probes at their usual interval, after a change that a probe may notice. */
@@ -315,7 +322,8 @@ export class HealthMonitor {
     const settled =
       this.#plan.settled && !this.#host.mayChange?.() && (result.exitCode === 0 || this.status === 'unhealthy');
     const { now } = this.#host;
-    if (settled) this.#sleep({ since: now, period: this.#plan.interval, result, began: now });
+    if (settled || (this.#isTrusted && result.exitCode === 0))
+      this.#sleep({ since: now, period: this.#plan.interval, result, began: now });
     else this.#schedule(this.#wait());
     if (this.status !== before) this.#host.changed(this.status);
   }

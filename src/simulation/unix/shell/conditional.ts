@@ -66,6 +66,7 @@ export function* evaluateCondition(condition: Condition, shell: Shell): Run<bool
       if (condition.operator === '-o') return shell.options.has(text);
       if (condition.operator === '-t') return shell.fds.get(Number(text))?.terminal ?? false;
       if (isOpenAs(condition.operator, text, shell)) return true;
+      shell.process.dependsOn?.(normalizePath(text, shell.cwd));
       return testFile(condition.operator, text, yield* filesWith([text], shell), shell.cwd) ?? false;
     }
     case 'CondBinary': {

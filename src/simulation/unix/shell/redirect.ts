@@ -101,6 +101,7 @@ function* open(
     file.isClosed = true;
   };
   if (how === 'read') {
+    process.dependsOn?.(path);
     if (content === undefined && !process.anyFile && fs.denies?.(path, 4))
       throw new ShellFailure(`can't open ${name}: Permission denied`, 1);
     const mayBeThere = process.anyFile && (process.isBuild || !path.startsWith('/run/secrets/'));

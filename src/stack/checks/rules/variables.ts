@@ -152,9 +152,11 @@ function rawAt(file: YamlValue, path: Path): YamlValue | undefined {
 
 /** Reports dollar signs that the docker command silently reads differently than intended. */
 function checkDollars(view: StackView, report: Report, text: string, path: Path): void {
-  const { verbatim } = view.sourceOf(path).document.locate(path);
-  const place = (start: number, end: number) =>
-    verbatim && { start: verbatim.start + start, end: verbatim.start + end };
+  // Locating a value may parse the file again, so only a finding asks for it.
+  const place = (start: number, end: number) => {
+    const { verbatim } = view.sourceOf(path).document.locate(path);
+    return verbatim && { start: verbatim.start + start, end: verbatim.start + end };
+  };
   const uses = variablesIn(text);
   for (const { name, start, end, fallback } of uses) {
     if (!fallback?.includes('${')) continue;

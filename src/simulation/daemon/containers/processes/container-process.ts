@@ -64,6 +64,8 @@ export interface ProbeNotes {
 
 /** Package managers that Alpine, the system assumed for unknown images, doesn't have. */
 const otherPackageManagers = new Set(['apt', 'apt-get', 'dpkg', 'dnf', 'microdnf', 'yum']);
+const maxUsedFiles = 100;
+
 export class ContainerProcess implements Process {
   private folder: string | undefined;
   private variables: Map<string, string> | undefined;
@@ -281,6 +283,13 @@ export class ContainerProcess implements Process {
 
   lacks(path: string, isIncluded = false): boolean {
     return (isIncluded ? applications()?.lacksIncluded : lacksFile)?.(this.container, path) ?? false;
+  }
+
+  dependsOn(path: string): void {
+    if (!this.extra?.first) return;
+
+    this.container.usedFiles ??= new Set();
+    if (this.container.usedFiles.size < maxUsedFiles) this.container.usedFiles.add(path);
   }
 
   get hasUnlistedFiles(): boolean {

@@ -39,3 +39,9 @@ export function isAboutToExit(container: Container): boolean {
 /** Returns true if a container is running but its server isn't listening yet. */
 export const isStarting = (container: Container, now: Micros): boolean =>
   Boolean(container.running) && now < container.startedAt + (serverOf(container)?.readyAfter ?? 0);
+
+/** Returns true if a container's main process is a server that never exits by itself. */
+export function servesForEver(container: Container): boolean {
+  const main = mainProcessOf(container);
+  return main.kind === 'server' && main.behaviour.runsFor === undefined && !container.task?.isOneOff;
+}

@@ -4,6 +4,9 @@ import { normalizePath } from '../../files/file-system';
 import type { Program } from '../../process';
 import { onTerminal } from '../../process';
 
+/** Matches the operators of `test` that ask for a file. */
+export const fileTest = /^-[defhLrSswx]$/;
+
 /** Evaluates a file test such as `test -f`. Returns undefined if the operator isn't a file test. */
 export function testFile(operator: string, name: string, fs: Files, cwd: string): boolean | undefined {
   const path = normalizePath(name, cwd);

@@ -3,7 +3,7 @@ import { normalizePath } from '../../files/file-system';
 import { hasWindow } from '../../input';
 import { substitutionAt } from '../../piped-files';
 import { changedMode, validMode } from '../../programs/files/chmod';
-import { evaluateTest } from '../../programs/files/test-program';
+import { evaluateTest, fileTest } from '../../programs/files/test-program';
 import { readFileText } from '../../programs/given';
 import { dashEchoOutput, echoOutput } from '../../programs/text/printf';
 import type { Run } from '../../run-command';
@@ -63,6 +63,8 @@ function* tested(name: 'test' | '[', words: readonly string[], shell: Shell): Ru
       asked.splice(at, 2, '-n', (yield* isSet(operand, shell)) ? 'set' : '');
   }
   const named = words.filter((_, at) => /^-[efrs]$/.test(words[at - 1] ?? ''));
+  for (const [at, word] of words.entries())
+    if (fileTest.test(words[at - 1] ?? '')) shell.process.dependsOn?.(normalizePath(word, shell.cwd));
   return evaluateTest(name, asked, yield* filesWith(named, shell), shell.cwd, isTerminal, (text) => {
     if (shell.isBash || isDash(shell)) shell.complain(`${name}: ${text.replace(/^sh: |\n$/g, '')}`);
     else shell.err(text);
@@ -102,6 +104,7 @@ function* inner(text: string, shell: Shell, from?: string): Run {
 function* source(words: readonly string[], shell: Shell): Run {
   const [file, ...parameters] = words;
   if (file === undefined) return 2;
+  shell.process.dependsOn?.(normalizePath(file, shell.cwd));
   const open = file === '/dev/stdin' ? shell.fds.get(0) : substitutionAt(file, shell.fds);
   const content =
     open || file === '/dev/stdin'

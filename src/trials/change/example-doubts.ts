@@ -2,11 +2,11 @@
 
 import { shortList } from '../../diagnosis/finding';
 import { say } from '../../formats/message';
-import { doubtLists, wordsFor } from '../change/result';
+import { inventionsOf } from '../inventions/inventions';
 import type { Doubt } from '../plan/doubts';
 import type { Plan, PlanOptions } from '../plan/plan';
-import { inventionsOf } from './inventions';
-import { refusedExamples } from './refusals';
+import { refusedExamples } from './refused-examples';
+import { doubtLists, wordsFor } from './result';
 
 /** Turns a refusal of an example value, and a task that finds no node for one, into a doubt. */
 export async function withExampleDoubts(plan: Plan, options: PlanOptions): Promise<Plan> {

@@ -5,10 +5,10 @@ import { valueAt } from '../../stack/checks/stack-view';
 import type { LoadProblem, StackSource } from '../../stack/compose/load';
 import { variablesIn } from '../../stack/compose/template';
 import type { Path } from '../../stack/yaml/values';
+import { quotedParts, quotesValue } from '../inventions/quotes';
 import type { PlanOptions } from '../plan/plan';
 import { refusalAlone } from '../plan/try-stacks';
 import { isFreeText, withExamples } from '../plan/unset-variables';
-import { quotedParts, quotesValue } from './quotes';
 
 /** Returns the variables whose examples Docker refuses: its error has their place, repeats them, or changes with them. */
 export async function refusedExamples(refusal: string, options: PlanOptions): Promise<string[]> {

@@ -1,0 +1,56 @@
+// Judges the services of a copy while it runs. A service is judged again only if its state may have changed.
+import type { Service } from '../../api';
+import type { Observation, ServiceState } from '../../diagnosis';
+import { judgeService, observe } from './sick-services';
+import type { TrialCluster } from './trial-cluster';
+
+/** Milliseconds after which time alone may have changed the state of a service that isn't well. */
+export const pollInterval = 1_000;
+
+export interface SwarmStates {
+  readonly services: readonly Service[];
+  stateOf(service: Service): ServiceState;
+}
+
+class StateCache {
+  readonly #states = new Map<string | undefined, { readonly state: ServiceState; readonly until: number }>();
+  #lists: Observation | undefined;
+
+  constructor(private readonly trial: TrialCluster) {
+    trial.observe(['task', 'service', 'node', 'network'], (changes) => {
+      for (const { kind, object } of changes) {
+        if (kind !== 'task') this.#lists = undefined;
+
+        if (kind === 'node') this.#states.clear();
+        else this.#states.delete(kind === 'task' ? object.ServiceID : object.ID);
+      }
+    });
+  }
+
+  async read(): Promise<SwarmStates> {
+    const { trial } = this;
+    // The store doesn't show that a machine has lost power.
+    if (trial.poweredOff.size > 0) this.#states.clear();
+
+    const swarm = await observe(trial, this.#lists);
+    this.#lists = swarm;
+    return { services: swarm.services ?? [], stateOf: (service) => this.#stateOf(service, swarm) };
+  }
+
+  #stateOf(service: Service, swarm: Observation): ServiceState {
+    const known = this.#states.get(service.ID);
+    if (known && swarm.now < known.until) return known.state;
+
+    const state = judgeService(this.trial, service, swarm);
+    this.#states.set(service.ID, { state, until: state.kind === 'well' ? Infinity : swarm.now + pollInterval });
+    return state;
+  }
+}
+
+const caches = new WeakMap<TrialCluster, StateCache>();
+
+export function readStates(trial: TrialCluster): Promise<SwarmStates> {
+  const cache = caches.get(trial) ?? new StateCache(trial);
+  caches.set(trial, cache);
+  return cache.read();
+}

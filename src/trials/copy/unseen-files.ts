@@ -1,0 +1,34 @@
+// Finds the files of an image that a script has touched, and that the catalogue doesn't describe.
+import { isAtOrBelow } from '../../formats/paths';
+import type { Container } from '../../simulation/daemon';
+import { hasUnlistedFiles, lacksFile } from '../../simulation/daemon/containers/files/unknown-files';
+import { unknownOwners } from '../../simulation/daemon/containers/files/unknown-owners';
+import { mainProcessOf } from '../../simulation/daemon/containers/processes/main-process';
+
+const absolutePath = /(?<![\w/.-])\/(?!\/)[^\s"'`:,;()[\]]+/g;
+export const pathsIn = (text: string): string[] => text.match(absolutePath) ?? [];
+
+/** Matches the folders whose contents never come from an image. */
+const runtimeFolder = /^\/(?:dev|proc|run|sys|tmp|var\/run)\//;
+const ownerError = /permission denied|operation not permitted/i;
+
+/** `error` is the line that the container ended with. */
+export function findUnseenFile(container: Container, error: string): string | undefined {
+  const { definition, files, mounts, task, user, usedFiles = [] } = container;
+  if (!files || !hasUnlistedFiles(definition) || mainProcessOf(container).kind !== 'program') return undefined;
+
+  const isOfImage = (path: string) =>
+    !runtimeFolder.test(path) && !task?.files?.has(path) && !mounts.some(({ target }) => isAtOrBelow(path, target));
+  const named = pathsIn(error).filter((path) => !path.includes('/bin/'));
+
+  if (ownerError.test(error)) {
+    const mayOwn = unknownOwners(user.split(':')[0] ?? '', files, definition, definition);
+    return named.find((path) => isOfImage(path) && mayOwn?.(path));
+  }
+
+  // An error that names only other files has its cause there.
+  const unseen = [...usedFiles].filter(
+    (path) => isOfImage(path) && !files.isWritten(path) && !lacksFile(container, path),
+  );
+  return named.length > 0 ? unseen.find((path) => named.includes(path)) : unseen.at(-1);
+}
