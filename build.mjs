@@ -62,7 +62,7 @@ function hostTests() {
 }
 
 /** The program's lazily loaded bundles. src/program/main.ts loads its commands from them. */
-const parts = ['check', 'explain', 'images', 'lab', 'serve', 'sh', 'simulations', 'swarms'];
+const parts = ['check', 'convert', 'explain', 'images', 'lab', 'serve', 'sh', 'simulations', 'swarms'];
 
 /** Returns the esbuild options for the bundles of the `swarmscope` program. */
 const program = () => [
@@ -223,7 +223,7 @@ const shorten = {
 };
 
 /** The bundles that must start quickly. The build fails if they import the simulation (the module `simulated`). */
-const light = ['check', 'explain', 'swarms', 'extension'];
+const light = ['check', 'convert', 'explain', 'swarms', 'extension'];
 const simulated = 'src/simulation/daemon/daemon.ts';
 const guests = 'src/imitations/guests/install.ts';
 

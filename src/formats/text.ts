@@ -1,4 +1,4 @@
-import { contentOf } from './octets';
+import { bytesOf, contentOf } from './octets';
 
 /**
  * Decodes users' files: UTF-8 with or without a byte-order mark, and UTF-16 with one (as Windows PowerShell writes). An
@@ -11,6 +11,19 @@ export function decodeTextFile(bytes: Uint8Array): string {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes);
   return decodeUtf8File(bytes);
+}
+
+/** Encodes a text as another file is encoded, with its byte-order mark. */
+export function encodeTextLike([first, second, third]: Uint8Array, text: string): Uint8Array {
+  const marked = `\ufeff${text}`;
+  const isLittleEndian = first === 0xff && second === 0xfe;
+  if (!isLittleEndian && !(first === 0xfe && second === 0xff))
+    return bytesOf(first === 0xef && second === 0xbb && third === 0xbf ? marked : text);
+
+  const units = new DataView(new ArrayBuffer(marked.length * 2));
+  for (let index = 0; index < marked.length; index++)
+    units.setUint16(index * 2, marked.charCodeAt(index), isLittleEndian);
+  return new Uint8Array(units.buffer);
 }
 
 /** Decodes a file as UTF-8 only, dropping a byte-order mark. */

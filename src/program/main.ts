@@ -14,6 +14,7 @@ const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ['lab', async () => (await import('./lab')).lab],
   ['check', async () => (await import('./check')).check],
   ['init', async () => (await import('./check')).init],
+  ['convert', async () => (await import('./convert')).convert],
   ['images', async () => (await import('./images')).images],
   ['explain', async () => (await import('./explain')).explain],
   ['completion', async () => (await import('./explain')).completion],

@@ -5,6 +5,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { english } from '../formats/message';
 import { oneLineIn } from '../formats/one-line';
+import { quoteIfNeeded } from '../formats/words';
+import { findComposeFile } from '../stack/from-compose/compose-file';
 import type { FolderEntry, ProjectDisk } from '../stack/project/disk';
 import type { OpenedStack } from '../stack/project/open';
 import { leftOutLines } from '../stack/project/text';
@@ -47,7 +49,22 @@ export function noStackText(project: Project, folder: string): string | undefine
   if (project.stacks.length > 0 || project.leftOut.some(mayBeStack)) return undefined;
 
   const advice = 'Give a stack file or another folder, or list the stacks in swarmscope.yml.';
-  return [`found no stack in ${path.resolve(folder)}. ${advice}`, ...leftOutText(project)].join('\n');
+  return [
+    `found no stack in ${path.resolve(folder)}. ${advice}`,
+    ...leftOutText(project),
+    ...convertAdvice(project),
+  ].join('\n');
+}
+
+/** Names `convert` if a project has a Compose file and no stack. */
+function convertAdvice({ stacks, leftOut }: Project): string[] {
+  const files = leftOut.filter(({ kind }) => kind === 'compose' || kind === 'suspected');
+  const usual = files.find((file) => findComposeFile([path.basename(file.path)]));
+  const chosen = usual ?? files.find(({ kind }) => kind === 'compose');
+  if (stacks.length > 0 || !chosen) return [];
+
+  const words = [chosen.path, path.join(chosen.path, '..', 'stack.yml')].map((file) => quoteIfNeeded(shownPath(file)));
+  return [oneLineIn(`To make a stack from the Compose file, run: swarmscope convert ${words.join(' -o ')}`)];
 }
 
 export function requireStacks(project: Project, folder: string): Project {
@@ -73,5 +90,6 @@ export function foundText(project: Project, stacks: readonly OpenedStack[] = pro
   const count = stacks.length === 1 ? '1 stack' : `${stacks.length} stacks`;
   const source = file === undefined ? '' : ` with ${shownPath(file)}`;
   const list = stacks.map(({ name, files }) => `${name} (${files.map(shownPath).join(' + ')})`).join(', ');
-  return `${[oneLineIn(`Found ${count}${source}${list && ': '}${list}.`), ...leftOutText(project)].join('\n')}\n`;
+  const found = oneLineIn(`Found ${count}${source}${list && ': '}${list}.`);
+  return `${[found, ...leftOutText(project), ...convertAdvice(project)].join('\n')}\n`;
 }

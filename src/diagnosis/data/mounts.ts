@@ -131,7 +131,7 @@ const systemFolder =
 const dataInSystemFolder = /^\/(?:var\/lib\/docker\/volumes|tmp\/[^/]+)\/./;
 
 /** True if a task mounts a path to work with whichever node it runs on. */
-const isSystemPath = (path: string): boolean =>
+export const isSystemPath = (path: string): boolean =>
   path.endsWith('.sock') || (systemFolder.test(path) && !dataInSystemFolder.test(path));
 
 /** Matches the name of a network file system in a path, a mount's type or a driver's name. */

@@ -1,7 +1,9 @@
 // Counts the workspace's stacks for the empty Services view.
+
 import * as vscode from 'vscode';
 import { workspaceStacks } from '../analysis/open';
 import type { App } from '../app';
+import { findWorkspaceComposeFile } from '../convert';
 import { mostCountedStacks } from '../manifest/views';
 import type { StackDocuments } from '../stack-files/documents';
 
@@ -27,6 +29,9 @@ export function countStacks(app: App, documents: StackDocuments): vscode.Disposa
 
     const shown = Math.min(found.chosen.length, mostCountedStacks + 1);
     await vscode.commands.executeCommand('setContext', 'swarmscope.foundStacks', shown);
+
+    const hasOnlyComposeFile = shown === 0 && (await findWorkspaceComposeFile()) !== undefined;
+    await vscode.commands.executeCommand('setContext', 'swarmscope.hasOnlyComposeFile', hasOnlyComposeFile);
   };
 
   const stop = () => {

@@ -41,7 +41,9 @@ export class RepairActions implements vscode.CodeActionProvider {
 
     const ofCheck = this.checks
       .offersIn(document, range)
-      .flatMap(({ finding }) => finding.fixes.map(({ edits }) => applyEdits(document.getText(), edits)));
+      .flatMap(({ finding, texts }) =>
+        finding.fixes.map(({ edits, file = finding.file }) => applyEdits(texts.get(file) ?? '', edits)),
+      );
     const actions: vscode.CodeAction[] = [];
 
     for (const offer of distinct.values()) {

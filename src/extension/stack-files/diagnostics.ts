@@ -3,9 +3,12 @@ import type { LoadedStack } from '../../stack';
 import type { Diagnostic, Message } from '../../stack/checks';
 import { formatMessage, groupDiagnostics } from '../../stack/checks';
 import { distinctFindings } from '../../stack/checks/check';
+import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedStack } from '../../stack/project/open';
 import type { Project } from '../../stack/project/types';
 import { analyse } from '../../trials/analysis/analyse';
+import type { Analysis } from '../../trials/analysis/analysis';
+import { fixFiles } from '../../trials/repair/fix-files';
 import { t } from '../../views/model/l10n';
 import { asChosen } from '../analysis/open';
 import type { App } from '../app';
@@ -45,6 +48,8 @@ export interface FixOffer {
   /** The diagnostic's own range, or the range of a duplicate finding that was merged into the diagnostic. */
   readonly range: vscode.Range;
   readonly finding: Diagnostic;
+  /** The checked texts of the stack's files, since a fix may edit any of them. */
+  readonly texts: ReadonlyMap<string, string>;
 }
 
 /** Checks open stack files as the user types, and reports what a swarm would refuse or ignore. */
@@ -164,7 +169,34 @@ export class StackDiagnostics implements vscode.Disposable {
     if (found && isWanted() && this.#documents.isStackDocument(document)) this.#show(document, found);
   }
 
-  async #analyse(document: vscode.TextDocument, isWanted: () => boolean): Promise<Diagnostic[] | undefined> {
+  /** Returns a document's text after all safe fixes, or undefined if there is none or the user has typed meanwhile. */
+  async fixedText(document: vscode.TextDocument): Promise<string | undefined> {
+    if (!setting('stackFiles.check', document) || !this.#documents.isStackDocument(document)) return undefined;
+
+    const { version, uri } = document;
+    const isWanted = () => document.version === version;
+    try {
+      const inputs = await this.#inputsOf(document, isWanted);
+      const fixed = inputs && (await fixFiles(...inputs, (one) => isSafeFix(one) && one.file === pathOfUri(uri)));
+      return isWanted() ? fixed?.[0]?.after : undefined;
+    } catch (error) {
+      if (isWanted()) throw error;
+      return undefined;
+    }
+  }
+
+  async #analyse(document: vscode.TextDocument, isWanted: () => boolean): Promise<Analysis | undefined> {
+    const inputs = await this.#inputsOf(document, isWanted);
+    const analysis = inputs && (await analyse(...inputs));
+
+    for (const { error } of analysis?.unread ?? []) this.#app.log.error(error);
+    return analysis;
+  }
+
+  async #inputsOf(
+    document: vscode.TextDocument,
+    isWanted: () => boolean,
+  ): Promise<Parameters<typeof analyse> | undefined> {
     const { uri } = document;
     const opened = await this.#otherStacks.open(uri);
     const parsed = (await this.#documents.read(document))?.stack;
@@ -189,7 +221,7 @@ export class StackDiagnostics implements vscode.Disposable {
       name: stack.isUnlisted ? this.#documents.names.known(uri) : chosenOf(stack).stack,
       project: stack.project && { ...stack.project, cluster: undefined },
     });
-    const { stacks, unread } = await analyse(
+    return [
       { ...opened, stacks: opened.stacks.map(named), neighbours: opened.neighbours.map(named) },
       {
         files,
@@ -198,10 +230,7 @@ export class StackDiagnostics implements vscode.Disposable {
         runSteps: async (steps) =>
           (await inSlices(steps, isWanted)) ?? Promise.reject(new Error('the text has changed')),
       },
-    );
-
-    for (const { error } of unread) this.#app.log.error(error);
-    return distinctFindings(stacks.flatMap(({ diagnostics }) => diagnostics));
+    ];
   }
 
   /** A real swarm says more than the project's description, and that says more than the simulation. */
@@ -214,7 +243,9 @@ export class StackDiagnostics implements vscode.Disposable {
     return nodes ? { ...active, nodes } : active;
   }
 
-  #show(document: vscode.TextDocument, found: readonly Diagnostic[]): void {
+  #show(document: vscode.TextDocument, { stacks }: Analysis): void {
+    const found = distinctFindings(stacks.flatMap(({ diagnostics }) => diagnostics));
+    const texts = new Map(stacks.flatMap(({ written }) => written.sources.map((one) => [one.name, one.document.text])));
     const isDoubled = composeLinters.some((id) => vscode.extensions.getExtension(id) !== undefined);
     // Omit a base file's findings, which appear when that file is open.
     const shown = found.filter(({ file, isGeneral }) => file === pathOfUri(document.uri) && !(isDoubled && isGeneral));
@@ -224,6 +255,7 @@ export class StackDiagnostics implements vscode.Disposable {
         diagnostic,
         range: rangeOf(document, finding.range),
         finding,
+        texts,
       }));
     });
     this.#offers.set(document.uri.toString(), { version: document.version, offers });

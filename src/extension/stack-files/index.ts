@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { App } from '../app';
+import { registerConvert } from '../convert';
 import { registerReadImages } from '../images';
 import { registerPreview } from '../preview';
 import { registerSnippets } from '../snippets';
@@ -34,6 +35,7 @@ export function registerStackFiles(app: App): StackDocuments {
   registerPages(context);
   registerSnippets(context, documents, traefikStacks);
   registerPreview(app, documents, diagnostics);
+  registerConvert(app);
   registerReadImages(app, documents);
   context.subscriptions.push(
     diagnostics,

@@ -1,3 +1,4 @@
+import { convertCompose } from '../../stack/from-compose/convert';
 import { openProject } from '../../stack/project/open';
 import { tryChaos } from '../../trials/chaos/stack-chaos';
 import { copySwarm } from '../../trials/copy/copy-swarm';
@@ -20,6 +21,7 @@ import { layOutPlan } from '../stacks/model/plan-layout';
 
 /** The functions that the worker thread for plans and forecasts can run, by name. */
 export const trialFunctions = {
+  convertCompose,
   copySwarm,
   expectedAnswers,
   forecastRequests,

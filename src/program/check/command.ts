@@ -2,6 +2,7 @@ import { messageOf } from '../../api/errors';
 import { english } from '../../formats/message';
 import { escapeCiCommands } from '../../formats/one-line';
 import { distinctFindings } from '../../stack/checks/check';
+import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedProject, OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { analyse } from '../../trials/analysis/analyse';
@@ -9,6 +10,7 @@ import { gateOf, isBlocking } from '../../trials/problems/gate';
 import { problemsOfRules } from '../../trials/problems/of-rules';
 import { annotateFindings } from '../annotations';
 import { engineOf, engineVersionOf, refuseSecondBase } from '../arguments';
+import { findFixable, fixFiles } from '../../trials/repair/fix-files';
 import { readIgnoredCodes } from '../explain/codes';
 import { machineFiles, readPaths, requireNamedStack } from '../open';
 import { printHelp } from '../options/help';
@@ -20,8 +22,8 @@ import { skipOtherFiles } from '../patterns';
 import { foundText, noStackText, projectDisk } from '../project';
 import { clusterOf } from '../real-swarm';
 import { variablesOf } from '../stack-files';
-import { isUsageError, printError } from '../usage';
-import { checkFormats } from './formats';
+import { isUsageError, printError, UsageError } from '../usage';
+import { checkFormats, countFixes } from './formats';
 
 type Values = OptionValues<'check'>;
 
@@ -29,6 +31,9 @@ export async function check(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('check', args);
   if (values.help) return printHelp('check');
   if ((values.host ?? values.context) !== undefined) refuseSecondBase(values);
+  if (values['unsafe-fixes'] && !values.fix && !values.diff)
+    throw new UsageError('--unsafe-fixes needs --fix or --diff');
+  if (values.diff && values.format !== 'text') throw new UsageError('--diff has no other format than text');
 
   try {
     return await checkPaths(values, await skipOtherFiles(positionals, values.matches));
@@ -51,6 +56,12 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
   const outside = new OutsideFiles(values['show-values']);
   const files = machineFiles(variablesOf(values), { read: outside.read, shownPath });
   const settings = { files, cluster: await clusterOf(values), engine, ignore };
+  const remarks = values.format === 'text' ? process.stdout : process.stderr;
+
+  const accepts = values['unsafe-fixes'] ? () => true : isSafeFix;
+  const fixed = values.fix || values.diff ? await fixFiles(opened, settings, accepts) : [];
+  const isWritten = values.diff || fixed.length === 0 || (await (await import('./fix')).writeFixes(fixed, remarks));
+
   const change =
     values.base === undefined
       ? undefined
@@ -58,6 +69,14 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
   const analysis = change ?? (await analyse(opened, settings));
   const { stacks, unread, notices } = analysis;
   for (const line of new Set([...notices.map(english), ...unread.map(({ error }) => error)])) printError(line);
+
+  // An unreadable file gives the status 2, but doesn't hide the findings in the others.
+  const hasFailed = errors.length + unread.length > 0 || !isWritten;
+  if (values.diff) {
+    const { formatDiff } = await import('./fix');
+    for (const file of fixed) process.stdout.write(formatDiff(file, values['show-values'] ?? false));
+    return hasFailed ? 2 : Number(fixed.length > 0);
+  }
 
   const shown = { stacks: analysis.loaded, project: opened.stacks[0]?.project, known: analysis.cluster };
   const found = await outside.hiddenIn(distinctFindings(stacks.flatMap(({ diagnostics }) => diagnostics)), shown);
@@ -73,12 +92,13 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
     palette: paletteOf(),
   };
   const summary = change ? `${change.base.summary}\n` : searchSummary(opened);
-  (values.format === 'text' ? process.stdout : process.stderr).write(escapeCiCommands(summary));
+  remarks.write(escapeCiCommands(summary));
   if (values.annotate) annotateFindings(found, documents);
   process.stdout.write(checkFormats[values.format](found, documents, style));
-
-  // An unreadable file gives the status 2, but doesn't hide the findings in the others.
-  if (errors.length + unread.length > 0) return 2;
+  // Scripts may read the last line in a pipe.
+  if (values.format === 'text')
+    (isTTY ? process.stdout : process.stderr).write(countFixes(await findFixable(analysis, files)));
+  if (hasFailed) return 2;
 
   const gate = gateOf({ failOn: values['fail-on'] === 'warning' ? 'doubt' : 'failure' });
   return Number(stacks.flatMap(problemsOfRules).some((problem) => isBlocking(problem, gate)));

@@ -1,9 +1,12 @@
-// Shows the line of a file that a finding is about.
+// Shows the line of a file that a finding is about, and the lines that its fix writes.
+
 import { lineCellWidth } from '../../formats/cells';
+import { groupBy } from '../../formats/collections';
 import { oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
-import type { Diagnostic } from '../../stack/checks';
+import type { Diagnostic, Fix } from '../../stack/checks';
 import { redactedLine } from '../../stack/checks/redacted-fix';
+import { applyEdits } from '../../stack/fixes/text-edits';
 import type { SourceDocument } from '../../stack/yaml/source';
 
 const lineEnd = /\r\n?|\n/;
@@ -34,4 +37,31 @@ export function excerptLines(document: SourceDocument, range: Diagnostic['range'
   const indent = ' '.repeat(lineCellWidth(lead + printable(shown.slice(from, start))));
   const underline = '^'.repeat(Math.max(1, lineCellWidth(printable(shown.slice(start, end)))));
   return [text, `${gutter('')} ${indent}${palette.bad(underline)}`];
+}
+
+const maxNewLines = 8;
+
+/** Returns the lines that a fix writes. Credentials are hidden. */
+export function newLines(document: SourceDocument, edits: Fix['edits'], palette: Palette): string[] {
+  const { text } = document;
+  const byLine = groupBy(edits, ({ start }) => start - document.position(start).column + 1);
+
+  const written = [...byLine].flatMap(([from, own]) => {
+    const end = Math.max(...own.map((edit) => edit.end));
+    const [rest = ''] = text.slice(end).split(lineEnd, 1);
+    const before = text.slice(from, end) + rest;
+    const after = applyEdits(
+      before,
+      own.map((edit) => ({ ...edit, start: edit.start - from, end: edit.end - from })),
+    );
+
+    const old = new Set(before.split(lineEnd));
+    return after.split(lineEnd).filter((line) => line.trim() !== '' && !old.has(line));
+  });
+
+  const shown = written.slice(0, maxNewLines).map((line) => printable(redactedLine(document, line)));
+  const lines = shown.map((line) => (line.length > maxLength ? `${line.slice(0, maxLength)}…` : line));
+  return [...lines, ...(written.length > maxNewLines ? ['…'] : [])].map(
+    (line) => `      ${palette.quiet('+')} ${line}`,
+  );
 }

@@ -6,8 +6,10 @@ import type { Diagnostic, Fix } from '../../stack/checks';
 import { english, groupDiagnostics, pages, pageText } from '../../stack/checks';
 import { isAboutNodeData, nodeDataMessage, oneNodeAdvice } from '../../stack/checks/node-data';
 import { redactedFix } from '../../stack/checks/redacted-fix';
+import type { Checked } from '../../stack/fixes/fix-all';
+import { chooseFixes, isSafeFix } from '../../stack/fixes/fix-all';
 import type { SourceDocument } from '../../stack/yaml/source';
-import { excerptLines } from './excerpt';
+import { excerptLines, newLines } from './excerpt';
 
 type Documents = ReadonlyMap<string, SourceDocument>;
 type Format = (found: readonly Diagnostic[], files: Documents, style?: TextStyle) => string;
@@ -87,7 +89,19 @@ function diagnosticLines(diagnostic: Diagnostic, files: Documents, style: TextSt
 
   const fix = fixes[0] && redactedFix(document, fixes[0]);
   if (fix) lines.push(`    ${palette.strong(fix.isSecondChoice ? 'or:' : 'fix:')} ${oneLine(english(fix.title))}`);
+  if (fix && showsLines)
+    lines.push(...newLines(files.get(fix.file ?? file) ?? document, fixes[0]?.edits ?? [], palette));
   return excerpt.length > 0 ? [...lines, ''] : lines;
+}
+
+/** Returns the line that says how many problems have a fix. */
+export function countFixes(checked: Checked): string {
+  const fixes = chooseFixes(checked);
+  const safe = fixes.filter(isSafeFix).length;
+  const unsafe = fixes.length - safe;
+
+  if (safe === 0) return unsafe > 0 ? `${unsafe} can be fixed with --fix --unsafe-fixes.\n` : '';
+  return `${safe} can be fixed with --fix${unsafe > 0 ? `, and ${unsafe} more with --unsafe-fixes` : ''}.\n`;
 }
 
 function json(found: readonly Diagnostic[], files: Documents): string {

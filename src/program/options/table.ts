@@ -160,12 +160,29 @@ export const commands = {
       },
       ignore: shared.ignore,
       notes: { text: 'Print notes in full. Without this option, a terminal shows only their codes' },
+      fix: { text: 'Apply the safe fixes to the files, and report what remains' },
+      'unsafe-fixes': { text: 'With --fix or --diff: include the fixes that may change what you meant' },
+      diff: { text: 'Only show the fixes as a diff, and exit with 1 if there are any' },
     },
     notes: [
       'Without an argument, it checks the stacks in the current folder. Each STACK.yml is a separate stack, and - is the standard input. An override file is checked with the base file beside it. Options override the nearest swarmscope.yml.',
       "The comment '# swarmscope-ignore-line CODE' silences one place, and '# swarmscope-ignore CODE' its whole file. 'swarmscope explain CODE' says more about a finding.",
       "--cluster takes a file from 'swarmscope snapshot', or one that you write with the sections nodes, services, networks, secrets and configs.",
       "The exit status is 1 if a file has an error, and 2 if a file can't be read or a folder has no stack.",
+    ],
+  },
+
+  convert: {
+    summary: 'Make a stack file from a Compose file',
+    synopsis: '[OPTIONS] [COMPOSE.yml]',
+    takes: 'files',
+    options: {
+      output: shared.output,
+      profile: { value: 'NAME', isRepeatable: true, text: 'Include the services of this profile' },
+    },
+    notes: [
+      "The command keeps comments, anchors and variables, and never overwrites a file. It lists what it has changed, what a swarm can't do, and the steps that remain for you.",
+      "The exit status is 1 if the result still has an error, and 2 if a file can't be read or written.",
     ],
   },
 

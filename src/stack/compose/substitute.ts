@@ -20,7 +20,7 @@ const maxDepth = 100;
 const plainName = /[_a-z][_a-z0-9]*/iy;
 
 /** Returns the offset of the brace that matches the brace at `open`, or -1. */
-function closingBrace(text: string, open: number): number {
+export function closingBrace(text: string, open: number): number {
   let depth = 0;
   for (let at = open; at < text.length; at++) {
     if (text[at] === '{') depth++;

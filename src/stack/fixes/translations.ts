@@ -6,6 +6,7 @@ import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import { versionOf } from '../compose/load';
+import { mountTarget } from '../compose/short-forms';
 import { flowYaml } from '../yaml/flow';
 import type { Path, YamlMap, YamlValue } from '../yaml/values';
 import { isMap, isSameYaml } from '../yaml/values';
@@ -96,7 +97,7 @@ function translateMounts(entries: readonly string[]): Translation | undefined {
 const isMount = ({ to }: Translation): boolean => to[0] === 'volumes';
 
 const hasTarget = (mounts: YamlValue | undefined, { target }: YamlMap): boolean =>
-  toItems(mounts).some((mount) => (isMap(mount) ? mount.target : String(mount).split(':')[1]) === target);
+  toItems(mounts).some((mount) => mountTarget(mount) === target);
 
 /** Returns true if the service already says something else in the new place. */
 export function contradicts(translation: Translation, present: YamlValue | undefined): boolean {

@@ -16,7 +16,7 @@ export const searchLimits = { entries: 100_000, yamlFiles: 5_000 };
 
 export const yamlEnding = /\.ya?ml$/i;
 
-const templateEnding = /\.ya?ml\.(?:j2|jinja2?|te?mpl(?:ate)?|(?:tf)?tpl|erb)$/i;
+export const templateEnding = /\.ya?ml\.(?:j2|jinja2?|te?mpl(?:ate)?|(?:tf)?tpl|erb)$/i;
 
 export interface SearchScope {
   readonly root: string;

@@ -23,7 +23,7 @@ export function checkVolumes(view: StackView, report: Report): void {
             letter,
           )
         : say('The volume "{0}" has no name, so each new task starts with an empty one. Give it a name.', target);
-      const name = freeName(view, `${service}-${target.split('/').filter(Boolean).at(-1) ?? 'data'}`);
+      const name = freeVolumeName(Object.keys(view.config.volumes), service, target);
       const source = view.sourceOf(path);
       const naming = editFix(source, say('Name it "{0}"', name), (yaml) => {
         yaml.set(path, `${name}:${target}`);
@@ -35,9 +35,10 @@ export function checkVolumes(view: StackView, report: Report): void {
   }
 }
 
-function freeName(view: StackView, wanted: string): string {
+export function freeVolumeName(taken: readonly string[], service: string, target: string): string {
+  const wanted = `${service}-${target.split('/').filter(Boolean).at(-1) ?? 'data'}`;
   const plain = wanted.replace(/[^\w.-]/g, '-');
   let name = plain;
-  for (let number = 2; name in view.config.volumes; number++) name = `${plain}-${number}`;
+  for (let number = 2; taken.includes(name); number++) name = `${plain}-${number}`;
   return name;
 }

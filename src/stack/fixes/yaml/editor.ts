@@ -1,6 +1,8 @@
 // The one editor of YAML files. A caller changes values, and gets the edits of the text.
+
 import type { TextEdit } from '../../checks/diagnostic';
 import { valueAt } from '../../checks/stack-view';
+import { TemplateDocument } from '../../compose/placeholders';
 import type { SourceDocument } from '../../yaml/source';
 import type { Path, YamlValue } from '../../yaml/values';
 import { isList, isMap, newMap } from '../../yaml/values';
@@ -86,7 +88,12 @@ export class YamlEditor {
       writer = new Writer(this.#outline, this.#origins);
       writer.write(root, [], this.#wholeValue());
     }
-    return fitEdits(this.document.text, writer.finish());
+
+    // In another tool's template, variables stand for its placeholders. They must not get into the text.
+    const edits = writer.finish();
+    const standIns = this.document instanceof TemplateDocument ? [...this.document.placeholders.keys()] : [];
+    const hasStandIn = ({ text }: TextEdit) => standIns.some((name) => text.includes(`\${${name}}`));
+    return edits.some(hasStandIn) ? [] : fitEdits(this.document.text, edits);
   }
 
   text(): string {

@@ -24,6 +24,8 @@ const controlCharacter = /\p{Cc}/u;
 const styles = new WeakMap<Outline, Style>();
 
 const styleKey = (name: unknown, value: YamlValue): string => `${name} ${isList(value)}`;
+const isFileMode = (name: unknown, value: YamlValue): value is number =>
+  name === 'mode' && Number.isInteger(value) && Number(value) > 0;
 const hasParts = (value: YamlValue): boolean => (isMap(value) || isList(value)) && Object.keys(value).length > 0;
 
 export const indent = (lines: readonly string[], width: number): string[] =>
@@ -76,6 +78,7 @@ export class Printer {
   /** Prints an entry, or an item if `name` is an index. The value of `<<` is the text of an alias. */
   inBrackets(name: string | number, value: YamlValue, model?: Slot): string {
     if (name === '<<') return `<<: ${value}`;
+    if (isFileMode(name, value)) return `mode: 0${value.toString(8)}`;
 
     const text = this.value(value, true, model);
     return typeof name === 'number' ? text : `${flowYaml(name)}: ${text}`;
@@ -112,7 +115,7 @@ export class Printer {
 
   #newLines(path: Path, value: YamlValue, model: Slot | undefined, anchor: string | undefined): string[] {
     const name = path.at(-1) ?? '';
-    if (name === '<<') return [this.inBrackets(name, value)];
+    if (name === '<<' || isFileMode(name, value)) return [this.inBrackets(name, value)];
 
     const isItem = typeof name === 'number';
     const mark = isItem ? '-' : `${flowYaml(name)}:`;

@@ -1,0 +1,45 @@
+// Opens the stack file for a Compose file beside the original. The user decides whether to save it.
+import * as vscode from 'vscode';
+import { formatMessage } from '../../formats/message';
+import { summarize } from '../../stack/from-compose/summary';
+import { t } from '../../views/model/l10n';
+import { projectDiskOf } from '../stack-files/projects';
+import { pathOfUri, placeOf } from '../stacks/files';
+import { trials } from '../thread/trials';
+
+let channel: vscode.OutputChannel | undefined;
+
+export async function openConverted(context: vscode.ExtensionContext, file: vscode.Uri): Promise<void> {
+  const original = await vscode.workspace.openTextDocument(file);
+  const output = await findFreeName(file);
+  const conversion = await trials.run('convertCompose', {
+    file: pathOfUri(file),
+    text: original.getText(),
+    output: pathOfUri(output),
+    env: {},
+    disk: projectDiskOf(file),
+  });
+
+  await vscode.window.showTextDocument(original, { viewColumn: vscode.ViewColumn.One, preview: false });
+  const editor = await vscode.window.showTextDocument(output, { viewColumn: vscode.ViewColumn.Two, preview: false });
+  const top = new vscode.Position(0, 0);
+  await editor.edit((edit) => edit.insert(top, conversion.text));
+  editor.selection = new vscode.Selection(top, top);
+  editor.revealRange(editor.selection);
+
+  if (!channel) {
+    channel = vscode.window.createOutputChannel(t('Swarmscope Conversion'), 'plaintext');
+    context.subscriptions.push(channel);
+  }
+  channel.replace(summarize(conversion, (message) => formatMessage(message, t)));
+  channel.show(true);
+}
+
+/** Returns an unsaved file whose name neither the folder nor an open editor has. */
+async function findFreeName(file: vscode.Uri): Promise<vscode.Uri> {
+  for (let number = 1; ; number++) {
+    const uri = vscode.Uri.joinPath(placeOf(file), '..', number === 1 ? 'stack.yml' : `stack-${number}.yml`);
+    const isOpen = vscode.workspace.textDocuments.some((document) => document.uri.path === uri.path);
+    if (!isOpen && !(await projectDiskOf(file).stat(pathOfUri(uri)))) return uri.with({ scheme: 'untitled' });
+  }
+}

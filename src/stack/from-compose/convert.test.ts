@@ -1,0 +1,343 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: Compose files have variables
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { english } from '../../formats/message';
+import type { ConvertOptions } from './convert';
+import { convertCompose } from './convert';
+import { summarize } from './summary';
+
+type Files = Readonly<Record<string, string>>;
+
+/** The project is in `/My Shop`. A name without a text is a folder. */
+async function convert(text: string, files: Files = {}, options: Partial<ConvertOptions> = {}) {
+  const at = (path: string) => files[path.replace('/My Shop/', '')];
+  const disk: ConvertOptions['disk'] = {
+    read: async (path) => (at(path) ? new TextEncoder().encode(at(path)) : Promise.reject(new Error('missing'))),
+    stat: async (path) => (at(path) === undefined ? undefined : { kind: at(path) ? 'file' : 'folder', size: 1 }),
+  };
+  const result = await convertCompose({
+    file: '/My Shop/compose.yaml',
+    output: '/My Shop/stack.yml',
+    text,
+    env: {},
+    disk,
+    ...options,
+  });
+
+  const file = parse(result.text, { merge: true });
+  return {
+    text: result.text,
+    file,
+    services: file.services,
+    losses: result.losses.map(english).join('\n'),
+    problems: result.problems.map(({ code }) => code),
+    commands: result.steps.flatMap(({ commands }) => commands),
+    summary: summarize(result, english),
+  };
+}
+
+const stack = (services: Files, rest = '') =>
+  `services:\n${Object.entries(services)
+    .map(([name, body]) => `  ${name}: {image: acme/app, ${body}}\n`)
+    .join('')}${rest}`;
+
+it('a converted file keeps its comments, anchors and variables', async () => {
+  const { text, commands, losses } = await convert(`# The shop.
+name: Kiosk
+version: "2.4"
+x-app: &app
+  image: acme/app:\${TAG:-1} # from CI
+  restart: always
+  mem_limit: \${MEMORY:-1g} # measured
+services:
+  web:
+    <<: *app
+  job:
+    <<: *app
+    mem_limit: 2g
+`);
+
+  expect(text).toBe(`# The shop.
+x-app: &app
+  image: acme/app:\${TAG:-1} # from CI
+  deploy:
+    resources:
+      limits:
+        memory: \${MEMORY:-1g} # measured
+services:
+  web:
+    <<: *app
+  job:
+    <<: *app
+    deploy:
+      resources:
+        limits:
+          memory: 2g
+`);
+  expect(commands).toEqual(['docker stack deploy -c stack.yml kiosk']);
+  expect(losses).toBe('');
+});
+
+it.each([
+  ['restart: "no", scale: 2', 'deploy: {replicas: 2, restart_policy: {condition: none}}', ''],
+  ['pids_limit: "${N:-5}"', 'deploy: {resources: {limits: {pids: 5}}}', 'has the present value'],
+  ['scale: 2, deploy: {replicas: 3}', 'deploy: {replicas: 3}', 'says something else'],
+  ['tmpfs: "/a:uid=1"', 'volumes: [{type: tmpfs, target: /a}]', 'tmpfs: uid=1'],
+  ['privileged: true', '', '"privileged"'],
+  ['cpu_shares: 2', '', '"cpu_shares"'],
+  [
+    'deploy: {resources: {reservations: {cpus: 1, devices: [a]}}}',
+    'deploy: {resources: {reservations: {cpus: "1"}}}',
+    'reservations.devices',
+  ],
+  ['environment: {A: true}, command: null, dns: [1.1.1.1, 1.1.1.1]', 'environment: {A: "true"}, dns: [1.1.1.1]', ''],
+  ['init: "${I:-true}"', 'init: true', 'has the present value'],
+  [
+    'ports: ["127.0.0.1:1:1", "2:2", "0.0.0.0:3:3", "${P:-4}:4"]',
+    'ports: ["2:2", "0.0.0.0:3:3", "${P:-4}:4"]',
+    '127.0.0.1:1:1',
+  ],
+  ['ports: ["[::1]:1:1", "${AT:-10.0.0.1:2}:2", "${IP}:3:3", {host_ip: "::1", target: 4}]', '', '[::1]:1:1'],
+  [
+    'ports: [{host_ip: 0.0.0.0, published: "1", target: 1}, {published: 2-3, target: 2, protocol: udp}]',
+    'ports: [{published: 1, target: 1}, "2-3:2/udp"]',
+    '',
+  ],
+  ['network_mode: host, ports: ["1:1"]', 'networks: [host]', ''],
+  ['network_mode: none', 'networks: [web-isolated]', ''],
+  ['network_mode: bridge', '', '"network_mode"'],
+  ['networks: {default: {ipv4_address: 10.0.0.2}}', 'networks: {default: {}}', 'ipv4_address'],
+  ['container_name: unused', '', '"container_name"'],
+  ['container_name: web', '', ''],
+  ['env_file: [{path: local.env, required: false}]', '', 'local.env'],
+  ['volumes_from: ["container:old"]', '', '"volumes_from"'],
+  ['volumes: ["/var/run/docker.sock:/s"]', 'volumes: ["/var/run/docker.sock:/s"]', 'one node'],
+  ['user: "$A-b $C $$D 5$ ${E:?no-e}"', 'user: "${A}-b $C $$D 5$$ ${E:?no e}"', ''],
+])('{%s} becomes {%s}', async (before, after, loss) => {
+  const { services, losses, problems } = await convert(stack({ web: before }));
+
+  expect(services).toEqual(parse(stack({ web: after })).services);
+  expect(losses).toEqual(loss ? expect.stringContaining(loss) : '');
+  expect(problems).toEqual([]);
+});
+
+it('a borrowed network keeps its warning', async () => {
+  const { summary } = await convert(stack({ vpn: '', web: 'network_mode: "service:vpn"' }));
+  expect(summary).toMatch(/Problems that remain:\n.*VPN.*\[ignored-key\]/);
+});
+
+it('only a service that others wait to complete becomes a job', async () => {
+  const web = 'depends_on: {setup: {condition: service_completed_successfully}, db: {condition: service_healthy}}';
+  const { services, losses } = await convert(stack({ web, setup: 'restart: "no"', db: '' }));
+
+  expect(services.setup.deploy).toEqual({ mode: 'replicated-job', restart_policy: { condition: 'on-failure' } });
+  expect([services.db, services.web]).toEqual([{ image: 'acme/app' }, { image: 'acme/app' }]);
+  expect(losses).toContain('web: A swarm ignores "depends_on"');
+});
+
+it.each(['environment: [TO=store]', 'env_file: web.env', 'links: ["db:store"]', 'volumes: ["./site:/site"]'])(
+  'a name becomes an alias for a client with {%s}',
+  async (web) => {
+    const { services } = await convert(stack({ web, db: 'container_name: store' }), {
+      'web.env': 'TO=store:1',
+      site: '',
+    });
+    expect(services.db).toEqual({ image: 'acme/app', networks: { default: { aliases: ['store'] } } });
+  },
+);
+
+it('a bridge becomes an overlay, and a step creates an external network', async () => {
+  const { file, commands } = await convert(
+    stack({ web: 'networks: [a, b]' }, 'networks: {a: {driver: bridge}, b: {external: true, name: edge}}'),
+  );
+
+  expect(file.networks.a).toEqual({ driver: 'overlay' });
+  expect(commands.slice(0, -1)).toEqual(['docker network create --driver overlay --attachable edge']);
+});
+
+describe('data', () => {
+  const volumes = 'volumes: {one: {}, two: {}, cache: {}, nas: {driver_opts: {type: nfs, o: addr=nas, device: ":/a"}}}';
+  const mounts = (...list: string[]) => `volumes: ${JSON.stringify(list)}`;
+
+  it.each<[string, string[], (string | undefined)[]]>([
+    ['own volumes', [mounts('one:/data'), mounts('two:/data'), ''], ['a', 'b', undefined]],
+    [
+      'a chain of shared volumes',
+      [mounts('one:/data'), mounts('two:/data:ro'), mounts('one:/x', 'two:/y')],
+      ['a', 'a', 'a'],
+    ],
+    ['nested folders', [mounts('./up/x:/data'), mounts('./up:/data'), mounts('./upper:/data')], ['a', 'a', 'c']],
+    [
+      'a cache of its own, or the node’s time',
+      [mounts('cache:/cache'), mounts('/etc/localtime:/t')],
+      [undefined, undefined],
+    ],
+    ['a shared cache', [mounts('cache:/cache'), mounts('cache:/cache')], ['a', 'a']],
+    [
+      'network storage',
+      [mounts('nas:/data'), mounts('nas:/data'), mounts('/nfs/a:/data')],
+      [undefined, undefined, undefined],
+    ],
+    ['an inherited anonymous volume', [mounts('/data'), 'volumes_from: ["a:ro"]'], ['a', 'a']],
+    [
+      'a chosen node',
+      [
+        mounts('one:/data'),
+        `${mounts('one:/data')}, deploy: {placement: {constraints: [node.labels.myshop.own == true]}}`,
+      ],
+      ['own', 'own'],
+    ],
+    ['a task on each node', [`${mounts('one:/data')}, deploy: {mode: global}`], [undefined]],
+  ])('pins services with %s', async (_, bodies, labels) => {
+    const named = Object.fromEntries(bodies.map((body, index) => ['abc'[index], body]));
+    const { services, problems } = await convert(stack(named, volumes));
+
+    const constraints = Object.keys(named).map((name) => services[name].deploy?.placement?.constraints);
+    expect(constraints).toEqual(labels.map((label) => label && [`node.labels.myshop.${label} == true`]));
+    expect(problems).toEqual([]);
+  });
+
+  it('gets commands for the label and the missing folders', async () => {
+    const { commands, summary } = await convert(stack({ web: mounts('./new:/a', './old:/b', './app.db:/c') }), {
+      old: '',
+    });
+
+    expect(commands.slice(0, -1)).toEqual([
+      expect.stringContaining('node update --label-add myshop.web=true'),
+      "mkdir -p '/My Shop/new'",
+    ]);
+    expect(summary).toMatch(/copy \.\/old .*\n.*Create the file \.\/app\.db/);
+  });
+
+  it('in files that are only read goes to configs and secrets', async () => {
+    const web = mounts('./a/run.sh:/run.sh', './b/run.sh:/b:ro', './tls.key:/etc/k', './state.json:/app/state.json');
+    const { file, text } = await convert(stack({ web }), {
+      'a/run.sh': '#!/bin/sh',
+      'b/run.sh': 'x',
+      'tls.key': 'x',
+      'state.json': '{}',
+    });
+
+    expect(file.configs).toEqual({ 'run-sh': { file: './a/run.sh' }, 'run-sh-2': { file: './b/run.sh' } });
+    expect(file.services.web).toMatchObject({
+      volumes: ['./state.json:/app/state.json'],
+      secrets: [{ source: 'tls-key', target: '/etc/k' }],
+    });
+    expect(text).toContain('{source: run-sh, target: /run.sh, mode: 0555}, {source: run-sh-2, target: /b}');
+  });
+});
+
+it('steps create the configs and secrets that Compose had inline', async () => {
+  const { file, commands } = await convert(
+    stack({ web: '' }, 'configs: {a: {content: "on $(id)"}}\nsecrets: {b: {environment: B}}'),
+  );
+
+  expect(file.configs.a).toMatchObject({ external: true, name: 'myshop_a' });
+  expect(commands.slice(0, 2)).toEqual([
+    'printf %s "${B}" | docker secret create myshop_b -',
+    "printf %s 'on ''$''(id)' | docker config create myshop_a -",
+  ]);
+});
+
+it('a built image gets a registry and a command that shows no credential', async () => {
+  const { services, commands, summary } = await convert(`services:
+  web: {image: site, build: {context: app, dockerfile: Prod, target: run, args: {V: 1}}}
+  worker: {image: site}
+  api: {image: acme/api, build: {args: [PASSWORD=Zx81kq7]}}
+`);
+
+  expect([services.worker.image, services.api.image]).toEqual(['${REGISTRY}/site', 'acme/api']);
+  expect(commands[1]).toBe(
+    'docker build --tag "${REGISTRY}"/site --file app/Prod --target run --build-arg V=1 app && docker push "${REGISTRY}"/site',
+  );
+  expect(summary).toContain('Build the image of "api"');
+  expect(summary).not.toContain('Zx81kq7');
+});
+
+it.each([
+  ['v3.6', ['--providers.swarm=true']],
+  ['v2.11', ['--providers.docker=true', '--providers.docker.swarmmode=true']],
+])('Traefik %s reads the labels of services on a manager', async (tag, command) => {
+  const rule = 'traefik.http.routers.web.rule=Path(`/`)';
+  const proxy = `  proxy: {image: "traefik:${tag}", command: [--providers.docker=true], volumes: ["/var/run/docker.sock:/var/run/docker.sock"]}`;
+  const { services, problems, losses } = await convert(stack({ web: `expose: [90, 81], labels: ["${rule}"]` }, proxy));
+
+  expect(services.proxy).toMatchObject({ command, deploy: { placement: { constraints: ['node.role == manager'] } } });
+  expect(services.web.deploy.labels).toEqual([rule, 'traefik.http.services.myshop-web.loadbalancer.server.port=81']);
+  expect([...problems, ...losses]).toEqual([]);
+});
+
+it('the steps give the shell what Compose read from files, without showing it', async () => {
+  const web = 'user: "${A:-${B:-me}}${OPEN}", env_file: [old.env, web.env], environment: {OWN: x}';
+  const files = { '.env': 'B=you', 'old.env': 'PLAIN="0"', 'web.env': 'KEY="Zx81kq7"\nPLAIN=1\nOWN="y"' };
+  const { services, commands, summary, problems, text } = await convert(stack({ web }), files);
+
+  expect(services.web.user).toBe('${A_1-me}${OPEN}');
+  expect(services.web.environment).toEqual({ OWN: 'x', KEY: '${WEB_ENV_KEY}' });
+  expect(commands.slice(0, -1)).toEqual([
+    'set -a; . ./.env; set +a',
+    'export WEB_ENV_KEY="$(. ./web.env; printf %s "$KEY")"',
+    'export A_1="${A:-${B:-me}}"',
+  ]);
+  expect(summary).toContain('Set these variables in your shell: OPEN.');
+  expect(summary + text).not.toContain('Zx81kq7');
+  expect(problems).not.toContain('nested-default');
+});
+
+describe('other files', () => {
+  it('are copied in by Compose’s rules, with their paths', async () => {
+    const base =
+      'command: [a], environment: [A=1, B=1, C], env_file: a.env, volumes: ["./x:/x", "./y:/y"], dns: 1.1.1.1';
+    const web =
+      'extends: {file: lib/base.yml, service: base}, command: [b], environment: {B: 2}, volumes: ["./z:/y"], dns: [8.8.8.8]';
+    const files = {
+      'lib/base.yml': stack({ base }),
+      'db/c.yml': stack({ db: '' }, 'configs: {c: {file: c.txt}}'),
+      'db/.env': 'A=1',
+      'compose.override.yml': 'a',
+    };
+    const { file, services, losses } = await convert(stack({ web }, 'include: [db/c.yml]'), files);
+
+    expect(Object.keys(services)).toEqual(['web', 'db']);
+    expect(services.web).toMatchObject({
+      command: ['b'],
+      environment: { A: '1', B: 2, C: null },
+      env_file: './lib/a.env',
+      volumes: ['./lib/x:/x', './z:/y'],
+      dns: ['1.1.1.1', '8.8.8.8'],
+    });
+    expect(file.configs.c.file).toBe('./db/c.txt');
+    expect(losses).toMatch(/^db\/c.yml no longer has variables.*\nCompose also reads compose.override.yml.*$/);
+  });
+
+  it('are found from an output in another folder', async () => {
+    const { services } = await convert(
+      stack({ web: 'volumes: [".:/a", "/b:/b"], env_file: a.env' }),
+      {},
+      { output: '/My Shop/deploy/s.yml' },
+    );
+    expect(services.web).toMatchObject({ volumes: ['../:/a', '/b:/b'], env_file: '../a.env' });
+  });
+});
+
+it('a service with a profile stays only if that is chosen', async () => {
+  const text = stack({ web: '', a: 'profiles: [one]', b: 'profiles: [two]' });
+
+  expect((await convert(text)).losses).toMatch(/^a: .*"one".*\nb: /);
+  expect(Object.keys((await convert(text, {}, { profiles: ['two'] })).services)).toEqual(['web', 'b']);
+  expect(Object.keys((await convert(text, { '.env': 'COMPOSE_PROFILES=one' })).services)).toEqual(['web', 'a']);
+});
+
+it.each([
+  ['services: [', 'yaml:'],
+  ['- a', 'must be a mapping'],
+  ['a: 1', 'has no service'],
+  [stack({ web: '' }, '---\nservices: {}'), 'one YAML document'],
+  [stack({ web: 'ports: !reset []' }), '!reset'],
+  [stack({ a: 'extends: b', b: 'extends: a' }), 'extends itself'],
+  [stack({ a: 'extends: b' }), "doesn't exist"],
+  ['include: [compose.yaml]', 'includes itself'],
+  ['include: [gone.yaml]', "can't be read"],
+])('the file %j is refused', async (text, reason) => {
+  await expect(convert(text)).rejects.toThrow(reason);
+});

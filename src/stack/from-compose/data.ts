@@ -1,0 +1,165 @@
+// Keeps each service on the node that has its data, and services that share data on the same one.
+import { dataPlaceOf, isSystemPath } from '../../diagnosis/data/mounts';
+import { say } from '../../formats/message';
+import { quoteIfNeeded } from '../../formats/words';
+import { freeVolumeName } from '../checks/rules/volumes';
+import type { StackView } from '../checks/stack-view';
+import { unsetText } from '../compose/interpolate';
+import { mountTarget, splitAtColons } from '../compose/short-forms';
+import type { ComposeMount } from '../compose/types';
+import { convertMount } from '../convert/mounts';
+import { isInFolder, relativePath } from '../project/disk';
+import type { YamlValue } from '../yaml/values';
+import { isMap } from '../yaml/values';
+import type { Draft } from './draft';
+
+/** Gives each anonymous volume a name. Compose hands it to the next container, but a swarm would start an empty one. */
+export function nameVolumes(draft: Draft): void {
+  const { yaml } = draft;
+
+  for (const service of draft.names()) {
+    const list = ['services', service, 'volumes'];
+    for (const [index, mount] of yaml.items(list).entries()) {
+      const target = draft.resolve(mountTarget(mount));
+      const isAnonymous = isMap(mount) ? mount.type === 'volume' && !mount.source : target === draft.resolve(mount);
+      if (!isAnonymous || !target.startsWith('/') || target.includes(':')) continue;
+
+      const name = freeVolumeName(draft.names('volumes'), service, target);
+      yaml.set([...list, index], isMap(mount) ? { ...mount, source: name } : `${name}:${mount}`);
+      yaml.set(['volumes', name], null);
+      draft.changes.add(list, say('The anonymous volume at {0} is called "{1}", and starts empty.', target, name));
+    }
+  }
+}
+
+export function convertVolumesFrom(draft: Draft): void {
+  const { yaml } = draft;
+  const inherit = (entry: YamlValue, heirs: readonly string[]): YamlValue[] => {
+    const [name = '', mode] = String(entry).split(':');
+    if (heirs.includes(name)) return [];
+
+    const further = yaml.items(['services', name, 'volumes_from']).flatMap((next) => inherit(next, [...heirs, name]));
+    const mounts = [...yaml.items(['services', name, 'volumes']), ...further];
+    return mode === 'ro' ? mounts.map(toReadOnly) : mounts;
+  };
+
+  draft.changeItems('volumes_from', (entry, path) => {
+    const list = path.with(-1, 'volumes');
+    const mounts = inherit(entry, []);
+    if (mounts.length === 0) return entry;
+
+    for (const mount of mounts)
+      if (!yaml.items(list).map(mountTarget).includes(mountTarget(mount))) yaml.append(list, mount);
+    draft.changes.add(path, say('"{0}" has moved to "{1}".', 'volumes_from', 'volumes'));
+    return undefined;
+  });
+}
+
+const toReadOnly = (mount: YamlValue): YamlValue =>
+  isMap(mount) ? { ...mount, read_only: true } : [...splitAtColons(String(mount)).slice(0, 2), 'ro'].join(':');
+
+/** A volume or folder that each node has for itself. */
+interface LocalMount {
+  readonly service: string;
+  readonly source: string;
+  readonly isFolder: boolean;
+  /** False for a cache, which matters only if another service uses it too. */
+  readonly isNeeded: boolean;
+}
+
+function findLocalMount(view: StackView, service: string, given: ComposeMount): LocalMount | undefined {
+  const { type, source } = given;
+  if (!source || (type !== 'bind' && type !== 'volume')) return undefined;
+
+  const isFolder = type === 'bind' || source.includes(unsetText);
+  if (isFolder) {
+    const isOnAllNodes = isSystemPath(source) || dataPlaceOf({ Source: source, Target: '/data' }, {}) === 'shared';
+    return isOnAllNodes && !isInFolder(view.loaded.folder, source)
+      ? undefined
+      : { service, source, isFolder, isNeeded: true };
+  }
+  if (!(source in view.config.volumes)) return undefined;
+
+  const mount = convertMount({ type, source, target: given.target }, view.config.volumes, '');
+  if (dataPlaceOf({ ...mount, Source: 'data', Target: '/data' }, {}) === 'shared') return undefined;
+
+  const { image, command } = view.config.services[service] ?? {};
+  const isNeeded = dataPlaceOf(mount, { Image: image, Args: command }) !== 'disposable';
+  return { service, source, isFolder, isNeeded };
+}
+
+const overlap = (a: LocalMount, b: LocalMount): boolean =>
+  a.isFolder && b.isFolder ? isInFolder(a.source, b.source) || isInFolder(b.source, a.source) : a.source === b.source;
+
+/** Returns the sets of services that have to run on one node. */
+function groupServices(mounts: readonly LocalMount[]): string[][] {
+  const groups: string[][] = [];
+  const left = new Set(mounts);
+
+  for (const first of left) {
+    const group = [first];
+    left.delete(first);
+    for (const member of group)
+      for (const other of left)
+        if ((other.service === member.service || overlap(member, other)) && left.delete(other)) group.push(other);
+
+    const services = [...new Set(group.map(({ service }) => service))];
+    if (services.length > 1 || group.some(({ isNeeded }) => isNeeded)) groups.push(services);
+  }
+  return groups;
+}
+
+const choosesNode = /^\s*node\.(?:id|hostname|labels\.\S+?)\s*==/;
+const thisNode = `"$(docker info --format '{{.Swarm.NodeID}}')"`;
+const constraintsOf = (service: string) => ['services', service, 'deploy', 'placement', 'constraints'];
+
+export async function pinData(draft: Draft): Promise<void> {
+  const { yaml } = draft;
+  const view = draft.view();
+  const mounts = view.services.flatMap(([name, { volumes = [] }]) =>
+    volumes.flatMap((mount) => findLocalMount(view, name, mount) ?? []),
+  );
+  const isReplicated = ({ service }: LocalMount) => view.replicasOf(view.config.services[service] ?? {}) !== undefined;
+
+  const labels: string[] = [];
+  for (const group of groupServices(mounts.filter(isReplicated))) {
+    const label = `${draft.around.stack}.${group[0]}`;
+    const chosen = group
+      .flatMap((name) => yaml.items(constraintsOf(name)))
+      .find((one) => choosesNode.test(String(one)));
+    const constraint = chosen ?? `node.labels.${label} == true`;
+    if (!chosen) labels.push(`--label-add ${quoteIfNeeded(`${label}=true`)}`);
+
+    for (const path of group.map(constraintsOf)) {
+      if (yaml.items(path).some((one) => choosesNode.test(String(one)))) continue;
+
+      yaml.append(path, constraint);
+      draft.changes.add(path, say('The constraint "{0}" keeps the tasks with their data.', String(constraint)));
+    }
+  }
+
+  if (labels.length > 0) {
+    const text = say(
+      'Give each label to the one node that keeps that data. This command chooses the node that you are on.',
+    );
+    draft.addStep(text, `docker node update ${labels.join(' ')} ${thisNode}`);
+  }
+  for (const mount of mounts) if (mount.isFolder) await addFolderStep(draft, mount.source);
+}
+
+const fileName = /[^/.]\.[a-z]\w{1,5}$|file$/i;
+
+/** Compose creates a missing folder, but a swarm rejects the task. */
+async function addFolderStep(draft: Draft, source: string): Promise<void> {
+  const { folder, disk } = draft.around;
+  if (source.includes(unsetText)) {
+    draft.addStep(say('On that node, create the folders that your variables name.'));
+    return;
+  }
+
+  const stat = await disk.stat(source);
+  const shown = isInFolder(folder, source) ? `./${relativePath(folder, source)}` : source;
+  if (stat) draft.addStep(say('If that is another node, copy {0} to the same absolute path there.', shown));
+  else if (fileName.test(source)) draft.addStep(say('Create the file {0}.', shown));
+  else draft.addStep(say('On that node, create the folders.'), `mkdir -p ${quoteIfNeeded(source)}`);
+}

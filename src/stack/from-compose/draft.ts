@@ -1,0 +1,162 @@
+// The stack file while it is made, and what its author has to be told.
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { decodeTextFile } from '../../formats/text';
+import { StackView } from '../checks/stack-view';
+import { loadStack } from '../compose/load';
+import { toAbsolutePath } from '../compose/paths';
+import { substitute } from '../compose/substitute';
+import { lookupIn } from '../compose/template';
+import { YamlEditor } from '../fixes/yaml/editor';
+import { readOutline } from '../fixes/yaml/outline';
+import type { ProjectDisk } from '../project/disk';
+import { SourceDocument } from '../yaml/source';
+import type { Path, YamlValue } from '../yaml/values';
+import { isMap } from '../yaml/values';
+
+/** Something that the user has to do. The commands are for a POSIX shell in the Compose file's folder. */
+export interface Step {
+  readonly text: Message;
+  readonly commands: readonly string[];
+}
+
+export interface Surroundings {
+  readonly stack: string;
+  /** The absolute path of the Compose file's folder. */
+  readonly folder: string;
+  /** The variables as Compose sees them, with those of `.env`. */
+  readonly env: Readonly<Record<string, string>>;
+  readonly disk: Pick<ProjectDisk, 'read' | 'stat'>;
+}
+
+/** Collects remarks, and joins those that differ only in their subject. */
+export class Remarks {
+  readonly #subjects = new Map<string, { readonly message: Message; readonly names: Set<string> }>();
+
+  /** A remark about an `x-` section is left out, because each service that uses the section gets it too. */
+  add([section, name]: Path, message: Message): void {
+    if (String(section).startsWith('x-')) return;
+
+    const id = JSON.stringify(message);
+    const remark = this.#subjects.get(id) ?? { message, names: new Set<string>() };
+    if (name !== undefined) remark.names.add(String(name));
+    this.#subjects.set(id, remark);
+  }
+
+  list(): Message[] {
+    return [...this.#subjects.values()].map(({ message, names }) =>
+      names.size > 0 ? say('{0}: {1}', [...names].join(', '), [message]) : message,
+    );
+  }
+}
+
+export class Draft {
+  /** What the stack file says in other words. */
+  readonly changes = new Remarks();
+  /** What a swarm can't do. */
+  readonly losses = new Remarks();
+  readonly steps: Step[] = [];
+  /** The variables that the conversion has introduced. A step sets them. */
+  readonly ownVariables = new Set<string>();
+  yaml: YamlEditor;
+
+  constructor(
+    document: SourceDocument,
+    readonly around: Surroundings,
+  ) {
+    this.yaml = new YamlEditor(document);
+  }
+
+  /** Writes the changes into the text, so that the next ones can build on them. */
+  commit(text = this.yaml.text()): void {
+    if (text !== this.yaml.document.text) this.yaml = new YamlEditor(new SourceDocument(text));
+  }
+
+  /** Loads the committed text as Docker would. */
+  view(): StackView {
+    const { document } = this.yaml;
+    const { stack, folder, env } = this.around;
+    const files = [{ name: stack, text: document.text, document }];
+    return new StackView(loadStack({ files, folder, env, keepUnset: true }), stack);
+  }
+
+  names(section = 'services'): string[] {
+    const entries = this.yaml.get([section]);
+    return isMap(entries) ? Object.keys(entries) : [];
+  }
+
+  /** Returns the paths of a key in all services, and in the anchors that they have it from. */
+  pathsOf(key: string): Path[] {
+    const paths = new Map<string, Path>();
+    for (const name of this.names()) {
+      const own = ['services', name, key];
+      if (this.yaml.get(own) === undefined || paths.has(own.join())) continue;
+
+      for (const path of this.yaml.findSharers(own)) paths.set(path.join(), path);
+    }
+    return [...paths.values()];
+  }
+
+  /** Replaces each item of the services' lists under a key. Undefined removes it. */
+  changeItems(key: string, change: (item: YamlValue, path: Path) => YamlValue | undefined): void {
+    for (const path of this.pathsOf(key)) {
+      const before = this.yaml.items(path);
+      const after = before.map((item) => change(item, path));
+      if (after.every((item, index) => item === before[index])) continue;
+
+      const kept = after.filter((item) => item !== undefined);
+      this.yaml.set(path, kept.length > 0 ? kept : undefined);
+    }
+  }
+
+  /** Removes a key that a swarm has no use for, and says so. */
+  drop(path: Path): void {
+    const keys = path.slice(path.length > 2 ? 2 : 0).filter((part) => typeof part === 'string');
+    this.losses.add(path, say('A stack can’t use "{0}", so it is left out.', keys.join('.')));
+    for (const sharer of this.yaml.findSharers(path)) this.yaml.remove(sharer);
+  }
+
+  /** Adds a step, or its commands to an equal one. */
+  addStep(text: Message, ...commands: string[]): void {
+    const index = this.steps.findIndex((step) => JSON.stringify(step.text) === JSON.stringify(text));
+    const all = new Set([...(this.steps[index]?.commands ?? []), ...commands]);
+    this.steps[index < 0 ? this.steps.length : index] = { text, commands: [...all] };
+  }
+
+  /** Returns a value with its variables filled in, or as it is written if one of them is unset. */
+  resolve(value: YamlValue | undefined): string {
+    return fillIn(value, this.around.env);
+  }
+
+  pathOf(name: YamlValue | undefined): string {
+    return toAbsolutePath(this.around.folder, this.resolve(name));
+  }
+
+  read(name: YamlValue): Promise<string | undefined> {
+    return this.around.disk.read(this.pathOf(name)).then(decodeTextFile, () => undefined);
+  }
+}
+
+export function fillIn(value: YamlValue | undefined, env: Surroundings['env']): string {
+  const text = typeof value === 'object' ? '' : String(value ?? '');
+  const unset: string[] = [];
+  try {
+    const filled = substitute(text, lookupIn(env), (name) => unset.push(name));
+    return unset.length > 0 ? text : filled;
+  } catch {
+    return text;
+  }
+}
+
+/** Throws if a text isn't a YAML mapping. */
+export function parseComposeFile(name: string, text: string): SourceDocument {
+  const document = new SourceDocument(text);
+  const [problem] = document.problems;
+  if (problem) throw new Error(`${name}: ${problem.message}`);
+  if (!isMap(document.value)) throw new Error(`${name}: top-level object must be a mapping`);
+  if (laterDocument.test(text.slice(readOutline(document).root.end)))
+    throw new Error(`${name}: docker stack deploy reads only one YAML document of a file. Merge the documents first`);
+  return document;
+}
+
+const laterDocument = /^---[\s\S]*^\w/m;

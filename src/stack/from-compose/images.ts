@@ -1,0 +1,60 @@
+// A swarm builds nothing, so each built image needs a name in a registry.
+import { say } from '../../formats/message';
+import { isAbsolute } from '../compose/paths';
+import { readPairs } from '../proxies/pairs';
+import type { YamlMap } from '../yaml/values';
+import { isMap } from '../yaml/values';
+import type { Draft } from './draft';
+import { shellWord } from './shell';
+
+const registry = 'REGISTRY';
+
+export function convertBuilds(draft: Draft): void {
+  const { yaml } = draft;
+
+  for (const name of draft.names()) {
+    const build = yaml.get(['services', name, 'build']);
+    if (!build) continue;
+
+    const image = nameImage(draft, name);
+    const command = buildCommand(isMap(build) ? build : { context: build }, image);
+    if (command) draft.addStep(say('Build and push the images, unless their registry has them.'), command);
+    else draft.addStep(say('Build the image of "{0}", and push it as {1}.', name, image));
+  }
+}
+
+/** Puts an image without a registry or an account into the user's registry, for all services that run it. */
+function nameImage(draft: Draft, service: string): string {
+  const { yaml } = draft;
+  const own = ['services', service, 'image'];
+  const old = String(yaml.get(own) ?? `${draft.around.stack}-${service}`.toLowerCase());
+  const resolved = draft.resolve(old);
+  if (resolved.includes('/') || resolved.startsWith('$')) return old;
+
+  const image = `\${${registry}}/${old}`;
+  for (const path of [own, ...draft.pathsOf('image').filter((other) => yaml.get(other) === old)]) yaml.set(path, image);
+
+  draft.ownVariables.add(registry);
+  draft.addStep(
+    say('Name a registry that all nodes can reach.'),
+    `export ${registry}="\${${registry}:-registry.example.com}"`,
+  );
+  return image;
+}
+
+/** Returns undefined for a build with other settings, or with a credential. */
+function buildCommand(
+  { context = '.', dockerfile, target, args, ...others }: YamlMap,
+  image: string,
+): string | undefined {
+  const isWhole = isAbsolute(String(dockerfile)) || String(context).includes('://');
+  const options = [
+    ...(dockerfile ? ['--file', isWhole ? dockerfile : `${context}/${dockerfile}`] : []),
+    ...(target ? ['--target', target] : []),
+    ...readPairs(args, []).flatMap(({ key, value }) => ['--build-arg', value ? `${key}=${value}` : key]),
+  ];
+
+  const words = ['--tag', image, ...options, context].map((word) => shellWord(String(word)));
+  if (Object.keys(others).length > 0 || words.includes(undefined)) return undefined;
+  return `docker build ${words.join(' ')} && docker push ${shellWord(image)}`;
+}

@@ -1,0 +1,112 @@
+// Translates the keys that a stack file says in other words, and leaves out those that it can't say.
+import { say } from '../../formats/message';
+import { forbidden, unsupported } from '../compose/properties';
+import { retypeValue } from '../fixes/retype';
+import { contradicts, findTranslation, translatedKeys, translateKey } from '../fixes/translations';
+import type { SchemaError } from '../schema/validate';
+import type { Path } from '../yaml/values';
+import { isList, isMap, isSameYaml } from '../yaml/values';
+import type { Draft } from './draft';
+
+/** Turns the services that others wait to complete into jobs. */
+export function convertDependencies(draft: Draft): void {
+  const { yaml } = draft;
+  const awaited = new Set<string>();
+
+  for (const path of draft.pathsOf('depends_on')) {
+    const dependencies = yaml.get(path);
+    for (const [name, wait] of Object.entries(isMap(dependencies) ? dependencies : {}))
+      if (isMap(wait) && wait.condition === 'service_completed_successfully') awaited.add(name);
+
+    yaml.remove(path);
+    draft.losses.add(
+      path,
+      say('A swarm ignores "depends_on". All services start at the same time, and start again when they fail.'),
+    );
+  }
+
+  for (const name of draft.names().filter((own) => awaited.has(own))) {
+    const deploy = ['services', name, 'deploy'];
+    yaml.set([...deploy, 'mode'], 'replicated-job');
+    // The job no longer waits for its own database, so it needs further attempts.
+    yaml.set([...deploy, 'restart_policy', 'condition'], 'on-failure');
+    draft.changes.add(deploy, say('Others waited for it to complete, so it is a job that runs until it succeeds.'));
+    for (const key of ['update_config', 'rollback_config']) yaml.remove([...deploy, key]);
+  }
+}
+
+export function translateKeys(draft: Draft): void {
+  const { yaml } = draft;
+
+  for (const key of translatedKeys) {
+    for (const path of draft.pathsOf(key)) {
+      const asWritten = findTranslation(key, yaml.get(path));
+      const translation =
+        asWritten ??
+        findTranslation(
+          key,
+          yaml.items(path).map((item) => draft.resolve(item)),
+        );
+      if (!translation) continue;
+
+      const { to, value, lost = [] } = translation;
+      if (!asWritten) reportFixedValue(draft, path);
+      if (isSameYaml(value, { condition: 'any' })) {
+        draft.changes.add(path, say('"restart" isn’t needed, because a swarm always restarts tasks.'));
+        yaml.remove(path);
+        continue;
+      }
+
+      if (contradicts(translation, yaml.get([...path.slice(0, -1), ...to])))
+        draft.losses.add(path, say('"{0}" is left out, because "{1}" says something else.', key, to.join('.')));
+      else draft.changes.add(path, say('"{0}" has moved to "{1}".', key, to.join('.')));
+
+      for (const option of lost)
+        draft.losses.add(path, say('A stack can’t use "{0}", so it is left out.', `${key}: ${option}`));
+      translateKey(yaml, path, translation);
+    }
+  }
+}
+
+function reportFixedValue(draft: Draft, path: Path): void {
+  draft.losses.add(
+    path,
+    say('A stack can’t take "{0}" from a variable, so it has the present value.', String(path.at(-1))),
+  );
+}
+
+/** `build` says where an image comes from. A remaining `network_mode` has to keep its warning. */
+const keptKeys: ReadonlySet<string> = new Set(['build', 'network_mode']);
+
+/** Removes what Docker would refuse or ignore, unless another type makes it acceptable. */
+export function dropUnsupported(draft: Draft): void {
+  const keys = [...unsupported, ...Object.keys(forbidden), 'oom_score_adj', 'tmpfs'].filter(
+    (key) => !keptKeys.has(key),
+  );
+  for (const path of keys.flatMap((key) => draft.pathsOf(key))) draft.drop(path);
+
+  // One error of the schema can hide another.
+  for (let before = ''; before !== draft.yaml.text(); ) {
+    draft.commit();
+    before = draft.yaml.document.text;
+    for (const { schema } of draft.view().loaded.problems) if (schema) obeySchema(draft, schema);
+  }
+}
+
+function obeySchema(draft: Draft, { kind, path, entry, text }: SchemaError): void {
+  const { yaml } = draft;
+  const value = yaml.get(path);
+
+  // An unknown entry of a section is an object with an invalid name, which only its author can correct.
+  if (kind === 'unknown' && entry !== undefined && path.length !== 1) draft.drop([...path, entry]);
+  else if (isList(value)) yaml.set(path, [...new Set(value)]);
+  if (kind !== 'type') return;
+
+  const resolved = typeof value === 'string' ? draft.resolve(value) : value;
+  const retyped = retypeValue(path, resolved, text);
+  if (retyped && resolved !== value) reportFixedValue(draft, path);
+
+  const isEmptyKey = value === null && typeof path.at(-1) === 'string';
+  if (!retyped && !isEmptyKey) return;
+  for (const sharer of yaml.findSharers(path)) if (yaml.get(sharer) === value) yaml.set(sharer, retyped?.value);
+}

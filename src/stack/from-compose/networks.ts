@@ -1,0 +1,96 @@
+// Keeps the names and networks by which services find each other.
+import { say } from '../../formats/message';
+import { quoteIfNeeded } from '../../formats/words';
+import { readContents } from '../checks/rules/files';
+import { valueAt } from '../checks/stack-view';
+import { wordsInSettings } from '../fixes/container-names';
+import { addAlias } from '../fixes/networks';
+import { isInFolder } from '../project/disk';
+import type { YamlMap } from '../yaml/values';
+import type { Draft } from './draft';
+
+const networksForModes = new Map<string, readonly [key: string, settings: YamlMap]>([
+  ['host', ['host', { external: true, name: 'host' }]],
+  ['none', ['isolated', { internal: true }]],
+]);
+const usualModes: readonly string[] = ['bridge', 'default'];
+
+export function convertNetworks(draft: Draft): void {
+  const { yaml } = draft;
+  const { config } = draft.view();
+
+  for (const [key, { driver, external, name = key }] of Object.entries(config.networks)) {
+    const path = ['networks', key];
+    if (driver === 'bridge') {
+      yaml.set([...path, 'driver'], 'overlay');
+      draft.changes.add(path, say('The network is an overlay, which spans the nodes.'));
+    }
+    if (external && name !== 'host') {
+      const command = `docker network create --driver overlay --attachable ${quoteIfNeeded(name)}`;
+      draft.addStep(say('Create the external networks, unless the swarm has them as overlays.'), command);
+    }
+  }
+
+  for (const [name, { networks = {} }] of Object.entries(config.services)) {
+    const paths = Object.keys(networks).flatMap((network) =>
+      ['ipv4_address', 'ipv6_address'].map((key) => ['services', name, 'networks', network, key]),
+    );
+    for (const path of paths) if (yaml.get(path) !== undefined) draft.drop(path);
+  }
+
+  for (const path of draft.pathsOf('network_mode')) {
+    const mode = draft.resolve(yaml.get(path));
+    const [stem, settings] = networksForModes.get(mode) ?? [];
+    if (usualModes.includes(mode)) draft.drop(path);
+    if (!stem) continue;
+
+    yaml.remove(path);
+    if (path[0] !== 'services') continue;
+
+    const key = mode === 'none' ? `${path[1]}-${stem}` : stem;
+    yaml.set(['networks', key], settings);
+    yaml.set(path.with(-1, 'networks'), [key], path);
+    // Compose publishes no port in these modes.
+    yaml.remove(path.with(-1, 'ports'));
+    draft.changes.add(path, say('The network "{0}" replaces "network_mode".', key));
+  }
+}
+
+/** Turns the names from `container_name` and `links` into aliases. */
+export async function convertNames(draft: Draft): Promise<void> {
+  const { yaml } = draft;
+  const view = draft.view();
+  const { services, networks } = view.config;
+  const words = wordsInSettings(view, await readContents(view.loaded, draft.around.disk.read));
+
+  const keepName = (service: string, alias: string): boolean => {
+    const isKept = service in services && !(alias in services) && addAlias(yaml, view, service, alias);
+    if (isKept) draft.changes.add(['services', service], say('The name "{0}" is an alias.', alias));
+    return isKept;
+  };
+
+  // Another project, or a file in a mounted folder, may call any name.
+  const { folder, disk } = draft.around;
+  const mounts = view.services.flatMap(([, { volumes = [] }]) => volumes);
+  const ownPaths = mounts.flatMap(({ type, source = '' }) =>
+    type === 'bind' && isInFolder(folder, source) ? source : [],
+  );
+  const hasUnreadFiles = (await Promise.all(ownPaths.map((path) => disk.stat(path)))).some(Boolean);
+
+  for (const [name, service] of view.services) {
+    const path = ['services', name, 'container_name'];
+    const alias = draft.yaml.document.has(path) ? String(valueAt(view.sourceOf(path).raw, path)) : name;
+    const own = view.networksOf(service).map((key) => networks[key]?.name);
+    const mayBeCalled = hasUnreadFiles || own.some(Boolean) || words.has(service.container_name?.toLowerCase() ?? '');
+
+    if (alias !== name && !(mayBeCalled && !own.includes('host') && keepName(name, alias))) draft.drop(path);
+
+    for (const link of yaml.items(path.with(-1, 'links'))) {
+      const [target = '', other = target] = String(link).split(':');
+      if (other !== target && !keepName(target, other))
+        draft.losses.add(path, say('A stack can’t use "{0}", so it is left out.', `links: ${link}`));
+    }
+  }
+
+  for (const path of [...draft.pathsOf('container_name'), ...draft.pathsOf('links')]) yaml.remove(path);
+}

@@ -1,0 +1,79 @@
+// Lets Traefik and similar proxies read the labels of services, since they see the containers of one node only.
+import { say } from '../../formats/message';
+import {
+  disablesTraefik,
+  isPortLabel,
+  isRuleLabel,
+  isServerUrlLabel,
+  readTraefikLabels,
+} from '../../formats/proxies/traefik/labels';
+import { imageFacts } from '../../simulation/daemon/images/facts';
+import { proxyVersionOf } from '../../simulation/daemon/proxy-versions';
+import { isTraefik } from '../checks/discovery/traefik';
+import { followsSwarm } from '../checks/rules/watchers';
+import type { ComposeService } from '../compose/types';
+import { isRouteLabel, moveRouteLabels, setPair } from '../fixes/labels';
+import { isList } from '../yaml/values';
+import type { Draft } from './draft';
+
+const dockerProvider = /--providers\.docker\b/gi;
+const swarmMode = '--providers.docker.swarmmode=true';
+
+export function convertRoutes(draft: Draft): void {
+  const { services } = draft.view();
+  const routed = services.filter(([, { labels = {} }]) => Object.keys(labels).some(isRouteLabel));
+
+  for (const [name, service] of routed) {
+    moveRouteLabels(draft.yaml, ['services', name]);
+    draft.changes.add(['services', name], say('The proxy’s labels have moved to "deploy.labels".'));
+    addPortLabel(draft, name, service);
+  }
+
+  const proxies = services.filter(([, { image }]) => isTraefik(image));
+  const switched = proxies.filter(([name, service]) => followsSwarm(service) || switchProvider(draft, name, service));
+  for (const [name, { volumes = [] }] of services.filter((service) => !switched.includes(service))) {
+    if (volumes.some(({ source }) => source?.endsWith('/docker.sock')))
+      draft.losses.add(['services', name], say('Docker’s socket shows only the containers of one node.'));
+  }
+
+  if (routed.length > 0 && switched.length === 0)
+    draft.addStep(
+      say('Let your proxy read the labels of the swarm’s services. Traefik needs its swarm provider for that.'),
+    );
+}
+
+/** Returns false if Traefik's flags don't choose the provider. */
+function switchProvider(draft: Draft, name: string, { image = '', command = [] }: ComposeService): boolean {
+  if (!command.some((word) => word.search(dockerProvider) >= 0)) return false;
+
+  const path = ['services', name, 'command'];
+  const written = draft.yaml.items(path).map(String);
+  const isSecondVersion = proxyVersionOf(image).version?.startsWith('2');
+  const words = isSecondVersion
+    ? [...written, swarmMode]
+    : written.map((word) => word.replace(dockerProvider, '--providers.swarm'));
+
+  draft.yaml.set(path, isList(draft.yaml.get(path)) ? words : words.join(' '));
+  draft.changes.add(path, say('Traefik reads the labels of the swarm’s services.'));
+  return true;
+}
+
+/** Traefik takes a container's lowest exposed port, but needs a label for a service. */
+function addPortLabel(
+  draft: Draft,
+  name: string,
+  { image, labels, deploy, expose = [], ports = [] }: ComposeService,
+): void {
+  const all = readTraefikLabels({ ...labels, ...deploy?.labels });
+  const router = all.find(isRuleLabel);
+  if (!router?.protocol || all.some((label) => isPortLabel(label) || isServerUrlLabel(label) || disablesTraefik(label)))
+    return;
+
+  const own = all.find(({ kind }) => kind === 'services')?.name ?? `${draft.around.stack}-${name}`.replaceAll('.', '-');
+  const label = `traefik.${router.protocol}.services.${own}.loadbalancer.server.port`;
+  const exposed = [...expose, ...ports.map(({ target }) => target), ...(imageFacts(image).ports?.value ?? [])];
+  const port = Math.min(...exposed.map((text) => Number.parseInt(String(text), 10)).filter(Boolean));
+
+  if (Number.isFinite(port)) setPair(draft.yaml, ['services', name, 'deploy', 'labels'], label, String(port));
+  else draft.addStep(say('Add the label {0} with the port of "{1}".', label, name));
+}
