@@ -86,7 +86,11 @@ it.each<[string, (text: string) => string]>([
             [finding, ...before.found.filter(({ range }) => ranges.includes(range))].some(
               ({ subject }) => subject === path[1],
             );
-          const isNamed = path[0] === 'services' && title.values.includes(path[1]!);
+          const isNamed =
+            path[0] === 'services' &&
+            english(title)
+              .split(/[\s",]/)
+              .includes(path[1]!);
           return hasFinding(path) || isNamed || (adds && (isOwner || !/^(?:services|x-)/.test(path[0]!)));
         };
         const first = before.found.find(({ range, code }) => range === finding.range && code === finding.code)!;

@@ -32,6 +32,8 @@ services:
     <<: *app
     command: [sh, -c, "until wget -T 2 -O /tmp/index.html http://album-store; do sleep 1; done; httpd -f -p 80 -h /tmp"]
     ports: [{published: "8080", target: 80, mode: host}]
+volumes:
+  pages:
 `;
 
 export default async function test(swarm, step) {

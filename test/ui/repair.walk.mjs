@@ -79,7 +79,7 @@ export default async function walk(workbench, step) {
   await step('the underline of misplaced labels moves them, with their comment and line ends', async () => {
     await workbench.goTo(8, 6);
     await workbench.press('Mod+.');
-    await page.locator('.action-widget .monaco-list-row', { hasText: 'Move the labels of shop_web' }).waitFor();
+    await page.locator('.action-widget .monaco-list-row', { hasText: 'Move the labels of web' }).waitFor();
     await workbench.shot('quick-fix');
     await workbench.press('Enter');
     await map.locator('#map .arrow[data-status=works][aria-label*="to shop_web"]').waitFor();

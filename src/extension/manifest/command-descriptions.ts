@@ -53,6 +53,8 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     runHere:
       'Deploys a stack file to the simulated swarm, and supplies the variables, networks and secrets that are missing.',
     runAllStacks: 'Deploys all stacks of the workspace to the simulated swarm.',
+    convertComposeFile:
+      'Opens a stack file made from a Compose file beside the original, and lists the steps that remain.',
     readImages:
       'Records the ports and other facts of a project’s images in its images file, as `swarmscope images` does.',
     choosePlanCluster: 'Chooses the swarm or the snapshot that the plans of this workspace use.',

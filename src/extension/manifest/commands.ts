@@ -114,6 +114,11 @@ export const commands = {
   showConnections: { title: ['Show Map', '显示连接图'], icon: 'map' },
   previewConnections: { title: ['Preview Map', '预览连接图'], icon: 'open-preview' },
   repairConnection: { title: ['Repair Connection…', '修复连接…'], icon: 'wrench', palette: false },
+  convertComposeFile: {
+    title: ['Convert a Compose File to a Stack', '将 Compose 文件转换为堆栈'],
+    icon: 'arrow-swap',
+    palette: 'more',
+  },
   readImages: {
     title: ['Read Images from Their Registries', '从镜像仓库读取镜像信息'],
     icon: 'cloud-download',

@@ -199,6 +199,11 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
   },
   {
     view: 'services',
+    when: `${isEmptySimulation} && swarmscope.hasOnlyComposeFile`,
+    contents: listLinks(['arrow-swap', ['Convert Your Compose File', '转换你的 Compose 文件'], 'convertComposeFile']),
+  },
+  {
+    view: 'services',
     when: `${isEmptySimulation} && !swarmscope.web`,
     contents: listLinks(['plug', ['Connect to a Real Swarm', '连接到真实集群'], 'connectReal']),
   },

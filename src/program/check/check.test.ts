@@ -72,6 +72,8 @@ describe('swarmscope check', () => {
         message: expect.stringContaining('routing mesh'),
         fix: {
           title: 'Change to "vip"',
+          file,
+          isSafe: false,
           edits: [{ line: 5, column: 29, endLine: 5, endColumn: 34, text: 'vip' }],
         },
       },
@@ -102,7 +104,11 @@ describe('swarmscope check', () => {
       const short = await printed();
       expect(short).toMatch(/"privileged".*2 notes in 1 file\nNotes: ignored-key, poor-host-name\. Add --notes.*\n$/s);
       expect(short).not.toContain('information');
-      expect([await printed('--notes'), await printed('--format', 'json')]).toEqual([piped, json]);
+      const linesAboutFixes = /^(?: +\+|\d+ can be fixed).*\n/gm;
+      expect([(await printed('--notes')).replace(linesAboutFixes, ''), await printed('--format', 'json')]).toEqual([
+        piped,
+        json,
+      ]);
     } finally {
       process.stdout.isTTY = isTTY;
     }
@@ -165,7 +171,7 @@ describe('swarmscope check', () => {
     const text = 'services: {web: {image: nginx, profiles: [a]}}';
     vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([Buffer.from(text, 'utf8')]) as never);
     expect(await check(['-'])).toBe(1);
-    expect(out).toMatch(/^-:1:32: error: .*docker compose -p NAME config.*\n {4}or: Remove "profiles"\n1 error/);
+    expect(out).toMatch(/^-:1:32: error: .*swarmscope convert compose.yaml.*\n {4}or: Remove "profiles"\n1 error/);
   });
 
   it('check merges an override file with the base file next to it, and says so', async () => {

@@ -190,7 +190,7 @@ export function* checkEachStack(
       checkNetworkLabels,
       () => cluster?.networks || checkMisspeltNetworks(view, report, misspelt),
       () => checkLabelPlaces(view, report, neighbours),
-      checkProxies,
+      () => checkProxies(view, report, names),
       () => {
         const setups = traefiksOf(view, neighbours).map((traefik) => traefikSetupOf(traefik, contents));
         checkTraefikSettings(view, report, setups);

@@ -89,3 +89,15 @@ it.each([
   expect(fixed.isSafe).toBe(isSafe);
   expect(fixed.title.includes('internal')).toBe(back.includes('internal'));
 });
+
+it('a service joins its proxy, unless the proxy misses several of them', () => {
+  const proxy = '{image: "traefik:v3.6", command: --providers.swarm, networks: [side]}';
+  const site = '{image: nginx, networks: [front], deploy: {labels: ["traefik.http.routers.a.rule=Path(`/`)"]}}';
+
+  expect(join(stack({ proxy, a: site }))).toMatchObject({ title: 'Add "a" to the network "side"', isSafe: false });
+  expect(join(stack({ proxy, a: site, b: site })).title).toBe('Add "proxy" to the network "front"');
+  expect(join(stack({ proxy, web: client('side'), db: server('') })).isSafe).toBe(false);
+  expect(applyFirstFix('missing-port-label', stack({ proxy, a: site })).texts[0]).toContain(
+    'services.a.loadbalancer.server.port=80',
+  );
+});

@@ -1,8 +1,10 @@
 // The fixes for two services of a stack that share no network.
 
 import { groupBy } from '../../formats/collections';
+import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import { editFix, markSafe } from '../fixes/fix';
-import type { Topology } from '../fixes/networks';
+import type { Join, Topology } from '../fixes/networks';
 import { findJoinSource, indexPartners, joinNetwork, rankJoins } from '../fixes/networks';
 import type { Fix } from './diagnostic';
 import { say } from './diagnostic';
@@ -10,10 +12,14 @@ import type { StackNames } from './discovery/names';
 import { bareName } from './discovery/names';
 import { referencesIn } from './discovery/references';
 import { serviceTexts } from './discovery/texts';
+import { followsSwarm } from './rules/watchers';
+import type { StackView } from './stack-view';
 
-const topologies = new WeakMap<StackNames, Topology>();
+const findProxies = memoizeByObject(({ services }: StackView) =>
+  services.flatMap(([name, service]) => (followsSwarm(service) ? name : [])),
+);
 
-function readTopology(names: StackNames): Topology {
+const readTopology = memoizeByObject((names: StackNames): Topology => {
   const { view } = names;
   const { services, networks } = view.config;
   const networksOf = (service: string) => view.networksOf(services[service] ?? {});
@@ -28,22 +34,24 @@ function readTopology(names: StackNames): Topology {
       .flatMap(({ host }) => names.find(host).map(({ service }) => [client, service] as const)),
   );
 
+  const routed = view.services.filter(([, { deploy }]) => readTraefikLabels(deploy?.labels).some(isRuleLabel));
+  const routes = findProxies(view).flatMap((proxy) => routed.map(([server]) => [proxy, server] as const));
+
   return {
     networksOf,
     membersOf: (network) => members.get(network)?.map(({ service }) => service) ?? [],
-    partnersOf: indexPartners(calls),
+    partnersOf: indexPartners([...calls, ...routes]),
     kindOf(network) {
       if (networks[network]?.external) return 'external';
       return network === 'default' ? 'default' : 'own';
     },
   };
-}
+});
 
 /** Returns the fixes that let `client` resolve `host`, the best one first. `isSure` says that it needs to. */
 export function joinFixes(names: StackNames, client: string, host: string, isSure: boolean): Fix[] {
   const { view } = names;
-  const topology = topologies.get(names) ?? readTopology(names);
-  topologies.set(names, topology);
+  const topology = readTopology(names);
 
   const owners = names.find(host);
   const server = owners[0]?.service ?? '';
@@ -53,19 +61,26 @@ export function joinFixes(names: StackNames, client: string, host: string, isSur
     service === server ? followsServer : owners.some((owner) => owner.network === network),
   );
 
-  const isInternal = (network: string) => view.config.networks[network]?.internal === true;
   const hasOneServer = owners.every(({ service }) => service === server);
   return joins.map((join) => {
-    const { service, network } = join;
-    const title = isInternal(network)
-      ? say('Add "{1}" to the internal network "{0}"', network, service)
-      : say('Add "{1}" to the network "{0}"', network, service);
-    const source = findJoinSource(view, join, service === server ? client : server);
-    const fix = editFix(source, title, (yaml) => joinNetwork(yaml, view, join));
-
-    const { external, attachable, name } = view.config.networks[network] ?? {};
-    const isOpen = external || attachable || name;
-    const endsIsolation = isInternal(network) || topology.networksOf(service).every(isInternal);
-    return markSafe(fix, isSure && hasOneServer && !isOpen && !endsIsolation);
+    const { external, attachable, name, internal } = view.config.networks[join.network] ?? {};
+    const wasIsolated = topology.networksOf(join.service).every((own) => view.config.networks[own]?.internal);
+    const meetsProxy = findProxies(view).some((proxy) => topology.networksOf(proxy).includes(join.network));
+    const changesReach = meetsProxy || external || attachable || name || internal || wasIsolated;
+    return markSafe(toFix(view, join, client, server), isSure && hasOneServer && !changesReach);
   });
+}
+
+/** Returns the fixes that let a proxy reach a service. They are unsafe, because the outside then reaches it too. */
+export const proxyJoinFixes = (names: StackNames, proxy: string, server: string): Fix[] =>
+  rankJoins(readTopology(names), proxy, server, true).map((join) => toFix(names.view, join, proxy, server));
+
+function toFix(view: StackView, join: Join, client: string, server: string): Fix {
+  const { service, network } = join;
+  const title = view.config.networks[network]?.internal
+    ? say('Add "{1}" to the internal network "{0}"', network, service)
+    : say('Add "{1}" to the network "{0}"', network, service);
+
+  const source = findJoinSource(view, join, service === server ? client : server);
+  return editFix(source, title, (yaml) => joinNetwork(yaml, view, join));
 }

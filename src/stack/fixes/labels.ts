@@ -1,8 +1,14 @@
 // Edits of labels and variables, which a file writes either as a mapping or as a list of `key=value`.
+import type { TraefikKey, TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { isTraefikKey } from '../../formats/proxies/traefik/labels';
+import type { Fix } from '../checks/diagnostic';
+import { say } from '../checks/diagnostic';
+import type { StackView } from '../checks/stack-view';
+import { unsetText } from '../compose/interpolate';
 import { readPairs } from '../proxies/pairs';
 import type { Path } from '../yaml/values';
 import { isMap } from '../yaml/values';
+import { editFix } from './fix';
 import type { YamlEditor } from './yaml/editor';
 
 const labelOfOtherProxy = /^(?:caddy(?:_\d+)?(?:\.|$)|com\.df\.)/i;
@@ -18,6 +24,24 @@ export function setPair(yaml: YamlEditor, path: Path, key: string, value: string
   if (isMap(pairs)) yaml.set([...path, key], value, from);
   else if (old) yaml.set(old.path, `${key}=${value}`);
   else yaml.append(path, `${key}=${value}`, from);
+}
+
+export function labelFix(view: StackView, labels: Path, key: string, value: string): Fix {
+  const title = say('Add the label {0} to {1}', `${key}=${value}`, String(labels[1]));
+  // The loaded labels have their variables filled in, and a placeholder for an unset one.
+  return editFix(
+    view.sourceOf(labels),
+    title,
+    (yaml) => `${key}${value}`.includes(unsetText) || setPair(yaml, labels, key, value),
+  );
+}
+
+/** Returns the key of the label that gives a router's service its port. Traefik 1 has no such key. */
+export function namePortLabel(labels: readonly TraefikLabel[], { protocol, name }: TraefikKey): string | undefined {
+  const own = labels.filter((label) => label.protocol === protocol);
+  const chosen = own.find((label) => label.kind === 'routers' && label.name === name && label.option === 'service');
+  const service = chosen?.value ?? own.find(({ kind }) => kind === 'services')?.name ?? name;
+  return protocol && `traefik.${protocol}.services.${service.includes('@') ? name : service}.loadbalancer.server.port`;
 }
 
 /** Moves the labels that declare routes from a service's containers to `deploy.labels`. Other labels stay. */

@@ -47,7 +47,7 @@ export function rankJoins(topology: Topology, client: string, server: string, is
 
   const rate = (service: string, network: string) => {
     const members = membersOf(network);
-    const connected = partnersOf(service).filter((one) => members.includes(one) && areApart(service, one));
+    const connected = partnersOf(service).filter((one) => networksOf(one).includes(network) && areApart(service, one));
     // Nobody needs a second network for itself alone, so its other member is missing.
     const isVacant = members.length === 1 && members.every((member) => networksOf(member).length > 1);
     // Without other signs the client moves, so that a database doesn't get closer to the outside.
@@ -106,4 +106,25 @@ export function addAlias(yaml: YamlEditor, view: StackView, service: string, ali
     if (!aliases.includes(alias)) yaml.set(list, [...aliases, alias]);
   }
   return true;
+}
+
+/** Corrects an external network's name in one of a stack's files. Without a `name`, its key changes everywhere. */
+export function renameNetwork(yaml: YamlEditor, view: StackView, key: string, to: string): void {
+  const name = [['name'], ['external', 'name']]
+    .map((rest) => ['networks', key, ...rest])
+    .find((path) => view.has(path));
+  if (name) {
+    if (yaml.get(name) === view.at(name)) yaml.set(name, to);
+    return;
+  }
+
+  for (const path of [['networks'], ...view.services.map(([service]) => ['services', service, 'networks'])]) {
+    const index = yaml.items(path).indexOf(key);
+    for (const at of yaml.findSharers([...path, index < 0 ? key : index])) {
+      const isTaken = yaml.items(at.slice(0, -1)).includes(to) || yaml.get(at.with(-1, to)) !== undefined;
+      if (isTaken) yaml.remove(at);
+      else if (index < 0) yaml.move(at, at.with(-1, to));
+      else yaml.set(at, to);
+    }
+  }
 }

@@ -263,7 +263,7 @@ it.each([
   const { services, problems, losses } = await convert(stack({ web: `expose: [90, 81], labels: ["${rule}"]` }, proxy));
 
   expect(services.proxy).toMatchObject({ command, deploy: { placement: { constraints: ['node.role == manager'] } } });
-  expect(services.web.deploy.labels).toEqual([rule, 'traefik.http.services.myshop-web.loadbalancer.server.port=81']);
+  expect(services.web.deploy.labels).toEqual([rule, 'traefik.http.services.web.loadbalancer.server.port=81']);
   expect([...problems, ...losses]).toEqual([]);
 });
 

@@ -12,7 +12,7 @@ import { proxyVersionOf } from '../../simulation/daemon/proxy-versions';
 import { isTraefik } from '../checks/discovery/traefik';
 import { followsSwarm } from '../checks/rules/watchers';
 import type { ComposeService } from '../compose/types';
-import { isRouteLabel, moveRouteLabels, setPair } from '../fixes/labels';
+import { isRouteLabel, moveRouteLabels, namePortLabel, setPair } from '../fixes/labels';
 import { isList } from '../yaml/values';
 import type { Draft } from './draft';
 
@@ -66,11 +66,9 @@ function addPortLabel(
 ): void {
   const all = readTraefikLabels({ ...labels, ...deploy?.labels });
   const router = all.find(isRuleLabel);
-  if (!router?.protocol || all.some((label) => isPortLabel(label) || isServerUrlLabel(label) || disablesTraefik(label)))
-    return;
+  const label = router && namePortLabel(all, router);
+  if (!label || all.some((one) => isPortLabel(one) || isServerUrlLabel(one) || disablesTraefik(one))) return;
 
-  const own = all.find(({ kind }) => kind === 'services')?.name ?? `${draft.around.stack}-${name}`.replaceAll('.', '-');
-  const label = `traefik.${router.protocol}.services.${own}.loadbalancer.server.port`;
   const exposed = [...expose, ...ports.map(({ target }) => target), ...(imageFacts(image).ports?.value ?? [])];
   const port = Math.min(...exposed.map((text) => Number.parseInt(String(text), 10)).filter(Boolean));
 

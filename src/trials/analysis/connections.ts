@@ -16,7 +16,7 @@ import type { UnreadStack } from '../project/complete-stacks';
 import type { Declaration } from '../project/declaration';
 import { declarationAt, declarationOf } from '../project/declaration';
 import type { AnalysedStack } from './analysis';
-import { reportsConnection } from './flaws';
+import { describeFix, reportsConnection } from './flaws';
 import { ownersOfServices, PlaceFinder } from './places';
 import type { Silencer } from './silence';
 
@@ -61,9 +61,9 @@ export async function listConnections(
   for (const { before: _, ...connection } of new Map(tried.map((one) => [connectionKey(one), one])).values()) {
     const owner = owners.get(connection.service);
     const checked = analysed.find(({ stack }) => stack === owner?.stack);
-    const declaration =
-      (checked && placeOfFinding(connection, checked)) ?? (owner && (await declarationOf(connection, owner)));
-    connections.push({ ...connection, declaration });
+    const ofRule = checked && placeAndFixOfFinding(connection, checked);
+    const declaration = ofRule?.declaration ?? (owner && (await declarationOf(connection, owner)));
+    connections.push({ ...connection, ...ofRule, declaration });
   }
 
   const problems = new Set(plans.flatMap(problemsOfPlan).map(({ source }) => source));
@@ -89,7 +89,7 @@ export async function listConnections(
 }
 
 /** Returns the place at which a rule reports the same failure, so that all commands point to one line. */
-function placeOfFinding(connection: TriedConnection, { stack, diagnostics, written }: AnalysedStack) {
+function placeAndFixOfFinding(connection: TriedConnection, { stack, diagnostics, written }: AnalysedStack) {
   if (connection.result !== 'fails') return undefined;
 
   const broken = { ...connection, codes: connectionCodes(connection) };
@@ -97,7 +97,9 @@ function placeOfFinding(connection: TriedConnection, { stack, diagnostics, writt
     (one) => scopedName(stack, one.subject ?? '') === connection.service && reportsConnection(one, broken),
   );
   const source = written.sources.find(({ name }) => name === finding?.file);
-  return finding && !another && source ? declarationAt(source, finding.range) : undefined;
+  if (!finding || another || !source) return undefined;
+
+  return { declaration: declarationAt(source, finding.range), fix: describeFix(finding) ?? connection.fix };
 }
 
 export const joinConnections = (parts: readonly StackConnections[]): StackConnections => ({

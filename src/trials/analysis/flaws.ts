@@ -1,5 +1,6 @@
 import { groupBy } from '../../formats/collections';
 import { fileLineText } from '../../formats/file-line';
+import type { Message } from '../../formats/message';
 import { commentLine } from '../../formats/words';
 import type { ClusterView, Diagnostic } from '../../stack/checks';
 import { checkStacks, english, groupDiagnostics } from '../../stack/checks';
@@ -92,10 +93,11 @@ export function withFlaws(
     // A finding about the server explains the connection only if its code is `shared-name`.
     const ofServers = (broken.leadsTo ?? []).flatMap(about).filter(({ code }) => code === 'shared-name');
     const ofCulprit = about(broken.fault?.service ?? broken.service).filter(({ code }) => code === broken.fault?.kind);
-    return withPlace(
-      broken,
-      [...ofCulprit, ...about(broken.service), ...ofServers].filter((flaw) => reportsConnection(flaw, broken)),
+    const same = [...ofCulprit, ...about(broken.service), ...ofServers].filter((flaw) =>
+      reportsConnection(flaw, broken),
     );
+    const fix = describeFix(same[0]);
+    return withPlace(fix ? { ...broken, fix: words(fix) } : broken, same);
   });
   const connectionChanges = tried.connectionChanges?.map((change) => {
     if (change.kind !== 'lost') return change;
@@ -140,6 +142,13 @@ export function withFlaws(
     });
 
   return { ...plan, flaws: [...flawsOf(false), ...flawsOf(true)] };
+}
+
+/** Words a finding's fix for a report, so that every command names the edit that the underline offers. */
+export function describeFix(finding: Diagnostic | undefined): Message | undefined {
+  const [fix] = finding?.fixes ?? [];
+  // The advice for a port already names the same edit, and its alternative too.
+  return finding?.code === 'port-not-served' ? undefined : fix && say('{0}.', [fix.title]);
 }
 
 const isStartError = ({ severity, code }: Pick<Diagnostic, 'severity' | 'code'>): boolean =>

@@ -6,7 +6,7 @@ import type { StackSource } from '../../stack/compose/load';
 import { toAbsolutePath } from '../../stack/compose/paths';
 import { shortName } from '../../stack/convert/namespace';
 import { moveRouteLabels, setPair } from '../../stack/fixes/labels';
-import { findJoinSource, joinNetwork } from '../../stack/fixes/networks';
+import { findJoinSource, joinNetwork, renameNetwork } from '../../stack/fixes/networks';
 import { applyEdits } from '../../stack/fixes/text-edits';
 import { YamlEditor } from '../../stack/fixes/yaml/editor';
 import { readOutline } from '../../stack/fixes/yaml/outline';
@@ -98,27 +98,7 @@ function respellNetwork(view: StackView, from: string, to: string): FileChange[]
   const key = keyOfNetwork(view, from);
   if (key === undefined) return [];
 
-  const declaration = ['networks', key];
-  const name = [['name'], ['external', 'name']].map((rest) => [...declaration, ...rest]).find((path) => view.has(path));
-  if (name) {
-    const source = view.sourceOf(name);
-    return valueAt(source.raw, name) === from ? change(source, (yaml) => yaml.set(name, to)) : [];
-  }
-
-  const respell = (yaml: YamlEditor, path: Path) => {
-    const index = yaml.items(path).indexOf(key);
-    for (const at of yaml.findSharers([...path, index < 0 ? key : index])) {
-      if (index < 0) yaml.move(at, at.with(-1, to));
-      else yaml.set(at, to);
-    }
-  };
-
-  const lists = [['networks'], ...view.services.map(([service]) => ['services', service, 'networks'])];
-  return view.loaded.sources.flatMap((source) =>
-    change(source, (yaml) => {
-      for (const path of lists) respell(yaml, path);
-    }),
-  );
+  return view.loaded.sources.flatMap((source) => change(source, (yaml) => renameNetwork(yaml, view, key, to)));
 }
 
 /** A setting as a file spells it, with its quotes and variables. */

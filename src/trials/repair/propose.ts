@@ -7,6 +7,7 @@ import { isNetworkLabel, isPortLabel, parseTraefikKey, readTraefikLabels } from 
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { bareName } from '../../stack/checks/discovery/names';
 import { scopedName, shortName } from '../../stack/convert/namespace';
+import { namePortLabel } from '../../stack/fixes/labels';
 import type { Topology } from '../../stack/fixes/networks';
 import { indexPartners, rankJoins } from '../../stack/fixes/networks';
 import { nearName } from '../../stack/project/proxy-networks';
@@ -163,12 +164,11 @@ function portSteps({ Spec: { Labels = {} } }: Service, connection: TriedConnecti
   });
 }
 
-function portLabelSteps({ Spec }: Service, { service, router = '', declaredIn }: TriedConnection): RepairStep[] {
-  const protocol = declaredIn.kind === 'label' && parseTraefikKey(declaredIn.name)?.protocol;
-  if (!protocol) return [];
+function portLabelSteps({ Spec }: Service, { service, declaredIn }: TriedConnection): RepairStep[] {
+  const rule = declaredIn.kind === 'label' && parseTraefikKey(declaredIn.name);
+  const name = rule && namePortLabel(readTraefikLabels(Spec.Labels), rule);
+  if (!name) return [];
 
-  const named = Spec.Labels?.[`traefik.${protocol}.routers.${router}.service`] ?? router;
-  const name = `traefik.${protocol}.services.${named}.loadbalancer.server.port`;
   const ports = imageFacts(Spec.TaskTemplate.ContainerSpec?.Image).ports?.value ?? [];
   return ports.map((port) => ({ kind: 'add-label', service, name, value: String(port) }));
 }

@@ -3,6 +3,7 @@ import { unsetText } from '../../compose/interpolate';
 import { editFix } from '../../fixes/fix';
 import { moveRouteLabels } from '../../fixes/labels';
 import { traefikPairsOf, valueOffsetOf } from '../../proxies/pairs';
+import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import type { Neighbours } from '../discovery/neighbours';
 import { traefiksOf } from '../discovery/traefik';
@@ -35,7 +36,9 @@ export function checkNetworkLabels(view: StackView, report: Report): void {
             `${view.name ?? 'STACK'}_${text}`,
           )
         : say('This label names the network "{1}", but "{0}" isn’t on that network.', name, text);
-      report.add(label.view, label.path, 'warning', 'wrong-network-label', message, { part });
+      const meant = joined.includes(text) && view.networkName(text);
+      const fixes = meant ? changePartTo(label.view, label.path, part, meant) : [];
+      report.add(label.view, label.path, 'warning', 'wrong-network-label', message, { part, fixes });
     }
   }
 }

@@ -1,4 +1,6 @@
 import { networksOf } from '../../convert/objects';
+import { editFix } from '../../fixes/fix';
+import { renameNetwork } from '../../fixes/networks';
 import { misspeltNetworks, wantsTraefik } from '../../project/proxy-networks';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
@@ -20,6 +22,13 @@ export function checkMisspeltNetworks(view: StackView, report: Report, ofProject
       name,
       meant,
     );
-    report.add(view, ['networks', key], 'warning', 'misspelt-network', message, { key: true });
+    const users = view.services.flatMap(([user, service]) => (networksOf(service).includes(key) ? user : []));
+    const title = say('Change the network {0} of {1} to {2}', name, users.join(', '), meant);
+    const all = view.loaded.sources.map((source) =>
+      editFix(source, title, (yaml) => renameNetwork(yaml, view, key, meant)),
+    );
+    // A fix edits one file.
+    const fixes = all.filter(({ edits }) => edits.length > 0).length === 1 ? all : [];
+    report.add(view, ['networks', key], 'warning', 'misspelt-network', message, { key: true, fixes });
   }
 }

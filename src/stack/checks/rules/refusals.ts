@@ -106,7 +106,8 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
  */
 function reportComposed(view: StackView, report: Report, path: Path, code: PageCode): void {
   const key = String(path.at(-1));
-  const command = `swarmscope convert ${quoteIfNeeded(view.sourceOf(path).name)}`;
+  const { name } = view.sourceOf(path);
+  const command = `swarmscope convert ${name === '-' ? 'compose.yaml' : quoteIfNeeded(name)}`;
   const message = orInEditor(
     say('Only docker compose supports "{0}". To make a stack file from this one, run: {1}', key, command),
     say('Only docker compose supports "{0}". Convert this file to a stack file.', key),

@@ -85,7 +85,7 @@ function checkHashes(view: StackView, report: Report, text: string, path: Path):
     const edits = range ? [{ ...range, text: found.replaceAll('$', '$$$$') }] : [];
     report.add(view, path, 'warning', 'lost-dollar', message, {
       range,
-      fixes: [{ title: say('Double the dollar signs'), edits }],
+      fixes: [{ title: say('Double the dollar signs'), edits, isSafe: true }],
     });
   }
 }
@@ -193,7 +193,7 @@ function checkSwallowed(view: StackView, report: Report, text: string, path: Pat
       name,
     );
     const edits = range ? [{ ...range, text: `\${${name}}${swallowed}` }] : [];
-    const fixes = range ? [{ title: say('Put braces around the name'), edits }] : [];
+    const fixes = range ? [{ title: say('Put braces around the name'), edits, isSafe: true }] : [];
     report.add(view, path, 'warning', 'swallowed-text', message, { range, fixes });
   }
 }
