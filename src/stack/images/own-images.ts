@@ -47,6 +47,7 @@ function buildFrom(
 /** Reads the Dockerfiles of stacks' images. It searches a repository once, and only for a stack that may need it. */
 export class OwnImages {
   readonly #searches = new Map<string, Promise<FoundBuild[]>>();
+  #seen: ReadonlySet<string> | undefined;
   #entries: ReturnType<typeof parseCatalogue> | undefined;
 
   constructor(private readonly options: OwnImagesOptions) {}
@@ -124,7 +125,7 @@ export class OwnImages {
     const entries = await disk.list(folder).catch(() => []);
     const paths = entries.filter(({ kind }) => kind === 'file').map(({ name }) => toAbsolutePath(folder, name));
 
-    const seen = new Set(project?.files);
-    return paths.filter((path) => !seen.has(path));
+    this.#seen ??= new Set(project?.files);
+    return paths.filter((path) => !this.#seen?.has(path));
   }
 }

@@ -18,8 +18,10 @@ export interface ProjectDisk {
 
 export const pathParts = (path: string): string[] => path.split(/[\\/]/).filter(Boolean);
 
-export const baseName = (path: string): string =>
-  path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1) || (pathParts(path).at(-1) ?? '');
+export function baseName(path: string): string {
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  return name === '' || name.includes('\\') ? (pathParts(path).at(-1) ?? '') : name;
+}
 
 const unusualSeparator = /\\|\/(?:\/|$)/;
 

@@ -45,8 +45,8 @@ const patternSign = /[\\*?[\] ]/g;
 
 /** Returns the rules for the contents of a folder that isn't ignored. A nearer rule may have overruled an outer one. */
 export function rulesInside(rules: readonly IgnoreRules[], path: string): IgnoreRules[] {
-  return rules.map((own) => {
-    if (!isIgnoredBy([own], path, true)) return own;
+  return rules.map((own, index) => {
+    if (index === 0 || !isIgnoredBy([own], path, true)) return own;
 
     const exception = `!/${relativePath(own.folder, path).replace(patternSign, '\\$&')}/`;
     return { ...own, patterns: ignoreRules(own.folder, []).patterns.add(own.patterns).add(exception) };

@@ -12,7 +12,9 @@ const extendedFlag = 0x40_00;
 const sha256Setting = /^\s*objectformat\s*=\s*sha256/im;
 
 /** Returns the paths in a Git index of version 2, 3 or 4. A damaged index gives the paths before the damage. */
-export function pathsInIndex(bytes: Uint8Array, hashSize = 20): string[] {
+export function pathsInIndex(index: Uint8Array, hashSize = 20): string[] {
+  // A plain array is cut and searched faster than Node's Buffer.
+  const bytes = new Uint8Array(index.buffer, index.byteOffset, index.byteLength);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (bytes.length < headerSize || view.getUint32(0) !== signature) return [];
 
@@ -57,8 +59,11 @@ function readOffset(bytes: Uint8Array, start: number): [value: number, next: num
   return [value, at];
 }
 
-/** Returns the files that a repository tracks and the folders above them, as paths from its top folder. */
-export async function trackedPaths(repository: string, disk: ProjectDisk): Promise<ReadonlySet<string>> {
+/** Returns the names of the tracked files and folders in each folder, by its path from the repository's top. */
+export async function readTrackedNames(
+  repository: string,
+  disk: ProjectDisk,
+): Promise<ReadonlyMap<string, readonly string[]>> {
   const gitFolder = await gitFolderOf(repository, disk);
   const read = async (name: string) => {
     const path = toAbsolutePath(gitFolder, name);
@@ -67,12 +72,17 @@ export async function trackedPaths(repository: string, disk: ProjectDisk): Promi
   };
   const hashSize = sha256Setting.test(decodeTextFile(await read('config'))) ? 32 : 20;
 
-  const tracked = new Set<string>();
-  for (let path of pathsInIndex(await read('index'), hashSize)) {
-    while (path !== '' && !tracked.has(path)) {
-      tracked.add(path);
-      path = path.slice(0, Math.max(0, path.lastIndexOf('/')));
+  const tracked = new Map<string, string[]>();
+  function add(path: string): void {
+    const slash = path.lastIndexOf('/');
+    const folder = path.slice(0, Math.max(0, slash));
+    if (!tracked.has(folder)) {
+      tracked.set(folder, []);
+      if (folder !== '') add(folder);
     }
+    tracked.get(folder)?.push(path.slice(slash + 1));
   }
+
+  for (const path of pathsInIndex(await read('index'), hashSize)) add(path);
   return tracked;
 }

@@ -138,7 +138,8 @@ async function readText(path: string, disk: ProjectDisk): Promise<string> {
 
 async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found> {
   const searched = await searchFiles(scope, disk);
-  const files = [...new Set([...searched.files, ...(await filesAbove(scope, disk))])];
+  const above = await filesAbove(scope, disk);
+  const files = above.length === 0 ? searched.files : [...new Set([...searched.files, ...above])];
   const scripts = new RepositoryScripts(scope.root, files, disk);
   const findUses = (paths: readonly string[]) => findFileUses(scripts, paths, disk);
   const { candidates, unjudged, leftOut } = await readCandidates(scope.folder, searched.yamlFiles, disk, findUses);

@@ -7,7 +7,7 @@ import type { FolderEntry, ProjectDisk } from './disk';
 import { foldersUpFrom, isInFolder, relativePath, repositoryOf, staysInRepository } from './disk';
 import type { IgnoreRules } from './git-ignore';
 import { gitRulesAbove, gitRulesIn, ignoreRules, isIgnoredBy, rulesInside } from './git-ignore';
-import { trackedPaths } from './git-index';
+import { readTrackedNames } from './git-index';
 import type { LeftOut } from './types';
 import { projectFileNames } from './types';
 
@@ -45,7 +45,7 @@ export class SearchLimitError extends Error {
 /** What Git knows in one folder. */
 interface GitView {
   readonly rules: readonly IgnoreRules[];
-  isTracked(path: string): boolean;
+  trackedIn(folder: string): ReadonlySet<string>;
 }
 
 const isProjectFile = ({ name }: FolderEntry): boolean => projectFileNames.some((known) => known === name);
@@ -80,21 +80,24 @@ export async function searchFiles(
     const own = has('.gitignore') ? await gitRulesIn(folder, disk) : [];
     const git = { ...outer, rules: [...own, ...outer.rules] };
 
-    const wanted = entries.filter((entry) => !skippedFolders.has(entry.name) && !isProjectFile(entry));
     const prefix = toAbsolutePath(folder, '_').slice(0, -1);
+    const tracked = git.trackedIn(folder);
+    const listed: string[] = [];
+    const visited: FolderEntry[] = [];
+    for (const entry of entries) {
+      if (skippedFolders.has(entry.name) || isProjectFile(entry)) continue;
 
-    // Most files are only listed, and one that Git tracks needs none of its rules.
-    for (const path of wanted
-      .filter(isOtherFile)
-      .map(({ name }) => prefix + name)
-      .sort())
-      if ((git.isTracked(path) || !isIgnoredBy(git.rules, path)) && !isIgnoredBy(excluded, path)) files.push(path);
+      // Most files are only listed, and one that Git tracks needs none of its rules.
+      if (!isOtherFile(entry)) visited.push(entry);
+      else if (tracked.has(entry.name) || !isIgnoredBy(git.rules, prefix + entry.name)) listed.push(entry.name);
+    }
 
-    for (const entry of wanted.filter((one) => !isOtherFile(one)).sort((a, b) => compareNatural(a.name, b.name)))
-      await visitEntry(prefix + entry.name, entry, git);
+    for (const name of listed.sort()) if (!isIgnoredBy(excluded, prefix + name)) files.push(prefix + name);
+    for (const entry of visited.sort((a, b) => compareNatural(a.name, b.name)))
+      await visitEntry(prefix + entry.name, entry, git, tracked.has(entry.name));
   }
 
-  async function visitEntry(path: string, entry: FolderEntry, git: GitView): Promise<void> {
+  async function visitEntry(path: string, entry: FolderEntry, git: GitView, isTracked: boolean): Promise<void> {
     const isLink = entry.kind === 'link';
     const kind = isLink ? (await disk.stat(path))?.kind : entry.kind;
     const isFolder = kind === 'folder';
@@ -105,8 +108,9 @@ export async function searchFiles(
       if (isFolder || isYaml) leftOut.push({ path, kind, reason });
     };
 
-    const isCovered = isIgnoredBy(git.rules, path, isFolder);
-    if (isCovered && !git.isTracked(path)) return leave('ignored', say('covered by .gitignore'));
+    // In a tracked folder, the rules matter only if one may overrule another.
+    const isCovered = (!isTracked || git.rules.length > 1) && isIgnoredBy(git.rules, path, isFolder);
+    if (isCovered && !isTracked) return leave('ignored', say('covered by .gitignore'));
     if (isIgnoredBy(excluded, path, isFolder)) return leave('excluded', say('excluded by swarmscope.yml'));
     if (isLink && isFolder) return leave('unread', say('a symbolic link to a folder'));
     if (isLink && !(await staysInRepository(root, path, disk)))
@@ -147,6 +151,6 @@ export async function filesAbove({ root, folder }: SearchScope, disk: ProjectDis
 }
 
 async function gitViewOf(repository: string, rules: readonly IgnoreRules[], disk: ProjectDisk): Promise<GitView> {
-  const tracked = await trackedPaths(repository, disk);
-  return { rules, isTracked: (path) => tracked.has(relativePath(repository, path)) };
+  const tracked = await readTrackedNames(repository, disk);
+  return { rules, trackedIn: (folder) => new Set(tracked.get(relativePath(repository, folder))) };
 }

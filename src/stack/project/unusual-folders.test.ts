@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FolderEntry, ProjectDisk } from './disk';
 import { sharedEnd } from './disk';
-import { pathsInIndex, trackedPaths } from './git-index';
+import { pathsInIndex, readTrackedNames } from './git-index';
 import { filesOfProject, projectOfFile, projectOfFolder } from './project';
 import { filesAbove, searchFiles, searchLimits } from './search';
 import { memoryDisk } from './testing/memory-disk';
@@ -123,8 +123,8 @@ describe('Git’s index', () => {
     const disk = memoryDisk({ '.git/index': indexOf([first], 20) });
     const stat: ProjectDisk['stat'] = async (path) => (path.endsWith('/index') ? undefined : disk.stat(path));
 
-    expect((await trackedPaths('/repo', disk)).size).toBe(2);
-    expect((await trackedPaths('/repo', { ...disk, stat })).size).toBe(0);
+    expect((await readTrackedNames('/repo', disk)).size).toBe(2);
+    expect((await readTrackedNames('/repo', { ...disk, stat })).size).toBe(0);
   });
 
   it('has longer entries in a repository with SHA-256', async () => {
@@ -132,6 +132,9 @@ describe('Git’s index', () => {
       '.git/config': '[extensions]\n\tobjectformat = sha256',
       '.git/index': indexOf([first], 32),
     });
-    expect([...(await trackedPaths('/repo', disk))]).toEqual(['in/a.yml', 'in']);
+    expect([...(await readTrackedNames('/repo', disk))]).toEqual([
+      ['in', ['a.yml']],
+      ['', ['in']],
+    ]);
   });
 });

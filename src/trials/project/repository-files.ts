@@ -3,7 +3,7 @@ import { groupBy } from '../../formats/collections';
 import { isAtOrBelow } from '../../formats/paths';
 import { folderOf, toAbsolutePath } from '../../stack/compose/paths';
 import type { ComposeConfig, ComposeMount } from '../../stack/compose/types';
-import { baseName, foldersUpFrom, isInFolder, pathParts, relativePath, sharedEnd } from '../../stack/project/disk';
+import { baseName, isInFolder, pathParts, relativePath, sharedEnd } from '../../stack/project/disk';
 import type { Project } from '../../stack/project/types';
 import { statedAssumption } from '../fitting/assumption';
 import type { CompleteStack } from '../fitting/complete-stack';
@@ -26,20 +26,34 @@ const fileEnding = /\.\w+$/;
 const plainName = (name: string): string => name.toLowerCase().replace(versionEnding, '').replace(/[.-]/g, '_');
 
 export class RepositoryFiles {
-  readonly #files: ReadonlySet<string>;
-  /** The files, and the folders that have more than stack files and notices, by their names. */
-  readonly #byName: ReadonlyMap<string, readonly string[]>;
+  #knownFiles: ReadonlySet<string> | undefined;
+  #knownNames: ReadonlyMap<string, readonly string[]> | undefined;
   readonly #stackFolders: readonly string[];
 
   constructor(private readonly repository: Repository) {
-    const { root, stacks, neighbours, files = [] } = repository;
-    const stackFiles = new Set([...stacks, ...neighbours].flatMap((stack) => stack.files));
-    this.#files = new Set(files.filter((path) => !stackFiles.has(path) && !notice.test(baseName(path))));
-    this.#stackFolders = [...stacks, ...neighbours].map((stack) => folderOf(stack.files[0]));
+    this.#stackFolders = [...repository.stacks, ...repository.neighbours].map((stack) => folderOf(stack.files[0]));
+  }
 
-    const parents = new Set([...this.#files].map(folderOf));
-    const folders = new Set([...parents].flatMap(foldersUpFrom).filter((folder) => !isInFolder(folder, root)));
-    this.#byName = groupBy([...this.#files, ...folders], baseName);
+  /** A large repository's files are only indexed once a stack asks for one. */
+  get #files(): ReadonlySet<string> {
+    if (this.#knownFiles) return this.#knownFiles;
+
+    const { stacks, neighbours, files = [] } = this.repository;
+    const stackFiles = new Set([...stacks, ...neighbours].flatMap((stack) => stack.files));
+    this.#knownFiles = new Set(files.filter((path) => !stackFiles.has(path) && !notice.test(baseName(path))));
+    return this.#knownFiles;
+  }
+
+  /** The files, and the folders that have more than stack files and notices, by their names. */
+  get #byName(): ReadonlyMap<string, readonly string[]> {
+    if (this.#knownNames) return this.#knownNames;
+
+    const folders = new Set([...this.#files].map(folderOf));
+    for (const folder of folders) folders.add(folderOf(folder));
+
+    const inner = [...folders].filter((folder) => folder.length > this.repository.root.length);
+    this.#knownNames = groupBy([...this.#files, ...inner], baseName);
+    return this.#knownNames;
   }
 
   /** Returns the copy of a path or config that the project file states. */

@@ -46,9 +46,12 @@ const readers = {
 };
 const remoteName = /^\s*url\s*=.*[:/]([\w.-]+\/[\w.-]+?)(?:\.git)?\/?\s*$/m;
 
+/** Rules out most of a repository's files with one test. */
+const anyKind = new RegExp(kinds.map(([, { source }]) => source).join('|'), 'i');
+
 function kindOf(path: string): Kind | undefined {
   const name = baseName(path);
-  return kinds.find(([, pattern]) => pattern.test(name))?.[0];
+  return anyKind.test(name) ? kinds.find(([, pattern]) => pattern.test(name))?.[0] : undefined;
 }
 
 interface ScriptFile {
