@@ -1,4 +1,5 @@
 // What a command or view asks of the analysis, and what it gets.
+
 import type { Message } from '../../formats/message';
 import type { ClusterView, Diagnostic } from '../../stack/checks';
 import type { LoadedStack } from '../../stack/compose/load';
@@ -10,6 +11,8 @@ import type { Plan, PlanOptions } from '../plan/plan';
 import type { UnreadStack } from '../project/complete-stacks';
 import type { Rivalry } from '../project/rival-stacks';
 import type { StackConnections } from './connections';
+import type { CopyContents } from './deploy';
+import type { TrialMemory } from './memory';
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -54,6 +57,8 @@ export interface TrialRequest extends Omit<PlanOptions, keyof CompletedStack | '
   readonly readsDotEnv?: boolean;
   /** If true, the result lists all connections with their lines, also those of services that crash. */
   readonly listsConnections?: boolean;
+  /** The results of earlier trials, for a caller that analyses a project after each edit. */
+  readonly memory?: TrialMemory;
   /** Asks the registries about the stacks' images. */
   readonly askRegistries?: (
     stacks: readonly CompletedStack[],
@@ -94,6 +99,8 @@ export interface TrialResult {
   /** Undefined if no stack got as far as the copy. */
   readonly nodeCount: number | undefined;
   readonly rivalries: readonly Rivalry[];
+  /** Empty unless the request has `listsConnections`. */
+  readonly copy?: CopyContents | undefined;
   /** Set if the request has `listsConnections`. */
   readonly connections?: StackConnections | undefined;
 }

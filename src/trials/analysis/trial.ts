@@ -5,20 +5,19 @@ import { defaultProfile, profileFor } from '../../api';
 import { stackOf } from '../../diagnosis/observation';
 import { isGuess } from '../../stack/project/open';
 import { wordsFor } from '../change/result';
-import type { TriedConnection } from '../connections/connection';
 import { assumedLines } from '../fitting/assumption';
 import type { Plan, PlanOptions } from '../plan/plan';
-import { planStack, planStacks } from '../plan/plan-stacks';
+import { planStack } from '../plan/plan-stacks';
 import type { UnreadStack } from '../project/complete-stacks';
 import { rivalWarning } from '../project/rival-stacks';
 import type { AnalysedStack, AnalysisRequest, CompletedStack, TrialResult } from './analysis';
 import type { Completion, RequestWithTrial } from './complete';
 import { absentStack, completeOne, completeRound } from './complete';
 import { joinConnections, listConnections } from './connections';
-import { connectionsOfCrashed } from './crashed-clients';
+import { deployStacks } from './deploy';
 import { assumedHosts, newErrors, withFlaws } from './flaws';
 import { failIgnoredNames } from './ignored-names';
-import { ownersOfServices, PlaceFinder } from './places';
+import { PlaceFinder } from './places';
 import type { ReadStack } from './read-stacks';
 import type { Checked, Round } from './rules';
 import { applyRules, joinResults } from './rules';
@@ -41,6 +40,7 @@ export async function tryRounds(
   const trial = {
     profile: profileOf(request),
     nodeCount: parts[0]?.nodeCount,
+    copy: parts[0]?.copy,
     completed: parts.flatMap(({ completed }) => completed),
     rivalries: parts.flatMap(({ rivalries }) => rivalries),
     connections: request.trial.listsConnections ? joinConnections(lists) : undefined,
@@ -62,7 +62,7 @@ export async function tryCompleted(
   chooseFindings = ({ diagnostics }: AnalysedStack) => diagnostics,
 ) {
   const { cluster, files, trial } = request;
-  const { plans, options, ofCrashed, nodeCount } = await deploy(completed, request);
+  const { plans, options, ofCrashed, nodeCount, ...copy } = await deploy(completed, request);
 
   const reported = completed.filter(({ isNeighbour }) => !isNeighbour);
   const forRules = reported.map((stack) => withAssumedInputs(stack.source, stack, request));
@@ -102,13 +102,13 @@ export async function tryCompleted(
 
   const inputs = completed.map((stack) => ({ ...options, ...stack }));
   const connections = trial.listsConnections ? await listConnections(stacks, ofCrashed, inputs, silencer) : undefined;
-  return { stacks, unread: [...unread, ...checked.unread], completed, rivalries, nodeCount, connections };
+  return { stacks, unread: [...unread, ...checked.unread], completed, rivalries, nodeCount, copy, connections };
 }
 
 const allExamples = { fillsAll: true };
 
 async function deploy(stacks: readonly CompletedStack[], request: RequestWithTrial) {
-  const { askRegistries, onProgress, afterTrial, ...settings } = request.trial;
+  const { askRegistries, onProgress, afterTrial, memory, ...settings } = request.trial;
   const options = {
     ...settings,
     ...(await askRegistries?.(stacks, request.cluster)),
@@ -117,22 +117,14 @@ async function deploy(stacks: readonly CompletedStack[], request: RequestWithTri
     profile: profileOf(request),
   };
 
-  let nodeCount: number | undefined;
-  let ofCrashed: TriedConnection[] = [];
-  const examine: PlanOptions['afterTrial'] = async (copy, plans) => {
-    await afterTrial?.(copy, plans);
-    nodeCount = copy.all('node').length;
-    if (settings.listsConnections) ofCrashed = await connectionsOfCrashed(copy, ownersOfServices(all));
-  };
   const all: PlanOptions[] = stacks.map((stack, index) => ({
     ...options,
     ...stack,
-    afterTrial: examine,
+    afterTrial,
     onDeploy: () => onProgress?.(stack.stack, index + 1, stacks.length),
   }));
 
-  const plans = await planStacks(all);
-  return { plans, options, ofCrashed, nodeCount };
+  return { options, ...(await (memory?.deploy(all) ?? deployStacks(all, settings.listsConnections))) };
 }
 
 /** A missing file is no mistake if the user has asked for an example, or if a checkout is meant to lack it. */

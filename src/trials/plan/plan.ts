@@ -182,6 +182,8 @@ export interface PlanOptions {
   readonly isNeighbour?: boolean;
   /** True if `cluster` only simulates an earlier version, whose services are presumed to work even if they fail there. */
   readonly isPresumedWorking?: boolean;
+  /** True if the invented swarm fits the stack, but the trial leaves it out. Its plan has only the assumptions. */
+  readonly isSkipped?: boolean;
   readonly prune?: boolean;
   readonly earlier?: EarlierStacks;
   readonly resolveImage?: ResolveImage;

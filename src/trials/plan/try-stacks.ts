@@ -76,8 +76,17 @@ export async function refusalAlone(options: PlanOptions, loaded: PlanOptions['lo
   return tried?.plan.refusal;
 }
 
+const emptyPlan = (stack: string): Plan => ({
+  stack,
+  objects: [],
+  rollouts: [],
+  pending: [],
+  lostNames: [],
+  doubts: [],
+});
+
 function refusedBeforeTrial({ stack, loaded, missing, showValues }: PlanOptions): Plan | undefined {
-  const empty = { stack, objects: [], rollouts: [], pending: [], lostNames: [], doubts: [] };
+  const empty = emptyPlan(stack);
 
   // Report an invalid stack file before reporting missing variables and files.
   const isReadable = ['variable', 'value', undefined].includes(loaded.problems[0]?.kind);
@@ -105,7 +114,7 @@ async function deployTogether(
 
   let cluster = shared.cluster ?? { ...fitting?.view, services: neighbours.map(neighbourService) };
   const inputs = [];
-  for (const options of stacks) {
+  for (const options of stacks.filter(({ isSkipped }) => !isSkipped)) {
     const { cluster: filled, hidden } = withFileValues(cluster, options);
     cluster = filled;
     inputs.push({ options, hidden, contents: await knownContents(options), ...requestedChanges(cluster, options) });
@@ -154,13 +163,23 @@ async function deployTogether(
         results.map(({ plan }) => plan),
       );
 
-    return inputs.map(({ options, hidden }, index) => {
+    const tried = inputs.map(({ options, hidden }, index): TriedStack => {
       const result = results[index]!;
       return { options, plan: withFileFacts(result, options, hidden, assumed), guesses: result.guesses };
     });
+    return stacks.map((options) => tried.find((one) => one.options === options) ?? skipStack(options, assumed));
   } finally {
     await trial.close();
   }
+}
+
+function skipStack(options: PlanOptions, assumed: readonly Assumption[]): TriedStack {
+  const assumptions = [...(options.assumptions ?? []), ...assumed];
+  return {
+    options,
+    guesses: [],
+    plan: { ...emptyPlan(options.stack), assumptions, assumed: assumedLines(assumptions) },
+  };
 }
 
 /** Returns the part of a swarm that any of the stacks can affect. */

@@ -76,7 +76,7 @@ async function tryOwnProxies(stacks: readonly PlanOptions[], own: readonly OwnPr
 function standInStack(shared: PlanOptions, { text }: OrdinaryTraefik): PlanOptions {
   const loaded = loadStack({ files: [{ name: 'assumed-traefik.yml', text }], folder: '/', env: {} });
   const ownInputs = { env: {}, assumptions: [], missing: undefined, examples: undefined };
-  return { ...shared, ...ownInputs, stack: assumedProxyStack, loaded, isNeighbour: true };
+  return { ...shared, ...ownInputs, stack: assumedProxyStack, loaded, isNeighbour: true, isSkipped: false };
 }
 
 function assumptionOf(

@@ -2,8 +2,11 @@ import { expect, it } from 'vitest';
 import { loadStack } from '../../stack/compose/load';
 import { rivalWarning, separateRivals } from './rival-stacks';
 
-function stackWith(stack: string, ports: readonly unknown[], edge: object = { external: true }) {
-  const text = JSON.stringify({ services: { web: { image: 'nginx', ports, networks: ['edge'] } }, networks: { edge } });
+function stackWith(stack: string, ports: readonly unknown[], edge: object = { external: true }, deploy = {}) {
+  const text = JSON.stringify({
+    services: { web: { image: 'nginx', ports, deploy, networks: ['edge'] } },
+    networks: { edge },
+  });
   return { stack, loaded: loadStack({ files: [{ name: 's.yml', text }], folder: '/', env: {} }) };
 }
 
@@ -17,6 +20,15 @@ it.each([
   ['host mode beside the mesh', usual, onHost],
 ])('two stacks are rivals for a port with %s', (_, first, second) => {
   expect(separateRivals([stackWith('a', first), stackWith('b', second)], ['b']).rivalries).toHaveLength(1);
+});
+
+it.each([
+  [{}, 0],
+  [{ mode: 'global' }, 1],
+  [{ placement: { constraints: ['node.role==manager'] } }, 1],
+])('two stacks with one port in host mode and %j have %i rivalries', (deploy, count) => {
+  const stacks = ['a', 'b'].map((stack) => stackWith(stack, onHost, undefined, deploy));
+  expect(separateRivals(stacks, ['b']).rivalries).toHaveLength(count);
 });
 
 it('a deployed neighbour is the rival of a stack that no command deploys', () => {

@@ -23,11 +23,23 @@ export interface Rivalry {
 const portsOf = ({ loaded }: NamedStack): ComposePort[] =>
   Object.values(loaded.config.services).flatMap(({ ports = [] }) => ports.filter(({ published }) => published));
 
-/** Only ports in host mode may share a number (ALLOC-53). */
-const collide = (a: ComposePort, b: ComposePort): boolean =>
-  a.published === b.published &&
-  (a.protocol || 'tcp') === (b.protocol || 'tcp') &&
-  (a.mode !== 'host' || b.mode !== 'host');
+/** True if the service with this port can't move to any free node. */
+const isTied = (port: ComposePort, { loaded }: NamedStack): boolean =>
+  Object.values(loaded.config.services).some(
+    ({ ports, deploy }) =>
+      ports?.includes(port) && (deploy?.mode === 'global' || deploy?.placement?.constraints?.length),
+  );
+
+/** Returns a stack's ports that a rival has too. Only ports in host mode may share a number (ALLOC-53), on two nodes. */
+function findLostPorts(stack: NamedStack, rival: NamedStack): ComposePort[] {
+  const theirs = portsOf(rival);
+  const collide = (a: ComposePort, b: ComposePort) =>
+    a.published === b.published &&
+    (a.protocol || 'tcp') === (b.protocol || 'tcp') &&
+    (a.mode !== 'host' || b.mode !== 'host' || (isTied(a, stack) && isTied(b, rival)));
+
+  return portsOf(stack).filter((port) => theirs.some((other) => collide(port, other)));
+}
 
 function needs(user: NamedStack, creator: NamedStack): boolean {
   const created = sharedObjects(creator, 'creates');
@@ -58,8 +70,7 @@ export function separateRivals<Given extends Stack>(given: readonly Given[], und
   for (const original of given.toSorted((a, b) => claimOf(b) - claimOf(a))) {
     let stack = original;
     for (const rival of tried.values()) {
-      const theirs = portsOf(rival);
-      const lost = portsOf(stack).filter((port) => theirs.some((other) => collide(port, other)));
+      const lost = findLostPorts(stack, rival);
       if (lost.length === 0 || !mayBeApart(stack, rival)) continue;
 
       const numbers = new Set(lost.map(({ published }) => Number(published)));

@@ -1,14 +1,12 @@
 // The preview's trial. It runs in the trials' thread, which also parses the files.
 
 import type { ProfileName } from '../../../api';
-import { defaultProfile, isTerminal, profiles } from '../../../api';
+import { defaultProfile, profiles } from '../../../api';
 import { analyse } from '../../../trials/analysis/analyse';
 import type { StackConnections } from '../../../trials/analysis/connections';
 import { joinConnections } from '../../../trials/analysis/connections';
-import type { TrialCluster } from '../../../trials/copy/trial-cluster';
+import { TrialMemory } from '../../../trials/analysis/memory';
 import type { CompleteStack } from '../../../trials/fitting/complete-stack';
-import type { ServiceState } from '../../../trials/map/connection-map';
-import type { PlanOptions } from '../../../trials/plan/plan';
 import type { Rivalry } from '../../../trials/project/rival-stacks';
 import { withRepairHints } from '../../../trials/repair/hints';
 import { SwarmSpecs } from '../../../trials/repair/swarm-specs';
@@ -45,22 +43,17 @@ export interface PreviewTrial {
   readonly swarm: SwarmSpecs;
 }
 
+/** The previews and the searches for repairs of one thread share their results. */
+const threadMemory = new TrialMemory();
+
 export const tryPreview = async (inputs: PreviewInputs): Promise<Preview> => (await runPreview(inputs)).preview;
 
 /** Throws if Docker would refuse the previewed stack. */
-export async function runPreview({ own, ...inputs }: PreviewInputs): Promise<PreviewTrial> {
-  let states = new Map<string, ServiceState>();
-  let swarm = new SwarmSpecs([], []);
-  const afterTrial: PlanOptions['afterTrial'] = async (trial, plans) => {
-    states = serviceStates(trial);
-    swarm = specsOf(trial);
-    await inputs.afterTrial?.(trial, plans);
-  };
-
+export async function runPreview({ own, memory = threadMemory, ...inputs }: PreviewInputs): Promise<PreviewTrial> {
   const mounted = new Set<string>();
   // If two stacks clash, as over a port, the previewed one wins.
   const sources = inputs.sources.toSorted((a, b) => Number(b.stack === own) - Number(a.stack === own));
-  const depth = { afterTrial, assumesAll: true, listsConnections: true };
+  const depth = { memory, assumesAll: true, listsConnections: true };
   const analysis = await analyse(...requestFor({ ...inputs, sources, ...depth }, mounted));
   const { cluster, trial } = analysis;
   const { completed: stacks = [], connections: found = joinConnections([]), rivalries = [] } = trial ?? {};
@@ -69,6 +62,13 @@ export async function runPreview({ own, ...inputs }: PreviewInputs): Promise<Pre
   const unread = analysis.unread.map(({ stack, error }) => ({ stack, error }));
   const refused = [...unread, ...found.refused].find(({ stack }) => stack === own);
   if (refused) throw new Error(refused.error);
+
+  const { services = [], networks = [] } = trial?.copy ?? {};
+  const swarm = new SwarmSpecs(
+    services.map(({ service }) => service),
+    networks,
+  );
+  const states = new Map(services.map(({ service, state }) => [service.Spec.Name, state]));
 
   const examples = new Set(stacks.flatMap((stack) => stack.examples.variables));
   const preview = {
@@ -85,27 +85,4 @@ export async function runPreview({ own, ...inputs }: PreviewInputs): Promise<Pre
     rivalries,
   };
   return { preview, stacks, swarm };
-}
-
-function specsOf(trial: TrialCluster): SwarmSpecs {
-  const networks = trial.all('network').map(({ ID, Spec }) => ({ Id: ID, Name: Spec.Name, Labels: Spec.Labels }));
-  return new SwarmSpecs(trial.all('service'), networks);
-}
-
-/** The desired states of tasks that are meant to run. A job's task is meant to complete. */
-const activeStates = new Set(['ready', 'running', 'complete']);
-
-function serviceStates(trial: TrialCluster): Map<string, ServiceState> {
-  const states = new Map<string, ServiceState>();
-
-  for (const { ID, Spec } of trial.all('service')) {
-    const tasks = trial.tasksOf(ID);
-    const wanted = tasks.filter(
-      ({ DesiredState, Status }) => activeStates.has(DesiredState) && !isTerminal(Status.State),
-    );
-    const isCompleted = wanted.length === 0 && tasks.some(({ Status }) => Status.State === 'complete');
-    const running = wanted.filter(({ Status }) => Status.State === 'running').length;
-    states.set(Spec.Name, { running, desired: Spec.Mode?.Replicated?.Replicas ?? wanted.length, isCompleted });
-  }
-  return states;
 }

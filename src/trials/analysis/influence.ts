@@ -1,0 +1,159 @@
+// Finds the stacks that can change another stack's result on an invented swarm. It errs towards too many.
+import { isAtOrBelow } from '../../formats/paths';
+import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import { decodeTextFile } from '../../formats/text';
+import { imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
+import { emptyConfig } from '../../stack/compose/load';
+import type { ComposeService } from '../../stack/compose/types';
+import { shortName } from '../../stack/convert/namespace';
+import { combinedConfig, sharedObjects } from '../../stack/project/together';
+import { mountedFiles } from '../copy/mounted-files';
+import { findOwnMounts } from '../fitting/fitting-cluster';
+import type { PlanOptions } from '../plan/plan';
+import { traefikServicesOf } from '../project/traefik-services';
+
+/** What a stack brings to a swarm, and what it asks of others. */
+export interface Footprint {
+  readonly stack: string;
+  /** Everything that a trial reads of the stack. */
+  readonly text: string;
+  /** The words in its settings and files that may be hosts. */
+  readonly words: ReadonlySet<string>;
+  /** The names of its services, each with the service's networks. */
+  readonly names: readonly { readonly name: string; readonly networks: readonly string[] }[];
+  /** The other texts by which a stack may refer to it: hosts, ports, and names in Traefik. */
+  readonly handles: readonly string[];
+  /** The things over which two stacks clash. */
+  readonly claims: readonly string[];
+  readonly needs: readonly string[];
+  readonly folders: readonly string[];
+  readonly hasRoutes: boolean;
+  /** True for a proxy that reads labels, and for a route that any host matches. */
+  readonly affectsAll: boolean;
+  /** True for a proxy that makes one file of all labels, and for a network with few addresses. */
+  readonly dependsOnAll: boolean;
+}
+
+const wordSeparator = /(?:\\[nrt]|[^\w-])+/;
+const hostOfRule = /\bHost(?:SNI)?\(`([^`*]+)`\)/g;
+/** The tasks and services for which a network of the default size surely has addresses. */
+const roomOfNetwork = 200;
+const smallSubnet = /\/(?:2[5-9]|3\d)$/;
+
+export async function readFootprints(stacks: readonly PlanOptions[]): Promise<Footprint[]> {
+  const services = stacks.flatMap(({ loaded }) => Object.values(loaded.config.services));
+  const addresses = services.reduce((sum, { deploy }) => sum + 1 + (deploy?.replicas ?? 1), 0);
+  const needed = new Set(stacks.flatMap((stack) => sharedObjects(stack, 'needs')));
+
+  const mayLackAddresses = (stack: PlanOptions) => {
+    const pools = Object.values(stack.loaded.config.networks).flatMap(({ ipam }) => ipam?.config ?? []);
+    const isTight = addresses > roomOfNetwork || pools.some(({ subnet = '' }) => smallSubnet.test(subnet));
+    return isTight && sharedObjects(stack, 'creates').some((object) => needed.has(object));
+  };
+  return Promise.all(stacks.map((stack) => readFootprint(stack, mayLackAddresses(stack))));
+}
+
+async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): Promise<Footprint> {
+  const { stack, loaded, images } = options;
+  const { text, said } = await readInputs(options);
+  // Only a combination of stacks has full names.
+  const config = combinedConfig([options, { stack, loaded: { ...loaded, config: emptyConfig } }]);
+  const services = Object.values(config.services);
+
+  const labels = services.flatMap(({ labels, deploy }) => readTraefikLabels({ ...labels, ...deploy?.labels }));
+  const hosts = labels.filter(isRuleLabel).map(({ value }) => value.split('||').map(findHosts));
+  const ports = services.flatMap(({ ports = [] }) =>
+    ports.flatMap(({ published }) => (published ? `:${published}` : [])),
+  );
+  const named = labels.filter(({ name }) => name !== '');
+  const isTraefik = traefikServicesOf(loaded, images).length > 0;
+  const isOtherProxy = services.some(({ image }) => {
+    const { family, traits = [] } = likelySoftware(imageFacts(image, images));
+    return family !== 'traefik' && traits.includes('reads-labels');
+  });
+
+  return {
+    stack,
+    text,
+    words: new Set(said.toLowerCase().split(wordSeparator)),
+    names: Object.entries(config.services).flatMap(([name, service]) => listNames(stack, name, service)),
+    handles: [
+      ...new Set([
+        ...hosts.flat(2),
+        ...ports,
+        ...named.filter(({ kind }) => kind !== 'routers').map(({ name }) => name),
+      ]),
+    ],
+    claims: [
+      ...ports,
+      ...named.map(({ kind, name }) => `${kind} ${name}`),
+      ...sharedObjects(options, 'creates'),
+      ...Object.keys(config.volumes).map((name) => `volumes ${name}`),
+      ...Object.values(config.networks).flatMap(({ ipam }) => (ipam?.config?.length ? 'subnets' : [])),
+    ],
+    needs: sharedObjects(options, 'needs'),
+    folders: findOwnMounts(config),
+    hasRoutes: hosts.length > 0,
+    affectsAll: isTraefik || isOtherProxy || hosts.flat().some(({ length }) => length === 0),
+    dependsOnAll: isOtherProxy || mayLackAddresses,
+  };
+}
+
+const findHosts = (rule: string): string[] => [...rule.matchAll(hostOfRule)].map(([, host = '']) => host);
+
+async function readInputs({ stack, loaded, read, disk, env, examples, missing, imageRecords }: PlanOptions) {
+  const { config, refusal, sources } = loaded;
+  const files = [...Object.values(config.configs), ...Object.values(config.secrets)].flatMap(({ file }) => file ?? []);
+  const contents = await Promise.all(files.map((file) => read(file).then(decodeTextFile, () => null)));
+  const mounted = [...mountedFiles(config, disk)];
+  const templates = sources.map((source) => source.templates);
+  const values = examples?.variables.map((name) => env?.[name]);
+
+  const settings = Object.values(config.services).map((service) => [
+    service.environment,
+    service.command,
+    service.entrypoint,
+    service.healthcheck,
+    service.extras,
+    Object.values({ ...service.labels, ...service.deploy?.labels }).filter((value) => String(value).includes(':')),
+  ]);
+
+  const said = JSON.stringify([settings, contents, mounted, imageRecords]);
+  return { said, text: said + JSON.stringify([stack, config, refusal, templates, examples, values, missing]) };
+}
+
+function listNames(stack: string, full: string, { networks = {}, hostname, container_name }: ComposeService) {
+  const aliases = Object.values(networks).flatMap((joined) => joined?.aliases ?? []);
+  const names = [full, shortName(stack, full), hostname, container_name, ...aliases].flatMap((name) => name ?? []);
+  return names.map((name) => ({ name: name.toLowerCase().split('.')[0] ?? '', networks: Object.keys(networks) }));
+}
+
+function influences(other: Footprint, own: Footprint): boolean {
+  if (other.affectsAll || own.dependsOnAll) return true;
+
+  // A stack that has a name itself means its own service, unless the other one is on one of its networks.
+  const isMeant = ({ name, networks }: Footprint['names'][number]) =>
+    own.words.has(name) &&
+    (own.names.every((mine) => mine.name !== name) ||
+      own.names.some((mine) => mine.networks.some((network) => networks.includes(network))));
+
+  return (
+    other.names.some(isMeant) ||
+    other.handles.some((handle) => own.text.includes(handle)) ||
+    other.claims.some((claim) => own.claims.includes(claim) || own.needs.includes(claim)) ||
+    other.folders.some((a) => own.folders.some((b) => isAtOrBelow(a, b) || isAtOrBelow(b, a)))
+  );
+}
+
+/** Maps each stack to itself and the stacks that influence it, directly or not, in their given order. */
+export function findInfluences(stacks: readonly Footprint[]): Map<Footprint, Footprint[]> {
+  const direct = new Map(stacks.map((own) => [own, stacks.filter((other) => influences(other, own))]));
+
+  return new Map(
+    stacks.map((own) => {
+      const found = new Set([own]);
+      for (const stack of found) for (const other of direct.get(stack) ?? []) found.add(other);
+      return [own, stacks.filter((stack) => found.has(stack))];
+    }),
+  );
+}

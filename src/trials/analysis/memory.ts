@@ -1,0 +1,135 @@
+// Keeps the results of earlier trials, so that an edit tries only the stacks that it can affect.
+import { stackOf } from '../../diagnosis/observation';
+import { stackLabel } from '../../stack/convert/namespace';
+import { fingerprint } from '../../stack/snapshot/fingerprint';
+import type { AssumptionKind } from '../fitting/assumption';
+import type { PlanOptions } from '../plan/plan';
+import type { Deployment } from './deploy';
+import { deployStacks } from './deploy';
+import type { Footprint } from './influence';
+import { findInfluences, readFootprints } from './influence';
+
+interface Remembered {
+  /** One stack's part of a trial. */
+  readonly part: Deployment;
+  /** The swarm on which that trial ran. */
+  readonly swarm: string;
+}
+
+/** The results that are kept for each stack, on average. A search for a repair and an undo go back to earlier ones. */
+const resultsPerStack = 4;
+
+const hashOf = (text: string): string => fingerprint(new TextEncoder().encode(text));
+
+export class TrialMemory {
+  /** The least recently used result comes first. */
+  readonly #results = new Map<string, Remembered>();
+  #last: { readonly key: string; readonly deployment: Deployment } | undefined;
+
+  get size(): number {
+    return this.#results.size;
+  }
+
+  /** Works as `deployStacks` does when it lists connections. */
+  async deploy(stacks: readonly PlanOptions[]): Promise<Deployment> {
+    const [shared] = stacks;
+    const needsWholeCopy = shared?.cluster || shared?.earlier || shared?.afterTrial || shared?.onOutput;
+    if (!shared || needsWholeCopy || stacks.some(({ isNeighbour }) => isNeighbour)) return deployStacks(stacks, true);
+
+    const footprints = await readFootprints(stacks);
+    const influences = findInfluences(footprints);
+    const keys = makeKeys(stacks, influences);
+    const key = JSON.stringify([keys, stacks.map(({ assumptions }) => assumptions)]);
+    if (this.#last?.key === key) return this.#last.deployment;
+
+    const known = keys.map((own) => this.#results.get(own));
+    const deployment = (await deployChanged(stacks, influences, known)) ?? (await deployStacks(stacks, true));
+    if (!shared.signal?.aborted) {
+      this.#last = { key, deployment };
+      this.#remember(keys, deployment);
+    }
+    return deployment;
+  }
+
+  #remember(keys: readonly string[], deployment: Deployment): void {
+    const swarm = describeSwarm(deployment);
+    for (const [index, key] of keys.entries()) {
+      this.#results.delete(key);
+      this.#results.set(key, { swarm, part: cutOutStack(deployment, deployment.plans[index]?.stack) });
+    }
+
+    for (const key of [...this.#results.keys()].slice(0, -resultsPerStack * keys.length)) this.#results.delete(key);
+  }
+}
+
+type Influences = ReadonlyMap<Footprint, readonly Footprint[]>;
+
+/** Returns for each stack a key that changes with everything that its result depends on. */
+function makeKeys(stacks: readonly PlanOptions[], influences: Influences): string[] {
+  const { images, profile, seed, showValues, resolveImage, translations } = stacks[0] ?? {};
+  // Any stack may run an image that another one builds.
+  const built = stacks.flatMap(({ imageRecords = [] }) => imageRecords);
+  const settings = hashOf(JSON.stringify([images, built, profile, seed, showValues, resolveImage, translations]));
+  const hashes = new Map([...influences.keys()].map((own) => [own, hashOf(own.text)]));
+
+  return [...influences].map(([own, all]) =>
+    hashOf([settings, own.stack, ...all.map((one) => hashes.get(one))].join()),
+  );
+}
+
+/** Tries the stacks without a known result. Returns undefined if the known results are from another swarm. */
+async function deployChanged(
+  stacks: readonly PlanOptions[],
+  influences: Influences,
+  known: readonly (Remembered | undefined)[],
+): Promise<Deployment | undefined> {
+  const footprints = [...influences.keys()];
+  const changed = footprints.filter((_, index) => !known[index]);
+  const tried = new Set(changed.flatMap((own) => influences.get(own) ?? []));
+
+  // Only a route shows whether the project's proxy reads labels.
+  const routed = [...tried, ...footprints].find(({ hasRoutes }) => hasRoutes) ?? footprints[0];
+  for (const one of (routed && influences.get(routed)) ?? []) tried.add(one);
+
+  const kept = footprints.map((own, index) => (tried.has(own) ? undefined : known[index]));
+  const fresh = await deployStacks(
+    stacks.map((stack, index) => ({ ...stack, isSkipped: kept[index] !== undefined })),
+    true,
+  );
+  const swarm = describeSwarm(fresh);
+  if (kept.some((result) => result && result.swarm !== swarm)) return undefined;
+
+  const parts = [fresh, ...kept.flatMap((result) => result?.part ?? [])];
+  return {
+    nodeCount: fresh.nodeCount,
+    // The assumptions cover the whole project, so only the new ones are right.
+    plans: fresh.plans.map((plan, index) => {
+      const earlier = kept[index]?.part.plans[0];
+      return earlier ? { ...earlier, assumed: plan.assumed, assumptions: plan.assumptions } : plan;
+    }),
+    services: parts.flatMap(({ services }) => services),
+    networks: parts.flatMap(({ networks }) => networks),
+    ofCrashed: parts.flatMap(({ ofCrashed }) => ofCrashed),
+  };
+}
+
+/** The assumptions that one stack causes, and that all stacks then meet. */
+const sharedKinds: readonly AssumptionKind[] = ['node', 'neighbour', 'ordinary-proxy'];
+
+function describeSwarm({ plans, nodeCount }: Deployment): string {
+  const shared = plans.flatMap(({ assumptions = [] }) => assumptions.filter(({ kind }) => sharedKinds.includes(kind)));
+  return [nodeCount, ...new Set(shared.map(({ line }) => line))].join('\n');
+}
+
+function cutOutStack(deployment: Deployment, stack: string | undefined): Deployment {
+  const services = deployment.services.filter(({ service }) => stackOf(service) === stack);
+  const names = new Set(services.map(({ service }) => service.Spec.Name));
+
+  return {
+    nodeCount: deployment.nodeCount,
+    plans: deployment.plans.filter((plan) => plan.stack === stack),
+    services,
+    networks: deployment.networks.filter(({ Labels }) => Labels?.[stackLabel] === stack),
+    ofCrashed: deployment.ofCrashed.filter(({ service }) => names.has(service)),
+  };
+}
