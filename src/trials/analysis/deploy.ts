@@ -1,5 +1,5 @@
 // Deploys stacks to a copy of the swarm, and takes from the copy what the analysis needs after it is gone.
-import type { Network, Service } from '../../api';
+import type { Labels, Service } from '../../api';
 import { isTerminal } from '../../api';
 import type { TriedConnection } from '../connections/connection';
 import type { TrialCluster } from '../copy/trial-cluster';
@@ -12,7 +12,7 @@ import { ownersOfServices } from './places';
 /** The copy at the trial's end. A network's name is its ID here, so that the parts of several trials fit together. */
 export interface CopyContents {
   readonly services: readonly { readonly service: Service; readonly state: ServiceState }[];
-  readonly networks: readonly Pick<Network, 'Id' | 'Name' | 'Labels'>[];
+  readonly networks: readonly { readonly Id: string; readonly Name: string; readonly Labels?: Labels }[];
 }
 
 export interface Deployment extends CopyContents {
