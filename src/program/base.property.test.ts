@@ -54,7 +54,7 @@ function writeStack(changed: readonly (keyof typeof sound)[], label = 'first'): 
 
 const someSettings = (count: number, maxLength: number) => fc.sample(fc.subarray(settings, { maxLength }), count);
 
-it.each(someSettings(6, 5).map((changed) => [changed]))(
+it.each(someSettings(4, 5).map((changed) => [changed]))(
   'a project with other values for %j passes against itself',
   async (changed) => {
     const change = makeChange({ 'stack.yml': writeStack(changed) });

@@ -15,7 +15,7 @@ import { compareWithBase } from '../trials/compare/compare';
 import { olderSentence } from '../trials/report/counts';
 import { refuseSecondBase } from './arguments';
 import type { OutsideFiles } from './outside-files';
-import { mayBeStack, projectDisk, requireStacks } from './project';
+import { mayBeStack, requireStacks } from './project';
 import { readFileUpTo } from './read-limited';
 import { variablesOf, withProjectVariables } from './stack-files';
 
@@ -34,7 +34,7 @@ export async function analyseChange(
   const folder = opened.folders[0]?.folder ?? path.dirname(first?.files[0] ?? path.resolve('-'));
   const revision = await readRevision(folder, values.base ?? '');
   const { read, mounts } = new RevisionDisk(revision, outside.read, outside.disk);
-  const disk = new RevisionDisk(revision, projectDisk.read);
+  const disk = new RevisionDisk(revision);
 
   // A file of variables that the commit lacks counts for both sides.
   const readVariables: typeof readFileUpTo = (file, megabytes) => {

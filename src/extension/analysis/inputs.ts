@@ -19,9 +19,9 @@ export function sourcesOf({ variables }: StackDocuments, stacks: readonly Chosen
 
 export function sourceOf(
   { stack, files, project, declared }: ChosenStack,
-  { env }: Pick<EditorStack, 'env'>,
+  { env, variableFiles }: Pick<EditorStack, 'env' | 'variableFiles'>,
 ): EditorStack {
-  return { stack, files: files.map(pathOfUri), env, project, evidence: declared?.evidence };
+  return { stack, files: files.map(pathOfUri), env, variableFiles, project, evidence: declared?.evidence };
 }
 
 /** `near` is any file or folder on the stacks' file system. */

@@ -31,6 +31,8 @@ export interface Variables {
    * environment.
    */
   readonly env: Environment;
+  /** The paths of the files that were read. */
+  readonly variableFiles?: readonly string[];
   /** The label of the variables' source, such as `Variables: prod.env`. */
   readonly title: string;
   /** The error if the chosen file can't be used. Plans and deployments are then refused. */
@@ -68,6 +70,7 @@ export class StackVariables implements vscode.Disposable {
     const projectFiles = isDefault ? projectVariablesOf(stack) : (source.projectFiles ?? []);
     const env = { ...(process.env as Environment), ...source.values };
     const names: string[] = [];
+    const variableFiles: string[] = [];
     const titleOf = () => {
       const parts = [...new Set(names), ...(Object.keys(source.values).length > 0 ? [t('your values')] : [])];
       return t('Variables: {0}', parts.join(' + ') || t('environment only'));
@@ -80,6 +83,7 @@ export class StackVariables implements vscode.Disposable {
       try {
         Object.assign(env, await readVariables(file, env, isSimulated));
         names.push(name);
+        variableFiles.push(pathOfUri(file));
       } catch (error) {
         // Ignore a missing or invalid `.env` file on the simulation: it is optional there, and the diagnostics report
         // its errors.
@@ -90,7 +94,7 @@ export class StackVariables implements vscode.Disposable {
         return { source, env, title: titleOf(), problem };
       }
     }
-    return { source, env, title: titleOf() };
+    return { source, env, variableFiles, title: titleOf() };
   }
 
   /** Returns the variables for a plan or a deployment. Throws if the chosen file can't be used. */

@@ -88,7 +88,11 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     command('runAllStacks', (call) => runAll(app, documents, call)),
     command('planStack', (call) => plans.run(call)),
     // If a plan's page passed its stack file, plan that file again at once on the new cluster.
-    command('choosePlanCluster', async (call) => (await choosePlanCluster(app)) && call.file && plans.run(call), false),
+    command(
+      'choosePlanCluster',
+      async (call) => (await choosePlanCluster(app, call.file)) && call.file && plans.run(call),
+      false,
+    ),
     command('chooseVariables', choose, false),
     command('choosePlanVariables', (call) => plans.chooseVariables(call)),
     command('showDifferences', (call) => differences.show(call)),

@@ -6,6 +6,7 @@ import type { DockerContext } from '../../client/node/docker-contexts';
 import { listDockerContexts } from '../../client/node/docker-contexts';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
 import { disk } from '../../client/user-files/node/disk';
+import { stackOf } from '../../diagnosis/observation';
 import { decodeStrictText, decodeTextFile } from '../../formats/text';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster as readDescription } from '../../stack/checks';
@@ -20,11 +21,13 @@ import { profileOf } from '../cluster/profile';
 import { openReal } from '../cluster/real';
 import { workspaceProjects } from '../stack-files/projects';
 import type { SwarmIdentity } from '../stack-files/variables';
-import { currentSwarm, realSwarmIdentity } from '../stack-files/variables';
+import { currentSwarm, realSwarmIdentity, simulationIdentity } from '../stack-files/variables';
+import { trials } from '../thread/trials';
+import type { ChosenStack } from './choose-stack';
 import { readerFor } from './files';
 
-/** The cluster to plan against: the active one, a Docker context's, or a saved snapshot. */
-type Choice = { readonly kind: 'shown' } | { readonly kind: 'context' | 'file'; readonly name: string };
+/** The cluster to plan against: the active one, a Docker context's, a saved snapshot, or one that runs a commit. */
+type Choice = { readonly kind: 'shown' } | { readonly kind: 'context' | 'file' | 'commit'; readonly name: string };
 
 export interface PlanCluster {
   /** The display name; undefined for the active cluster. */
@@ -32,6 +35,8 @@ export interface PlanCluster {
   /** The swarm whose variables the plan uses. */
   readonly swarm: SwarmIdentity;
   readonly cluster: ClusterView;
+  /** The Git revision that stands for the swarm. `cluster` is empty then. */
+  readonly base?: string;
   /** The saved snapshot that `cluster` was read from. */
   readonly snapshot?: { readonly file: vscode.Uri; readonly text: string };
   readonly profile?: ProfileName;
@@ -42,14 +47,16 @@ export interface PlanCluster {
 }
 
 const key = 'swarmscope.planCluster';
+const lastCommit = 'HEAD';
 
 /** Prompts for the cluster that this workspace's plans use. Returns undefined if the user cancels. */
-export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
+export async function choosePlanCluster(app: App, stackFile?: vscode.Uri): Promise<Choice | undefined> {
   const { workspaceState } = app.context;
   const contexts = await runningContexts();
   const clusters = (await workspaceProjects()).flatMap(
     ({ uri, project }) => (uri.scheme === 'file' && project.cluster) || [],
   );
+  const bases = await findBases(stackFile);
   const known = readChoice(app);
   const item = (icon: string, label: string, choice: Choice | 'open', detail?: string) => ({
     label: `$(${icon}) ${label}`,
@@ -60,6 +67,14 @@ export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
   const picked = await vscode.window.showQuickPick(
     [
       item('server-environment', t('The current swarm'), { kind: 'shown' }),
+      ...bases.map((name) =>
+        item(
+          name === lastCommit ? 'git-commit' : 'git-branch',
+          name === lastCommit ? t('The last commit') : t('The branch {0}', name),
+          { kind: 'commit', name },
+          t('Shows only the problems that your changes bring in'),
+        ),
+      ),
       ...clusters.map((name) =>
         item(
           'repo',
@@ -88,15 +103,29 @@ export async function choosePlanCluster(app: App): Promise<Choice | undefined> {
   return choice;
 }
 
-/** Returns the chosen cluster. The user is prompted once per workspace, unless a real swarm is already active. */
-export async function planCluster(app: App, asks: boolean): Promise<PlanCluster | undefined> {
+/**
+ * Returns the chosen cluster. Without a choice or a real swarm, a stack that doesn't run is compared with the last
+ * commit. Otherwise the user is prompted once per workspace.
+ */
+export async function planCluster(app: App, asks: boolean, chosen: ChosenStack): Promise<PlanCluster | undefined> {
   let choice = readChoice(app);
+  if (choice?.kind === 'commit' && !(await findBases(chosen.file)).includes(choice.name)) choice = undefined;
   if (!choice && asks && app.real === undefined) {
-    choice = await choosePlanCluster(app);
+    const isRunning = (await app.client.services.list()).some((service) => stackOf(service) === chosen.stack);
+    const [name] = isRunning ? [] : await findBases(chosen.file);
+    choice = name ? { kind: 'commit', name } : await choosePlanCluster(app, chosen.file);
     if (!choice) return undefined;
   }
   if (!choice || choice.kind === 'shown' || !asks) return activeCluster(app);
+
   const { name } = choice;
+  if (choice.kind === 'commit')
+    return {
+      name: name === lastCommit ? t('the last commit') : name,
+      base: name,
+      swarm: simulationIdentity,
+      cluster: {},
+    };
   if (choice.kind === 'file') {
     const file = vscode.Uri.file(name);
     const bytes = await readerFor(file)(name);
@@ -131,6 +160,14 @@ export async function planCluster(app: App, asks: boolean): Promise<PlanCluster 
   };
 }
 
+/** A repository's settings can make Git start programs, so Git runs only in a trusted workspace. */
+async function findBases(file: vscode.Uri | undefined): Promise<string[]> {
+  const folder = file ? vscode.Uri.joinPath(file, '..') : vscode.workspace.workspaceFolders?.[0]?.uri;
+  return vscode.workspace.isTrusted && folder?.scheme === 'file'
+    ? trials.run('listBases', { folder: folder.fsPath })
+    : [];
+}
+
 async function activeCluster(app: App): Promise<PlanCluster> {
   const { client, real } = app;
   const swarm = currentSwarm(app);
@@ -144,7 +181,9 @@ async function activeCluster(app: App): Promise<PlanCluster> {
 function readChoice(app: App): Choice | undefined {
   const { kind, name } = app.context.workspaceState.get<{ kind?: unknown; name?: unknown }>(key) ?? {};
   if (kind === 'shown') return { kind };
-  return (kind === 'context' || kind === 'file') && typeof name === 'string' ? { kind, name } : undefined;
+  return (kind === 'context' || kind === 'file' || kind === 'commit') && typeof name === 'string'
+    ? { kind, name }
+    : undefined;
 }
 
 /** Returns the Docker contexts that Swarmscope didn't create, except those whose socket is missing. */

@@ -45,7 +45,7 @@ export class PlanInputs implements vscode.Disposable {
 
   /** True if the plan was made for the swarm that the editor currently shows. */
   get isCurrentSwarm(): boolean {
-    return currentSwarm(this.app).key === this.target.swarm.key;
+    return this.target.base === undefined && currentSwarm(this.app).key === this.target.swarm.key;
   }
 
   /** Calls the listener with a sentence for each changed input, now and after each event that may concern them. */

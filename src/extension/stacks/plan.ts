@@ -7,11 +7,15 @@ import { planData } from '../../trials/plan/report';
 import { defaultedValues } from '../../trials/plan/unset-variables';
 import { defaultedCode } from '../../trials/plan/verdict';
 import { t } from '../../views/model/l10n';
+import { editorInputs, sourceOf, sourcesOf } from '../analysis/inputs';
+import type { ComparedCommit } from '../analysis/model/commit';
+import { openAroundFile } from '../analysis/open';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
 import { linkTo, linkToLine, mapOfPlan, offerChange, openPlanPanel, presentTime } from '../commands/change-page';
 import type { StackDocuments } from '../stack-files/documents';
 import type { SwarmIdentity } from '../stack-files/variables';
+import { trials } from '../thread/trials';
 import { notifyProgress } from '../ui/notify';
 import { confirm } from '../ui/undo';
 import type { StackCall } from './call';
@@ -33,6 +37,7 @@ const keyOf = ({ file, stack }: Pick<ChosenStack, 'file' | 'stack'>): string => 
 
 interface Planned {
   readonly plan: Plan;
+  readonly compared?: ComparedCommit;
   readonly map?: PlanLayout;
   /** The change that *Deploy* sends. Absent if the editor couldn't deploy when it made the plan. */
   readonly prepared?: PlannedDeployment;
@@ -55,7 +60,7 @@ export class StackPlans implements vscode.Disposable {
     const chosen = await chooseStack(this.documents, call);
     if (!chosen) return undefined;
     const { file, stack } = chosen;
-    const target = await planCluster(this.app, !call.isProgram);
+    const target = await planCluster(this.app, !call.isProgram, chosen);
     if (!target) return undefined;
     const variables = await this.documents.variables.of(chosen, target.swarm);
     this.#last.set(keyOf(chosen), { swarm: target.swarm, defaulted: [] });
@@ -105,7 +110,9 @@ export class StackPlans implements vscode.Disposable {
   ): Promise<Planned | undefined> {
     const { app } = this;
     const { stack, loaded } = files;
-    const { name, swarm, cluster, state, profile, ask } = inputs.target;
+    const { name, swarm, cluster, state, profile, ask, base } = inputs.target;
+    if (base !== undefined) return this.#compare(files, base, signal);
+
     const copy = { cluster, state, profile, signal };
     if (name !== undefined) return { plan: await planDeployment(files, await ask?.(loaded.config), copy) };
 
@@ -130,7 +137,24 @@ export class StackPlans implements vscode.Disposable {
     return { plan, prepared: proposal && { deployment, proposal, changedFiles: () => inputs.changedFiles() } };
   }
 
-  #show(file: vscode.Uri, { plan, map, prepared }: Planned, inputs: PlanInputs, variables: string | undefined): void {
+  async #compare(files: StackInputs, base: string, signal: AbortSignal): Promise<Planned> {
+    const { file, stack, variables, read, prune } = files;
+    const [, ...others] = await openAroundFile(this.documents, file, stack);
+    const neighbours = await sourcesOf(
+      this.documents,
+      others.filter((other) => other.stack !== stack),
+    );
+
+    const inputs = editorInputs([sourceOf(files, variables), ...neighbours], file, signal);
+    return trials.run('planAgainstCommit', { ...inputs, base, read, prune, translations: vscode.l10n.bundle });
+  }
+
+  #show(
+    file: vscode.Uri,
+    { plan, map, prepared, compared }: Planned,
+    inputs: PlanInputs,
+    variables: string | undefined,
+  ): void {
     const { app } = this;
     const key = keyOf({ file, stack: plan.stack });
     const panel = this.#panels.get(key) ?? this.#open(key);
@@ -159,6 +183,7 @@ export class StackPlans implements vscode.Disposable {
         ...state,
         file: baseName(file),
         cluster,
+        compared,
         time,
         variables,
         nonce: crypto.randomUUID(),

@@ -13,6 +13,7 @@ import { tryUpdate } from '../../trials/forecast/try-update';
 import { recordImages } from '../../trials/recording/record-images';
 import { runTest } from '../../trials/scenario/run-scenario';
 import { tryLiveConnections, tryLiveRepair } from '../../views/connections/live-trial';
+import { listBases, planAgainstCommit } from '../analysis/model/commit';
 import { planForPage } from '../analysis/model/plan';
 import { rehearse } from '../preview/model/rehearse';
 import { repairInFiles } from '../preview/model/repair-files';
@@ -27,7 +28,9 @@ export const trialFunctions = {
   forecastRequests,
   fullReport,
   layOutPlan,
+  listBases,
   openProject,
+  planAgainstCommit,
   planForPage,
   probeCopy,
   recordImages,

@@ -69,13 +69,11 @@ export function findEarlierRound({ stacks, neighbours }: Round, { earlier, remov
 
 /** A named file may have moved, so the search covers its project. A mistake in the base's project file is no error. */
 function openBase({ folders, stacks }: OpenedProject, disk: ProjectDisk): Promise<OpenedProject> {
-  const projects = stacks.flatMap(({ project, isNamed }) => (isNamed && project) || []);
+  const projects = stacks.flatMap(({ project }) => project ?? []);
   const around = projects.map(({ file, root }) => (file === undefined ? root : folderOf(file)));
 
-  return openProject(
-    { folders: [...new Set([...folders.map(({ folder }) => folder), ...around])], onError() {} },
-    disk,
-  );
+  const searched = folders.length > 0 ? folders.map(({ folder }) => folder) : [...new Set(around)];
+  return openProject({ folders: searched, onError() {} }, disk);
 }
 
 const unrecognised: readonly LeftOut['kind'][] = ['other', 'suspected', 'unread'];

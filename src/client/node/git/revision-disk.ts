@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { attempt } from '../../../api/errors';
-import { contentOf } from '../../../formats/octets';
+import { bytesOf, contentOf } from '../../../formats/octets';
 import type { Files } from '../../../simulation/unix/files';
 import type { Revision } from '../../revision';
 import { disk, nativePath, shownPath } from '../../user-files/node/disk';
@@ -18,6 +18,13 @@ const maxLinks = 40;
 const missing = (file: string): Error =>
   Object.assign(new Error(`ENOENT: no such file or directory, open '${file}'`), { code: 'ENOENT' });
 
+/** Reads only a regular file, because a device or a pipe may never end. */
+async function readSavedFile(file: string): Promise<Uint8Array> {
+  const content = disk.read(shownPath(file));
+  if (content === undefined) throw missing(file);
+  return bytesOf(content);
+}
+
 export class RevisionDisk {
   /** The folders above the commit's own files, with the names that lead to those. */
   readonly #folders = new Map<string, Set<string>>();
@@ -25,7 +32,7 @@ export class RevisionDisk {
   constructor(
     private readonly revision: Revision,
     /** Reads a file that is the same on both sides. */
-    private readonly readShared: (file: string) => Promise<Uint8Array>,
+    private readonly readShared = readSavedFile,
     private readonly sharedMounts: Files = disk,
   ) {
     for (const [key, file] of revision.files) {

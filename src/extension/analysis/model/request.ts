@@ -13,6 +13,8 @@ export interface EditorStack extends Pick<OpenedStack, 'evidence'> {
   readonly stack: string;
   readonly files: readonly string[];
   readonly env: Variables;
+  /** The files that `env` has values from. The last one wins. */
+  readonly variableFiles?: readonly string[] | undefined;
   readonly project?: Project | undefined;
 }
 

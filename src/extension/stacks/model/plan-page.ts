@@ -12,6 +12,7 @@ import { assumedImageAdvice } from '../../../views/model/assumed-images';
 import { editorText } from '../../../views/model/editor-text';
 import { engineWords } from '../../../views/model/forms/plain-words';
 import { t } from '../../../views/model/l10n';
+import type { ComparedCommit } from '../../analysis/model/commit';
 import type { Findings } from '../../commands/forecast-text';
 import { forecastReport } from '../../commands/forecast-text';
 import { htmlList, htmlText, section } from './html';
@@ -27,6 +28,8 @@ export interface PageOptions {
   readonly file: string;
   /** The name of the cluster that the plan was tested against. */
   readonly cluster: string;
+  /** Set if `cluster` names a commit. */
+  readonly compared?: ComparedCommit | undefined;
   /** The label of the variables' source, if the file uses variables. */
   readonly variables?: string;
   readonly nonce: string;
@@ -50,18 +53,12 @@ export interface PageOptions {
 
 /** Renders a plan as an HTML page without scripts. All text from files and clusters is escaped. */
 export function planPage(plan: Plan, options: PageOptions): string {
-  const { file, cluster, nonce, changes = [], time, isUnwatched } = options;
+  const { nonce, changes = [], compared } = options;
   const isOutdated = changes.length > 0;
   const report = reportOfPlan(plan, { words: editorText, isVerbose: true });
   const verdict = { mood: report.verdict.mood, text: editorText(report.verdict.sentence) };
-  const origin = [
-    t('Swarmscope tested {0} on a copy of {1}. The swarm itself stays as it is.', file, cluster),
-    time && t('The swarm was copied for this test at {0}.', time),
-    isUnwatched &&
-      t(
-        'This plan was made for a swarm that the editor isn’t connected to. You won’t be warned if that swarm changes and the plan becomes outdated.',
-      ),
-  ];
+  const origin = describeOrigin(options);
+  const repaired = compared?.repaired.map(({ message }) => htmlText(message)) ?? [];
 
   const rows = report.changes?.rows.filter(({ change }) => change !== 'none') ?? [];
   const parts = [
@@ -70,9 +67,27 @@ export function planPage(plan: Plan, options: PageOptions): string {
       ? `<p class="verdict warn" role="status">${htmlText([t('This plan is outdated.'), ...changes].join(' '))}</p><p class="quiet">${htmlText(t('The earlier result was: {0}', verdict.text))}</p>`
       : `<p class="verdict ${verdict.mood}">${htmlText(verdict.text)}</p>`,
     navigation(plan, report, options),
+    section(t('Repaired'), repaired.length, htmlList(repaired)),
     ...resultParts(plan, report, rows.map(changeRow), options),
   ];
   return htmlPage(t('Plan of {0}', plan.stack), parts, nonce, isOutdated);
+}
+
+function describeOrigin({ file, cluster, time, isUnwatched, compared }: PageOptions) {
+  if (compared)
+    return [
+      t('Swarmscope compared {0} with {1} ({2}) on a simulated swarm.', file, cluster, compared.commit),
+      compared.olderCount > 0 && t('Older problems that aren’t shown: {0}.', compared.olderCount),
+    ];
+
+  return [
+    t('Swarmscope tested {0} on a copy of {1}. The swarm itself stays as it is.', file, cluster),
+    time && t('The swarm was copied for this test at {0}.', time),
+    isUnwatched &&
+      t(
+        'This plan was made for a swarm that the editor isn’t connected to. You won’t be warned if that swarm changes and the plan becomes outdated.',
+      ),
+  ];
 }
 
 export interface ForecastPageOptions extends Pick<PageOptions, 'lineUrl' | 'map'> {

@@ -1,0 +1,24 @@
+import fs from 'node:fs';
+import { expect, it } from 'vitest';
+import { makeRepository } from '../../../client/node/git/testing/repository';
+import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { planAgainstCommit } from './commit';
+
+const stack = 'services: {db: {image: "redis:7", volumes: ["rows:/data"]}}\nvolumes: {rows: {name: $VOLUME}}\n';
+
+it.each([
+  ['nothing', stack, 'first', []],
+  ['an unsaved stack file', stack.replace('$VOLUME', 'other'), 'first', ['first']],
+  ['a file of variables', stack, 'second', ['first']],
+])('the editor finds the data that an edit of %s leaves behind', async (_, text, VOLUME, volumes) => {
+  const { at, write } = makeRepository({ 'stack.yml': stack, '.env': 'VOLUME=first' });
+  write({ '.env': `VOLUME=${VOLUME}` });
+
+  const { plan } = await planAgainstCommit({
+    base: 'HEAD',
+    sources: [{ stack: 'shop', files: [at('stack.yml')], env: { VOLUME }, variableFiles: [at('.env')] }],
+    read: async (file) => (file === at('stack.yml') ? Buffer.from(text) : fs.readFileSync(file)),
+    host: nodeTimers,
+  });
+  expect(plan.leftData?.map(({ volume }) => volume) ?? []).toEqual(volumes);
+});

@@ -1,0 +1,77 @@
+// Plans a stack against a commit, for the editor's page.
+import { listUsualBases, readRevision } from '../../../client/node/git/read-revision';
+import { RevisionDisk } from '../../../client/node/git/revision-disk';
+import { RevisionError } from '../../../client/revision';
+import { decodeTextFile } from '../../../formats/text';
+import { parseDotEnv } from '../../../stack/compose/dotenv';
+import { folderOf } from '../../../stack/compose/paths';
+import { lookupIn } from '../../../stack/compose/template';
+import type { ProjectDisk } from '../../../stack/project/disk';
+import type { OpenedStack } from '../../../stack/project/open';
+import type { Variables } from '../../../trials/analysis/analysis';
+import { readSettings } from '../../../trials/analysis/settings';
+import { wordsFor } from '../../../trials/change/result';
+import { compareWithBase } from '../../../trials/compare/compare';
+import type { Difference } from '../../../trials/compare/comparison';
+import { assumedLines } from '../../../trials/fitting/assumption';
+import type { Plan } from '../../../trials/plan/plan';
+import type { EditorInputs, EditorStack } from './request';
+import { requestFor, withoutDescribedSwarm } from './request';
+
+export interface ComparedCommit extends Difference {
+  readonly commit: string;
+}
+
+export const listBases = ({ folder }: { readonly folder: string }): Promise<string[]> => listUsualBases(folder);
+
+/** Plans the first stack, with the others as its neighbours. Throws if its files or the commit can't be read. */
+export async function planAgainstCommit(
+  inputs: EditorInputs & { readonly base: string },
+): Promise<{ readonly plan: Plan; readonly compared: ComparedCommit }> {
+  const { sources, base, read } = inputs;
+  const own = sources[0]!;
+  const revision = await readRevision(folderOf(own.files[0] ?? ''), base).catch((error: unknown) => {
+    throw error instanceof RevisionError ? new Error(wordsFor(inputs)(error.reason)) : error;
+  });
+
+  // The user has chosen the commit in place of the project's snapshot.
+  const hasSnapshot = (await readSettings(own.project, requestFor(inputs)[1])).cluster?.tasks;
+  const [{ stacks: all }, request] = requestFor(hasSnapshot ? withoutDescribedSwarm(inputs) : inputs);
+  const opened = { stacks: all.slice(0, 1), neighbours: all.slice(1), folders: [] };
+
+  const disk = new RevisionDisk(revision);
+  const variablesOf = ({ files }: OpenedStack) =>
+    readEarlierVariables(sources.find((source) => source.files[0] === files[0]) ?? own, read, disk.read);
+  const files = { ...request.files, disk, variablesOf };
+  const { stacks, unread, difference } = await compareWithBase(opened, request, { files, mounts: disk.mounts });
+  if (unread[0]) throw new Error(unread[0].error);
+
+  const unchanged = {
+    stack: own.stack,
+    objects: [],
+    rollouts: [],
+    pending: [],
+    lostNames: [],
+    doubts: [],
+    settledAt: 0,
+  };
+  const { assumptions } = difference;
+  return {
+    plan: { ...(stacks[0]?.plan ?? unchanged), assumptions, assumed: assumedLines(assumptions) },
+    compared: { ...difference, commit: revision.commit },
+  };
+}
+
+/** Replaces the values from a stack's files of variables with the committed ones. A new file counts for both sides. */
+async function readEarlierVariables(
+  { env, variableFiles = [] }: EditorStack,
+  readNow: ProjectDisk['read'],
+  readBefore: ProjectDisk['read'],
+): Promise<Variables> {
+  const earlier = { ...env };
+  const parse = (bytes: Uint8Array) => parseDotEnv(decodeTextFile(bytes), lookupIn({ ...env, ...earlier }));
+
+  for (const file of variableFiles) for (const name of Object.keys(parse(await readNow(file)))) delete earlier[name];
+  for (const file of variableFiles) Object.assign(earlier, parse(await readBefore(file).catch(() => readNow(file))));
+  return earlier;
+}
