@@ -12,9 +12,9 @@ import { withExpandedPaths } from '../fitting/path-templates';
 import { deploy } from '../plan/deployment';
 import type { Guess } from '../plan/guesses';
 import type { EarlierStacks, PlanOptions } from '../plan/plan';
+import type { MadeChange } from '../plan/services';
 import { runToEnd } from './end';
 import { addPrecedents } from './precedents';
-import type { MadeChange } from './try-change';
 import { withUsableDescriptions } from './unread-inputs';
 
 export class EarlierState {
