@@ -33,7 +33,7 @@ export function registerStepLenses(app: App): vscode.Disposable {
           const [first, ...others] = stepsAt(document.uri);
           if (!first) return [];
 
-          // The steps share one row with the stack's own lenses, and that row has to fit beside the map.
+          // The row has to fit beside the map.
           const { range } = document.lineAt(document.positionAt(document.getText().search(servicesKey)));
           const lens = (title: string, label?: string) =>
             new vscode.CodeLens(range, { title, command: COMMAND, arguments: [document.uri, label] });

@@ -58,6 +58,9 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const lens = (title: string, command: string, tooltip: string) =>
       new vscode.CodeLens(range, { title, command: `swarmscope.${command}`, tooltip, arguments: [uri] });
     const isThere = services.length > 0;
+    // A running example's next steps take this row.
+    if (isThere && isExample(uri) && this.app.model.simulated) return [];
+
     const here = lens(
       t('Run It Here (add what is missing)'),
       'runHere',
@@ -83,8 +86,7 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
             ),
           ]
         : []),
-      // A running example's next steps take this room.
-      ...(isThere && !isExample(uri)
+      ...(isThere
         ? [
             lens(t('Remove'), 'removeStack', t('Remove the stack {0} from the swarm', stack)),
             new vscode.CodeLens(range, {

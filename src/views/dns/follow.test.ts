@@ -88,6 +88,14 @@ it('the DNS panel repeats an HTTP request only when the DNS answer changes', asy
   expect(http).toHaveBeenCalledTimes(2);
 });
 
+it('the DNS panel retries a refused connection until the server listens, although the swarm stays the same', async () => {
+  const refused = await panel.client.lab.http({ from: 'client', url: 'http://web:81/', isProbe: true });
+  vi.spyOn(panel.client.lab, 'http').mockResolvedValueOnce(refused).mockResolvedValueOnce(refused);
+
+  expect((await panel.ask('web:80')).isGood).toBe(false);
+  await poll(panel.front).toMatchObject({ finding: { isGood: true } });
+});
+
 it('the DNS panel updates its table of services, and marks only the rows that changed', async () => {
   await panel.press('everyService', 'web');
   await scale('web', 2);

@@ -27,6 +27,9 @@ export interface FollowOptions<Shown> {
   readonly show: (shown: Shown, halted?: string) => void;
 }
 
+/** No event says that a new task has begun to listen. So a refused connection is retried this often after each change. */
+const retries = { most: 30, milliseconds: 2_000 };
+
 /**
  * Keeps a DNS answer current. Polls with a plain lookup and repeats the full query only after a change, because the
  * full query may send an HTTP request or fill a client's cache.
@@ -37,13 +40,16 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
   // lookup with the answer.
   const parts = question.port === undefined && question.cache === 'none' ? undefined : ['targets', 'behind', 'address'];
   let seen: string | undefined;
+  let retriesLeft = retries.most;
+  let isRetryDue = false;
   const serviceIn = ({ directory }: AskOptions) => directory.state.services.get(answer.service ?? '');
   const askerIn = (options: AskOptions) => {
     const service = serviceIn(options);
     const same = sameOrSiblingContainer(answer.asker, options.directory.askers);
     return service ? pickContainerOnSharedNetwork(service, options.directory, same?.id) : same;
   };
-  return follow(
+
+  const follower = follow(
     question,
     how,
     askerIn,
@@ -56,7 +62,9 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
       const isSame = seen
         ? seen === looked
         : asker?.id === question.from && JSON.stringify(watch.finding, parts) === JSON.stringify(answer.finding, parts);
-      if (!asker || !isSame) {
+      if (!isSame) retriesLeft = retries.most;
+      if (!asker || !isSame || isRetryDue) {
+        isRetryDue = false;
         const { replies: _, ...now } = asker
           ? await askDns({ ...question, from: asker.id }, asker, caches, options)
           : { ...answerWithoutAsker(question, service!, options.directory), replies: [] };
@@ -69,6 +77,16 @@ export function followAnswer(answer: Answer, caches: ClientCaches, how: FollowOp
     },
     () => answer,
   );
+
+  const timer = setInterval(() => {
+    isRetryDue = answer.finding?.isRefused === true && retriesLeft-- > 0;
+    if (isRetryDue) follower.touch();
+  }, retries.milliseconds);
+  const stop = () => {
+    clearInterval(timer);
+    follower.stop();
+  };
+  return { ...follower, stop };
 }
 
 /** Rebuilds the table of DNS answers after each change of the swarm, since any row may be affected. */

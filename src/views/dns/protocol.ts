@@ -68,6 +68,8 @@ export interface Finding {
   readonly from: string;
   readonly sentence: string;
   readonly isGood: boolean;
+  /** True if nothing listens on the query's port. */
+  readonly isRefused?: boolean;
   readonly targets: readonly Target[];
   readonly causes: readonly Cause[];
 }

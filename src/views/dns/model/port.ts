@@ -48,6 +48,7 @@ export function withPort(
   const added = causes.filter((cause) => !finding.causes.some((known) => known.text === cause.text));
   return {
     ...finding,
+    isRefused: response?.outcome === 'refused',
     causes: [...finding.causes, ...added],
     isGood: finding.isGood && added.every(({ isNote }) => isNote),
   };
