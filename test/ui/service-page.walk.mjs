@@ -83,7 +83,7 @@ export default async function walk(workbench, step) {
     const box = '#map .box[data-name=blog_store]';
     await (await workbench.webview(box)).locator(box).click();
     await shows('#mounts', 'volume · blog_data');
-    await workbench.webview(box);
+    assert.ok(await (await workbench.webview(box)).locator('#details').isHidden());
     assert.deepEqual(await workbench.accessibility('body', await page()), []);
     await workbench.shot('beside');
     await workbench.runCommand('View: Close All Editors');
@@ -93,13 +93,16 @@ export default async function walk(workbench, step) {
     fs.rmSync(file);
     await workbench.rowMenu('Services', /^blog\s*\d/, 'Show YAML');
     await workbench.activeTab('blog.running.yml');
-    await workbench.until(async () => /DB_PASSWORD.*hidden/.test((await workbench.lines()).join('\n')), 'the YAML');
+    await workbench.until(
+      async () => /DB_PASSWORD: \$\{DB_PASSWORD/.test((await workbench.lines()).join('\n')),
+      'the YAML',
+    );
     await workbench.shot('yaml');
 
     await workbench.rowMenu('Services', /^blog\s*\d/, 'Show Logs');
     await workbench.outputShows(/^\d\d:\d\d:\d\d\smailer\.1\s\|\sFATAL/m);
     await workbench.rowMenu('Services', /^store/, 'Go to File');
-    await workbench.until(async () => (await workbench.lines()).includes('  store:'), 'the service in the YAML');
+    await workbench.statusItem('Ln 24,');
     await workbench.shot('stack-log');
   });
 }

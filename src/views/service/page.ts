@@ -17,6 +17,7 @@ import type { ClusterModel } from '../model/cluster-model';
 import { editorText } from '../model/editor-text';
 import { isGlobal } from '../model/forms/spec';
 import { t } from '../model/l10n';
+import { editorCommand } from '../model/remedies';
 import { colorOf, resultText, severityOf } from '../model/rows/connection-rows';
 import { addressOf, dnsNamesText, namesOf, withoutVipText } from '../model/rows/network-rows';
 import { colors, joinDescription } from '../model/rows/rows';
@@ -57,6 +58,7 @@ export function buildServicePage(input: PageInput): ServicePage {
   const cause = finding && {
     message: editorText(finding.message),
     details: [...finding.evidence, finding.fix].map(editorText),
+    command: editorCommand(finding.command),
     buttons: remedies.map(offer),
   };
 

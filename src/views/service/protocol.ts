@@ -36,6 +36,7 @@ export interface PageHeader {
 export interface PageCause {
   readonly message: string;
   readonly details: readonly string[];
+  readonly command?: string;
   readonly buttons: readonly PageButton[];
 }
 

@@ -20,7 +20,7 @@ import { isEndedOrStopping } from './task-group';
 import { sortTasks, taskRow, taskTooltip } from './task-rows';
 
 /** The characters that fit in a row at the side bar's default width, besides the separator before the image. */
-const rowWidth = 32;
+const rowWidth = 30;
 
 /** A flat list of services, each with its connections and its tasks. Ended tasks are collapsed. */
 export class ServiceRows implements RowSource {

@@ -30,7 +30,9 @@ function drawCause(cause: PageCause | undefined): HTMLElement {
   if (!cause) return card;
 
   const details = cause.details.map((text) => make('p', '', text));
-  card.append(make('strong', '', cause.message), ...details, drawButtons(cause.buttons));
+  card.append(make('strong', '', cause.message), ...details);
+  if (cause.command) card.append(make('pre', '', cause.command));
+  card.append(drawButtons(cause.buttons));
   return card;
 }
 

@@ -95,7 +95,10 @@ const map = new MapView({
     chooseObject(key, open, 0);
     return key !== 0;
   },
-  openService: () => send({ kind: 'run', key: canvas.showing.selected, action: 'showService' }),
+  openService() {
+    prefersPage = true;
+    send({ kind: 'run', key: canvas.showing.selected, action: 'showService' });
+  },
   menu: (target, x, y) => input.requestMenu(canvas.showing.selected, target, x, y),
   stateOf: (name) => servicesByName.get(name),
 });
@@ -119,6 +122,7 @@ function choose(key: number, open: boolean, on = 0): void {
 
 function chooseObject(key: number, open: boolean, on: number): void {
   openDetails = open;
+  prefersPage = false;
   if (path) showPath(undefined);
   if (key === 0) {
     details = undefined;
@@ -132,6 +136,8 @@ function chooseObject(key: number, open: boolean, on: number): void {
   updateTablesSoon();
 }
 let openDetails = false;
+/** True after a click on a box. The service's page then replaces the details pane, where there is such a page. */
+let prefersPage = false;
 
 function indexServices(): void {
   const services = [...graph.services.values()].filter(({ key }) => !graph.isContainer(key));
@@ -157,7 +163,7 @@ function showDetails(next: Details | undefined): void {
   const isOther = next?.key !== details?.key;
   details = next;
   if (path) return;
-  if (!next) {
+  if (!next || (prefersPage && next.actions.some(({ id }) => id === 'showService'))) {
     pane.hide();
     return;
   }
