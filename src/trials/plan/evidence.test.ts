@@ -189,7 +189,9 @@ describe("plan's verdict agrees with its details", () => {
   it("plan cites the real swarm's tasks for a known crash, and not the log of the simulated image", async () => {
     const bad = web({ image: 'acme/bad' });
     const found = await plan(bad, await swarmWith(bad));
-    expect(found.failures).toMatchObject([{ evidence: ['exits with 3, as its tasks do in the swarm'] }]);
+    expect(found.failures).toMatchObject([
+      { evidence: ['exits with 3, as its tasks do in the swarm', expect.stringContaining('already failing')] },
+    ]);
     for (const text of [planText(found), planMarkdown(found)])
       expect(text).not.toMatch(/isn't simulated|would not run/);
   });

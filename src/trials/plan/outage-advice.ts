@@ -98,7 +98,7 @@ function chooseProxyStep(spec: ServiceSpec, refresh: number, image: string): Mes
   // A service in the mode dnsrr has no virtual IP, and a cookie can't choose a task behind one.
   if (spec.EndpointSpec?.Mode !== 'dnsrr' && !labels.some(pinsClients))
     return say(
-      'To avoid that, add the label traefik.{0}=true, which makes Traefik use the virtual IP.',
+      'Add the label traefik.{0}=true, which makes Traefik use the virtual IP instead.',
       nameVirtualIPSetting(labels, image),
     );
 

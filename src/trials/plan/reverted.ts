@@ -30,10 +30,11 @@ function seemsUpdatedByHand(service: Service, cluster: ClusterView): boolean {
   if (!PreviousSpec || deployedImageOf(Spec) !== deployedImageOf(PreviousSpec) || isRolledBack(service)) return false;
 
   const isScaled = !sameSpec(Spec.Mode, PreviousSpec.Mode) && sameSpec(Spec.TaskTemplate, PreviousSpec.TaskTemplate);
-  return isScaled || hasEmptySections(Spec) || wasUpdatedAlone(service, cluster);
+  const isRewritten = hasEmptySections(Spec) && !hasEmptySections(PreviousSpec);
+  return isScaled || isRewritten || wasUpdatedAlone(service, cluster);
 }
 
-/** `docker service update` leaves empty sections in a spec, which a deployment omits. */
+/** Some flags of `docker service update` leave empty sections in a spec, which a deployment omits. */
 const hasEmptySections = ({ TaskTemplate: { ContainerSpec, Resources } }: Service['Spec']): boolean =>
   [ContainerSpec?.DNSConfig, Resources?.Limits, Resources?.Reservations].some(
     (section) => section && Object.keys(section).length === 0,
