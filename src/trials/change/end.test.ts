@@ -43,6 +43,7 @@ it.each<[string, object, number]>([
 it.each<[string, object]>([
   ['is slow to get healthy', { db: checked('true', '100s') }],
   ['sleeps before it listens', { db: script(`sleep 100; ${serve}`) }],
+  ['loops before it listens', { db: script(`for i in $$(seq 100); do sleep 1; done; ${serve}`) }],
   ['crashes until its own server is there', { db: clientOf('disk'), disk: checked('true', '100s') }],
 ])('a crashing client outlasts a server that %s', async (_, servers) => {
   const { failed, doubts } = await plan({ app: clientOf('db'), ...servers });
@@ -56,10 +57,10 @@ it('a client that asks for a name too early gets as far as its server’s node',
   expect(failed).toEqual([]);
 });
 
-it('the health checks of settled services cost nothing while another service starts', async () => {
-  const web = checked('test -n "$$HOME"', '1s');
-  const short = await plan({ web, slow: checked('true', '30s') });
-  const long = await plan({ web, slow: checked('true', '230s') });
+it('the health checks and loops of settled services cost nothing while another service starts', async () => {
+  const web = script('while true; do sleep 1; done', checked('test -n "$$HOME"', '1s'));
+  const short = await plan({ web }, { slow: checked('true', '40s') });
+  const long = await plan({ web }, { slow: checked('true', '240s') });
 
   expect(long.seconds - short.seconds).toBeGreaterThan(190);
   expect(long.events - short.events).toBeLessThan(20);

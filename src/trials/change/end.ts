@@ -7,6 +7,7 @@ import { mayComplete } from '../copy/failures';
 import type { RolloutRecorder } from '../copy/rollout';
 import { settle } from '../copy/settled';
 import type { TrialCluster } from '../copy/trial-cluster';
+import { RestingServices } from './rest';
 import { StuckServices, updateTime } from './stuck';
 
 /** The simulated milliseconds between two searches for stuck services. */
@@ -57,7 +58,11 @@ export async function runToEnd(
 
   const watch = new StuckServices(trial, recorder, names);
   const isAwaited = (name: string) => names.has(name) && !watch.stuck.has(name);
-  const look = watchServices(trial, watch, services, retry);
+  // A change of one service can make another running service unhealthy, so only new ones may rest.
+  const areNew = services.every(({ ID }) => trial.tasksOf(ID).every(({ Status }) => Status.State !== 'running'));
+  const resting = areNew ? new RestingServices(trial) : undefined;
+  const look = watchServices(watch, resting, retry);
+
   let nextCheck = recorder.began + stuckCheckInterval;
   const pass: TrialCluster['pass'] = (milliseconds, enough = () => stop.aborted, pulse) => {
     const isEnough = async () => {
@@ -99,7 +104,7 @@ export async function runToEnd(
   await pass(changeTimeout, () => leaving.every(({ ID }) => store.get('task', ID)?.Status.State !== 'running'));
 
   // A further change may follow in this copy.
-  for (const { daemon } of trial.engines) for (const { health } of daemon.containers.list()) health?.trust(false);
+  resting?.wake();
 
   if (trial.events < lastEvent)
     return { settledAt: watch.stuck.size === 0 ? settledAt : undefined, undecided: new Set(), budget };
@@ -109,15 +114,12 @@ export async function runToEnd(
 }
 
 /** Returns a function that looks for stuck services, retries the hopeless ones once, and lets the settled ones rest. */
-function watchServices(trial: TrialCluster, watch: StuckServices, services: readonly StoredService[], retry: Retry) {
+function watchServices(watch: StuckServices, resting: RestingServices | undefined, retry: Retry) {
   const offered = new Set<string>();
-  // A change of one service can make another running service unhealthy, so only new ones may rest.
-  const areNew = services.every(({ ID }) => trial.tasksOf(ID).every(({ Status }) => Status.State !== 'running'));
 
   return async (): Promise<void> => {
     await watch.look();
-    for (const { ID } of areNew ? watch.newlyWell : [])
-      for (const { health } of trial.containersOf(ID)) health?.trust(true);
+    resting?.update(watch);
 
     const failed = watch.hopeless.filter(({ ID }) => !offered.has(ID));
     for (const { ID } of failed) offered.add(ID);

@@ -25,17 +25,23 @@ export function findNamedServices(trial: TrialCluster, service: Service, all: re
   const words = new Set(
     [...Env, ...Command, ...Args, ...(Healthcheck?.Test ?? []), ...read].join(' ').split(wordSeparator),
   );
-  const isNamed = (other: Service) => listAddresses(other).some((name) => words.has(name.split('.')[0] ?? ''));
+  const isNamed = (other: Service) =>
+    listPorts(other).some((port) => words.has(port)) ||
+    (sharesNetwork(service, other) && listNames(other).some((name) => words.has(name.split('.')[0] ?? '')));
 
   return all.filter((other) => other.ID !== service.ID && isNamed(other));
 }
 
-/** Lists the names and published ports by which others reach a service. */
-const listAddresses = (service: Service): string[] => [
+const listNames = (service: Service): string[] => [
   service.Spec.Name,
   ...attachmentsOf(service).flatMap(({ Aliases = [] }) => Aliases),
-  ...(service.Spec.EndpointSpec?.Ports ?? []).map(({ PublishedPort }) => String(PublishedPort)),
 ];
+
+const listPorts = ({ Spec }: Service): string[] =>
+  (Spec.EndpointSpec?.Ports ?? []).map(({ PublishedPort }) => String(PublishedPort));
+
+const sharesNetwork = (a: Service, b: Service): boolean =>
+  attachmentsOf(a).some((own) => attachmentsOf(b).some(({ Target }) => Target === own.Target));
 
 const mountsOf = ({ Spec }: Service) => Spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
 
@@ -50,9 +56,7 @@ export function crashesOnDistantName(trial: TrialCluster, service: Service): boo
   const host = unknownHost.exec(failedContainer(trial, service)?.written.at(-1)?.text ?? '')?.[1];
   if (host === undefined) return false;
 
-  const networks = new Set(attachmentsOf(service).map(({ Target }) => Target));
-  const isDistant = (owner: Service) =>
-    !owner.UpdateStatus && !attachmentsOf(owner).some(({ Target }) => networks.has(Target));
+  const isDistant = (owner: Service) => !owner.UpdateStatus && !sharesNetwork(service, owner);
   const owners = new SwarmNames(trial.all('service')).meant(service, host);
   return owners.length > 0 && owners.every(isDistant);
 }

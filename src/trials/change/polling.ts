@@ -16,7 +16,7 @@ const patience = 2 * 60_000;
 const longPause = 15 * second;
 
 /** Returns true if a container's script still starts programs, long after its own start. */
-function polls(container: Container, now: Micros): boolean {
+export function polls(container: Container, now: Micros): boolean {
   const isBusy = container.processes?.list().some(({ started }) => now - started < longPause) ?? false;
   return isBusy && !container.shellServer && mainProcessOf(container).kind === 'program';
 }

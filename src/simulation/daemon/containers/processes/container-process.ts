@@ -165,7 +165,7 @@ export class ContainerProcess implements Process {
   }
 
   freezes(step: () => void): boolean {
-    return deferIfPaused(this.container, step);
+    return deferIfPaused(this.container, step, this.extra?.first);
   }
 
   get hostname(): string {
