@@ -35,9 +35,9 @@ describe('broken connections', () => {
   it('belong to their client, or to the service at fault if there are several', () => {
     const one = broken('shop_web', 'db', { fault, question });
     expect(found([one])).toMatchObject([{ subject: { name: 'shop_web' }, question }]);
-    expect(found([broken('shop_web', 'db'), broken('shop_db', 'db')])).toMatchObject([
-      { subject: { name: 'shop_web' } },
-    ]);
+    expect(
+      found(['shop_web', 'shop_db'].map((client) => broken(client, 'db', { subject: { name: 'db' } }))),
+    ).toMatchObject([{ subject: { name: 'shop_web' } }]);
     expect(found([one, { ...one, service: 'shop_db' }])).toMatchObject([{ subject: { name: 'gate' } }]);
     expect(found([{ ...one, service: 'container' }])).toMatchObject([
       { subject: { kind: 'swarm', name: 'container' }, question: undefined },
