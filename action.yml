@@ -23,7 +23,7 @@ inputs:
     description: The lowest level of a finding that fails the job. For check, error (the default) or warning. For plan, failure (the default), harm or doubt
     default: ""
   accept:
-    description: The objections of plan to accept, one CODE or CODE:SERVICE on each line
+    description: The problems of plan to accept, one CODE or CODE:SERVICE on each line
     default: ""
   cluster:
     description: A snapshot or a description of the swarm that the stacks are for

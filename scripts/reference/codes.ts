@@ -74,9 +74,9 @@ const objectionsOf = (level: Level) =>
   sections(Object.entries(objectionPages).filter(([, page]) => page.level === level));
 
 export const planCodes = (): string[] => [
-  '[`swarmscope plan`](../plan.md) calls each reason against a deployment an objection. An objection is a [failure](#failures), [harm](#harm) or a [doubt](#doubts). If you intend its effect, accept it with `--accept CODE` or `--accept CODE:SERVICE`. A plan also makes [remarks](#remarks), and gives the results of [connections](connections.md).',
+  'A problem of [`swarmscope plan`](../plan.md) is a [failure](#failures), [harm](#harm) or a [doubt](#doubts). If you intend its effect, accept it with `--accept CODE:SERVICE`. A plan also makes [remarks](#remarks), and gives the results of [connections](connections.md).',
   '## Failures',
-  'A failure means that the deployment wouldn’t work, and gives the exit status 1. When a task or an update would fail, the objection has a [code of `doctor`](doctor.md) or a [code of `check`](check.md). An error of `check` is a failure if it keeps a new task from running.',
+  'A failure means that the deployment wouldn’t work, and gives the exit status 1. When a task or an update would fail, the problem has a [code of `doctor`](doctor.md) or a [code of `check`](check.md). An error of `check` is a failure if it keeps a new task from running.',
   ...objectionsOf('failure'),
   '## Harm',
   'Harm means that the deployment would break something, even if all its tasks run. It gives the exit status 1 with `--fail-on harm` or `--fail-on doubt`. Errors in the files and broken connections count only if the deployment introduces them. Such an error keeps its [code of `check`](check.md).',

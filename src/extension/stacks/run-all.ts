@@ -231,7 +231,7 @@ async function deployAll(
   };
   const total = stacks.length + unread.length;
   const standing = [...services.map(({ Name }) => Name), ...standIns.keys()];
-  const notes = standing.length > 0 ? [t('As in a plan, these services are stand-ins: {0}.', shortList(standing))] : [];
+  const notes = standing.length > 0 ? [t('As in a plan, these services are only assumed to run: {0}.', shortList(standing))] : [];
   notes.push(...rivalries.slice(0, 2).map(rivalNote));
   if (deployed.length === total) {
     const text = [t('All stacks are deployed, and their services are ready.'), ...notes].join(' ');

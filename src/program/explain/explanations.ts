@@ -42,7 +42,7 @@ export function allExplanations(): ReadonlyMap<string, Explanation> {
   }
 
   for (const [code, page] of Object.entries(objectionPages))
-    addShort(code, page, `Code: \`${code}\`. In a plan, it is an objection of the level ${page.level}.`);
+    addShort(code, page, `Code: \`${code}\`. In a plan, it has the level ${page.level}.`);
   for (const [code, page] of Object.entries(remarkPages))
     addShort(code, page, `Code: \`${code}\`. It never changes the exit status of a plan.`);
   for (const [code, page] of Object.entries(connectionPages))

@@ -303,12 +303,12 @@ export const commands = {
       'fail-on': {
         value: 'LEVEL',
         choices: ['failure', 'harm', 'doubt'],
-        text: 'Exit with 1 for objections of this level or worse',
+        text: 'Exit with 1 for problems of this level or worse',
       },
       accept: {
         value: 'CODE[:SERVICE]',
         isRepeatable: true,
-        text: 'Accept the objections with this code, for one service or for all',
+        text: 'Accept the problems with this code, for one service or for all',
       },
       strict: { text: 'The same as --fail-on doubt' },
       'detailed-exitcode': {

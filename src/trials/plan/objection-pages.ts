@@ -21,7 +21,7 @@ export const objectionPages = {
     level: 'failure',
     title: 'Docker refuses the deployment',
     what: '`docker stack deploy` would stop with an error. Docker doesn’t undo its earlier steps, so a part of the stack may be deployed.',
-    fix: 'Correct the mistake that the error names. You can’t accept this objection with `--accept`.',
+    fix: 'Correct the mistake that the error names. You can’t accept this problem with `--accept`.',
   },
   'wrong-service': {
     level: 'failure',

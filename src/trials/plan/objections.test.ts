@@ -72,7 +72,7 @@ describe.each<[Level, string, Partial<Plan>]>([
     for (const text of [`${code}:api`, 'host-port:db']) {
       const gate = gateOf({ strict: true, accept: [text] });
       expect(blockingObjections(plan, gate)).toHaveLength(1);
-      expect(gateMessages(problemsOfPlan(plan), gate)).toContain(`--accept ${text} matches no objection`);
+      expect(gateMessages(problemsOfPlan(plan), gate)).toContain(`--accept ${text} matches no problem`);
     }
   });
 });

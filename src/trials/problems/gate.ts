@@ -61,7 +61,7 @@ export function gateMessages(problems: readonly Problem[], gate: Gate): string[]
   const reasons = new Set(blocking.flatMap(({ stack, clause = [] }) => (failing.has(stack) ? [] : clause)));
 
   const option = gate.isStrict ? '--strict' : `--fail-on ${gate.failOn}`;
-  const messages = idleAcceptances(problems, gate).map((text) => `--accept ${text} matches no objection`);
+  const messages = idleAcceptances(problems, gate).map((text) => `--accept ${text} matches no problem`);
   if (reasons.size > 0) messages.unshift(`${option}: ${[...reasons].join('; ')}`);
   return messages;
 }

@@ -68,7 +68,7 @@ export function asRehearsed(
 const waivedKeys = { LogConfig: 'logging', Sysctls: 'sysctls', Ulimits: 'ulimits' } as const;
 const description = {
   entrypoint: [standIn],
-  logs: 'This program is a stand-in. Its simulation fails for an example value, or for something that isn’t simulated.\n',
+  logs: 'This program is only assumed to run. Its simulation fails for an example value, or for something that isn’t simulated.\n',
   behaviour: { anyPort: true },
 };
 
