@@ -101,3 +101,7 @@ it('a service joins its proxy, unless the proxy misses several of them', () => {
     'services.a.loadbalancer.server.port=80',
   );
 });
+
+it('joining is unsafe in a file that has only a part of a service', () => {
+  expect(join(stack({ web: client('front'), db: '{networks: [back]}' })).isSafe).toBe(false);
+});

@@ -26,7 +26,8 @@ const readTopology = memoizeByObject((names: StackNames): Topology => {
   const attachments = view.services.flatMap(([service]) =>
     networksOf(service).map((network) => ({ service, network })),
   );
-  const members = groupBy(attachments, ({ network }) => network);
+  const byNetwork = [...groupBy(attachments, ({ network }) => network)];
+  const members = new Map(byNetwork.map(([network, all]) => [network, all.map(({ service }) => service)]));
 
   const calls = view.services.flatMap(([client]) =>
     serviceTexts(view, client)
@@ -39,7 +40,7 @@ const readTopology = memoizeByObject((names: StackNames): Topology => {
 
   return {
     networksOf,
-    membersOf: (network) => members.get(network)?.map(({ service }) => service) ?? [],
+    membersOf: (network) => members.get(network) ?? [],
     partnersOf: indexPartners([...calls, ...routes]),
     kindOf(network) {
       if (networks[network]?.external) return 'external';
@@ -61,13 +62,15 @@ export function joinFixes(names: StackNames, client: string, host: string, isSur
     service === server ? followsServer : owners.some((owner) => owner.network === network),
   );
 
+  // Without an image, a service is only an override's part, and its base file may have the network.
+  const isWhole = [client, server].every((service) => view.config.services[service]?.image);
   const hasOneServer = owners.every(({ service }) => service === server);
   return joins.map((join) => {
     const { external, attachable, name, internal } = view.config.networks[join.network] ?? {};
     const wasIsolated = topology.networksOf(join.service).every((own) => view.config.networks[own]?.internal);
     const meetsProxy = findProxies(view).some((proxy) => topology.networksOf(proxy).includes(join.network));
     const changesReach = meetsProxy || external || attachable || name || internal || wasIsolated;
-    return markSafe(toFix(view, join, client, server), isSure && hasOneServer && !changesReach);
+    return markSafe(toFix(view, join, client, server), isSure && isWhole && hasOneServer && !changesReach);
   });
 }
 

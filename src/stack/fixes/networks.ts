@@ -1,4 +1,6 @@
 // Edits of a service's networks, and the choice of who joins whom.
+import { groupBy } from '../../formats/collections';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import type { StackSource } from '../compose/load';
@@ -32,6 +34,29 @@ export function indexPartners(calls: readonly (readonly [string, string])[]): To
   return (service) => [...(partners.get(service) ?? [])];
 }
 
+interface Gaps {
+  /** True if the service shares a network with one of its partners. */
+  readonly hasContact: boolean;
+  /** Has an item for each other partner, by network. */
+  readonly missed: ReadonlyMap<string, readonly unknown[]>;
+}
+
+/** Each of a server's clients asks about it. */
+const knownGaps = memoizeByObject((_: Topology) => new Map<string, Gaps>());
+
+function findGaps(topology: Topology, service: string): Gaps {
+  const known = knownGaps(topology).get(service);
+  if (known) return known;
+
+  const own = topology.networksOf(service);
+  const partners = topology.partnersOf(service).map(topology.networksOf);
+  const apart = partners.filter((networks) => !networks.some((network) => own.includes(network)));
+
+  const gaps = { hasContact: apart.length < partners.length, missed: groupBy(apart.flat(), String) };
+  knownGaps(topology).set(service, gaps);
+  return gaps;
+}
+
 const distances = { default: 0, own: 0, external: 1, foreign: 2 } as const;
 
 /**
@@ -39,15 +64,13 @@ const distances = { default: 0, own: 0, external: 1, foreign: 2 } as const;
  * most services that call each other, changes the service that forgot its network, and lets the fewest others in.
  */
 export function rankJoins(topology: Topology, client: string, server: string, isClientProxy = false): Join[] {
-  const { networksOf, membersOf, partnersOf, kindOf } = topology;
-  const areApart = (one: string, other: string) => !networksOf(one).some((own) => networksOf(other).includes(own));
-  const isLeftOut =
-    networksOf(server).every((network) => kindOf(network, server) === 'default') &&
-    partnersOf(server).every((partner) => areApart(server, partner));
+  const { networksOf, membersOf, kindOf } = topology;
+  const isOnDefault = networksOf(server).every((network) => kindOf(network, server) === 'default');
+  const isLeftOut = isOnDefault && !findGaps(topology, server).hasContact;
 
   const rate = (service: string, network: string) => {
     const members = membersOf(network);
-    const connected = partnersOf(service).filter((one) => networksOf(one).includes(network) && areApart(service, one));
+    const connected = findGaps(topology, service).missed.get(network) ?? [];
     // Nobody needs a second network for itself alone, so its other member is missing.
     const isVacant = members.length === 1 && members.every((member) => networksOf(member).length > 1);
     // Without other signs the client moves, so that a database doesn't get closer to the outside.
