@@ -157,6 +157,18 @@ describe('plan --base', () => {
     expect(status, out).toBe(0);
   });
 
+  it('presumes that a service runs if only unseen files stop it in the copy', async () => {
+    const needy = `${shop.replace('volumes: {rows: {}}\n', '')}  job:
+    image: alpine:3
+    command: [sh, -c, "test -f /keys/main && sleep 9999"]
+    volumes: ["/srv/keys:/keys"]
+    deploy: {restart_policy: {max_attempts: 3}}
+volumes: {rows: {}}`;
+    const { status, out } = await makeChange(one(needy), one(needy.replace('info', 'debug'))).plan();
+
+    expect([status, out.includes('shop_job')], out).toEqual([0, false]);
+  });
+
   it('judges a named file on a described swarm, whose nodes are no guess', async () => {
     const nodes = 'nodes: [{name: a, role: manager}, {name: b}]';
     const { plan } = makeChange(one(shop, { 'nodes.yml': nodes }), one(edited('UTC', 'CET')));

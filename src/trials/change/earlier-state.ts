@@ -15,6 +15,8 @@ import type { EarlierStacks, PlanOptions } from '../plan/plan';
 import type { MadeChange } from '../plan/services';
 import { runToEnd } from './end';
 import { addPrecedents } from './precedents';
+import type { NewStack } from './retries';
+import { Retries } from './retries';
 import { withUsableDescriptions } from './unread-inputs';
 
 export class EarlierState {
@@ -27,7 +29,7 @@ export class EarlierState {
 
   constructor(earlier: EarlierStacks, shared: PlanOptions, later: readonly PlanOptions[]) {
     const unchanged = later.filter(({ stack }) => !earlier.changed.has(stack));
-    const others = earlier.stacks.map((stack) => withUsableDescriptions({ ...shared, ...stack }));
+    const others = earlier.stacks.map((stack) => withUsableDescriptions({ ...shared, ...stack, disk: earlier.disk }));
     this.#stacks = inDeploymentOrder([...unchanged, ...others]);
 
     const before = this.#stacks.map(withExpandedPaths);
@@ -44,16 +46,19 @@ export class EarlierState {
     const recorder = new RolloutRecorder(trial);
     recorder.begin();
 
-    const names = new Set<string>();
+    const deployed: NewStack[] = [];
     for (const options of this.#stacks) {
-      const { sent = [] } = await deploy(trial, options, new Set());
-      for (const [name, spec] of sent) {
-        addPrecedents(trial, { guesses }, name, spec);
-        names.add(name);
-      }
+      const context = { ...options, guesses };
+      const { sent } = await deploy(trial, options, new Set());
+      for (const [name, spec] of sent ?? []) addPrecedents(trial, context, name, spec);
+      deployed.push({ context, sent });
       await trial.yieldToHost();
     }
-    await runToEnd(trial, recorder, names, signal);
+
+    // The base is presumed to work, so a service that only our inventions stop must run before the change.
+    const retries = new Retries(trial, recorder, deployed);
+    const names = new Set(deployed.flatMap(({ sent }) => [...(sent?.keys() ?? [])]));
+    await runToEnd(trial, recorder, names, signal, (failed) => retries.retry(failed));
 
     const { client } = trial;
     return {

@@ -21,7 +21,14 @@ export async function describeInputs({ loaded, read, imageRecords = [] }: Comple
   const contents = await Promise.all(files.map((file) => read(file).then(toBase64, () => undefined)));
 
   const written = sources.map(({ raw }) => raw);
-  return toText([config, written, contents, [...mountedFiles(config, mounts)], imageRecords.map(describeImage)]);
+  return toText([
+    config,
+    written,
+    loaded.problems.length,
+    contents,
+    [...mountedFiles(config, mounts)],
+    imageRecords.map(describeImage),
+  ]);
 }
 
 /** One copy runs both sides, so an image that is built differently under the same tag needs another tag in the base. */

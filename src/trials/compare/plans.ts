@@ -67,11 +67,13 @@ function listTriedProblems(plan: Plan): (Problem & { readonly taskError?: string
 }
 
 /** True if the trial itself shows that a problem doesn't come from the change. */
-function isIndependent({ kind, code, services }: Problem, plan: Plan): boolean {
+function isIndependent({ kind, code, services, source }: Problem, plan: Plan): boolean {
   const stays = (name: string) => plan.services?.some(({ service, change }) => service === name && change === 'none');
   const isAboutSettings = code === 'program-settings' || code === 'node-settings';
+  const ran = plan.rollouts.some(({ service, before }) => services.includes(service) && before > 0);
+  const wasDown = !ran && (plan.failures ?? []).some((failure) => failure === source);
 
-  return kind === 'old-connection' || (isAboutSettings && services.every(stays));
+  return kind === 'old-connection' || ((isAboutSettings || wasDown) && services.every(stays));
 }
 
 export const isError = ({ level }: Finding): boolean => level === 'failure';

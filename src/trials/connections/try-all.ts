@@ -112,14 +112,13 @@ export async function compareAroundChange(
   };
 
   const old = new CopyView(trial);
-  const before = await tryEach(old, ordered(old));
+  const isReal = (connection: TriedConnection) => !hasInventedHost(connection, examplesOf);
+  const before = (await tryEach(old, ordered(old))).filter(isReal);
 
   return async () => {
     const now = await whenListening(trial, old);
     const tried = await tryEach(now, ordered(now), untouchedOutcomes(old, before, now));
-    const after = tried
-      .filter((connection) => !hasInventedHost(connection, examplesOf))
-      .map((connection) => withoutInventedFailure(connection, examplesOf));
+    const after = tried.filter(isReal).map((connection) => withoutInventedFailure(connection, examplesOf));
     const isOwn = (connection: Connection) => touches(now, scope, connection);
     return compareConnections({ copy: old, tried: before }, { copy: now, tried: after }, isOwn, isAssumed);
   };

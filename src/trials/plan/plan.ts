@@ -165,7 +165,7 @@ export interface EarlierStacks {
   /** The names of the new, edited and removed stacks. */
   readonly changed: ReadonlySet<string>;
   /** The earlier forms of those stacks. */
-  readonly stacks: readonly Pick<PlanOptions, 'stack' | 'loaded' | 'read' | 'imageRecords'>[];
+  readonly stacks: readonly Pick<PlanOptions, 'stack' | 'loaded' | 'read' | 'env' | 'examples' | 'imageRecords'>[];
   readonly disk: Files | undefined;
 }
 
