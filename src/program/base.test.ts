@@ -112,7 +112,12 @@ describe('plan --base', () => {
       one(edited('info', 'debug')),
       /the change would work.*1 service changes: shop_api\./s,
     ],
-    ['an update of a database that could always move', one(shop), one(edited('UTC', 'CET')), /data may stay behind/],
+    [
+      'an update of a database that could always move',
+      one(shop),
+      one(edited('UTC', 'CET')),
+      /would work.*Not checked:\n.*\[data-left-behind\]/s,
+    ],
     ['an old crash', one(crashing('a')), one(`# Moved\n${crashing('b')}`), /would work.*1 older problem remains/s],
     ['a repaired crash', one(crashing('a')), one(web()), /1 problem is repaired\..*Repaired:\n.*shop_web/s],
     ['a repaired port', one(edited('5432', '5433')), one(shop), /1 problem is repaired\..*Repaired:\n.*5433/s],

@@ -115,8 +115,11 @@ function markUntried(plan: Plan, words: (message: Message) => string): Plan {
   return { ...rest, isUntried: true, ...doubtLists([{ kind: 'standing', code: 'uncopied', services: [], message }]) };
 }
 
-/** The number of an invented swarm's nodes is a guess. If the base could move a task too, the risk is no news. */
-export function doubtUsualMoves(plan: Plan): Plan {
+/**
+ * An invented swarm's nodes are a guess. If the base could move a task too, that risk to its data is only a doubt. What
+ * the nodes must offer is among the assumptions already.
+ */
+export function discountInventedNodes(plan: Plan): Plan {
   const isPlacedAnew = (name: string) =>
     plan.services?.some(
       ({ service, fields }) =>
@@ -125,5 +128,6 @@ export function doubtUsualMoves(plan: Plan): Plan {
   const weigh = (data: LeftData<string>): LeftData<string> =>
     data.isCertain || isPlacedAnew(data.service) ? data : { ...data, level: 'doubt' };
 
-  return { ...plan, leftData: plan.leftData?.map(weigh) };
+  const doubts = (plan.notChecked ?? []).filter(({ code }) => code !== 'node-settings');
+  return { ...plan, ...doubtLists(doubts), leftData: plan.leftData?.map(weigh) };
 }

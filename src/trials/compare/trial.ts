@@ -15,7 +15,7 @@ import { describeInputs, retagRebuiltImages } from './changes';
 import type { Finding } from './findings';
 import { compareFindings } from './findings';
 import type { Matched } from './match';
-import { comparePlans, doubtUsualMoves, isError } from './plans';
+import { comparePlans, discountInventedNodes, isError } from './plans';
 import type { Sides } from './sides';
 import { findEarlierRound } from './sides';
 
@@ -88,7 +88,7 @@ async function tryRound(round: Round, change: Change) {
   const stacks = tried.stacks.flatMap((stack) => {
     if (!stack.plan) return [];
 
-    const plan = now.cluster ? stack.plan : doubtUsualMoves(stack.plan);
+    const plan = now.cluster ? stack.plan : discountInventedNodes(stack.plan);
     const findings = compareFindings(oldFormOf(stack), stack);
     const compared = comparePlans(oldFormOf(stack)?.plan, plan, findings, wordsFor(trial));
     return { ...stack, ...compared, diagnostics: findings.added.map(({ source }) => source) };

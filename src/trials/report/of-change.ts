@@ -28,7 +28,10 @@ const maxAssumptions = 5;
 export function reportOfChange(plans: readonly Plan[], options: ChangeReportOptions): Report {
   const { gate = defaultGate, basis = noBasis, isVerbose, difference, skipped } = options;
   const { stackCount, removed, repaired, assumptions } = difference;
-  const problems = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
+  const found = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
+  // Most updates could move a task away from its data, so that doubt doesn't make the headline.
+  const moves = found.filter((problem) => problem.kind === 'data' && problem.level === 'doubt' && !problem.gate);
+  const problems = found.filter((problem) => !moves.includes(problem));
 
   const doubts = plans.flatMap((plan) => [
     ...specificDoubts(plan, gate),
@@ -39,7 +42,7 @@ export function reportOfChange(plans: readonly Plan[], options: ChangeReportOpti
     { title: 'Removed', entries: entriesOf(removed.map(removalSentence)) },
     ...effectSections(plans, english),
     { title: 'Warnings', entries: plans.flatMap((plan) => warningEntries(plan, english)) },
-    { title: 'Not checked', entries: isVerbose ? openQuestions(plans, gate, english) : doubts },
+    { title: 'Not checked', entries: [...moves, ...(isVerbose ? openQuestions(plans, gate, english) : doubts)] },
     assumedSection(listsAssumptions ? assumedLines(assumptions) : []),
     { title: 'Repaired', entries: repaired },
     { title: 'Skipped', entries: entriesOf(skipped) },
