@@ -109,6 +109,15 @@ it('the full name of a project’s service is not taken for an unknown container
   expect((await tryStacks({ s }, { o })).results).toEqual(['not checked unknown-name']);
 });
 
+it('a misspelt name fails only on the own network of a stack that doesn’t run yet', async () => {
+  const s = { search: whoami(), app: client({ API_URL: 'http://serach', NAS_URL: 'http://storage' }) };
+  const open = 'not checked unknown-name';
+
+  expect((await tryStacks({ s })).results).toEqual(['fails unknown-name', open]);
+  expect((await tryStacks({ s }, { s })).results).toEqual([open, open]);
+  expect((await tryStacks({ s: { search: shared(s.search), app: shared(s.app) } })).results).toEqual([open, open]);
+});
+
 it('the sites for an own build of caddy-docker-proxy are listed, but not its snippets or plain answers', async () => {
   const labels = {
     caddy: 'https://a.test:8443, b.test',

@@ -2,7 +2,7 @@
 
 import type { LabHttpResponse, Service, ServiceSpec } from '../../api';
 import { shortList } from '../../diagnosis/finding';
-import { stackOf } from '../../diagnosis/observation';
+import { attachmentsOf, stackOf } from '../../diagnosis/observation';
 import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
@@ -13,7 +13,7 @@ import { isStarting } from '../../simulation/daemon/containers/processes/unknown
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import { hostAddresses } from '../../simulation/unix';
-import { bareName } from '../../stack/checks/discovery/names';
+import { bareName, findMeantHost } from '../../stack/checks/discovery/names';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
@@ -239,10 +239,25 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
     return { ...explainNoSharedNetwork(host, task.service, Name, theirs), fault };
   }
   // A name such as `tasks.db` or `shop_db` exists only inside a swarm.
-  if (former.length === 0 && !(isAlone && (/^tasks\./i.test(host) || name.startsWith(`${stack}_`)))) return unknown;
+  const isSwarmName = /^tasks\./i.test(host) || name.startsWith(`${stack}_`);
+  // On a running swarm, a name that looks like a slip may be a machine that the service already reaches.
+  const isSlip = () => copy.isFromFiles && !mayBeContainer && isMisspelt(copy, client, name);
+  if (former.length === 0 && !(isAlone && (isSwarmName || isSlip()))) return unknown;
+
   const cause = say('No service on the networks of {0} has the name {1}.', task.service, host);
   const fix = say('Correct the host name, or add it to a service as a network alias.');
   return { ...fails('unknown-name', cause, fix, { service: task.service, name }), leadsTo: namesOf(former) };
+}
+
+/** Returns true if a name is almost that of another service on the client's networks. */
+function isMisspelt(copy: CopyView, client: Service, name: string): boolean {
+  const near = copy.names.services.filter((other) => other !== client && copy.sharesNetwork(client, other));
+  return (
+    findMeantHost(
+      name,
+      near.flatMap(attachmentsOf).flatMap(({ Aliases }) => Aliases ?? []),
+    ) !== undefined
+  );
 }
 
 /** Explains a name that doesn't resolve although a service on the client's networks has it. */

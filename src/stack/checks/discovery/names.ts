@@ -129,14 +129,9 @@ export class StackNames {
     }
     if (host.includes('.')) return undefined;
     this.#plain ??= this.#groupBy(plain);
-    const same = this.#plain.get(plain(host))?.find(isNear);
-    if (same || host.length < 4) return same;
     this.#digits ??= this.#groupBy(digits);
-    const candidates = this.#digits.get(digits(host)) ?? [];
-    return closestSpelling(
-      host,
-      candidates.filter((candidate) => candidate.length > 3 && isNear(candidate)),
-    );
+    const same = this.#plain.get(plain(host))?.find(isNear);
+    return same ?? findMeantHost(host, (this.#digits.get(digits(host)) ?? []).filter(isNear));
   }
 
   /** Lazy indexes of the names by their stripped form, since a stack may have thousands of known and unknown names. */
@@ -157,6 +152,17 @@ export class StackNames {
 const plain = (name: string) => name.replace(/[-_.]/g, '');
 /** Suggested names must have the same digits: `db1` isn't a misspelling of `db2`. */
 const digits = (name: string) => name.replace(/\D/g, '');
+
+/** Returns the name that a host is a misspelling of. Short names are close to each other by chance. */
+export function findMeantHost(host: string, names: readonly string[]): string | undefined {
+  const same = names.find((name) => plain(name) === plain(host));
+  if (same || host.length < 4) return same;
+
+  return closestSpelling(
+    host,
+    names.filter((name) => name.length > 3 && digits(name) === digits(host)),
+  );
+}
 
 /** Returns a name in lower case, without its `tasks.` prefix or trailing dot. */
 export function bareName(name: string): string {
