@@ -189,12 +189,12 @@ export function* checkEachStack(
       () => checkDiscovery(view, report, names, neighbours),
       checkNetworkLabels,
       () => cluster?.networks || checkMisspeltNetworks(view, report, misspelt),
-      () => checkLabelPlaces(view, report, neighbours),
       () => checkProxies(view, report, names),
       () => {
         const setups = traefiksOf(view, neighbours).map((traefik) => traefikSetupOf(traefik, contents));
+        checkLabelPlaces(view, report, setups);
         checkTraefikSettings(view, report, setups);
-        checkTraefikNames(view, report, setups, neighbours);
+        checkTraefikNames(view, report, setups, neighbours, contents);
         checkCertificateOrders(view, report, setups, cluster);
       },
       () => checkProxyNetworks(view, report, neighbours, contents),

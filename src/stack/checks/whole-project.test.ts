@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf } from './testing/findings';
+import { findingsOf, severitiesOf } from './testing/findings';
 
 const onEdge = (services: object) => ({ services, networks: { default: { external: true, name: 'edge' } } });
 
@@ -10,10 +10,14 @@ describe('a name in Traefik’s labels', () => {
     deploy: { labels: ['traefik.http.middlewares.squeeze.compress=true'] },
   };
 
+  const files = { 'rules.yml': 'http: {middlewares: {login: {compress: {}}}}' };
+
   function findMarks(option: string, other: object = onEdge({ proxy }), enable = true) {
     const labels = [`enable=${enable}`, `http.routers.a.${option}`, 'http.services.atlas.loadbalancer.server.port=80'];
     const stack = onEdge({ web: { image: 'a', deploy: { labels: labels.map((label) => `traefik.${label}`) } } });
-    return ['unknown-entry-point', 'traefik-name'].flatMap((code) => findingsOf(code, stack, { beside: [other] }));
+    return ['unknown-entry-point', 'traefik-name'].flatMap((code) =>
+      findingsOf(code, stack, { beside: [other], files }),
+    );
   }
 
   it.each([
@@ -36,6 +40,15 @@ describe('a name in Traefik’s labels', () => {
     },
   );
 
+  it('is looked up in the files of the file provider, if all of them were read', () => {
+    const mounting = (...volumes: string[]) =>
+      onEdge({ proxy: { ...proxy, command: ['--providers.file.directory=/rules'], volumes } });
+    const read = './rules.yml:/rules/a.yml';
+
+    expect(findMarks('middlewares=logn@file,login@file', mounting(read))).toMatchObject([{ marked: 'logn' }]);
+    expect(findMarks('middlewares=logn@file', mounting(read, '/srv/more:/rules/more'))).toEqual([]);
+  });
+
   it('is missing only if the service’s own Traefik surely lacks it', () => {
     const unread = { ...proxy, volumes: ['/srv/traefik:/etc/traefik'] };
 
@@ -44,6 +57,20 @@ describe('a name in Traefik’s labels', () => {
     expect(findMarks('entrypoints=web', { services: { proxy } })).toEqual([]);
     expect(findMarks('entrypoints=web', undefined, false)).toEqual([]);
   });
+});
+
+it.each([
+  ['swarm: {}', ['warning']],
+  ['docker: {swarmMode: true}', ['warning']],
+  ['swarm: {}, docker: {}', []],
+  ['file: {}', []],
+])('labels on containers are judged by the providers {%s} in Traefik’s file', (providers, expected) => {
+  const proxy = { image: 'traefik', volumes: ['./traefik.yml:/traefik.yml'] };
+  const stack = { services: { proxy, web: { image: 'a', labels: ['traefik.enable=true'] } } };
+
+  expect(severitiesOf('misplaced-labels', stack, { files: { 'traefik.yml': `providers: {${providers}}` } })).toEqual(
+    expected,
+  );
 });
 
 describe('a host name', () => {

@@ -1,4 +1,6 @@
 // Chooses the entry point and the certificate resolver of a new route.
+
+import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import type { StackView } from '../checks/stack-view';
 import { unsetText } from '../compose/interpolate';
 import type { TraefikSetup } from '../proxies/traefik-setup';
@@ -10,7 +12,6 @@ interface Router {
   readonly hasTls: boolean;
 }
 
-const ruleLabel = /^(traefik\.http\.routers\.[^.]+\.)rule$/i;
 const tcpPort = /:(\d+)(?:\/tcp)?$/;
 
 /** Returns options such as `entrypoints=websecure`, from Traefik's settings or else from the project's other routes. */
@@ -43,13 +44,14 @@ function readSettings({ settings, traefik }: TraefikSetup, example: Router | und
 
 function listRouters({ services }: StackView): Router[] {
   return services.flatMap(([, { deploy }]) => {
-    const labels = Object.entries(deploy?.labels ?? {});
-    const prefixes = labels.flatMap(([label]) => ruleLabel.exec(label)?.[1]?.toLowerCase() ?? []);
+    const labels = readTraefikLabels(deploy?.labels).filter(
+      ({ protocol, kind }) => protocol === 'http' && kind === 'routers',
+    );
 
-    return prefixes.map((prefix) => {
-      const resolver = settingOf(labels, `${prefix}tls.certresolver`);
-      const hasTls = resolver !== undefined || settingOf(labels, `${prefix}tls`) === 'true';
-      return { entryPoints: settingOf(labels, `${prefix}entrypoints`), resolver, hasTls };
+    return labels.filter(isRuleLabel).map(({ name }) => {
+      const find = (option: string) => labels.find((label) => label.name === name && label.option === option)?.value;
+      const resolver = find('tls.certresolver');
+      return { entryPoints: find('entrypoints'), resolver, hasTls: resolver !== undefined || find('tls') === 'true' };
     });
   });
 }

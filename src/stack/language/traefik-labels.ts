@@ -1,4 +1,6 @@
 // Completion, hovers and definitions in Traefik's labels.
+
+import { traefikLabelPrefix as prefix } from '../../formats/proxies/traefik/labels';
 import { matcherNames } from '../../formats/proxies/traefik/rules';
 import type { TraefikSetting } from '../../formats/proxies/traefik/table';
 import { partsOfKey, traefikSettings } from '../../formats/proxies/traefik/table';
@@ -24,8 +26,6 @@ export interface LabelCursor {
   /** The text between a key and its value. */
   readonly separator: '=' | ': ';
 }
-
-const prefix = 'traefik.';
 
 /** Returns the label at an offset, if that may be one of Traefik's. */
 export function traefikLabelAt(text: string, offset: number): LabelCursor | undefined {

@@ -15,7 +15,7 @@ import type { ProjectDisk } from '../project/disk';
 import { SourceDocument } from '../yaml/source';
 import { keyRangeOf, labelSetsOf } from './pairs';
 import type { Mounted, TraefikSetup } from './traefik-setup';
-import { mountsAt, mountsOf, settingOf, traefikFileEntries, traefikSetupOf } from './traefik-setup';
+import { mountedFileEntries, mountsAt, mountsOf, settingOf, traefikFileEntries, traefikSetupOf } from './traefik-setup';
 
 /** Something that labels or a file define, such as the middleware `auth`. */
 export interface TraefikName {
@@ -126,6 +126,16 @@ function providerMounts({ traefik, settings }: TraefikSetup): Mounted[] {
   const path = toAbsolutePath('/', given);
   const mounts = mountsOf(traefik);
   return [...mountsAt(mounts, path), ...mounts.filter(({ target }) => target !== path && isAtOrBelow(target, path))];
+}
+
+/** Returns the keys in the files of the Traefiks' file providers, or none if `contents` lacks one of those files. */
+export function findProviderKeys(setups: readonly TraefikSetup[], contents: FileContents): TraefikKey[] {
+  const files = setups
+    .flatMap(providerMounts)
+    .map(({ source = '', target }) => mountedFileEntries(contents, source, target));
+  if (files.includes(undefined)) return [];
+
+  return files.flatMap((entries = []) => entries.flatMap(([key]) => parseTraefikKey(traefikLabelPrefix + key) ?? []));
 }
 
 const mostFiles = 500;

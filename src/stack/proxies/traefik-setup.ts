@@ -2,6 +2,7 @@
 
 import { isAtOrBelow } from '../../formats/paths';
 import type { TraefikEntry } from '../../formats/proxies/traefik/faults';
+import { isSwitchedOff } from '../../formats/proxies/traefik/faults';
 import { parseTraefikFile } from '../../formats/proxies/traefik/file';
 import { parseTraefikKey } from '../../formats/proxies/traefik/labels';
 import {
@@ -77,7 +78,7 @@ export const settingOf = (settings: readonly TraefikEntry[], key: string): strin
 /** Each stack of a project asks for the same Traefik's file, and its parser is slow. */
 const parsedFilesOf = memoizeByObject((_: FileContents) => new Map<string, TraefikEntry[] | undefined>());
 
-function staticFileEntries(contents: FileContents, source: string, target: string): TraefikEntry[] | undefined {
+export function mountedFileEntries(contents: FileContents, source: string, target: string): TraefikEntry[] | undefined {
   const data = contents.get(source);
   const parsed = parsedFilesOf(contents);
   if (data && !parsed.has(source)) parsed.set(source, traefikFileEntries(target, decodeUtf8File(fromBase64(data))));
@@ -99,7 +100,7 @@ export function traefikSetupOf(traefik: Traefik, contents: FileContents): Traefi
   const mounts = mountsOf(traefik);
   const files = paths.flatMap((path) => mountsAt(mounts, path));
   for (const { source = '', target } of files) {
-    const settings = staticFileEntries(contents, source, target);
+    const settings = mountedFileEntries(contents, source, target);
     if (settings) return { ...common, source: 'file', settings };
   }
 
@@ -111,6 +112,19 @@ export function traefikSetupOf(traefik: Traefik, contents: FileContents): Traefi
   if (mayHaveOthers) return { ...common, source: 'unread', settings };
   return { ...common, source: flags.length > 0 ? 'flags' : 'variables', settings };
 }
+
+const isOn = (settings: readonly TraefikEntry[], name: string): boolean =>
+  !isSwitchedOff(settingOf(settings, name)) && settings.some(([key]) => `${key.toLowerCase()}.`.startsWith(`${name}.`));
+
+const dockerSection = ({ isFirstVersion }: TraefikSetup): string => (isFirstVersion ? 'docker' : 'providers.docker');
+
+/** Returns true if the settings make a Traefik read the labels of the swarm's services. */
+export const hasSwarmProvider = (setup: TraefikSetup): boolean =>
+  isOn(setup.settings, 'providers.swarm') || isOn(setup.settings, `${dockerSection(setup)}.swarmmode`);
+
+/** Returns true if the settings make a Traefik read the labels of its node's containers. */
+export const hasContainerProvider = (setup: TraefikSetup): boolean =>
+  isOn(setup.settings, dockerSection(setup)) && !isOn(setup.settings, `${dockerSection(setup)}.swarmmode`);
 
 /** The Traefiks that may read a service's labels. `isNear` is true if they share a network with it. */
 export interface Readers {

@@ -1,4 +1,5 @@
 import { parseEnvFile } from '../../../formats/env-file';
+import { traefikFileName } from '../../../formats/proxies/traefik/file';
 import { decodeUtf8File } from '../../../formats/text';
 import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
 import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
@@ -54,6 +55,12 @@ export function mountedSettings(service: ComposeService): string[] {
   return binds.flatMap(({ source = '' }) => (/\.(?:conf|cfg)$|Caddyfile$/.test(source) ? source : []));
 }
 
+/** Returns the single files that a Traefik mounts, and that its file provider may read. */
+const boundTraefikFiles = ({ image, volumes = [] }: ComposeService): string[] =>
+  volumes.flatMap(({ type, source = '', target = '' }) =>
+    type === 'bind' && traefikFileName.test(target) && isTraefik(image) ? source : [],
+  );
+
 /** Returns the paths in its container at which Traefik looks for its static configuration. */
 function traefikFiles({ command = [] }: ComposeService): string[] {
   const named = /--configfile[= ](\S+)/i.exec(command.join(' '))?.[1];
@@ -70,6 +77,7 @@ export async function readContents(
     ...new Set([
       ...filesOf(stack).map(({ file }) => file),
       ...Object.values(stack.config.services).flatMap(mountedSettings),
+      ...Object.values(stack.config.services).flatMap(boundTraefikFiles),
     ]),
   ];
   return new Map(

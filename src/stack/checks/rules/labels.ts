@@ -3,13 +3,13 @@ import { unsetText } from '../../compose/interpolate';
 import { editFix } from '../../fixes/fix';
 import { moveRouteLabels } from '../../fixes/labels';
 import { traefikPairsOf, valueOffsetOf } from '../../proxies/pairs';
+import type { TraefikSetup } from '../../proxies/traefik-setup';
+import { hasContainerProvider, hasSwarmProvider } from '../../proxies/traefik-setup';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
-import type { Neighbours } from '../discovery/neighbours';
-import { traefiksOf } from '../discovery/traefik';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
-import { commandAndEnvText, followsSwarm } from './watchers';
+import { followsSwarm } from './watchers';
 
 export function isHiddenFromTraefik(view: StackView, service: string): boolean {
   return traefikPairsOf(view, service).some(disablesTraefik);
@@ -44,14 +44,10 @@ export function checkNetworkLabels(view: StackView, report: Report): void {
 }
 
 /** Reports proxy labels on containers: in a swarm, proxies read the labels of services. */
-export function checkLabelPlaces(view: StackView, report: Report, neighbours: Neighbours): void {
-  const proxies = traefiksOf(view, neighbours).map(({ service }) => service);
-  const follows = proxies.some(followsSwarm);
-  const readsContainers = proxies
-    .map(commandAndEnvText)
-    .some(
-      (settings) => /(?:providers[._]|--)docker(?!=false)/i.test(settings) && !/swarmmode(?!=false)/i.test(settings),
-    );
+export function checkLabelPlaces(view: StackView, report: Report, setups: readonly TraefikSetup[]): void {
+  const follows = setups.some((setup) => hasSwarmProvider(setup) || followsSwarm(setup.traefik.service));
+  const readsContainers = setups.some(hasContainerProvider);
+
   for (const [name, { labels = {}, deploy }] of view.services) {
     const own = Object.keys(labels).find((key) => key.startsWith('com.df.') || isTraefikKey(key));
     if (!own || Object.keys(deploy?.labels ?? {}).some((key) => key.startsWith(own.split('.')[0]!))) continue;

@@ -1,6 +1,5 @@
 // Checks the path of a request through a proxy: its client address and its upstream address.
 
-import { isSwitchedOff } from '../../../formats/proxies/traefik/faults';
 import { isNetworkLabel, isRuleLabel, readTraefikLabels } from '../../../formats/proxies/traefik/labels';
 import { decodeUtf8File } from '../../../formats/text';
 import { likelySoftware } from '../../../simulation/daemon/images/facts';
@@ -8,7 +7,7 @@ import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ComposeService } from '../../compose/types';
 import { traefikPairsOf } from '../../proxies/pairs';
 import type { TraefikSetup } from '../../proxies/traefik-setup';
-import { settingOf, traefikSetupOf } from '../../proxies/traefik-setup';
+import { hasContainerProvider, settingOf, traefikSetupOf } from '../../proxies/traefik-setup';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
@@ -25,8 +24,6 @@ import { commandAndEnvText, followsSwarm } from './watchers';
 
 /** Matches a provider's default network in Traefik's YAML or TOML. No other setting has this key. */
 const networkSetting = /(?<![\w-])network["']?[ \t]*[:=][ \t]*["']?\w/i;
-
-const dockerSetting = /^providers\.docker(?:\.|$)/i;
 
 /**
  * Reports routed services for which Traefik may pick a network that it isn't attached to, because neither a label nor a
@@ -78,11 +75,8 @@ const namesNetwork = ({ service, stack }: Traefik, contents: FileContents): bool
   (stack !== undefined && networkSetting.test(settingFiles(stack, service, contents)));
 
 /** Returns true if a Traefik certainly has the Docker provider, which reads containers and has its own settings. */
-const readsContainers = ({ settings, source }: TraefikSetup): boolean =>
-  source !== 'unread' &&
-  settings.some(([key]) => dockerSetting.test(key)) &&
-  !isSwitchedOff(settingOf(settings, 'providers.docker')) &&
-  settingOf(settings, 'providers.docker.swarmmode')?.toLowerCase() !== 'true';
+const readsContainers = (setup: TraefikSetup): boolean =>
+  setup.source !== 'unread' && !setup.isFirstVersion && hasContainerProvider(setup);
 
 /** Returns the text of a service's configs and mounted configuration files, without comments. */
 export function settingFiles(view: StackView, service: ComposeService, contents: FileContents): string {

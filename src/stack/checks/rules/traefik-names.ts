@@ -1,5 +1,6 @@
 // Checks that the entry points, resolvers, middlewares and services in Traefik's labels exist.
-import type { TraefikLabel, TraefikReference } from '../../../formats/proxies/traefik/labels';
+
+import type { TraefikKey, TraefikLabel, TraefikReference } from '../../../formats/proxies/traefik/labels';
 import {
   disablesTraefik,
   findTraefikReferences,
@@ -11,6 +12,7 @@ import { unsetText } from '../../compose/interpolate';
 import { nearName } from '../../project/proxy-networks';
 import type { TraefikPair } from '../../proxies/pairs';
 import { changeWord, labelSetsOf, valueRangeOf } from '../../proxies/pairs';
+import { findProviderKeys } from '../../proxies/traefik-names';
 import type { TraefikSetup } from '../../proxies/traefik-setup';
 import { namesInSection, readersOf } from '../../proxies/traefik-setup';
 import type { Message } from '../diagnostic';
@@ -18,6 +20,7 @@ import { say } from '../diagnostic';
 import type { Neighbours } from '../discovery/neighbours';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
+import type { FileContents } from './files';
 
 /** The names that a reference may use. */
 interface KnownNames {
@@ -34,6 +37,7 @@ export function checkTraefikNames(
   report: Report,
   all: readonly TraefikSetup[],
   neighbours: Neighbours,
+  contents: FileContents,
 ): void {
   for (const [name, service] of view.services) {
     const labels = service.deploy?.labels ? readTraefikPairs(labelSetsOf(view, name)[0]) : [];
@@ -41,15 +45,18 @@ export function checkTraefikNames(
 
     const { setups, isNear } = readersOf(view, service, all);
     const readers = setups.filter(({ traefik }) => isNear || traefik.stack === view);
-    for (const label of labels.filter(({ value }) => !value.includes('{{'))) {
-      for (const reference of findTraefikReferences(label)) {
-        const isStatic = reference.kind === 'entrypoints' || reference.kind === 'certificatesresolvers';
-        const known = isStatic
-          ? findStaticNames(view, reference, readers)
-          : findDefinedNames(label, reference, neighbours);
-        checkReference(report, label, reference, known);
-      }
-    }
+    const findKnown = (label: TraefikLabel, reference: TraefikReference) => {
+      const { kind, provider } = reference;
+      if (kind === 'entrypoints' || kind === 'certificatesresolvers') return findStaticNames(view, reference, readers);
+
+      const defined =
+        provider === 'file' ? indexNames(findProviderKeys(readers, contents)) : indexDefinitions(neighbours);
+      return findDefinedNames(label, reference, defined);
+    };
+
+    for (const label of labels.filter(({ value }) => !value.includes('{{')))
+      for (const reference of findTraefikReferences(label))
+        checkReference(report, label, reference, findKnown(label, reference));
   }
 }
 
@@ -65,29 +72,32 @@ const internalServices = new Set(['api', 'dashboard', 'ping', 'prometheus', 'res
 function findDefinedNames(
   { protocol }: TraefikLabel,
   { kind, provider = 'swarm' }: TraefikReference,
-  neighbours: Neighbours,
+  defined: ReadonlyMap<string, ReadonlySet<string>>,
 ): KnownNames {
   if (provider === 'internal' && kind === 'services') return { names: internalServices, isComplete: false };
 
-  const isInLabels = provider === 'swarm' || provider === 'docker';
-  const names = isInLabels ? indexDefinitions(neighbours).get(`${protocol}.${kind}`) : undefined;
+  const names = ['swarm', 'docker', 'file'].includes(provider) ? defined.get(`${protocol}.${kind}`) : undefined;
   return { names: names ?? new Set(), isComplete: false };
 }
 
-/** Returns the names that the labels of all stacks and running services define, by sections such as `http.services`. */
+/** Returns the names that the labels of all stacks and running services define. */
 const indexDefinitions = memoizeByObject(({ stacks, cluster }: Neighbours) => {
   const written = stacks.flatMap(({ services }) =>
     services.flatMap(([, { labels, deploy }]) => [labels, deploy?.labels]),
   );
   const running = (cluster?.services ?? []).map(({ Spec }) => Spec.Labels);
-  const index = new Map<string, Set<string>>();
+  return indexNames([...written, ...running].flatMap((labels) => readTraefikLabels(labels)));
+});
 
-  for (const { protocol, kind, name } of [...written, ...running].flatMap((labels) => readTraefikLabels(labels))) {
+/** Groups the names in keys by their sections, such as `http.services`. */
+function indexNames(keys: readonly TraefikKey[]): Map<string, Set<string>> {
+  const index = new Map<string, Set<string>>();
+  for (const { protocol, kind, name } of keys) {
     const section = `${protocol}.${kind}`;
     index.set(section, (index.get(section) ?? new Set<string>()).add(name));
   }
   return index;
-});
+}
 
 function checkReference(
   report: Report,

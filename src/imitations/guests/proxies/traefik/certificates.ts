@@ -1,3 +1,4 @@
+import { parseTraefikKey } from '../../../../formats/proxies/traefik/labels';
 import { millisecond } from '../../../../simulation/runtime';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { Process } from '../../../../simulation/unix';
@@ -59,13 +60,15 @@ export function certificatesOf(process: Process, setup: Setup, host: string, ofH
     files
       .flat()
       .flatMap(([key, value]) =>
-        kind.test(key) ? certificatesIn(process.fs.read(normalizePath(value, process.cwd)) ?? value) : [],
+        kind.test(parseTraefikKey(key)?.option ?? '')
+          ? certificatesIn(process.fs.read(normalizePath(value, process.cwd)) ?? value)
+          : [],
       );
   const from = (process.processes.get(1)?.started ?? 0) / millisecond;
   const name = `${(hashText(process.hostname) >>> 0).toString(16)}.traefik.default`;
   const made = ownCertificate({ name, subject: 'TRAEFIK DEFAULT CERT', kind: 'RSA', from, hours: 365 * 24 });
   const [usual = made] = given(/\.default\.defaultcertificate\.certfile$/i);
   const last = isResolved ? fetched(host, from, process.sim.now / millisecond) : usual;
-  const all = [...given(/^traefik\.tls\.certificates\.\d+\.certfile$/i), last];
+  const all = [...given(/^tls\.certificates\.\d+\.certfile$/i), last];
   return isUnknown || all.includes('') ? '' : all.join(certificateChainSeparator);
 }
