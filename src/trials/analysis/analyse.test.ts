@@ -101,6 +101,7 @@ describe('silencing', () => {
   it('never hides data that stays behind', async () => {
     const cluster = await swarmWith({ 'shop/stack.yml': ledger('rows') });
     const result = await analysed({ 'shop/stack.yml': ledger('fresh') }, { cluster, ignore: ['data-left-behind'] });
+    expect(result.stacks[0]?.plan?.leftData?.[0]?.fix).toContain('Keep mounting shop_rows');
     expect(blocking(result)).toEqual(['data-left-behind']);
   });
 });

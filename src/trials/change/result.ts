@@ -88,6 +88,7 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
     ...entry,
     message: words(entry.message),
     summary: words(entry.summary),
+    fix: entry.fix && words(entry.fix),
   }));
 
   const warnings: Warning[] = [

@@ -19,7 +19,7 @@ import { findBypassingFolder } from './bypassed-mount';
 import type { Holder } from './holders';
 import { holdersOf, isScaledToZero, lastHoldersOf, lastTaskOfEachSlot } from './holders';
 import type { Separation } from './words';
-import { dependsOnPlace, separationMessage, separationSummary } from './words';
+import { dependsOnPlace, separationFix, separationMessage, separationSummary } from './words';
 
 export interface LeftData<Text = Message> {
   readonly service: string;
@@ -38,6 +38,7 @@ export interface LeftData<Text = Message> {
   readonly message: Text;
   /** The data and its nodes in a few words, for a list. */
   readonly summary: Text;
+  readonly fix?: Text | undefined;
 }
 
 /** The tasks that a change ends, keeps and starts in one service. */
@@ -227,5 +228,6 @@ function leftData(service: string, data: StoredData, separation: Separation, lev
     level,
     message: separationMessage(service, data, separation),
     summary: separationSummary(service, data, separation),
+    fix: separationFix(data, separation),
   };
 }

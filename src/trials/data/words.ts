@@ -101,6 +101,12 @@ function sureMessage(service: string, data: StoredData, separation: Separation):
   }
 }
 
+/** Returns the fix for a changed mount. The other messages include theirs. */
+export const separationFix = ({ name }: StoredData, { kind }: Separation): Message | undefined =>
+  kind === 'exchanged' || kind === 'dropped'
+    ? say('Keep mounting {0} there, or copy the data first.', name)
+    : undefined;
+
 export function separationSummary(service: string, data: StoredData, separation: Separation): Message {
   const { kind, nodes } = separation;
   if (kind === 'lost')
