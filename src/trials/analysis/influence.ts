@@ -34,7 +34,8 @@ export interface Footprint {
   readonly dependsOnAll: boolean;
 }
 
-const wordSeparator = /(?:\\[nrt]|[^\w-])+/;
+/** Only the first part of a dotted name, or the part after `tasks.`, can name a service. */
+const wordSeparator = /\\[nrt]|(?<!\btasks)\.[\w.-]*|[^\w-]/;
 const hostOfRule = /\bHost(?:SNI)?\(`([^`*]+)`\)/g;
 /** The tasks and services for which a network of the default size surely has addresses. */
 const roomOfNetwork = 200;
@@ -128,6 +129,16 @@ function listNames(stack: string, full: string, { networks = {}, hostname, conta
   return names.map((name) => ({ name: name.toLowerCase().split('.')[0] ?? '', networks: Object.keys(networks) }));
 }
 
+const startsWithinWord = /^\w/;
+
+/** True if a text has `part`, and not just as the start of a longer word or number. */
+const hasWhole = (text: string, part: string): boolean =>
+  text.includes(part) &&
+  text
+    .split(part)
+    .slice(1)
+    .some((rest) => !startsWithinWord.test(rest));
+
 function influences(other: Footprint, own: Footprint): boolean {
   if (other.affectsAll || own.dependsOnAll) return true;
 
@@ -139,7 +150,7 @@ function influences(other: Footprint, own: Footprint): boolean {
 
   return (
     other.names.some(isMeant) ||
-    other.handles.some((handle) => own.text.includes(handle)) ||
+    other.handles.some((handle) => hasWhole(own.text, handle)) ||
     other.claims.some((claim) => own.claims.includes(claim) || own.needs.includes(claim)) ||
     other.folders.some((a) => own.folders.some((b) => isAtOrBelow(a, b) || isAtOrBelow(b, a)))
   );

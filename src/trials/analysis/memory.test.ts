@@ -53,7 +53,7 @@ async function preview(made: readonly Edit[], memory: TrialMemory) {
   for (const own of shops) {
     const [kind = 'undo', , other = ''] = made.findLast(([, edited]) => edited === own) ?? [];
     const app = { image: 'nginx:1.27', networks: ['edge'], ...route(own, hostOf(own)), ...edits[kind](own, other) };
-    texts.set(own, JSON.stringify({ services: { [`${own}-app`]: app }, networks }));
+    texts.set(own, JSON.stringify({ services: { [`${own}-app`]: app, web: { image: 'nginx:1.27' } }, networks }));
   }
 
   const deployed: string[] = [];

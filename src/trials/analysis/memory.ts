@@ -1,7 +1,9 @@
 // Keeps the results of earlier trials, so that an edit tries only the stacks that it can affect.
+
 import { stackOf } from '../../diagnosis/observation';
 import { stackLabel } from '../../stack/convert/namespace';
 import { fingerprint } from '../../stack/snapshot/fingerprint';
+import type { SourceDocument } from '../../stack/yaml/source';
 import type { AssumptionKind } from '../fitting/assumption';
 import type { PlanOptions } from '../plan/plan';
 import type { Deployment } from './deploy';
@@ -26,12 +28,19 @@ export class TrialMemory {
   readonly #results = new Map<string, Remembered>();
   #last: { readonly key: string; readonly deployment: Deployment } | undefined;
 
+  /** The parsed stack files of the last trial, by their texts. */
+  documents: ReadonlyMap<string, SourceDocument> = new Map();
+
   get size(): number {
     return this.#results.size;
   }
 
   /** Works as `deployStacks` does when it lists connections. */
   async deploy(stacks: readonly PlanOptions[]): Promise<Deployment> {
+    this.documents = new Map(
+      stacks.flatMap(({ loaded }) => loaded.sources.map(({ document }) => [document.text, document])),
+    );
+
     const [shared] = stacks;
     const needsWholeCopy = shared?.cluster || shared?.earlier || shared?.afterTrial || shared?.onOutput;
     if (!shared || needsWholeCopy || stacks.some(({ isNeighbour }) => isNeighbour)) return deployStacks(stacks, true);

@@ -50,7 +50,7 @@ const maxDotEnvMegabytes = 8;
 
 export async function readStacks(project: OpenedProject, request: AnalysisRequest): Promise<ReadStacks> {
   const { files } = request;
-  const { folder, stdin, documents = new Map() } = files;
+  const { folder, stdin, documents = new Map(request.trial?.memory?.documents) } = files;
   const shared = { folder, stdin, documents, read: readingOnce(files.read ?? files.disk.read) };
   const isSearched = project.folders.length > 0 || project.stacks.length > 1;
 
