@@ -1,4 +1,5 @@
 // Finds the files that describe the same stack in different ways, such as for production and for development.
+import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { folderOf } from '../compose/paths';
 import type { ComposeService } from '../compose/types';
 import type { Candidate } from './candidates';
@@ -23,7 +24,7 @@ interface Traits {
 }
 
 const tagOrDigest = /[:@][^/]*$/;
-const routeLabel = /\.rule$|^caddy(?:_\d+)?$/;
+const caddyLabel = /^caddy(?:_\d+)?$/;
 
 /** Maps each variant that is left out to the candidate that is used instead. */
 export function findVariants(folder: string, candidates: readonly Candidate[]): Map<Candidate, Candidate> {
@@ -72,17 +73,20 @@ function traitsOf(folder: string, candidate: Candidate): Traits {
 
 const entrancesOf = ({ ports = [], deploy }: ComposeService): string[] => [
   ...ports.flatMap(({ published }) => published?.toString() ?? []),
-  ...Object.entries(deploy?.labels ?? {}).flatMap(([label, rule]) => (routeLabel.test(label) ? rule : [])),
+  ...Object.entries(deploy?.labels ?? {}).flatMap(([label, rule]) => (caddyLabel.test(label) ? rule : [])),
+  ...readTraefikLabels(deploy?.labels)
+    .filter(isRuleLabel)
+    .map(({ value }) => value),
 ];
 
 /** Returns what only one stack of a swarm can have: its entrances, and the names of its routers and objects. */
 function listClaims({ candidate, entrances }: Traits): string[] {
   const { services, networks, volumes } = candidate.loaded.config;
-  const labels = Object.values(services).flatMap(({ deploy }) => Object.keys(deploy?.labels ?? {}));
+  const labels = Object.values(services).flatMap(({ deploy }) => readTraefikLabels(deploy?.labels));
   const objects = [...Object.values(networks).filter(({ external }) => !external), ...Object.values(volumes)];
   return [
     ...entrances,
-    ...labels.filter((label) => label.endsWith('.rule')),
+    ...labels.filter(({ kind }) => kind === 'routers').map(({ key }) => key),
     ...objects.flatMap(({ name }) => name ?? []),
   ];
 }
