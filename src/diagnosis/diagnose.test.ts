@@ -324,7 +324,7 @@ describe('reading a swarm for the diagnosis', () => {
     await swarm.pass(30);
     const methods: string[] = [];
     await readObservation(intercepted(swarm.client, ({ method }) => methods.push(method)));
-    expect(methods).toEqual(Array(9).fill('GET'));
+    expect(methods).toEqual(Array(10).fill('GET'));
   });
 
   it.each([
