@@ -129,6 +129,18 @@ describe('plan --base', () => {
     ],
     ['an old refusal', one(web('mem_limit: 64m')), one(web('mem_limit: 32m')), /couldn’t be checked.*1 older problem/s],
     ['a repaired refusal', one(web('mem_limit: 64m')), one(web()), /1 problem is repaired\..*mem_limit/s],
+    [
+      'an edited config with a version in its name',
+      one(configured.replace('file:', 'name: site-$VERSION, file:'), { 'site.conf': 'a' }),
+      { 'site.conf': 'b' },
+      /1 service changes: shop_web/,
+    ],
+    [
+      'a repair that uncovers an old refusal',
+      one(web('mem_limit: 64m').replace('services', 'service')),
+      one(web('mem_limit: 64m')),
+      /1 problem is repaired, and 1 older one remains/,
+    ],
     ['a moved file', { 'old/stack.yml': shop }, { old: null, 'new/stack.yml': shop }, /nothing changes/],
     ['a removed stack', one(shop), { 'stack.yml': null }, /1 stack is removed.*The stack shop is no longer/s],
     [

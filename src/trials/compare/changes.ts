@@ -3,7 +3,10 @@
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import { toBase64 } from '../../simulation/runtime/base64';
 import type { Files } from '../../simulation/unix/files';
+import { variablesIn } from '../../stack/compose/template';
 import { taggedImage } from '../../stack/deploy/image';
+import type { YamlValue } from '../../stack/yaml/values';
+import { isMap } from '../../stack/yaml/values';
 import type { CompletedStack } from '../analysis/analysis';
 import { mountedFiles } from '../copy/mounted-files';
 
@@ -14,11 +17,13 @@ const toText = (data: unknown): string =>
 const describeImage = ({ name, config, dockerfile }: ImageRecord): string =>
   toText([name, config, { ...dockerfile, path: undefined, lines: undefined }]);
 
+const readContents = (read: CompletedStack['read'], file: string) => read(file).then(toBase64, () => undefined);
+
 /** Returns a text that is the same for two stacks if all their inputs are, apart from comments and layout. */
 export async function describeInputs({ loaded, read, imageRecords = [] }: CompletedStack, mounts?: Files) {
   const { config, sources } = loaded;
   const files = [...Object.values(config.configs), ...Object.values(config.secrets)].flatMap(({ file }) => file ?? []);
-  const contents = await Promise.all(files.map((file) => read(file).then(toBase64, () => undefined)));
+  const contents = await Promise.all(files.map((file) => readContents(read, file)));
 
   const written = sources.map(({ raw }) => raw);
   return toText([
@@ -48,4 +53,32 @@ export function retagRebuiltImages(before: CompletedStack, later: readonly Image
     loaded: { ...loaded, config: { ...loaded.config, services: Object.fromEntries(services) } },
     imageRecords: imageRecords.map((record) => ({ ...record, name: retag(record.name) })),
   };
+}
+
+/** An unset variable in the name of an edited config or secret stands for its version, so the base gets another name. */
+export async function renameVersionedObjects(before: CompletedStack, after = before): Promise<CompletedStack> {
+  const { config } = before.loaded;
+  const renamed = { configs: { ...config.configs }, secrets: { ...config.secrets } };
+
+  for (const section of ['configs', 'secrets'] as const) {
+    for (const [key, object] of Object.entries(config[section])) {
+      const later = after.loaded.config[section][key];
+      if (!object.file || !later?.file || later.name !== object.name || !hasOpenName(after, section, key)) continue;
+
+      const isEdited = (await readContents(before.read, object.file)) !== (await readContents(after.read, later.file));
+      if (isEdited) renamed[section][key] = { ...object, name: `${object.name}-before` };
+    }
+  }
+  return { ...before, loaded: { ...before.loaded, config: { ...config, ...renamed } } };
+}
+
+function hasOpenName({ loaded, env, examples }: CompletedStack, section: 'configs' | 'secrets', key: string): boolean {
+  return loaded.sources.some(({ document }) => {
+    const written = [section, key, 'name'].reduce<YamlValue | undefined>(
+      (value, part) => (isMap(value) ? value[part] : undefined),
+      document.value,
+    );
+    const variables = typeof written === 'string' ? variablesIn(written) : [];
+    return variables.some(({ name }) => env[name] === undefined || examples.variables.includes(name));
+  });
 }

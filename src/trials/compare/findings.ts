@@ -37,14 +37,21 @@ const roughKey = (finding: Finding): string =>
 export function compareFindings(before: AnalysedStack | undefined, after: AnalysedStack): Matched<Finding> {
   const closeKey = (finding: Finding) => `${roughKey(finding)} ${finding.line}`;
   const matched = matchItems(before ? listFindings(before) : [], listFindings(after), [closeKey, roughKey]);
-  // A new refusal may only hide the other findings.
-  const isRefusedAnew = after.written.problems.length > 0 && before?.written.problems.length === 0;
-  if (isRefusedAnew) return { added: matched.added, kept: [...matched.kept, ...matched.gone], gone: [] };
-  if (!before?.written.problems.some(({ kind }) => kind === 'syntax')) return matched;
 
-  // The rules couldn't look into the base, so its repair uncovers findings on lines that it had already.
-  const oldLines = new Set([...readLines(before).values()].flat());
-  const uncovered = matched.added.filter(({ line }) => oldLines.has(line));
-  const added = matched.added.filter((finding) => !uncovered.includes(finding));
-  return { ...matched, added, kept: [...matched.kept, ...uncovered] };
+  const uncovered = before && isUnreadable(before) ? findOnLinesOf(before, matched.added) : [];
+  const covered = after.written.problems.length > 0 ? findOnLinesOf(after, matched.gone) : [];
+  return {
+    added: matched.added.filter((finding) => !uncovered.includes(finding)),
+    kept: [...matched.kept, ...uncovered, ...covered],
+    gone: matched.gone.filter((finding) => !covered.includes(finding)),
+  };
+}
+
+/** True if a mistake keeps the rules from the services, and so hides their findings. */
+const isUnreadable = ({ written: { problems, config } }: AnalysedStack): boolean =>
+  problems.some(({ kind }) => kind === 'syntax' || Object.keys(config.services).length === 0);
+
+function findOnLinesOf(stack: AnalysedStack, findings: readonly Finding[]): Finding[] {
+  const lines = new Set([...readLines(stack).values()].flat());
+  return findings.filter(({ line }) => lines.has(line));
 }

@@ -46,7 +46,7 @@ export function comparePlans(
   const known = [...findings.kept.filter(isError), ...findings.gone.filter(({ level }) => level)];
   const lines = new Set(known.flatMap(({ places = [] }) => places.map(fileLineText)));
   const isExplained = ({ kind, places = [] }: Problem) =>
-    kind === 'refusal' ? known.some(isError) : places.some((place) => lines.has(fileLineText(place)));
+    kind === 'refusal' ? known.length > 0 : places.some((place) => lines.has(fileLineText(place)));
   const counted = [...known, ...earlier.filter((problem) => problem.kind !== 'doubt' && !isExplained(problem))];
 
   // What doesn't run shows no repair.

@@ -11,7 +11,7 @@ import { wordsFor } from '../change/result';
 import type { Assumption } from '../fitting/assumption';
 import { distinctAssumptions } from '../fitting/assumption';
 import { hasMissingInputs } from '../fitting/complete-stack';
-import { describeInputs, retagRebuiltImages } from './changes';
+import { describeInputs, renameVersionedObjects, retagRebuiltImages } from './changes';
 import type { Finding } from './findings';
 import { compareFindings } from './findings';
 import type { Matched } from './match';
@@ -78,9 +78,12 @@ async function tryRound(round: Round, change: Change) {
   const oldFormOf = ({ stack }: AnalysedStack) => old.stacks.find((other) => other.stack === stack);
 
   const records = after.stacks.flatMap(({ imageRecords = [] }) => imageRecords);
-  const running = old.completed
-    .filter((stack) => changed.has(stack.stack) && isDeployable(stack))
-    .map((stack) => retagRebuiltImages(stack, records));
+  const running: CompletedStack[] = [];
+  for (const former of old.completed.filter((stack) => changed.has(stack.stack) && isDeployable(stack))) {
+    const later = after.stacks.find(({ stack }) => stack === former.stack);
+    running.push(await renameVersionedObjects(retagRebuiltImages(former, records), later));
+  }
+
   const trial = { ...now.trial, earlier: { stacks: running, changed, disk: past.trial.disk }, isPresumedWorking: true };
   const keepNew = (stack: AnalysedStack) => compareFindings(oldFormOf(stack), stack).added.map(({ source }) => source);
   const tried = await tryCompleted(focus(round), narrow(after), { ...now, trial }, keepNew);
