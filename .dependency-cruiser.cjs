@@ -31,6 +31,22 @@ const floors = {
 const folders = Object.keys(floors);
 const within = (...names) => `^src/(${names.join('|').replace(/\bformats(?!\/)/, `(?!${TEMPLATE}/)formats`)})/`;
 
+/** The folders of `src/trials`, from the lowest to the highest. */
+const trialFloors = [
+  'complete',
+  'copy',
+  'connections',
+  'plan',
+  'run',
+  'problems',
+  'analysis',
+  'compare',
+  'doctor',
+  'repair',
+  'report',
+  'exercises',
+].map((name) => `trials/${name}`);
+
 const TEST = '\\.test\\.ts$|/testing/';
 // Every tool asks this one file about images, also from a folder that knows nothing else of the daemon.
 const IMAGE_FACTS = '^src/simulation/daemon/images/facts\\.ts$';
@@ -51,6 +67,20 @@ module.exports = {
         to: { path: '^src/', pathNot: [within(...allowed), ...(TOP.includes(folder) ? [IMAGE_FACTS] : [])] },
       };
     }),
+    ...trialFloors.map((folder, floor) => ({
+      name: `floor-of-${folder}`,
+      comment: `src/${folder} may import only the lower folders of src/trials`,
+      severity: 'error',
+      from: { path: within(folder), pathNot: TEST },
+      to: { path: within('trials'), pathNot: within(...trialFloors.slice(0, floor + 1)) },
+    })),
+    {
+      name: 'known-folders-of-trials',
+      comment: 'every file of src/trials lives on one of its floors',
+      severity: 'error',
+      from: { path: within('trials'), pathNot: within(...trialFloors) },
+      to: {},
+    },
     {
       name: 'guests-only-at-the-entries',
       comment: 'in the extension and the site, only the files that start a simulation or a shell import the imitations',

@@ -10,7 +10,7 @@ import type { Preview } from '../src/extension/preview/model/try-preview';
 import { underlinesFor } from '../src/extension/preview/model/underlined';
 import { TrialThread } from '../src/extension/thread/trials';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
-import { connectionMap } from '../src/trials/map/connection-map';
+import { connectionMap } from '../src/trials/connections/map/connection-map';
 import { layOutMap } from '../src/views/topology/map/layout';
 import { MapHost } from '../src/views/topology/map/map-host';
 import { Meter } from './host-meter';

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { loadStack } from '../src/stack';
 import { checkStacks } from '../src/stack/checks';
-import { readScenario } from '../src/trials/scenario/read-scenario';
-import { runTest } from '../src/trials/scenario/run-scenario';
+import { readScenario } from '../src/trials/exercises/scenario/read-scenario';
+import { runTest } from '../src/trials/exercises/scenario/run-scenario';
 import './shell-library.mjs';
 
 const root = path.resolve(import.meta.dirname, '..');

@@ -16,7 +16,7 @@ import { loadStack, readDotEnv, SourceDocument } from '../src/stack';
 import { checkStacks } from '../src/stack/checks';
 import { readCluster } from '../src/stack/checks/cluster/read-cluster';
 import type { Path, YamlValue } from '../src/stack/yaml/values';
-import { readScenario } from '../src/trials/scenario/read-scenario';
+import { readScenario } from '../src/trials/exercises/scenario/read-scenario';
 
 /**
  * `npm run fuzz` splits its time among the parsers and uses a new seed each run. Otherwise a few inputs with a fixed

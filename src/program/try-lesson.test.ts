@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { lessonEnding, lessonNames } from '../trials/lesson/lesson';
-import { readLesson } from '../trials/lesson/read-lesson';
+import { lessonEnding, lessonNames } from '../trials/exercises/lesson/lesson';
+import { readLesson } from '../trials/exercises/lesson/read-lesson';
 import '../../test/shell-library.mjs';
 import { tryLesson } from './try-lesson';
 

@@ -10,9 +10,9 @@ import { engineAt } from '../terminal/shell/engines';
 import type { ShellMachine } from '../terminal/shell/machine';
 import { hostPrograms } from '../terminal/shell/programs';
 import { startShell } from '../terminal/shell/shell';
-import type { Lesson, LessonStep } from '../trials/lesson/lesson';
-import { firstUnmetExpectation } from '../trials/lesson/lesson-progress';
-import type { ScenarioResult } from '../trials/scenario/report';
+import type { Lesson, LessonStep } from '../trials/exercises/lesson/lesson';
+import { firstUnmetExpectation } from '../trials/exercises/lesson/lesson-progress';
+import type { ScenarioResult } from '../trials/exercises/scenario/report';
 import { FastForward } from './sh/fast-forward';
 
 /** The time allowed for reading a lesson's step. This and the next durations are in virtual milliseconds. */

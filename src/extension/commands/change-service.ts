@@ -1,6 +1,6 @@
 import type { Service, ServiceSpec } from '../../api';
-import { isSameValue, repeatEdit } from '../../trials/prepared/edits';
-import type { Write } from '../../trials/prepared/prepare';
+import { isSameValue, repeatEdit } from '../../trials/run/prepared/edits';
+import type { Write } from '../../trials/run/prepared/prepare';
 import { checkCount, checkImage } from '../../views/model/forms/checks';
 import { mainSettings } from '../../views/model/forms/service-settings';
 import { isGlobal, replaceNetworks, replicas, withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';

@@ -1,5 +1,5 @@
-import type { Write } from '../../trials/prepared/prepare';
-import { prepareChange } from '../../trials/prepared/prepare';
+import type { Write } from '../../trials/run/prepared/prepare';
+import { prepareChange } from '../../trials/run/prepared/prepare';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';

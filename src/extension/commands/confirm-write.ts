@@ -1,13 +1,13 @@
 // The way of every change that a user makes: it is prepared once, forecast, confirmed, and then sent as it was shown.
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
-import type { AppliedChange, ApplyOptions, SentStep } from '../../trials/prepared/apply';
-import { applyChange } from '../../trials/prepared/apply';
-import type { Conflict } from '../../trials/prepared/conflicts';
-import { conflictsOf, haveSpecsChanged } from '../../trials/prepared/conflicts';
-import type { Write } from '../../trials/prepared/prepare';
-import { prepareChange } from '../../trials/prepared/prepare';
-import { revertSteps } from '../../trials/prepared/revert';
+import type { AppliedChange, ApplyOptions, SentStep } from '../../trials/run/prepared/apply';
+import { applyChange } from '../../trials/run/prepared/apply';
+import type { Conflict } from '../../trials/run/prepared/conflicts';
+import { conflictsOf, haveSpecsChanged } from '../../trials/run/prepared/conflicts';
+import type { Write } from '../../trials/run/prepared/prepare';
+import { prepareChange } from '../../trials/run/prepared/prepare';
+import { revertSteps } from '../../trials/run/prepared/revert';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { reportingConnections } from '../ui/broken-connections';

@@ -4,7 +4,7 @@ import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import { stackLabel } from '../../stack';
-import type { Write } from '../../trials/prepared/prepare';
+import type { Write } from '../../trials/run/prepared/prepare';
 import { serviceContainerSpec, withContainerFields } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
 import { usersByName, usersText } from '../../views/model/rows/data-rows';

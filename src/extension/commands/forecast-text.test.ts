@@ -10,11 +10,11 @@ import { planAndCheck } from '../../trials/analysis/testing/loaded';
 import { lowestCapacity, RolloutRecorder } from '../../trials/copy/rollout';
 import type { TrialOptions } from '../../trials/copy/trial-cluster';
 import { TrialCluster } from '../../trials/copy/trial-cluster';
-import { forecastRequests } from '../../trials/forecast/forecast-requests';
-import { changesOf, deploymentChanges } from '../../trials/prepared/changes';
-import { prepareDeployment } from '../../trials/prepared/deployment';
-import type { Write } from '../../trials/prepared/prepare';
-import { prepareChange, preparedRequests } from '../../trials/prepared/prepare';
+import { forecastRequests } from '../../trials/run/forecast/forecast-requests';
+import { changesOf, deploymentChanges } from '../../trials/run/prepared/changes';
+import { prepareDeployment } from '../../trials/run/prepared/deployment';
+import type { Write } from '../../trials/run/prepared/prepare';
+import { prepareChange, preparedRequests } from '../../trials/run/prepared/prepare';
 import { withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
 import { forecastText, isDangerous } from './forecast-text';
 

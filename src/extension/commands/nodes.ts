@@ -1,7 +1,7 @@
 import type { NodeAvailability, NodeRole, NodeSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import type { Write } from '../../trials/prepared/prepare';
-import { prepareChange } from '../../trials/prepared/prepare';
+import type { Write } from '../../trials/run/prepared/prepare';
+import { prepareChange } from '../../trials/run/prepared/prepare';
 import { parsePairs } from '../../views/model/forms/units';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';

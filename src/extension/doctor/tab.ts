@@ -6,12 +6,12 @@ import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagn
 import { LeftBehind } from '../../diagnosis/probe/temporary';
 import type { Message } from '../../formats/message';
 import { readCluster } from '../../stack/snapshot/read-swarm';
+import { logReader } from '../../trials/connections/logs/read';
 import { reportMarkdown } from '../../trials/doctor/formats';
 import { readForReport } from '../../trials/doctor/read-for-report';
 import type { Report } from '../../trials/doctor/report';
 import { withProbe, withWhatIf } from '../../trials/doctor/report';
 import type { WhatIf } from '../../trials/doctor/what-if';
-import { logReader } from '../../trials/logs/read';
 import { outageTexts } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import { pageHtml } from '../../views/page-html';

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import type { ChaosResult } from '../../trials/chaos/stack-chaos';
+import type { ChaosResult } from '../../trials/exercises/chaos/stack-chaos';
 import { t } from '../../views/model/l10n';
 import { joinDescription } from '../../views/model/rows/rows';
 import { serviceProblemText, sickFirst } from '../../views/model/rows/service-rows';

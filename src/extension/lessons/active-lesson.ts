@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { EngineClient } from '../../client/engine-client';
 import type { Transport } from '../../client/transport';
-import type { Lesson } from '../../trials/lesson/lesson';
-import { lessonJournal } from '../../trials/lesson/lesson-cluster';
-import { LessonProgress } from '../../trials/lesson/lesson-progress';
+import type { Lesson } from '../../trials/exercises/lesson/lesson';
+import { lessonJournal } from '../../trials/exercises/lesson/lesson-cluster';
+import { LessonProgress } from '../../trials/exercises/lesson/lesson-progress';
 import type { App } from '../app';
 import { timers } from '../cluster/simulation';
 

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { decodeTextFile } from '../../formats/text';
-import { lessonFile, lessonNames } from '../../trials/lesson/lesson';
-import { readLesson } from '../../trials/lesson/read-lesson';
+import { lessonFile, lessonNames } from '../../trials/exercises/lesson/lesson';
+import { readLesson } from '../../trials/exercises/lesson/read-lesson';
 import { lessonFiles } from './files';
 
 export interface PackagedLesson {

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { lessonEnding } from '../../trials/lesson/lesson';
-import { readLesson } from '../../trials/lesson/read-lesson';
+import { lessonEnding } from '../../trials/exercises/lesson/lesson';
+import { readLesson } from '../../trials/exercises/lesson/read-lesson';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { CommandInput } from '../commands/command';

@@ -1,8 +1,8 @@
 import type { EngineClient } from '../../client/engine-client';
 import { formatMessage } from '../../formats/message';
-import type { Write } from '../../trials/prepared/prepare';
 import type { NetworkStep, RepairStep } from '../../trials/repair/steps';
 import { repairTitle } from '../../trials/repair/steps';
+import type { Write } from '../../trials/run/prepared/prepare';
 import { listChangedServices, sendSteps } from '../../views/connections/send-steps';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { readScenario } from '../../trials/scenario/read-scenario';
+import { readScenario } from '../../trials/exercises/scenario/read-scenario';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { runScenarios } from './run';

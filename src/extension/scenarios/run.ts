@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { formatDuration } from '../../formats/duration';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import type { ParsedScenario } from '../../trials/scenario/read-scenario';
-import { readScenario } from '../../trials/scenario/read-scenario';
-import type { TestResult } from '../../trials/scenario/run-scenario';
+import type { ParsedScenario } from '../../trials/exercises/scenario/read-scenario';
+import { readScenario } from '../../trials/exercises/scenario/read-scenario';
+import type { TestResult } from '../../trials/exercises/scenario/run-scenario';
 import { t } from '../../views/model/l10n';
 import { trials } from '../thread/trials';
 

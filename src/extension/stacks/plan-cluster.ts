@@ -12,7 +12,7 @@ import type { ClusterView } from '../../stack/checks';
 import { readCluster as readDescription } from '../../stack/checks';
 import type { ComposeConfig } from '../../stack/compose/types';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { readClusterForTrial } from '../../trials/manager/read';
+import { readClusterForTrial } from '../../trials/connections/manager/read';
 import type { RegistryAnswers } from '../../trials/plan/registry';
 import { queryRegistries } from '../../trials/plan/registry';
 import { t } from '../../views/model/l10n';

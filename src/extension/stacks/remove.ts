@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
 import { removeStack } from '../../stack';
-import type { Step, Write } from '../../trials/prepared/prepare';
-import { prepareChange } from '../../trials/prepared/prepare';
+import type { Step, Write } from '../../trials/run/prepared/prepare';
+import { prepareChange } from '../../trials/run/prepared/prepare';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { throwUnlessComplete } from '../commands/change-texts';

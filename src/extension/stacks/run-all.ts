@@ -9,12 +9,12 @@ import { groupBy } from '../../formats/collections';
 import { combinedConfig } from '../../stack/project/together';
 import type { CompletedStack } from '../../trials/analysis/analysis';
 import { completeProject } from '../../trials/analysis/complete';
-import { withExpandedPaths } from '../../trials/fitting/path-templates';
-import { missingPrerequisites } from '../../trials/fitting/prerequisites';
-import type { SentStep } from '../../trials/prepared/apply';
-import { applyChange } from '../../trials/prepared/apply';
-import { prepareDeployment } from '../../trials/prepared/deployment';
-import type { UnreadStack } from '../../trials/project/complete-stacks';
+import { withExpandedPaths } from '../../trials/complete/fitting/path-templates';
+import { missingPrerequisites } from '../../trials/complete/fitting/prerequisites';
+import type { UnreadStack } from '../../trials/complete/repository/complete-stacks';
+import type { SentStep } from '../../trials/run/prepared/apply';
+import { applyChange } from '../../trials/run/prepared/apply';
+import { prepareDeployment } from '../../trials/run/prepared/deployment';
 import { t } from '../../views/model/l10n';
 import { editorInputs, sourcesOf } from '../analysis/inputs';
 import { requestFor, withoutDescribedSwarm } from '../analysis/model/request';
@@ -231,7 +231,8 @@ async function deployAll(
   };
   const total = stacks.length + unread.length;
   const standing = [...services.map(({ Name }) => Name), ...standIns.keys()];
-  const notes = standing.length > 0 ? [t('As in a plan, these services are only assumed to run: {0}.', shortList(standing))] : [];
+  const notes =
+    standing.length > 0 ? [t('As in a plan, these services are only assumed to run: {0}.', shortList(standing))] : [];
   notes.push(...rivalries.slice(0, 2).map(rivalNote));
   if (deployed.length === total) {
     const text = [t('All stacks are deployed, and their services are ready.'), ...notes].join(' ');

@@ -1,9 +1,9 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { stackLabel } from '../../stack';
-import type { CompleteStack } from '../../trials/fitting/complete-stack';
-import { completeStack, hasMissingInputs, missingText } from '../../trials/fitting/complete-stack';
-import { missingPrerequisites } from '../../trials/fitting/prerequisites';
+import type { CompleteStack } from '../../trials/complete/fitting/complete-stack';
+import { completeStack, hasMissingInputs, missingText } from '../../trials/complete/fitting/complete-stack';
+import { missingPrerequisites } from '../../trials/complete/fitting/prerequisites';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mermaidChart } from '../../trials/map/mermaid';
+import { mermaidChart } from '../../trials/connections/map/mermaid';
 import { refusalText } from '../../trials/report/of-connections';
 import { stackName } from '../arguments';
 import { printHelp } from '../options/help';

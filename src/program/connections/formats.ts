@@ -1,7 +1,7 @@
 import type { DeclaredConnection } from '../../trials/analysis/connections';
+import type { ConnectionMap } from '../../trials/connections/map/connection-map';
+import { connectionMap, statusOf } from '../../trials/connections/map/connection-map';
 import { connectionData } from '../../trials/connections/words';
-import type { ConnectionMap } from '../../trials/map/connection-map';
-import { connectionMap, statusOf } from '../../trials/map/connection-map';
 import { reportOfConnections } from '../../trials/report/of-connections';
 import { reportText } from '../../trials/report/text';
 import { paletteOf } from '../palette';

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { dockerRegistry, hasDockerRegistry } from '../../client/node/registry/testing/docker-registry';
 import { exposing, imageWith, indexWith } from '../../client/node/registry/testing/images';
 import { registryWith, serve } from '../../client/node/registry/testing/servers';
-import { recordsIn } from '../../trials/recording/records-text';
+import { recordsIn } from '../../trials/analysis/recording/records-text';
 import { folderWith, run } from '../testing/run';
 import { images } from '.';
 

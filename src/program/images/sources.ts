@@ -3,7 +3,7 @@ import path from 'node:path';
 import { isInFolder, repositoryOf } from '../../stack/project/disk';
 import type { OpenedStack } from '../../stack/project/open';
 import type { Project } from '../../stack/project/types';
-import type { ImageSource } from '../../trials/recording/named-images';
+import type { ImageSource } from '../../trials/analysis/recording/named-images';
 import { stackArguments } from '../arguments';
 import { openForTrial, openOneStack } from '../open';
 import type { OptionValues } from '../options/read';

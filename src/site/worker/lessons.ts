@@ -1,9 +1,9 @@
 import { marked } from 'marked';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import type { Lesson } from '../../trials/lesson/lesson';
-import { lessonJournal } from '../../trials/lesson/lesson-cluster';
-import { LessonProgress } from '../../trials/lesson/lesson-progress';
-import { readLesson } from '../../trials/lesson/read-lesson';
+import type { Lesson } from '../../trials/exercises/lesson/lesson';
+import { lessonJournal } from '../../trials/exercises/lesson/lesson-cluster';
+import { LessonProgress } from '../../trials/exercises/lesson/lesson-progress';
+import { readLesson } from '../../trials/exercises/lesson/read-lesson';
 import type { ViewContext } from '../../views/view-context';
 import type { FromWorker, LessonPage } from '../protocol';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readScenario } from '../../trials/scenario/read-scenario';
+import { readScenario } from '../../trials/exercises/scenario/read-scenario';
 import { readCluster } from './cluster/read-cluster';
 
 const tests = 'tests: {a: {steps: [{wait: 1s}]}}\n';

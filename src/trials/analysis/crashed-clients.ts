@@ -3,6 +3,7 @@ import type { Service } from '../../api';
 import type { Declared } from '../connections/collect';
 import type { TriedConnection } from '../connections/connection';
 import { CopyView } from '../connections/copy-view';
+import { failedContainer } from '../connections/crashes';
 import { textFilesOf } from '../connections/files';
 import { hasInventedHost, withoutInventedFailure } from '../connections/invented';
 import { mentionsInFile } from '../connections/mentions';
@@ -11,9 +12,8 @@ import { isFileProxy } from '../connections/roles';
 import { tryConnection } from '../connections/try';
 import { withOutcome } from '../connections/try-all';
 import { tryDespiteCrashes } from '../connections/try-on-copy';
-import { failedContainer } from '../copy/crashes';
 import type { TrialCluster } from '../copy/trial-cluster';
-import { inventionsOf } from '../inventions/inventions';
+import { inventionsOf } from '../plan/inventions/inventions';
 import type { PlanOptions } from '../plan/plan';
 
 /** `owners` has the stack of each service. Only a failure counts: a service that doesn't run has no working connection. */

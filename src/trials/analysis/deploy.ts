@@ -2,10 +2,10 @@
 import type { Labels, Service } from '../../api';
 import { isTerminal } from '../../api';
 import type { TriedConnection } from '../connections/connection';
+import type { ServiceState } from '../connections/map/connection-map';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { ServiceState } from '../map/connection-map';
 import type { Plan, PlanOptions } from '../plan/plan';
-import { planStacks } from '../plan/plan-stacks';
+import { planStacks } from '../run/stacks/plan-stacks';
 import { connectionsOfCrashed } from './crashed-clients';
 import { ownersOfServices } from './places';
 

@@ -7,10 +7,10 @@ import { emptyConfig } from '../../stack/compose/load';
 import type { ComposeService } from '../../stack/compose/types';
 import { shortName } from '../../stack/convert/namespace';
 import { combinedConfig, sharedObjects } from '../../stack/project/together';
+import { findOwnMounts } from '../complete/fitting/fitting-cluster';
+import { traefikServicesOf } from '../complete/repository/traefik-services';
 import { mountedFiles } from '../copy/mounted-files';
-import { findOwnMounts } from '../fitting/fitting-cluster';
 import type { PlanOptions } from '../plan/plan';
-import { traefikServicesOf } from '../project/traefik-services';
 
 /** What a stack brings to a swarm, and what it asks of others. */
 export interface Footprint {

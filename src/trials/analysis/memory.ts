@@ -4,7 +4,7 @@ import { stackOf } from '../../diagnosis/observation';
 import { stackLabel } from '../../stack/convert/namespace';
 import { fingerprint } from '../../stack/snapshot/fingerprint';
 import type { SourceDocument } from '../../stack/yaml/source';
-import type { AssumptionKind } from '../fitting/assumption';
+import type { AssumptionKind } from '../complete/fitting/assumption';
 import type { PlanOptions } from '../plan/plan';
 import type { Deployment } from './deploy';
 import { deployStacks } from './deploy';

@@ -12,7 +12,7 @@ import { outagesOf } from '../plan/outages';
 import type { MountedLine } from '../plan/places';
 import type { Plan, PlanOptions } from '../plan/plan';
 import { problemsOfPlan } from '../problems/of-plan';
-import { declarationOf } from '../project/declaration';
+import { declarationOf } from './declaration';
 
 type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
 

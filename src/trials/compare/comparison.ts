@@ -1,7 +1,7 @@
 // What a comparison with an earlier state of the files needs, and what it gives.
 import type { Files } from '../../simulation/unix/files';
 import type { Analysis, AnalysisFiles } from '../analysis/analysis';
-import type { Assumption } from '../fitting/assumption';
+import type { Assumption } from '../complete/fitting/assumption';
 import type { Entry } from '../problems/problem';
 
 /** The project before the change. Its files have the same paths as now. */

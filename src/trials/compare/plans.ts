@@ -2,12 +2,12 @@
 import { fileLineText } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { doubtLists } from '../change/result';
-import type { LeftData } from '../data/left-data';
+import type { LeftData } from '../plan/data/left-data';
 import type { Plan } from '../plan/plan';
 import { problemsOfPlan } from '../problems/of-plan';
 import type { Problem } from '../problems/problem';
 import { identityOf } from '../problems/problem';
+import { doubtLists } from '../run/change/result';
 import type { Finding } from './findings';
 import type { Matched } from './match';
 import { matchItems } from './match';

@@ -10,7 +10,7 @@ import { useShellLibrary } from '../../simulation/engine/listeners/shell-library
 import { readCluster, readSnapshot } from '../../stack/snapshot/read-swarm';
 import { fullReport } from '../doctor/examine';
 import { readForReport } from '../doctor/read-for-report';
-import { planStack } from '../plan/plan-stacks';
+import { planStack } from '../run/stacks/plan-stacks';
 import type { TriedConnection } from './connection';
 import type { Services } from './testing/stacks';
 import { client, nginx, openSwarm, postgres, routed, stackOf, traefik, traefikWith, whoami } from './testing/stacks';

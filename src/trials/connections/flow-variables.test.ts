@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { statusOf } from '../map/connection-map';
+import { statusOf } from './map/connection-map';
 import { openSwarm, whoami } from './testing/stacks';
 import { tryOnCopy } from './try-on-copy';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import '../../imitations/guests/install';
 import { english } from '../../formats/message';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
-import { assumedProxyLabel } from '../fitting/assumption';
+import { assumedProxyLabel } from '../complete/fitting/assumption';
 import { groupByCause } from './causes';
 import { foldPortRanges } from './port-ranges';
 import type { Services } from './testing/stacks';

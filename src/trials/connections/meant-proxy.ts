@@ -6,7 +6,7 @@ import type { LabelReading } from '../../simulation/daemon/proxy-routes';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { stackLabel } from '../../stack/convert/namespace';
 import { nearName } from '../../stack/project/proxy-networks';
-import { assumedProxyLabel } from '../fitting/assumption';
+import { assumedProxyLabel } from '../complete/fitting/assumption';
 import type { Outcome } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';
 import { hasUnknownSetup } from './ports';

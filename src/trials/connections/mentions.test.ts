@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ContainerSpec } from '../../api';
-import { serviceOf } from '../manager/testing/facts';
 import { connectionsInSpec } from './collect';
+import { serviceOf } from './manager/testing/facts';
 import { mentionsInFile, mentionsInSpec } from './mentions';
 import { SwarmNames } from './names';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Service, Task } from '../../api';
 import { english } from '../../formats/message';
-import { bind, serviceOf, taskOf } from '../manager/testing/facts';
 import { broken, connection } from '../report/testing/plans';
 import type { TriedConnection } from './connection';
+import { bind, serviceOf, taskOf } from './manager/testing/facts';
 import { hasOtherAliases, OriginalSwarm } from './original';
 import { withOutdatedTasks } from './outdated-tasks';
 

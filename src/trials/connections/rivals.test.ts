@@ -5,7 +5,7 @@ import { english } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { assumedProxyLabel, assumedProxyStack } from '../fitting/assumption';
+import { assumedProxyLabel, assumedProxyStack } from '../complete/fitting/assumption';
 import type { Services } from './testing/stacks';
 import { client, openSwarm, routed, routedSite, traefik, traefikWith, whoami } from './testing/stacks';
 import { compareAroundChange } from './try-all';

@@ -4,7 +4,7 @@ import { byID } from '../../diagnosis/observation';
 import type { NodeConfig } from '../../simulation/engine/config';
 import { normalizePath } from '../../simulation/unix/files/file-system';
 import type { ClusterView } from '../../stack/checks';
-import { needsNodeID, pathOfSlot, pathOnNode } from '../fitting/path-templates';
+import { needsNodeID, pathOfSlot, pathOnNode } from '../complete/fitting/path-templates';
 import { loweredApiOf } from './api-limit';
 import type { TrialCluster } from './trial-cluster';
 

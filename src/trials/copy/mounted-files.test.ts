@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Files } from '../../simulation/unix/files';
-import { stackOptions } from '../change/testing/swarm';
+import { stackOptions } from '../run/change/testing/swarm';
 import { mountedFiles, mountLimits, oversizedMounts } from './mounted-files';
 
 const { config } = stackOptions({ web: { image: 'nginx', volumes: ['/srv/site:/site'] } }).loaded;

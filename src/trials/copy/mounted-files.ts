@@ -2,7 +2,7 @@ import type { LabFile, LabFiles } from '../../api';
 import { labFileFromText } from '../../client/user-files/user-files';
 import type { Files } from '../../simulation/unix/files';
 import type { ComposeConfig } from '../../stack/compose/types';
-import { findOwnMounts } from '../fitting/fitting-cluster';
+import { findOwnMounts } from '../complete/fitting/fitting-cluster';
 import type { TrialCluster } from './trial-cluster';
 
 /** A mount above these limits is assumed to hold data, which no server needs in order to start. */

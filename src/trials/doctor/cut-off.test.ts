@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { testSwarm } from '../../diagnosis/testing/swarm';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import '../../imitations/guests/install';
+import { readClusterForTrial } from '../connections/manager/read';
 import { copyCluster } from '../copy/copy-cluster';
 import { machinesOf } from '../copy/machines';
 import { TrialCluster } from '../copy/trial-cluster';
-import { readClusterForTrial } from '../manager/read';
 import { connectionsIn, readForReport } from './examine';
 import { reportOf } from './report';
 

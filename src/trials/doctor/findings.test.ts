@@ -5,7 +5,7 @@ import { aboutService } from '../../diagnosis/finding';
 import { english, say } from '../../formats/message';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
-import { managerWith, serviceOf } from '../manager/testing/facts';
+import { managerWith, serviceOf } from '../connections/manager/testing/facts';
 import { broken, gate } from '../report/testing/plans';
 import { completeWaitReport } from './after-wait';
 import { withBrokenConnections, withoutConnectionRisks } from './broken';

@@ -22,7 +22,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { storedDataOf } from '../../stack/data/stored-data';
-import { hasWrittenData } from '../data/holders';
+import { hasWrittenData } from '../plan/data/holders';
 import type { ExaminedSwarm } from './report';
 
 /** After this many milliseconds, the user has probably accepted a move, and the warning becomes a note. */

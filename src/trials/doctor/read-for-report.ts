@@ -3,7 +3,7 @@ import { readObservation } from '../../diagnosis';
 import { withTimeout } from '../../diagnosis/requests';
 import { findCutOffNodes } from '../../diagnosis/rules/gossip';
 import { readManagerImages } from '../../stack/images/manager-images';
-import { readManagerFacts } from '../manager/read';
+import { readManagerFacts } from '../connections/manager/read';
 import type { ExaminedSwarm } from './report';
 import { stackServiceFilter } from './report';
 

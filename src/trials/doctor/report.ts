@@ -14,7 +14,7 @@ import type { ClusterView } from '../../stack/checks';
 import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-users';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
-import type { LogEvidence } from '../logs/evidence';
+import type { LogEvidence } from '../connections/logs/evidence';
 import type { Gate } from '../problems/gate';
 import { idleAcceptances, isBlocking } from '../problems/gate';
 import { problemOfFinding } from '../problems/of-findings';

@@ -18,7 +18,7 @@ import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { shortName } from '../../stack/convert/namespace';
 import { exportConfig, stackText } from '../../stack/export/export-stack';
-import { withStandIns } from '../manager/stand-ins';
+import { withStandIns } from '../connections/manager/stand-ins';
 import type { ReportedFinding } from './report';
 
 /**

@@ -5,7 +5,7 @@ import type { Matrix } from '../../diagnosis/probe/probe';
 import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { unlessShared } from '../data/words';
+import { unlessShared } from '../plan/data/words';
 import { isHarm } from '../problems/of-findings';
 import type { Report } from './report';
 import type { PowerLoss } from './what-if';

@@ -4,8 +4,8 @@ import { causeOf } from '../../diagnosis/causes';
 import { theSwarm } from '../../diagnosis/finding';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { countAnswers } from '../logs/answers';
-import { startTime } from '../logs/logged-swarm';
+import { countAnswers } from '../connections/logs/answers';
+import { startTime } from '../connections/logs/logged-swarm';
 
 /** An HTTP status, or the reason why there was none. */
 export type SiteAnswer = number | string;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ContainerSpec, Service } from '../../api';
 import type { PlainContainer } from '../../stack/checks/cluster/manager-facts';
-import { bind, containerOf, managerWith, serviceOf, taskOf } from '../manager/testing/facts';
+import { bind, containerOf, managerWith, serviceOf, taskOf } from '../connections/manager/testing/facts';
 import { stoppedProxies } from './stopped-proxy';
 
 const web = serviceOf('web');

@@ -7,9 +7,9 @@ import { attachmentsOf, runsNow, tasksByService } from '../../diagnosis/observat
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import type { PlainContainer } from '../../stack/checks/cluster/manager-facts';
+import { hasMountedSettings } from '../connections/manager/proxy-files';
+import { proxyFamilyOf, readsLabels } from '../connections/manager/proxy-settings';
 import { isFileProxy } from '../connections/roles';
-import { hasMountedSettings } from '../manager/proxy-files';
-import { proxyFamilyOf, readsLabels } from '../manager/proxy-settings';
 import type { ExaminedSwarm } from './report';
 
 /** `services` are the examined ones. A proxy that shares no network with them isn't reported. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Service } from '../../api';
 import type { TriedConnection } from '../connections/connection';
-import { serviceOf } from '../manager/testing/facts';
+import { serviceOf } from '../connections/manager/testing/facts';
 import { connection } from '../report/testing/plans';
 import { withTakenNames } from './taken-names';
 

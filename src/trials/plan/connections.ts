@@ -10,6 +10,7 @@ import { causeKey } from '../connections/causes';
 import type { ComparedConnections, ConnectionChange } from '../connections/compare';
 import type { Connection, TriedConnection } from '../connections/connection';
 import type { ExampleValues } from '../connections/invented';
+import type { MapService } from '../connections/map/connection-map';
 import type { ServiceScope } from '../connections/try-all';
 import { compareAroundChange } from '../connections/try-all';
 import {
@@ -21,7 +22,6 @@ import {
   isNewlyBroken,
 } from '../connections/words';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { MapService } from '../map/connection-map';
 
 export interface BrokenConnection
   extends Pick<TriedConnection, 'kind' | 'service' | 'host' | 'leadsTo' | 'question' | 'fault'> {

@@ -9,11 +9,11 @@ import { readCluster } from '../../stack/snapshot/read-swarm';
 import { withFlaws } from '../analysis/flaws';
 import { TrialCluster } from '../copy/trial-cluster';
 import { objectionsTo } from '../problems/objections';
+import { planText } from '../report/plan-text';
 import { headlineOf, planMarkdown } from '../report/testing/drawn';
+import { planStack } from '../run/stacks/plan-stacks';
 import type { Plan, PlanOptions } from './plan';
-import { planStack } from './plan-stacks';
 import { queryRegistries } from './registry';
-import { planText } from './text';
 import { hasChanges, planSucceeds } from './verdict';
 
 const isCertain = (plan: Plan) => objectionsTo(plan).length === 0;

@@ -3,7 +3,7 @@ import type { ContainerSpec, Node, Service, Task } from '../../api';
 import { english } from '../../formats/message';
 import { loadStack } from '../../stack/compose/load';
 import { wantedSpec } from '../../stack/convert/wanted-spec';
-import { writerDoubts } from '../data/doubts';
+import { writerDoubts } from './data/doubts';
 import { settingDoubts, targetPortDoubts } from './doubts';
 import { provenSettings } from './evidence';
 import { riskyChangesBetween, uncertainSettings } from './fields';

@@ -6,16 +6,16 @@ import { say } from '../../formats/message';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
 import { shortName } from '../../stack/convert/namespace';
+import { imageDefinitionOf } from '../complete/fitting/assumed-images';
+import { unknownHost } from '../complete/fitting/neighbours';
 import type { TrialCluster } from '../copy/trial-cluster';
-import { imageDefinitionOf } from '../fitting/assumed-images';
-import { unknownHost } from '../fitting/neighbours';
-import { inventionBehind, unlistedProgram, unseenFileBehind } from '../inventions/blame';
-import { inventionsOf } from '../inventions/inventions';
-import { unknownRefuser } from '../inventions/refused-peer';
 import type { Doubt } from './doubts';
 import { specificDoubt } from './doubts';
 import type { ChangeContext, Evidence, TrialService } from './evidence';
 import { uncertainSettings } from './fields';
+import { inventionBehind, unlistedProgram, unseenFileBehind } from './inventions/blame';
+import { inventionsOf } from './inventions/inventions';
+import { unknownRefuser } from './inventions/refused-peer';
 import type { Failure } from './outcome';
 
 /**

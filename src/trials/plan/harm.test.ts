@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { checkStacks, english } from '../../stack/checks';
 import { newErrors, withFlaws } from '../analysis/flaws';
-import { stackOptions, swarmAfter } from '../change/testing/swarm';
 import { objectionsTo } from '../problems/objections';
-import { planStack } from './plan-stacks';
+import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
+import { planStack } from '../run/stacks/plan-stacks';
 
 useShellLibrary();
 

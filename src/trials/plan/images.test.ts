@@ -5,10 +5,10 @@ import { readCluster as readClusterText } from '../../stack/checks';
 import { OwnImages } from '../../stack/images/own-images';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readSnapshot } from '../../stack/snapshot/read-swarm';
-import { stackOptions, swarmAfter } from '../change/testing/swarm';
 import { openSwarm } from '../connections/testing/stacks';
+import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
+import { planStack } from '../run/stacks/plan-stacks';
 import type { PlanOptions } from './plan';
-import { planStack } from './plan-stacks';
 
 /** Plans a stack beside the files of its repository. */
 async function planBeside(files: Readonly<Record<string, string>>, services: object, more: Partial<PlanOptions> = {}) {

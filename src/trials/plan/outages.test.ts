@@ -4,16 +4,16 @@ import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { stackOptions, swarmAfter } from '../change/testing/swarm';
 import type { Services } from '../connections/testing/stacks';
 import { openSwarm, stackOf, traefik, traefikWith } from '../connections/testing/stacks';
-import { tryUpdate } from '../forecast/try-update';
 import { reportOfPlan } from '../report/of-plan';
 import { doubt, planWith } from '../report/testing/plans';
 import { reportText } from '../report/text';
+import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
+import { tryUpdate } from '../run/forecast/try-update';
+import { planStack } from '../run/stacks/plan-stacks';
 import { outagesOf } from './outages';
 import type { Plan } from './plan';
-import { planStack } from './plan-stacks';
 
 useShellLibrary();
 

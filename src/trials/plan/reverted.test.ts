@@ -4,9 +4,9 @@ import { english } from '../../formats/message';
 import { compareStack } from '../../stack/compare/compare-stack';
 import { imageLabel } from '../../stack/convert/namespace';
 import { wantedSpec } from '../../stack/convert/wanted-spec';
-import { stackOptions, swarmAfter } from '../change/testing/swarm';
 import { planWith } from '../report/testing/plans';
-import { planStack } from './plan-stacks';
+import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
+import { planStack } from '../run/stacks/plan-stacks';
 import { revertedChanges } from './reverted';
 
 const optionsOf = (web: object) => stackOptions({ web: { image: 'acme/web:1', ...web } });

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
-import { stackOptions, swarmAfter } from '../change/testing/swarm';
 import { client, postgres, traefik } from '../connections/testing/stacks';
 import { problemsOfPlan } from '../problems/of-plan';
+import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
+import { planStack } from '../run/stacks/plan-stacks';
 import type { Plan, PlanOptions } from './plan';
-import { planStack } from './plan-stacks';
 
 useShellLibrary();
 

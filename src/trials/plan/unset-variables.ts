@@ -13,8 +13,8 @@ import { lookupIn, substitute, variablesIn } from '../../stack/compose/template'
 import { scopedName } from '../../stack/convert/namespace';
 import { beforeDeploy } from '../../stack/deploy/read';
 import type { Path } from '../../stack/yaml/values';
-import type { OpenVariable } from '../fitting/variables';
-import { openVariables } from '../fitting/variables';
+import type { OpenVariable } from '../complete/fitting/variables';
+import { openVariables } from '../complete/fitting/variables';
 import type { PlanCode } from './codes';
 import { defaultedCode, emptiedCode } from './verdict';
 

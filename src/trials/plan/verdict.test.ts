@@ -7,12 +7,12 @@ import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
+import { planText } from '../report/plan-text';
 import { planMarkdown } from '../report/testing/drawn';
+import { planStack } from '../run/stacks/plan-stacks';
 import { outagesOf } from './outages';
 import type { PlanOptions } from './plan';
-import { planStack } from './plan-stacks';
 import { queryRegistries } from './registry';
-import { planText } from './text';
 import { hasChanges, planSucceeds } from './verdict';
 
 const read = async () => new TextEncoder().encode('contents');

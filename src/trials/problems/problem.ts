@@ -1,7 +1,7 @@
 // The one form in which every command and view compares, gates and reports what is wrong.
 import type { FileLine } from '../../formats/file-line';
 import type { ConnectionQuestion, OutcomeCode } from '../connections/connection';
-import type { ArrowStatus } from '../map/connection-map';
+import type { ArrowStatus } from '../connections/map/connection-map';
 import type { Level, PlanCode } from '../plan/codes';
 
 /** One fact. Its texts contain the user's words unescaped. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Assumption, AssumptionKind } from '../fitting/assumption';
+import type { Assumption, AssumptionKind } from '../complete/fitting/assumption';
 import { assumptionSentences, connectionCount, withFirstStacks } from './counts';
 
 const works = { result: 'works' } as const;

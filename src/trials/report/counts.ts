@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../formats/collections';
 import type { Difference } from '../compare/comparison';
+import type { Assumption, AssumptionKind } from '../complete/fitting/assumption';
 import type { Outcome } from '../connections/connection';
-import type { Assumption, AssumptionKind } from '../fitting/assumption';
-import type { ArrowStatus } from '../map/connection-map';
+import type { ArrowStatus } from '../connections/map/connection-map';
 import type { Basis } from './report';
 
 export const counted = (count: number, one: string, several = `${one}s`): string =>

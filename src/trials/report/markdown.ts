@@ -1,8 +1,8 @@
 // Draws a report as a comment for a pull request.
 import { fileLineText } from '../../formats/file-line';
 import { oneLineIn } from '../../formats/one-line';
-import type { ConnectionMap } from '../map/connection-map';
-import { mermaidBlock } from '../map/mermaid';
+import type { ConnectionMap } from '../connections/map/connection-map';
+import { mermaidBlock } from '../connections/map/mermaid';
 import type { Entry } from '../problems/problem';
 import type { Basis, ChangeRow, Report, ReportedProblem } from './report';
 import { markOf } from './report';

@@ -2,7 +2,7 @@
 import { shortList } from '../../diagnosis/finding';
 import { english } from '../../formats/message';
 import type { Difference } from '../compare/comparison';
-import { assumedLines } from '../fitting/assumption';
+import { assumedLines } from '../complete/fitting/assumption';
 import type { Plan } from '../plan/plan';
 import { hasChanges, planFails } from '../plan/verdict';
 import { defaultGate } from '../problems/gate';

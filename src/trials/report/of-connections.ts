@@ -2,13 +2,13 @@
 import type { FileLine } from '../../formats/file-line';
 import { english } from '../../formats/message';
 import type { DeclaredConnection, StackConnections } from '../analysis/connections';
+import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { CauseGroup } from '../connections/causes';
 import { groupByCause, nextStepText } from '../connections/causes';
+import { addressText, statusOf } from '../connections/map/connection-map';
 import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
-import { addressText, statusOf } from '../map/connection-map';
 import type { Entry } from '../problems/problem';
-import type { UnreadStack } from '../project/complete-stacks';
 import { assumptionSentences, connectionCount, silencedSentence, withFirstStacks } from './counts';
 import type { SkippedFiles } from './of-folder';
 import { foldedSentence, skippedSection } from './of-folder';

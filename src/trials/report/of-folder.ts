@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../formats/collections';
 import { english } from '../../formats/message';
-import { distinctAssumptions } from '../fitting/assumption';
+import { distinctAssumptions } from '../complete/fitting/assumption';
 import type { Plan } from '../plan/plan';
 import { planFails } from '../plan/verdict';
 import type { Gate } from '../problems/gate';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { colourPalette } from '../../formats/palette';
-import { connectionMap } from '../map/connection-map';
+import { connectionMap } from '../connections/map/connection-map';
 import { reportMarkdown } from './markdown';
 import type { Report, ReportedProblem } from './report';
 import { entriesOf, noBasis } from './report';

@@ -3,7 +3,7 @@ import { fileLineText } from '../../formats/file-line';
 import { oneLineIn } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
-import type { ArrowStatus } from '../map/connection-map';
+import type { ArrowStatus } from '../connections/map/connection-map';
 import type { Entry } from '../problems/problem';
 import type { Basis, ChangeRow, Mood, Report, ReportedProblem } from './report';
 import { markOf } from './report';

@@ -1,6 +1,6 @@
 import { hiddenValue } from '../../formats/credentials';
 import type { TriedConnection } from '../../trials/connections/connection';
-import { madeUpPart } from '../../trials/map/connection-map';
+import { madeUpPart } from '../../trials/connections/map/connection-map';
 import type { ClusterModel } from '../model/cluster-model';
 
 const webAddress = /^https?:\/\//;

@@ -77,7 +77,7 @@ export class TrialInputReader {
     if (this.#onManager && Date.now() - this.#onManager.time < managerFactsLifetime) return this.#onManager.facts;
 
     const info = await withTimeout(configsTimeout, () => this.client.system.info()).catch(() => undefined);
-    const { readManagerFacts } = await import('../../trials/manager/read');
+    const { readManagerFacts } = await import('../../trials/connections/manager/read');
     const facts = info && (await readManagerFacts(this.client, cluster, info.Swarm.NodeID));
     this.#onManager = { facts, time: Date.now() };
     return facts;

@@ -1,4 +1,4 @@
-import type { MapConnection, MapService } from '../../trials/map/connection-map';
+import type { MapConnection, MapService } from '../../trials/connections/map/connection-map';
 import type { Cause } from '../dns/protocol';
 import type { NetworkItem, NodeItem, ServiceItem } from './model/items';
 

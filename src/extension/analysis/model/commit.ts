@@ -10,11 +10,11 @@ import type { ProjectDisk } from '../../../stack/project/disk';
 import type { OpenedStack } from '../../../stack/project/open';
 import type { Variables } from '../../../trials/analysis/analysis';
 import { readSettings } from '../../../trials/analysis/settings';
-import { wordsFor } from '../../../trials/change/result';
 import { compareWithBase } from '../../../trials/compare/compare';
 import type { Difference } from '../../../trials/compare/comparison';
-import { assumedLines } from '../../../trials/fitting/assumption';
+import { assumedLines } from '../../../trials/complete/fitting/assumption';
 import type { Plan } from '../../../trials/plan/plan';
+import { wordsFor } from '../../../trials/run/change/result';
 import type { EditorInputs, EditorStack } from './request';
 import { requestFor, withoutDescribedSwarm } from './request';
 

@@ -1,7 +1,7 @@
 import type { LabFault } from '../../../api';
-import type { Violation } from '../../../trials/chaos/chaos';
-import type { Probe } from '../../../trials/chaos/probes';
-import type { ChaosResult } from '../../../trials/chaos/stack-chaos';
+import type { Violation } from '../../../trials/exercises/chaos/chaos';
+import type { Probe } from '../../../trials/exercises/chaos/probes';
+import type { ChaosResult } from '../../../trials/exercises/chaos/stack-chaos';
 import { t } from '../../../views/model/l10n';
 import { escapeMarkdown, markdownCode } from '../../../views/model/markdown';
 import { duration } from '../../rollout/model/time';

@@ -3,9 +3,9 @@ import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { loadStack } from '../../../stack';
 import { deployStack } from '../../../stack/deploy/deploy';
 import { memoryDisk } from '../../../stack/project/testing/memory-disk';
+import { missingPrerequisites } from '../../../trials/complete/fitting/prerequisites';
 import { tryOnCopy } from '../../../trials/connections/try-on-copy';
 import { TrialCluster } from '../../../trials/copy/trial-cluster';
-import { missingPrerequisites } from '../../../trials/fitting/prerequisites';
 import { asRehearsed, assumeFolders, assumeServices } from './assumed-swarm';
 import { rehearse } from './rehearse';
 

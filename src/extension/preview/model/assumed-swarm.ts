@@ -7,7 +7,7 @@ import type { Outcome } from '../../../simulation/swarm/precedent';
 import type { ComposeConfig, ComposeService } from '../../../stack/compose/types';
 import { scopedName } from '../../../stack/convert/namespace';
 import { descriptionKey } from '../../../stack/deploy/describe';
-import { nonSystemFolders } from '../../../trials/fitting/fitting-cluster';
+import { nonSystemFolders } from '../../../trials/complete/fitting/fitting-cluster';
 import type { Rehearsal } from './rehearse';
 
 type Removal = () => Promise<unknown>;

@@ -2,8 +2,8 @@
 import { groupBy } from '../../../formats/collections';
 import type { FileLine } from '../../../formats/file-line';
 import { fileLineText } from '../../../formats/file-line';
+import type { UnreadStack } from '../../../trials/complete/repository/complete-stacks';
 import type { PlanFailure } from '../../../trials/plan/plan';
-import type { UnreadStack } from '../../../trials/project/complete-stacks';
 import { engineWords } from '../../../views/model/forms/plain-words';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';

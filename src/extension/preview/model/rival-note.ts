@@ -1,5 +1,5 @@
 import { shortList } from '../../../diagnosis/finding';
-import type { Rivalry } from '../../../trials/project/rival-stacks';
+import type { Rivalry } from '../../../trials/complete/repository/rival-stacks';
 import { t } from '../../../views/model/l10n';
 
 const portList = (ports: Iterable<number>): string => shortList([...ports].map(String));

@@ -2,9 +2,9 @@
 import { groupBy } from '../../../formats/collections';
 import type { Diagnostic } from '../../../stack/checks';
 import type { DeclaredConnection } from '../../../trials/analysis/connections';
+import type { Declaration } from '../../../trials/analysis/declaration';
 import { reportsConnection } from '../../../trials/analysis/flaws';
 import { connectionCodes } from '../../../trials/connections/words';
-import type { Declaration } from '../../../trials/project/declaration';
 
 /** A finding of `check` that the editor underlines. `service` is the full name of its subject. */
 export interface CheckUnderline {

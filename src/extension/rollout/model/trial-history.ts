@@ -1,4 +1,4 @@
-import type { UpdateTrial } from '../../../trials/forecast/try-update';
+import type { UpdateTrial } from '../../../trials/run/forecast/try-update';
 import type { UpdateHistory } from './rollout-chart';
 
 /**

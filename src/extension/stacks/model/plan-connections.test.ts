@@ -4,8 +4,8 @@ import { readCluster } from '../../../stack/snapshot/read-swarm';
 import { planAndCheck } from '../../../trials/analysis/testing/loaded';
 import type { Services } from '../../../trials/connections/testing/stacks';
 import { client, nginx, openSwarm, postgres, stackOf, whoami } from '../../../trials/connections/testing/stacks';
-import { touchedMap } from '../../../trials/map/plan-map';
-import { planReport } from '../../../trials/plan/report';
+import { planReport } from '../../../trials/report/plan-json';
+import { touchedMap } from '../../../trials/report/plan-map';
 import { planPage } from './plan-page';
 
 async function planned(before: Services, after: Services) {

@@ -1,7 +1,7 @@
 // Lays out the map of a plan's page. That takes too long for the extension host, so it runs in the trials' thread.
-import type { Arrow } from '../../../trials/map/connection-map';
-import { touchedMap } from '../../../trials/map/plan-map';
+import type { Arrow } from '../../../trials/connections/map/connection-map';
 import type { Plan } from '../../../trials/plan/plan';
+import { touchedMap } from '../../../trials/report/plan-map';
 import { endsOf } from '../../../views/topology/map/fold';
 import { layOutMap } from '../../../views/topology/map/layout';
 

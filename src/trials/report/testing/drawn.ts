@@ -1,8 +1,8 @@
 import type { Plan } from '../../plan/plan';
-import { planText } from '../../plan/text';
 import type { Gate } from '../../problems/gate';
 import { reportMarkdown } from '../markdown';
 import { reportOfPlan } from '../of-plan';
+import { planText } from '../plan-text';
 
 export const planMarkdown = (plan: Plan, gate?: Gate): string =>
   reportMarkdown(reportOfPlan(plan, { gate }), planText(plan, gate));

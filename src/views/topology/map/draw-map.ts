@@ -1,6 +1,6 @@
 // Draws a map with a pen, for the screen, for the export and for a plan's page.
-import type { Arrow, ArrowStatus } from '../../../trials/map/connection-map';
-import { culpritOf, serviceBoxID } from '../../../trials/map/connection-map';
+import type { Arrow, ArrowStatus } from '../../../trials/connections/map/connection-map';
+import { culpritOf, serviceBoxID } from '../../../trials/connections/map/connection-map';
 import type { Rect } from '../picture/arrangement';
 import type { Pen, ShapeName } from '../picture/pen';
 import type { Theme } from '../picture/theme';

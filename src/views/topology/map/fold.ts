@@ -1,7 +1,13 @@
 // Folds the sound parts of a large map into single boxes. A broken arrow, its ends and a sick service never fold.
 import { groupBy } from '../../../formats/collections';
-import type { Arrow, Box, ConnectionMap, MapConnection, ServiceState } from '../../../trials/map/connection-map';
-import { arrowStatuses, serviceBoxID } from '../../../trials/map/connection-map';
+import type {
+  Arrow,
+  Box,
+  ConnectionMap,
+  MapConnection,
+  ServiceState,
+} from '../../../trials/connections/map/connection-map';
+import { arrowStatuses, serviceBoxID } from '../../../trials/connections/map/connection-map';
 
 export type Say = (name: string, ...values: (string | number)[]) => string;
 

@@ -2,8 +2,8 @@
 import type { Message } from '../../../formats/message';
 import { formatMessage } from '../../../formats/message';
 import type { TriedConnection } from '../../../trials/connections/connection';
+import type { MapService } from '../../../trials/connections/map/connection-map';
 import { connectionData, openReason } from '../../../trials/connections/words';
-import type { MapService } from '../../../trials/map/connection-map';
 import type { RepairOffer, RepairOffers } from '../../connections/repair-offers';
 import { t } from '../../model/l10n';
 import type { FromPage, MapProblem, MapState, ShownConnection, ToPage } from '../protocol';

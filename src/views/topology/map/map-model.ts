@@ -2,8 +2,13 @@
 
 import { placeText } from '../../../formats/place';
 import { connectionKey } from '../../../trials/connections/connection';
-import type { ArrowStatus, ConnectionMap, MapService, ServiceState } from '../../../trials/map/connection-map';
-import { connectionMap } from '../../../trials/map/connection-map';
+import type {
+  ArrowStatus,
+  ConnectionMap,
+  MapService,
+  ServiceState,
+} from '../../../trials/connections/map/connection-map';
+import { connectionMap } from '../../../trials/connections/map/connection-map';
 import type { ShownConnection } from '../protocol';
 import { untriedCode } from '../protocol';
 import type { FoldedMap, Say } from './fold';

@@ -1,5 +1,5 @@
 // Adds a background and a legend to a map, for a picture that stands alone.
-import { arrowStatuses } from '../../../trials/map/connection-map';
+import { arrowStatuses } from '../../../trials/connections/map/connection-map';
 import type { Pen } from '../picture/pen';
 import { SvgPen } from '../picture/svg-pen';
 import type { MapScene } from './draw-map';

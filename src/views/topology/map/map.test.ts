@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { inVariable } from '../../../formats/place';
 import type { Result } from '../../../trials/connections/connection';
-import { connectionMap } from '../../../trials/map/connection-map';
+import { connectionMap } from '../../../trials/connections/map/connection-map';
 import type { Rect } from '../picture/arrangement';
 import type { ShownConnection, ToPage } from '../protocol';
 import { untriedCode } from '../protocol';

@@ -1,6 +1,6 @@
 // Turns ranks into pixels. An arrow runs straight through each rank and bends only between ranks, so it hits no box.
 import { groupBy } from '../../../formats/collections';
-import type { Arrow } from '../../../trials/map/connection-map';
+import type { Arrow } from '../../../trials/connections/map/connection-map';
 import type { Rect } from '../picture/arrangement';
 import type { FoldedBox, FoldedMap } from './fold';
 import type { RankedMap, Spot } from './ranks';

@@ -2,8 +2,8 @@
 import type { Message } from '../../../formats/message';
 import { groupByCause } from '../../../trials/connections/causes';
 import type { TriedConnection } from '../../../trials/connections/connection';
+import { culpritOf } from '../../../trials/connections/map/connection-map';
 import { connectionTitle } from '../../../trials/connections/words';
-import { culpritOf } from '../../../trials/map/connection-map';
 import { t } from '../../model/l10n';
 import type { MapProblem } from '../protocol';
 

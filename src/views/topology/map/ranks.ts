@@ -2,7 +2,7 @@
 import type { Edge, EdgeLabel, GraphLabel, NodeLabel } from '@dagrejs/dagre';
 import { Graph, graphlib, layout } from '@dagrejs/dagre';
 import { groupBy } from '../../../formats/collections';
-import type { Arrow } from '../../../trials/map/connection-map';
+import type { Arrow } from '../../../trials/connections/map/connection-map';
 import type { FoldedBox, FoldedMap } from './fold';
 import { endsOf } from './fold';
 import { depthsOf, rankPlainly } from './plain-ranks';

@@ -1,6 +1,6 @@
 // Cuts a map down to one stack with its neighbours, or to its problems.
-import type { ConnectionMap, MapConnection } from '../../../trials/map/connection-map';
-import { culpritOf, serviceBoxID } from '../../../trials/map/connection-map';
+import type { ConnectionMap, MapConnection } from '../../../trials/connections/map/connection-map';
+import { culpritOf, serviceBoxID } from '../../../trials/connections/map/connection-map';
 import type { FoldedMap } from './fold';
 import { endsOf } from './fold';
 import { partAround } from './search';

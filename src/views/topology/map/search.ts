@@ -1,6 +1,6 @@
 // Finds boxes and arrows by words, and cuts a map down to them.
 import { placeText } from '../../../formats/place';
-import type { Arrow, Box, ConnectionMap, MapConnection } from '../../../trials/map/connection-map';
+import type { Arrow, Box, ConnectionMap, MapConnection } from '../../../trials/connections/map/connection-map';
 import type { Say } from './fold';
 import { endsOf } from './fold';
 

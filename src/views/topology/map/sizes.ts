@@ -1,5 +1,5 @@
 // The sizes of the map's boxes and labels, which the layout and the drawing share.
-import type { Arrow } from '../../../trials/map/connection-map';
+import type { Arrow } from '../../../trials/connections/map/connection-map';
 import type { FoldedBox } from './fold';
 
 export interface Size {

@@ -1,5 +1,5 @@
 // Draws a map for a page without scripts.
-import type { ConnectionMap } from '../../../trials/map/connection-map';
+import type { ConnectionMap } from '../../../trials/connections/map/connection-map';
 import { fillMessagePlaceholders } from '../../model/l10n';
 import type { Theme } from '../picture/theme';
 import type { Say } from './fold';

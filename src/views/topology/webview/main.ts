@@ -1,6 +1,6 @@
 /** The topology's webview. It passes the host's changes to the diagram, the tables and the details pane. */
 
-import { serviceBoxID } from '../../../trials/map/connection-map';
+import { serviceBoxID } from '../../../trials/connections/map/connection-map';
 import { applyStrings, element, say, showOutage, showReal } from '../../webview/dom';
 import type { ServiceItem } from '../model/items';
 import { isTrouble, unpackTasks } from '../model/items';

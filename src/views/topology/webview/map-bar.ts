@@ -1,7 +1,7 @@
 /** The scopes, the note and the legend. The last two stand below the map, so that a new note moves no box. */
 
-import type { ArrowStatus } from '../../../trials/map/connection-map';
-import { arrowStatuses, statusOf } from '../../../trials/map/connection-map';
+import type { ArrowStatus } from '../../../trials/connections/map/connection-map';
+import { arrowStatuses, statusOf } from '../../../trials/connections/map/connection-map';
 import { element, make, say } from '../../webview/dom';
 import { drawSample, sampleWidth } from '../map/draw-map';
 import type { MapModel } from '../map/map-model';

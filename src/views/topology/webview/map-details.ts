@@ -1,8 +1,14 @@
 /** The map's part of the details pane: an arrow's connections, or the arrows of a box. */
 
 import { placeText } from '../../../formats/place';
-import type { Arrow, ArrowStatus, Box, ConnectionMap, ServiceState } from '../../../trials/map/connection-map';
-import { addressText, arrowStatuses, statusOf } from '../../../trials/map/connection-map';
+import type {
+  Arrow,
+  ArrowStatus,
+  Box,
+  ConnectionMap,
+  ServiceState,
+} from '../../../trials/connections/map/connection-map';
+import { addressText, arrowStatuses, statusOf } from '../../../trials/connections/map/connection-map';
 import { make, say } from '../../webview/dom';
 import type { ShownConnection } from '../protocol';
 import type { MapRepairs } from './map-repairs';

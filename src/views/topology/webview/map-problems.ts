@@ -1,6 +1,6 @@
 /** The list of problems beside the map. A row selects the arrows of its cause, and then shows the fix. */
 
-import { serviceBoxID } from '../../../trials/map/connection-map';
+import { serviceBoxID } from '../../../trials/connections/map/connection-map';
 import { element, make, say } from '../../webview/dom';
 import type { FoldedMap } from '../map/fold';
 import { endsOf } from '../map/fold';

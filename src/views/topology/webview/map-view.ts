@@ -1,7 +1,7 @@
 /** The view Connections. It joins the map's model with its picture, its legend and the details pane. */
 
-import type { ArrowStatus, MapService, ServiceState } from '../../../trials/map/connection-map';
-import { statusOf } from '../../../trials/map/connection-map';
+import type { ArrowStatus, MapService, ServiceState } from '../../../trials/connections/map/connection-map';
+import { statusOf } from '../../../trials/connections/map/connection-map';
 import { element, say } from '../../webview/dom';
 import type { MapScene } from '../map/draw-map';
 import { drawMap } from '../map/draw-map';

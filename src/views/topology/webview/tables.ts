@@ -1,6 +1,6 @@
 /** Shows the topology's objects as text tables, in sync with the diagram. */
 
-import { statusOf } from '../../../trials/map/connection-map';
+import { statusOf } from '../../../trials/connections/map/connection-map';
 import { element, make, say } from '../../webview/dom';
 import type { TaskItem } from '../model/items';
 import { isStandalone } from '../model/items';

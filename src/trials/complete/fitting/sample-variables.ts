@@ -1,0 +1,40 @@
+// Takes example values from the files that a repository has for that purpose, such as `.env.example`.
+import { decodeTextFile } from '../../../formats/text';
+import { readDotEnv } from '../../../stack/compose/dotenv';
+import { folderOf } from '../../../stack/compose/paths';
+import { lookupIn } from '../../../stack/compose/template';
+import type { StackHost } from '../../../stack/deploy/deploy';
+import { baseName, isInFolder } from '../../../stack/project/disk';
+import type { OpenVariable } from './variables';
+
+const sampleName = /(?:^|\.)env(?:\.\w+)?[._-](?:example|sample|template|dist)$|^\.?(?:example|sample)\.env$/i;
+/** Matches what a sample has in place of a value: nothing, `<your domain>` or `...`. */
+const placeholder = /^$|<.*>|\.{3}/;
+const startsWithDigit = /^\d/;
+
+export const isSampleFile = (path: string): boolean => sampleName.test(baseName(path));
+
+/** Gives variables the values of the samples in a stack's folder or above it. The nearest sample wins. */
+export async function withSampleValues(
+  variables: readonly OpenVariable[],
+  folder: string,
+  samples: readonly string[],
+  read: StackHost['read'],
+): Promise<OpenVariable[]> {
+  const near = variables.length > 0 ? samples.filter((path) => isInFolder(folderOf(path), folder)) : [];
+  near.sort((a, b) => folderOf(a).length - folderOf(b).length);
+
+  const found = new Map<string, { readonly example: string; readonly sample: string }>();
+  for (const sample of near) {
+    const { variables: values } = readDotEnv(await read(sample).then(decodeTextFile, () => ''), lookupIn({}));
+    for (const [name, example] of Object.entries(values))
+      if (!placeholder.test(example)) found.set(name, { example, sample });
+  }
+
+  return variables.map((variable) => {
+    const given = found.get(variable.name);
+    // A port or a size needs a number, where a sample may say "changeme".
+    const isUnfit = given && startsWithDigit.test(variable.example) && !startsWithDigit.test(given.example);
+    return given && !isUnfit ? { ...variable, ...given } : variable;
+  });
+}

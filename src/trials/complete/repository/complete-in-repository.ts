@@ -1,0 +1,43 @@
+// Reads the stacks of a repository with the same assumptions for the program, the preview and *Run All Stacks*.
+import type { StackHost } from '../../../stack/deploy/deploy';
+import type { Project } from '../../../stack/project/types';
+import type { CompleteStack, CompletionOptions } from '../fitting/complete-stack';
+import { isSampleFile } from '../fitting/sample-variables';
+import { completeStacks } from './complete-stacks';
+import type { Repository } from './repository-files';
+import { repositoryFitter } from './repository-fitter';
+import { separateRivals } from './rival-stacks';
+
+export interface RepositoryInputs {
+  /** Absent if a swarm says what there is, or if the stacks have no repository. */
+  readonly repository: (Repository & Pick<Project, 'undeployed'>) | undefined;
+  readonly read: StackHost['read'];
+  /** Tells whether this machine has a mounted path. */
+  readonly exists: (path: string) => boolean;
+  /** The user's entries for the catalogue. */
+  readonly images?: string | undefined;
+}
+
+export type RepositoryExamples = Pick<CompletionOptions, 'exampleValues' | 'samples'>;
+
+/**
+ * Works as `completeStacks` does, and fills each stack's gaps from the repository's samples and files. Stacks that may
+ * be alternatives get separate ports.
+ */
+export async function completeInRepository<
+  Source extends { readonly stack: string; readonly isNeighbour?: boolean },
+  Complete extends CompleteStack,
+>(
+  sources: readonly Source[],
+  { repository, read, exists, images }: RepositoryInputs,
+  complete: (source: Source, examples: RepositoryExamples) => Promise<Complete>,
+) {
+  const samples = repository?.files?.filter(isSampleFile) ?? [];
+  const fitted = repository && (await repositoryFitter(repository, read, exists, images));
+
+  const { stacks, unread } = await completeStacks(sources, async (source, exampleValues): Promise<Complete> => {
+    const stack = await complete(source, { exampleValues, samples });
+    return fitted?.(stack) ?? stack;
+  });
+  return { ...separateRivals(stacks, repository?.undeployed ?? []), unread };
+}

@@ -1,0 +1,70 @@
+// Reads a line of the access log of Traefik, nginx or Caddy. It keeps neither the visitor's address nor the query.
+import { isRecord } from '../../../formats/collections';
+
+export interface LoggedRequest {
+  readonly status: number;
+  readonly path: string;
+  /** Only Caddy's routes are told apart by their host. */
+  readonly host?: string | undefined;
+  readonly traefik?: {
+    /** The router's name, without its provider. */
+    readonly router: string;
+    /** The host of the server that got the request. */
+    readonly server: string | undefined;
+    /** The number of requests so far, including those that a filter keeps out of the log. */
+    readonly count: number;
+  };
+}
+
+const commonFormat = /^\S+ - \S+ \[[^\]]+\] "[A-Z]+ (\S+) HTTP\/[\d.]+" (\d{3}) /;
+const traefikEnding = / (\d+) "([^"]*)" "?([^"\s]*)"? \d+ms$/;
+const hostInAddress = /^(?:\w+:\/\/)?(\w[\w.-]*)/;
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+const readPath = (target: unknown): string => textOf(target).split('?')[0] ?? '';
+const readHost = (address: unknown) => hostInAddress.exec(textOf(address))?.[1]?.toLowerCase();
+
+export const normalizeRouter = (name: string): string => name.split('@')[0]?.toLowerCase() ?? '';
+
+/** Returns the JSON object with which a line ends. */
+export function parseJsonLine(line: string): Readonly<Record<string, unknown>> | undefined {
+  if (!line.endsWith('}')) return undefined;
+
+  try {
+    const value: unknown = JSON.parse(line.slice(line.indexOf('{')));
+    return isRecord(value) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function parseAccessLine(line: string): LoggedRequest | undefined {
+  const [, target, status] = commonFormat.exec(line) ?? [];
+  if (!status) return parseJsonRequest(line);
+
+  const request = { status: Number(status), path: readPath(target) };
+  const [, count, router = '', server] = traefikEnding.exec(line) ?? [];
+  if (!count) return request;
+
+  return { ...request, traefik: { router: normalizeRouter(router), server: readHost(server), count: Number(count) } };
+}
+
+function parseJsonRequest(line: string): LoggedRequest | undefined {
+  const fields = parseJsonLine(line) ?? {};
+  const { DownstreamStatus, status, request } = fields;
+
+  if (typeof DownstreamStatus === 'number') {
+    const traefik = {
+      router: normalizeRouter(textOf(fields.RouterName)),
+      server: readHost(fields.ServiceAddr ?? fields.ServiceURL),
+      count: Number(fields.RequestCount),
+    };
+    return { status: DownstreamStatus, path: readPath(fields.RequestPath), traefik };
+  }
+
+  // Caddy's error log has the same fields, but lacks the requests that worked.
+  const logger = textOf(fields.logger) || line.slice(0, line.indexOf('{'));
+  if (!logger.includes('http.log.access') || typeof status !== 'number' || !isRecord(request)) return undefined;
+
+  return { status, path: readPath(request.uri), host: readHost(request.host) };
+}

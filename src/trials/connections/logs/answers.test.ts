@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import { english } from '../../../formats/message';
+import { connection } from '../../report/testing/plans';
+import type { TriedConnection } from '../connection';
+import type { Running } from './testing/judge';
+import { judge } from './testing/judge';
+
+type Format = (status: number, count: number) => string;
+
+const nginx = (status: number) =>
+  `203.0.113.7 - - [01/Jan/2027:00:00:00 +0000] "GET /api/a?q=1 HTTP/1.1" ${status} 5 "-" "-"`;
+const traefik = (status: number, count: number, router = 'site', server = '10.0.0.5') =>
+  `${nginx(status)} ${count} "${router}@swarm" "http://${server}:80" 4ms`;
+const traefikJson: Format = (DownstreamStatus, RequestCount) =>
+  JSON.stringify({ DownstreamStatus, RequestCount, RouterName: 'site@file', ServiceAddr: 'db:80' });
+const caddy = (status: number, _: number, logger = 'http.log.access.log0') =>
+  JSON.stringify({ logger, status, request: { host: 'shop.test:443', uri: '/api/a' } });
+
+const route = connection('db', 'db', { kind: 'route', router: 'Site', proxy: 'front', port: 80 });
+const upstream = (server: string, url: string, routeID = url) =>
+  connection('front', server, { kind: 'upstream', routeID, url });
+const api = upstream('db', 'http://shop.test/api/');
+const five = (status: number): number[] => Array(5).fill(status);
+
+/** Returns a proxy that has logged one request in each of the last seconds. */
+const proxy = (statuses: readonly number[], format: Format = traefik): Running => ({
+  logs: [statuses.map((status, index) => [statuses.length - index, format(status, index)])],
+});
+
+describe.each<[string, Format, TriedConnection]>([
+  ['Traefik', traefik, route],
+  ['Traefik with an entry point before the router', (status, count) => traefik(status, count, 'web-site'), route],
+  ['Traefik in JSON', traefikJson, { ...api, routeID: 'site@file' }],
+  ['nginx', nginx, api],
+  ['Caddy', caddy, api],
+])('the access log of %s', (_, format, tried) => {
+  it.each([
+    ['fails', [200, ...five(500)]],
+    ['fails', [...five(502), 499]],
+    ['works', [...five(500), 200]],
+    ['works', [500, 200, 500, 500, 500, 500]],
+    ['works', five(404)],
+  ])('gives "%s" after %j', async (result, statuses) => {
+    expect((await judge([tried], { front: proxy(statuses, format) })).results).toEqual([result]);
+  });
+});
+
+it.each<[string, Format, TriedConnection]>([
+  ['of another router', (status, count) => traefik(status, count, 'old-site', '10.0.0.6'), route],
+  ['in a log that leaves out the successes', (status, count) => traefik(status, count * 9), route],
+  ["in Caddy's error log", (status, count) => caddy(status, count, 'http.log.error'), api],
+])('ignores failures %s', async (_, format, tried) => {
+  expect((await judge([tried], { front: proxy(five(500), format) })).results).toEqual(['works']);
+});
+
+it('tells routes apart by their paths, and by their hosts if the log has them', async () => {
+  const beside = (url: string, format: Format) =>
+    judge([api, upstream('web', url)], { front: proxy(five(500), format) });
+
+  expect(await beside('http://shop.test/', nginx)).toMatchObject({ results: ['fails', 'works'], unread: [] });
+  expect((await beside('http://blog.test/', caddy)).results).toEqual(['fails', 'works']);
+
+  const { results, unread } = await beside('http://blog.test/', nginx);
+  expect(results).toEqual(['works', 'works']);
+  expect(unread.map(english).join()).toContain("(5 × 500), but its access log doesn't show their route");
+});
+
+it.each([
+  [500, 0, 'works', false],
+  [500, 20, 'not checked', true],
+  [500, 40, 'fails', false],
+  [502, 20, 'not checked', true],
+  [502, 40, 'fails', true],
+  [502, 70, 'fails', false],
+])('judges %i from a task that has run for %i seconds: %s', async (status, age, result, isSettling) => {
+  expect(await judge([route], { front: proxy(five(status)), db: { age } })).toMatchObject({
+    results: [result],
+    isSettling,
+  });
+});
+
+it('forgets the failures from before the restart of a server behind the site', async () => {
+  const swarm = { front: proxy(five(500)), web: { age: 0 } };
+  expect(await judge([route, connection('db', 'web')], swarm)).toMatchObject({
+    results: ['works', 'works'],
+    statuses: [],
+  });
+});
+
+it("lets a request that arrived outweigh the server's own words", async () => {
+  const db: Running = { logs: [[[500, 'Listening on 127.0.0.1:80']]] };
+
+  expect((await judge([route], { db, front: proxy(five(502)) })).tried).toMatchObject([{ code: 'loopback-only' }]);
+  expect(await judge([route], { db, front: proxy([200]) })).toMatchObject({
+    results: ['works'],
+    statuses: [{ proxy: 'front', statuses: [200] }],
+  });
+});
+
+it.each([
+  ['error: /a?name=anna from 203.0.113.7 to 10.0.0.5', 'error: /a from (hidden) to 10.0.0.5'],
+  ['12:30:01 error for 2001:db8::7', '12:30:01 error for (hidden)'],
+  ['error: plum-jam-77 is no table', 'error: (hidden) is no table'],
+  ['{"level":50,"query":{"name":"anna"},"err":{"message":"no column"},"msg":"oops"}', 'oops: no column'],
+])('quotes the repeated error beside the counts: %s', async (line, quote) => {
+  const db: Running = {
+    spec: { Env: ['PASSWORD=plum-jam-77'] },
+    logs: [
+      [
+        [9, line],
+        [8, line],
+        [7, 'FATAL: only once'],
+      ],
+    ],
+  };
+  const { tried, quotes } = await judge([route], { db, front: proxy([502, ...five(500)]) });
+
+  expect(tried[0]?.cause?.values).toEqual(['front', 6, '1 × 502, 5 × 500']);
+  expect([...quotes.values()].map(english)).toEqual([`Log of db: ${quote}`]);
+});

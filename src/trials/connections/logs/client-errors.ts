@@ -1,0 +1,189 @@
+// Judges a client's connections by the errors that it keeps logging about their servers.
+import type { Task } from '../../../api';
+import { minute } from '../../../diagnosis/ends';
+import { groupBy } from '../../../formats/collections';
+import { say } from '../../../formats/message';
+import type { Outcome, TriedConnection } from '../connection';
+import { fails, notChecked } from '../outcomes';
+import { parseAccessLine } from './access-log';
+import type { LoggedSwarm, LogVerdict } from './logged-swarm';
+import { startTime } from './logged-swarm';
+import type { LoggedLine } from './read';
+import { isServerError } from './route-requests';
+import type { Complaint } from './signs';
+import { complaintIn, isError, reportsSuccess, stripNumbers } from './signs';
+
+/** Errors that are older, in milliseconds, are history. */
+export const errorHistory = 2 * minute;
+
+/** In milliseconds. */
+const times = {
+  /** Lines that are closer belong to one error. */
+  moment: 1_000,
+  /** A frequent error has ended after this pause, if the client has logged other things since. */
+  busyPause: 5_000,
+  /** A frequent error has ended after this pause in any case. */
+  silentPause: 20_000,
+  /** A client that waits for a server's start complains at least so often. */
+  retry: 10_000,
+};
+
+type ComplainingLine = LoggedLine & { readonly complaint: Complaint; readonly index: number };
+
+export function judgeClient(
+  client: string,
+  connections: readonly TriedConnection[],
+  logged: LoggedSwarm,
+): Map<TriedConnection, LogVerdict> {
+  const verdicts = new Map<TriedConnection, LogVerdict>();
+  const { now } = logged.swarm;
+
+  for (const { task, lines } of logged.logsOf(client)) {
+    const complaints = lines.flatMap((line, index): ComplainingLine[] => {
+      const complaint = (line.time ?? now) >= now - errorHistory && complaintIn(line.text);
+      return complaint ? [{ ...line, complaint, index }] : [];
+    });
+    const blamed = complaints.flatMap((line) =>
+      meantBy(line.complaint, connections, logged).map((connection) => ({ connection, line })),
+    );
+
+    for (const [connection, own] of groupBy(blamed, (entry) => entry.connection)) {
+      const errors = own.map(({ line }) => line);
+      if (verdicts.get(connection)?.quote || !stillContinues(connection, errors, lines, logged)) continue;
+
+      const verdict = judgeComplaints(connection, errors, task, logged);
+      if (verdict) verdicts.set(connection, verdict);
+    }
+  }
+
+  return verdicts;
+}
+
+/** True unless the log reports a success after the errors, or the next error is overdue. */
+function stillContinues(
+  connection: TriedConnection,
+  errors: readonly ComplainingLine[],
+  log: readonly LoggedLine[],
+  logged: LoggedSwarm,
+): boolean {
+  const { now } = logged.swarm;
+  const { index = 0, time: last = now, complaint } = errors.at(-1) ?? {};
+  const later = log.slice(index + 1);
+  const names = [connection.host.toLowerCase(), logged.familyOf(connection) ?? ''];
+  if (later.some(({ text }) => reportsSuccess(text, names))) return false;
+
+  // A proxy also logs the warnings of a server that answers, such as PHP's.
+  if (complaint?.kind === 'other' && connection.kind === 'upstream') {
+    const requests = log.slice(errors[0]?.index).flatMap(({ text }) => parseAccessLine(text) ?? []);
+    if (requests.length === 0 || !requests.every(isServerError)) return false;
+  }
+
+  const gaps = errors.map(({ time = now }, at) => time - (errors[at - 1]?.time ?? time));
+  const usualGap = Math.max(0, ...gaps.filter((gap) => gap >= times.moment).slice(-3));
+  const isBusy = later.some(({ text, time = last }) => time - last >= times.moment && !isError(text));
+  // A client may double its pause with each attempt.
+  const longestPause = Math.max(2.5 * usualGap, isBusy ? times.busyPause : times.silentPause);
+  return now - last <= Math.min(longestPause, minute);
+}
+
+/** Returns the connections that a line is about. Without a name, the words of a refused login must fit one server. */
+function meantBy(
+  { kind, addresses, families }: Complaint,
+  connections: readonly TriedConnection[],
+  logged: LoggedSwarm,
+): readonly TriedConnection[] {
+  const named = connections.filter(({ host, port, leadsTo = [] }) => {
+    // A web address outside the swarm is often the client's own, which any of its errors may name.
+    if (kind === 'other' && leadsTo.length === 0 && [undefined, 80, 443].includes(port)) return false;
+
+    const own = kind === 'unresolved' ? [] : leadsTo.flatMap((server) => logged.addressesOf(server));
+    const isPort = (other: number | undefined) => kind === 'unresolved' || !other || !port || other === port;
+    return addresses.some((address) => [host.toLowerCase(), ...own].includes(address.host) && isPort(address.port));
+  });
+  if (named.length > 0 || kind !== 'login') return named;
+
+  const fitting = connections.filter((connection) => families.includes(logged.familyOf(connection) ?? ''));
+  const servers = new Set(fitting.map(({ host, leadsTo }) => leadsTo?.join() ?? host));
+  return servers.size === 1 ? fitting : [];
+}
+
+/** Returns the last line that has come before, apart from its numbers. One stack trace doesn't repeat a line. */
+function lastRepeated(lines: readonly ComplainingLine[]): ComplainingLine | undefined {
+  const alike = groupBy(lines, ({ text }) => stripNumbers(text));
+  const repeated = [...alike.values()].flatMap((same) => same.slice(1));
+  // Lines about different requests differ in their words, but have times of their own.
+  const isSpread = (lines.at(-1)?.time ?? 0) - (lines[0]?.time ?? 0) >= times.moment;
+  return isSpread ? lines.at(-1) : repeated.sort((a, b) => a.index - b.index).at(-1);
+}
+
+function judgeComplaints(
+  connection: TriedConnection,
+  lines: readonly ComplainingLine[],
+  task: Task,
+  logged: LoggedSwarm,
+): LogVerdict | undefined {
+  const { service, leadsTo = [] } = connection;
+  const { now } = logged.swarm;
+  const started = logged.lastStartOf(leadsTo);
+  // A server without tasks has its own finding.
+  if (leadsTo.length > 0 && started === 0) return undefined;
+
+  const allowance = ({ complaint }: ComplainingLine) =>
+    complaint.kind === 'login' || connection.result === 'fails' ? 0 : startTime;
+  const proof = lastRepeated(lines.filter((line) => (line.time ?? now) > started + allowance(line)));
+  if (proof) {
+    const line = logged.quote(proof.text, task);
+    return { outcome: failureOf(proof.complaint.kind, connection, line), quote: say('Log of {0}: {1}', service, line) };
+  }
+
+  const early = lastRepeated(lines.filter(({ time = now }) => time > started));
+  if (!early || (early.time ?? now) < now - times.retry) return undefined;
+
+  const reason = say(
+    '{0} may still be starting. The log of {1} says: {2}',
+    leadsTo.join(', '),
+    service,
+    logged.quote(early.text, task),
+  );
+  return { outcome: notChecked(reason), isSettling: true };
+}
+
+function failureOf(kind: Complaint['kind'], { service, host, leadsTo }: TriedConnection, line: string): Outcome {
+  const server = leadsTo?.join(', ') || host;
+  switch (kind) {
+    case 'unresolved':
+      return fails(
+        'unknown-name',
+        say("The log of {0} shows that the name {1} doesn't resolve: {2}", service, host, line),
+        leadsTo?.length
+          ? say(
+              'Check that the ports 7946/tcp and 7946/udp are open between the nodes of {0} and {1}.',
+              service,
+              server,
+            )
+          : say('Correct the host name, or add it to a service as a network alias.'),
+      );
+    case 'refused':
+      return fails(
+        'port-not-served',
+        say('The log of {0} shows that {1} refuses its connections: {2}', service, server, line),
+        say('Use the port on which {0} listens, and check that it listens on 0.0.0.0.', server),
+      );
+    case 'other':
+      return fails(
+        'logged-error',
+        say('{0} keeps logging an error about {1}: {2}', service, server, line),
+        say('Correct the error that the log of {0} shows, or roll the service back.', service),
+      );
+    case 'login':
+      return fails(
+        'login-refused',
+        say('The log of {0} shows that {1} refuses its login: {2}', service, server, line),
+        say(
+          'Give {0} the user and the password that {1} has. A database keeps those of its first start.',
+          service,
+          server,
+        ),
+      );
+  }
+}

@@ -1,0 +1,76 @@
+// Says which route each request of a proxy's access log took.
+import { groupBy } from '../../../formats/collections';
+import type { TriedConnection } from '../connection';
+import type { LoggedRequest } from './access-log';
+import { normalizeRouter, parseAccessLine } from './access-log';
+import type { LoggedSwarm } from './logged-swarm';
+
+export type TimedRequest = LoggedRequest & { readonly time: number };
+
+/** Traefik and nginx log this status if the visitor left before the answer. */
+const abandoned = 499;
+
+export const isServerError = ({ status }: LoggedRequest): boolean => status >= 500;
+
+/** Returns the proxy whose access log shows a connection's requests. */
+export const findProxy = ({ kind, service, proxy }: TriedConnection): string | undefined =>
+  kind === 'upstream' ? service : proxy;
+
+/** Returns the answered requests of all of a proxy's tasks, the oldest first. */
+export function listRequests(proxy: string, logged: LoggedSwarm): TimedRequest[] {
+  const requests = logged.logsOf(proxy).flatMap(({ lines }) => {
+    const own = lines.flatMap(({ text, time = logged.swarm.now }) => {
+      const request = parseAccessLine(text);
+      return request ? { ...request, time } : [];
+    });
+    return hidesSuccesses(own) ? [] : own;
+  });
+
+  return requests.filter(({ status }) => status !== abandoned).sort((a, b) => a.time - b.time);
+}
+
+/** True if Traefik has counted more requests than it has logged, and has logged no success: it has a filter. */
+function hidesSuccesses(requests: readonly LoggedRequest[]): boolean {
+  const counts = requests.flatMap(({ traefik }) => traefik?.count ?? []);
+  const counted = Math.max(...counts) - Math.min(...counts) + 1;
+  // A few requests may still be under way.
+  return counted > 1.5 * counts.length && requests.every(({ status }) => status >= 300);
+}
+
+/** Returns a function that finds the connections of a request's route, or none if the log doesn't tell. */
+export function createRouteFinder(routes: readonly TriedConnection[], logged: LoggedSwarm) {
+  const byRouter = groupBy(routes, ({ router, routeID = '' }) => normalizeRouter(router ?? routeID));
+  const addressed = routes.flatMap((route) =>
+    route.url && URL.canParse(route.url) ? { route, url: new URL(route.url) } : [],
+  );
+  const byHost = groupBy(addressed, ({ url }) => url.hostname);
+
+  function findByRouter(router: string, server = ''): readonly TriedConnection[] {
+    const isServed = ({ host, leadsTo = [] }: TriedConnection) =>
+      host === server || leadsTo.some((name) => logged.addressesOf(name).includes(server));
+
+    // Traefik may put the entry point's name before the router's.
+    return (
+      byRouter.get(router) ??
+      [...byRouter].flatMap(([name, own]) => (router.endsWith(`-${name}`) ? own.filter(isServed) : []))
+    );
+  }
+
+  function findByPath(path: string, host = ''): readonly TriedConnection[] {
+    const named = byHost.get(host);
+    const candidates = (named ? [named] : [...byHost.values()]).map((site) => {
+      const matching = site.filter(({ url }) => path.startsWith(url.pathname));
+      const longest = Math.max(...matching.map(({ url }) => url.pathname.length));
+      return matching.filter(({ url }) => url.pathname.length === longest).map(({ route }) => route);
+    });
+
+    // nginx logs no host, so all of its sites have to send the path to the same servers.
+    const found = candidates.flat();
+    const sites = groupBy(found, ({ routeID, router }) => routeID ?? router);
+    const servers = new Set([...sites.values()].map((own) => own.map(({ host, port }) => `${host}:${port}`).join()));
+    return servers.size === 1 ? found : [];
+  }
+
+  return ({ traefik, path, host }: LoggedRequest) =>
+    traefik ? findByRouter(traefik.router, traefik.server) : findByPath(path, host);
+}

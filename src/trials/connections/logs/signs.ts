@@ -1,0 +1,107 @@
+// Recognizes what a line of a log says about a connection or a port.
+
+import { findRefusedLogin } from '../../../diagnosis/refused-login';
+import { parseAccessLine } from './access-log';
+
+export interface Address {
+  readonly host: string;
+  readonly port: number | undefined;
+}
+
+export interface Complaint {
+  /** Any error counts. A known kind only gets a more exact cause and fix. */
+  readonly kind: 'unresolved' | 'refused' | 'login' | 'other';
+  /** The hosts and addresses that the line names, in lower case. */
+  readonly addresses: readonly Address[];
+  /** For a login: the families of servers that refuse with these words. It is empty if any server may. */
+  readonly families: readonly string[];
+}
+
+const unresolved =
+  /ENOTFOUND|EAI_AGAIN|getaddrinfo|no such host|server misbehaving|bad address|UnknownHost|unknown (?:\w+ )?(?:server )?host|host not found|could not (?:be resolved|resolve|translate host name)|(?:failed|unable) to resolve|name or service not known|name does not resolve|failure in name resolution/i;
+const refused = /ECONNREFUSED|connection refused|ConnectionRefused|connect to \w+ server on .*\(111\)/i;
+
+const errorWord =
+  /(?:error|exception)\b|\b(?:err|fatal|panic|crit(?:ical)?|fail(?:ed|ure|s)?|cannot|can't|could(?: not|n't)|unable|denied|refused|rejected|unreachable|unavailable|lost|timed out|timeout)\b|"level":[56]0/i;
+const systemError = /\bE(?:CONN[A-Z]+|[A-Z]+UNREACH|TIMEDOUT|PIPE)\b/;
+/** Matches a field that only has the name of an error, such as `error=null` or `"timeout":3000`. */
+const harmlessField =
+  /(?:err|error|failed)"?[=:] ?(?:0\b|null|<?nil|none|false|"")|timeout"?[=: ] ?"?\d|\b(?:0|no|without) (?:failed|error)/gi;
+const lowLevel = /^.{0,60}?\b(?:INFO?|DEBUG|DBG|TRACE)\b|level"?[=:] ?"?(?:info|debug|trace|[123]0\b)/;
+
+export const isError = (line: string): boolean =>
+  !lowLevel.test(line) && (errorWord.test(line.replace(harmlessField, '')) || systemError.test(line));
+
+/** Removes the times, counters and IDs by which the repetitions of a line differ. */
+export const stripNumbers = (line: string): string =>
+  line.replace(/[\da-f]+/gi, (word) => (/\d/.test(word) ? '' : word));
+
+const hostInUrl = /:\/\/(?:[^\s/]*@)?([\w.-]+)(?![\w.@-]|:\S)/g;
+const hostAndPort = /(?<![\w.-])([\w.-]+)(?:\/[\d.]+)?:(\d{2,5})\b/g;
+/** A name counts only after such a word, because `api` or `db` may also be the name of a logger. */
+const hostAfterCue =
+  /(?:ENOTFOUND|EAI_AGAIN|Exception|\b(?:lookup|host name|hostname|host|address|resolve|upstream|server at|server on|getaddrinfo for|connect(?:ing|ion)? to))(?=[:= ]{1,3}[\\"'(]{0,2}([\w.-]+)(?![\w.-]|:\d))/gi;
+const hostBeforeCue = /(?<![\w.-])([\w.-]+) could not be resolved/g;
+const addressInBrackets = /\((\d+\.\d+\.\d+\.\d+)\)/g;
+const separatePort = /\bport[ =](\d{2,5})\b/i;
+
+function addressesIn(line: string): Address[] {
+  const port = Number(separatePort.exec(line)?.[1]) || undefined;
+  const matches = [hostInUrl, hostAndPort, hostAfterCue, hostBeforeCue, addressInBrackets].flatMap((pattern) => [
+    ...line.matchAll(pattern),
+  ]);
+  return matches.map(([, host = '', own]) => ({
+    host: host.toLowerCase().replace(/\.$/, ''),
+    port: Number(own) || port,
+  }));
+}
+
+export function complaintIn(line: string): Complaint | undefined {
+  // A visitor chooses the words in a request.
+  if (parseAccessLine(line)) return undefined;
+
+  if (unresolved.test(line)) return { kind: 'unresolved', addresses: addressesIn(line), families: [] };
+  if (refused.test(line)) return { kind: 'refused', addresses: addressesIn(line), families: [] };
+
+  const families = findRefusedLogin(line)?.families;
+  if (families) return { kind: 'login', addresses: addressesIn(line), families };
+
+  return isError(line) ? { kind: 'other', addresses: addressesIn(line), families: [] } : undefined;
+}
+
+const success =
+  /\b(?:re)?connected\b|connection\b.{0,40}\b(?:established|restored|succeeded)|\bis (?:ready|up|available)\b/i;
+const negation = /\b(?:not|no|never|until|error|fail\w*)\b|n't/i;
+
+/** True if a line says that a connection to one of these names works. */
+export function reportsSuccess(line: string, names: readonly string[]): boolean {
+  if (!success.test(line) || negation.test(line)) return false;
+
+  const words = new Set(line.toLowerCase().match(/\w(?:[\w.-]*\w)?/g));
+  return names.some((name) => words.has(name));
+}
+
+const listening =
+  /\b(?:listening|listens|running|serving(?: HTTP)?|started(?: server)?) (?:on|at):? (?:(?:\S+ ){0,3}?port(?:\(s\))?[: ]{1,2}|(?:[\w+]+:\/\/)?(?:\[[\da-f:]*\]|[\d.]{7,15}|[a-z*+][\w.-]*|::)?:|(?=\d{2,5}\.?$))(\d{2,5})\b(?![.:]\d)/i;
+/** Matches a listener beside a program's main one, or a line about another server. */
+const otherListener =
+  /metric|prometheus|debug|inspect|pprof|admin|health|management|udp|\b(?:connect|upstream|database|redis|is the server)/i;
+const loopback = /\b127\.\d+\.\d+\.\d+|\[::1\]/;
+/** Matches a link for developers. NestJS and many templates print a loopback address there, wherever they listen. */
+const browserLink = /\b(?:app|application|server)(?: is)? running (?:on|at)/i;
+
+export interface Listener {
+  readonly port: number;
+  /** False if the program may well have a more important port that it doesn't log. */
+  readonly isMain: boolean;
+  readonly isLoopback: boolean;
+}
+
+/** Reads a line such as "Listening on port 3000". */
+export function listenerIn(line: string): Listener | undefined {
+  const port = Number(listening.exec(line.trimEnd())?.[1]);
+  if (!port || complaintIn(line) || parseAccessLine(line)) return undefined;
+
+  const isLoopback = loopback.test(line) && !line.includes('0.0.0.0');
+  return isLoopback && browserLink.test(line) ? undefined : { port, isMain: !otherListener.test(line), isLoopback };
+}

@@ -1,0 +1,56 @@
+import type { ContainerSpec } from '../../../../api';
+import type { Observation } from '../../../../diagnosis';
+import type { TriedConnection } from '../../connection';
+import { withLogEvidence } from '../evidence';
+import type { LogRequest } from '../read';
+
+const now = Date.UTC(2027, 0, 1);
+
+export interface Running {
+  /** The log of each task. A line has its age in seconds. A task without a log doesn't answer. */
+  readonly logs?: readonly (readonly (readonly [age: number, text: string])[] | undefined)[];
+  readonly age?: number;
+  readonly node?: 'up' | 'down';
+  readonly spec?: Partial<ContainerSpec>;
+  readonly isCut?: boolean;
+  readonly firstLine?: string;
+  readonly driver?: string;
+}
+
+/** Judges connections by the logs of a swarm, which also has quiet services `web` and `db`. Only `db` is at 10.0.0.5. */
+export async function judge(tried: readonly TriedConnection[], given: Readonly<Record<string, Running>> = {}) {
+  const running = Object.entries<Running>({ web: {}, db: {}, ...given });
+  const services = running.map(([Name, { spec }]) => ({
+    ID: Name,
+    Spec: { Name, TaskTemplate: { ContainerSpec: { Image: 'acme/app', ...spec } } },
+    Endpoint: { VirtualIPs: Name === 'db' ? [{ Addr: '10.0.0.5/24' }] : [] },
+  }));
+  const tasks = running.flatMap(
+    ([name, { logs = [[]], age = 600, node = 'up', spec, isCut = false, firstLine, driver }]) =>
+      logs.map((log, index) => ({
+        ID: `${name}.${index + 1}`,
+        ServiceID: name,
+        NodeID: node,
+        DesiredState: 'running',
+        Spec: { LogDriver: { Name: driver }, ContainerSpec: { Image: 'acme/app', ...spec } },
+        Status: { State: 'running', Timestamp: new Date(now - age * 1_000).toISOString() },
+        log: log && {
+          isCut,
+          start: firstLine ? [{ time: 0, text: firstLine }] : undefined,
+          lines: log.map(([ago, text]) => ({ time: now - ago * 1_000, text })),
+        },
+      })),
+  );
+  const images = [
+    { name: 'acme/exposed:1', source: 'manager', config: { ExposedPorts: { '80/tcp': {}, '3000/tcp': {} } } },
+  ];
+  const swarm = { now, images, services, tasks, poweredOff: new Set(['down']) } as unknown as Observation;
+
+  const asked: LogRequest[][] = [];
+  const evidence = await withLogEvidence(tried, swarm, async (requests) => {
+    asked.push([...requests]);
+    const wanted = tasks.filter(({ ID }) => requests.some(({ id }) => id === ID));
+    return new Map(wanted.flatMap(({ ID, log }) => (log ? [[ID, log] as const] : [])));
+  });
+  return { ...evidence, asked, results: evidence.tried.map(({ result }) => result) };
+}

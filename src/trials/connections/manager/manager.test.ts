@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import type { EngineClient } from '../../../client/engine-client';
+import type { Step } from '../../../diagnosis/testing/fixes';
+import { deploy, swarmWithShell, take } from '../../../diagnosis/testing/fixes';
+import { intercepted, troubles } from '../../../diagnosis/testing/swarm';
+import { english } from '../../../formats/message';
+import { nodeTimers as host } from '../../../simulation/engine/listeners/host-timers';
+import { loadStack } from '../../../stack/compose/load';
+import { readSnapshot } from '../../../stack/snapshot/read-swarm';
+import { fullReport, readForReport } from '../../doctor/examine';
+import { tryStacks } from '../../run/stacks/try-stacks';
+import { readClusterForTrial } from './read';
+import { boundProxyFiles, reachesProxyFiles } from './stand-ins';
+
+const edge = 'docker network create -d overlay --attachable edge';
+const networks = { edge: { external: true } };
+const shop = (name = 'web') => ({ services: { [name]: { image: 'nginx:1.27', networks: ['edge'] } }, networks });
+
+async function swarmAfter(...steps: readonly Step[]) {
+  const swarm = await swarmWithShell();
+  await take(swarm, [edge, ...steps, 40]);
+  return swarm;
+}
+
+async function reportOn(client: EngineClient, stack?: string) {
+  const { findings, unchecked } = await fullReport({ swarm: await readForReport(client, { stack }), stack, host });
+  return { found: troubles(findings), unchecked: unchecked.map(english).join('\n') };
+}
+
+const storeFiles =
+  (files: Readonly<Record<string, string>>): Step =>
+  async ({ client }) => {
+    for (const { ID } of await client.nodes.list()) await client.lab.storeFiles(ID, files);
+  };
+const traefikFiles = (port: number) =>
+  storeFiles({
+    '/opt/front/traefik.yml': 'entryPoints: {web: {address: ":80"}}\nproviders:\n  file:\n    directory: /dynamic\n',
+    '/opt/front/dynamic/shop.yml': `http:
+  routers: {shop: {rule: "Host(\`shop.test\`)", service: shop}}
+  services: {shop: {loadBalancer: {servers: [{url: "http://shop_web:${port}"}]}}}`,
+  });
+const traefik =
+  'docker run -d --name front --network edge -p 80:80 -v /opt/front/traefik.yml:/etc/traefik/traefik.yml -v /opt/front/dynamic:/dynamic traefik:v3.6';
+
+describe('a Traefik in a plain container', () => {
+  it('serves the routes of its files, and is an error when it has stopped', async () => {
+    const swarm = await swarmAfter(deploy('shop', shop()), traefikFiles(80), traefik);
+    const sound = await reportOn(swarm.client);
+    expect(sound.found).toEqual([]);
+    expect(sound.unchecked).not.toContain('front');
+
+    await take(swarm, [traefikFiles(81)]);
+    const broken = [
+      expect.stringMatching(/^warning broken-connection front: front → shop_web:81 \(\/dynamic\/shop.yml/),
+    ];
+    expect((await reportOn(swarm.client)).found).toEqual(broken);
+    expect((await reportOn(swarm.client, 'shop')).found).toEqual(broken);
+
+    await take(swarm, ['docker stop front', 20]);
+    expect((await reportOn(swarm.client)).found).toEqual([
+      expect.stringMatching(/^error proxy-stopped front.*docker start front$/),
+    ]);
+
+    await take(swarm, [traefikFiles(80), traefik.replace('--name front', '--name next'), 20]);
+    expect((await reportOn(swarm.client)).found).toEqual([]);
+  });
+
+  it("is a finding when it isn't on its servers' network", async () => {
+    const swarm = await swarmAfter(deploy('shop', shop()), traefikFiles(80), traefik.replace('edge', 'bridge'));
+    expect((await reportOn(swarm.client, 'shop')).found).toEqual([expect.stringContaining('share no network')]);
+
+    await take(swarm, ['docker network connect edge front', 20]);
+    expect((await reportOn(swarm.client)).found).toEqual([]);
+
+    const route = 'http: {routers: {shop: {rule: "Host(`shop.test`)", service: gone}}}';
+    await take(swarm, [storeFiles({ '/opt/front/dynamic/shop.yml': route })]);
+    expect((await reportOn(swarm.client)).found).toEqual([expect.stringMatching(/Route shop → front fails.*gone/)]);
+  });
+
+  it('gives its routes to a plan, and none of its files to a snapshot', async () => {
+    const { client } = await swarmAfter(deploy('shop', shop()), traefikFiles(80), traefik);
+    const cluster = await readClusterForTrial(client);
+    const connectionsOf = async (file: object) => {
+      const loaded = loadStack({ files: [{ name: 'stack.yml', text: JSON.stringify(file) }], folder: '/', env: {} });
+      const [tried] = await tryStacks([
+        { stack: 'shop', loaded, cluster, host, read: () => Promise.reject(new Error('no files')) },
+      ]);
+      return tried?.plan.connections?.map(({ service, result }) => `${service} ${result}`);
+    };
+
+    expect(await connectionsOf(shop())).toEqual(['front works']);
+    expect(await connectionsOf({ services: { web: { image: 'nginx:1.27' } } })).toEqual(['front fails']);
+    expect(JSON.stringify(await readSnapshot(client, true))).not.toContain('shop.test');
+  });
+});
+
+describe("an nginx service's bound folder", () => {
+  const site = storeFiles({
+    '/opt/sites/a.conf': `server { listen 443 ssl; ssl_certificate /etc/nginx/conf.d/a.crt; ssl_certificate_key /etc/nginx/conf.d/a.key; return 404; }
+server { listen 80; resolver 127.0.0.11; set $to http://shop_web:81; location / { proxy_pass $to; } }`,
+    '/opt/sites/a.crt': '#assumed',
+    '/opt/sites/a.key': '#assumed',
+  });
+  const nginx = (node: string) =>
+    `docker service create -d --name front --network edge -p 80:80 -p 443:443 --constraint node.hostname==${node} --mount type=bind,src=/opt/sites,dst=/etc/nginx/conf.d nginx:1.27`;
+
+  it('is read on the manager, unless the route is forbidden', async () => {
+    const { client } = await swarmAfter(deploy('shop', shop()), site, nginx('swarm-1'));
+    expect((await reportOn(client)).found).toEqual([expect.stringContaining('front → shop_web:81')]);
+
+    const guarded = intercepted(client, ({ path }) => {
+      if (path.includes('/archive')) throw new Error('forbidden');
+    });
+    expect(await reportOn(guarded)).toEqual({
+      found: [],
+      unchecked: expect.stringContaining("proxy front weren't read: forbidden"),
+    });
+  });
+
+  it("is given only to a plan of the proxy's own stack, whose containers may then print it", async () => {
+    const own = nginx('swarm-1').replace('--name', '--label com.docker.stack.namespace=gate --name');
+    const cluster = await readClusterForTrial((await swarmAfter(site, own)).client);
+    const loaded = loadStack({ files: [{ name: 'stack.yml', text: JSON.stringify(shop()) }], folder: '/', env: {} });
+
+    expect(['gate', 'shop'].map((stack) => reachesProxyFiles(cluster, [{ stack, loaded }]))).toEqual([true, false]);
+    expect([...boundProxyFiles(cluster, [{ stack: 'gate' }]).keys()]).toEqual(['/opt/sites']);
+  });
+
+  it('is not checked on another node', async () => {
+    const { client } = await swarmAfter(deploy('shop', shop()), site, nginx('swarm-2'));
+    expect(await reportOn(client)).toEqual({
+      found: [],
+      unchecked: expect.stringContaining('none of its tasks runs on this manager'),
+    });
+  });
+});
+
+it("judges a plain container that names a service, unless a neighbour has the service's name", async () => {
+  const swarm = await swarmAfter(
+    'docker service create -d --name cache --network edge redis:7',
+    'docker network create tools',
+    'docker run -d --name report --network tools -e REDIS_URL=redis://cache:6379 alpine sleep 1d',
+  );
+  expect((await reportOn(swarm.client)).found).toEqual([expect.stringContaining('report and cache share no network')]);
+
+  await take(swarm, ['docker run -d --name own --network tools --network-alias cache redis:7', 20]);
+  expect((await reportOn(swarm.client)).found).toEqual([]);
+});

@@ -1,0 +1,233 @@
+// Finds the data that a change leaves behind. Plans, forecasts and `--what-if` all ask here.
+
+import type { Mount, Service, ServiceSpec, Task } from '../../../api';
+import { isPerSlot } from '../../../diagnosis/data/mounts';
+import { runsDatabaseServer } from '../../../diagnosis/data/servers';
+import { hostnameOf } from '../../../diagnosis/finding';
+import { isJob, isRunning, stackOf } from '../../../diagnosis/observation';
+import { isLive } from '../../../diagnosis/slots';
+import { groupBy } from '../../../formats/collections';
+import type { Message } from '../../../formats/message';
+import { pathsOverlap } from '../../../formats/paths';
+import { withImageRecords } from '../../../simulation/daemon/images/images-text';
+import type { ClusterView } from '../../../stack/checks';
+import type { StoredData } from '../../../stack/data/stored-data';
+import { storedDataOf, unreplicatedDataOf } from '../../../stack/data/stored-data';
+import type { ChangeContext, TrialService } from '../evidence';
+import { nodesFor } from '../evidence';
+import { findBypassingFolder } from './bypassed-mount';
+import type { Holder } from './holders';
+import { holdersOf, isScaledToZero, lastHoldersOf, lastTaskOfEachSlot } from './holders';
+import type { Separation } from './words';
+import { dependsOnPlace, separationFix, separationMessage, separationSummary } from './words';
+
+export interface LeftData<Text = Message> {
+  readonly service: string;
+  /** The name of the volume, or the path of the folder. */
+  readonly volume: string;
+  /** The place of the data. An anonymous volume is deleted with its task. */
+  readonly storage: StoredData['place'] | 'anonymous';
+  /** False if the outcome depends on the scheduler's choice, or on something that the swarm doesn't show. */
+  readonly isCertain: boolean;
+  /**
+   * - `harm`: a new task starts, or may start, without the data.
+   * - `doubt`: the swarm doesn't show where the data is.
+   * - `note`: no new task needs the data. That is no objection to the change.
+   */
+  readonly level: 'harm' | 'doubt' | 'note';
+  readonly message: Text;
+  /** The data and its nodes in a few words, for a list. */
+  readonly summary: Text;
+  readonly fix?: Text | undefined;
+}
+
+/** The tasks that a change ends, keeps and starts in one service. */
+export type Succession = Pick<
+  TrialService,
+  'name' | 'before' | 'wanted' | 'stopped' | 'kept' | 'started' | 'isReplaced'
+>;
+
+/** One volume or folder, with the nodes that have it. */
+interface HeldData extends StoredData {
+  readonly nodes: readonly string[];
+  readonly holder: Holder;
+}
+
+/** A swarm, with all that is known about its images. */
+interface KnownSwarm extends ClusterView {
+  readonly imagesText: string | undefined;
+}
+
+/** Returns the data that the `services` and the `removed` services leave behind. */
+export function dataLeftBehind(
+  { cluster: given, stack, images, isPresumedWorking }: ChangeContext,
+  services: readonly Succession[],
+  removed: readonly Service[] = [],
+): LeftData[] {
+  if (!given) return [];
+  const cluster = { ...given, imagesText: withImageRecords(images, given.images) };
+  const tasks = groupBy(cluster.tasks ?? [], ({ ServiceID }) => ServiceID);
+  const tasksOf = ({ ID }: Service) => tasks.get(ID) ?? [];
+
+  // A new service that mounts the data of a service that the files no longer have is that service under a new name.
+  const names = new Set(services.map(({ name }) => name));
+  const former = cluster.services?.filter((old) => stack && stackOf(old) === stack && !names.has(old.Spec.Name)) ?? [];
+  const ofFormer = heldData(holdersOf(former.flatMap(tasksOf).filter(isRunning), cluster), cluster);
+
+  const found: LeftData[] = [];
+  for (const tried of services) {
+    const { name, before, wanted } = tried;
+    const service = isPresumedWorking && before ? presumeRunning(tried, tasksOf(before)) : tried;
+    if (wanted.Mode?.ReplicatedJob || wanted.Mode?.GlobalJob) continue;
+    // A task that crashes and restarts during a deployment would have done so without it.
+    const onlyRestarts = !service.isReplaced && service.stopped.length > 0 && service.started.length > 0;
+    if (stack && onlyRestarts) continue;
+
+    const held = before
+      ? heldData(leavingHolders(service, before, tasksOf(before), cluster), cluster)
+      : ofFormer.filter(({ mount }) => mountsSource(wanted, mount));
+    const own = held.flatMap((data) => {
+      const separation = separationOf(service, data, cluster);
+      return separation ? leftData(name, data, separation, levelOf(service, data, separation)) : [];
+    });
+    found.push(...(own.length > 0 ? own : splitData(service, cluster)));
+  }
+
+  for (const service of removed.filter((old) => !isJob(old))) {
+    for (const data of heldData(lastHoldersOf(service, tasksOf(service), cluster), cluster)) {
+      const isInherited = services.some(({ wanted }) => mountsSource(wanted, data.mount));
+      if (isInherited || data.place === 'shared') continue;
+      const kind = data.mount.Source ? 'unused' : 'lost';
+      found.push(leftData(service.Spec.Name, data, { kind, nodes: data.nodes }, 'note'));
+    }
+  }
+  return found;
+}
+
+/** Treats the last task of each slot as one that ran, and that a working task replaces. */
+function presumeRunning(service: Succession, tasks: readonly Task[]): Succession {
+  if (!service.isReplaced) return service;
+
+  const stopped = lastTaskOfEachSlot(tasks);
+  const started = service.started.length > 0 ? service.started : stopped;
+  return { ...service, stopped, kept: [], started };
+}
+
+/** Returns the nodes of the tasks that the change ends or, if it starts a service that was down, of the last tasks. */
+function leavingHolders(service: Succession, before: Service, tasks: readonly Task[], cluster: KnownSwarm): Holder[] {
+  const { stopped, kept, started, isReplaced } = service;
+  if (stopped.length + kept.length > 0) return holdersOf(stopped, cluster);
+
+  // A service that keeps crashing starts new tasks without any change, and so does periodic work.
+  const restartsAnyway = !cluster.tasks || tasks.some((task) => isLive(task) && task.NodeID);
+  const hasCompleted = tasks.some(({ Status }) => Status.State === 'complete');
+  if (started.length === 0 || (restartsAnyway && !isReplaced)) return [];
+  if (hasCompleted && !runsDatabaseServer(before.Spec.TaskTemplate.ContainerSpec ?? {}, cluster.imagesText)) return [];
+  return lastHoldersOf(before, tasks, cluster);
+}
+
+function heldData(holders: readonly Holder[], { volumes, imagesText }: KnownSwarm): HeldData[] {
+  const uses = holders.flatMap((holder) =>
+    storedDataOf(holder.spec.ContainerSpec, volumes, imagesText).map((data) => ({ ...data, holder })),
+  );
+  return [...groupBy(uses, ({ name }) => name).values()].map((same) => ({
+    ...same[0]!,
+    nodes: [...new Set(same.map(({ holder }) => holder.node))].filter(Boolean).sort(),
+  }));
+}
+
+/** True if a spec mounts the same volume or folder. A parent or a part of the folder at another target counts too. */
+function mountsSource({ TaskTemplate }: ServiceSpec, { Source, Target }: Mount): boolean {
+  return (TaskTemplate.ContainerSpec?.Mounts ?? []).some((mount) => {
+    if (!Source || !mount.Source) return false;
+    const path = Source.replace(trailingSlash, '');
+    const other = mount.Source.replace(trailingSlash, '');
+    return path === other || (other !== '' && mount.Target !== Target && pathsOverlap(path, other));
+  });
+}
+
+const trailingSlash = /\/$/;
+
+/** Says how a change separates a service from some of its data, if it does. */
+function separationOf(service: Succession, data: HeldData, cluster: KnownSwarm): Separation | undefined {
+  const { wanted, stopped, started } = service;
+  const { mount, nodes, holder } = data;
+  const container = wanted.TaskTemplate.ContainerSpec ?? {};
+
+  // The anonymous volume of a task that had already ended was lost before this change.
+  if (!mount.Source) return stopped.length > 0 ? { kind: 'lost', nodes } : undefined;
+
+  if (started.length > 0 && !mountsSource(wanted, mount)) {
+    const next = container.Mounts?.find(({ Target }) => Target === mount.Target)?.Source;
+    return next ? { kind: 'exchanged', nodes, next } : { kind: 'dropped', nodes };
+  }
+
+  const folder = findBypassingFolder(mount, holder.spec.ContainerSpec ?? {}, container, cluster.imagesText);
+  if (folder && started.length > 0) return { kind: 'bypassed', nodes, folder };
+
+  return data.place === 'shared' ? undefined : moveOf(service, data, cluster);
+}
+
+/** Compares the nodes that have the data with all nodes that the scheduler may choose, not only the copy's choice. */
+function moveOf(service: Succession, data: HeldData, cluster: ClusterView): Separation | undefined {
+  const { wanted, stopped, kept, started } = service;
+  const nodesOf = (tasks: readonly Task[]) => new Set(holdersOf(tasks, cluster).map(({ node }) => node));
+  const choices = new Set(nodesFor(wanted, cluster).map(hostnameOf));
+
+  // Replicas on one node use the same data, unless each slot has its own.
+  const staying = nodesOf(isPerSlot(data.mount) ? [] : kept);
+  const left = data.nodes.filter((node) => !staying.has(node));
+  if (left.length === 0) return undefined;
+  if (started.length === 0) return { kind: 'unused', nodes: left };
+
+  const excluded = left.filter((node) => !choices.has(node));
+  if (excluded.length === left.length) return { kind: 'moves', nodes: left };
+  if (wanted.Mode?.Global) return excluded.length > 0 ? { kind: 'unused', nodes: excluded } : undefined;
+  if (data.holder.isForgotten && left.length > 1) return { kind: 'forgotten', nodes: left, choices: choices.size };
+  if (excluded.length > 0) return { kind: 'moves', nodes: excluded };
+
+  const holding = new Set([...left, ...staying]);
+  const mayMiss = isPerSlot(data.mount) ? choices.size > 1 : [...choices].some((node) => !holding.has(node));
+  if (mayMiss) return { kind: 'may-move', nodes: left };
+
+  const used = nodesOf(started);
+  const unused = left.filter((node) => !used.has(node));
+  return started.length < stopped.length && unused.length > 0 ? { kind: 'unused', nodes: unused } : undefined;
+}
+
+/** Reports a database that gets a second replica, which may start on another node or volume than the first. */
+function splitData({ name, wanted, stopped, kept, started }: Succession, cluster: KnownSwarm): LeftData[] {
+  const holders = holdersOf([...stopped, ...kept], cluster);
+  if (holders.length !== 1 || kept.length + started.length < 2 || wanted.Mode?.Replicated?.Replicas === 1) return [];
+
+  const data = unreplicatedDataOf(wanted.TaskTemplate.ContainerSpec, cluster.volumes, cluster.imagesText);
+  if (!data) return [];
+
+  const nodes = holders.map(({ node }) => node);
+  const isOnOneNode = nodesFor(wanted, cluster).every((node) => nodes.includes(hostnameOf(node)));
+  if (isOnOneNode && data.mount.Source && !isPerSlot(data.mount)) return [];
+  return [leftData(name, data, { kind: 'split', nodes }, data.place === 'node' ? 'harm' : 'doubt')];
+}
+
+function levelOf({ before }: Succession, data: HeldData, separation: Separation): LeftData['level'] {
+  if (separation.kind === 'unused') return 'note';
+  if (data.place === 'unknown' && dependsOnPlace(separation)) return 'doubt';
+
+  // Nothing shows whether a failing service has ever run.
+  if (data.holder.isForgotten && before && !isScaledToZero(before)) return 'doubt';
+  // A user who constrains the service to one node may know that the data is there.
+  return separation.kind === 'forgotten' && separation.choices === 1 ? 'doubt' : 'harm';
+}
+
+function leftData(service: string, data: StoredData, separation: Separation, level: LeftData['level']): LeftData {
+  return {
+    service,
+    volume: data.name,
+    storage: data.mount.Source ? data.place : 'anonymous',
+    isCertain: level !== 'doubt' && !['may-move', 'forgotten', 'split'].includes(separation.kind),
+    level,
+    message: separationMessage(service, data, separation),
+    summary: separationSummary(service, data, separation),
+    fix: separationFix(data, separation),
+  };
+}

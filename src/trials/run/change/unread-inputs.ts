@@ -1,0 +1,56 @@
+// The user's inputs that a plan has to go without. Each of them is a doubt, and none is Docker's fault.
+import { say } from '../../../formats/message';
+import type { LoadedStack } from '../../../stack/compose/load';
+import { scopedName } from '../../../stack/convert/namespace';
+import { descriptionFault, descriptionKey } from '../../../stack/deploy/describe';
+import { mountLimits, oversizedMounts } from '../../copy/mounted-files';
+import type { Doubt } from '../../plan/doubts';
+import { specificDoubt } from '../../plan/doubts';
+import type { PlanOptions } from '../../plan/plan';
+
+/** Removes the descriptions of images that have a mistake. */
+export function withUsableDescriptions(options: PlanOptions): PlanOptions {
+  const { loaded } = options;
+  const faulty = faultyDescriptions(loaded);
+  if (faulty.length === 0) return options;
+
+  const services = { ...loaded.config.services };
+  for (const { name, service } of faulty) {
+    const { [descriptionKey]: _, ...extras } = service.extras ?? {};
+    services[name] = { ...service, extras };
+  }
+  return { ...options, loaded: { ...loaded, config: { ...loaded.config, services } } };
+}
+
+const faultyDescriptions = ({ config }: LoadedStack) =>
+  Object.entries(config.services).flatMap(([name, service]) => {
+    const fault = descriptionFault(service, name);
+    return fault === undefined ? [] : [{ name, service, fault }];
+  });
+
+export function unreadInputDoubts(options: PlanOptions): Doubt[] {
+  const ofDescriptions = faultyDescriptions(options.loaded).map(({ name, fault }) => {
+    const service = scopedName(options.stack, name);
+    const message = say('The plan doesn’t use the description of {0}, because it has a mistake: {1}.', service, fault);
+    return specificDoubt('stand-in', service, message);
+  });
+  return [...ofDescriptions, ...oversizedMountDoubts(options)];
+}
+
+function oversizedMountDoubts({ stack, loaded: { config }, disk, state }: PlanOptions): Doubt[] {
+  // An exact copy has the files of the simulated swarm's own nodes.
+  if (state) return [];
+
+  return oversizedMounts(config, disk).map((path) => {
+    const users = Object.entries(config.services).filter(([, { volumes = [] }]) =>
+      volumes.some(({ source = '' }) => source === path || config.volumes[source]?.driver_opts?.device === path),
+    );
+    const message = say(
+      'Swarmscope didn’t read {0}, which is above the limit of {1} files or {2} MB for a mount. Settings and routes in it weren’t checked.',
+      path,
+      mountLimits.files,
+      mountLimits.bytes / 1024 ** 2,
+    );
+    return { kind: 'specific', code: 'stand-in', services: users.map(([name]) => scopedName(stack, name)), message };
+  });
+}

@@ -1,0 +1,109 @@
+// Sends a prepared change. It fills in only the IDs of new objects, and the newer version of an unchanged spec.
+import type { EngineClient } from '../../../client/engine-client';
+import { isRefusal, refusalOf } from '../../../client/transport';
+import { createdID } from '../forecast/requests';
+import type { Conflict } from './conflicts';
+import { conflictOf, conflictsOf, readSubject } from './conflicts';
+import { isPlainObject } from './edits';
+import { readObject } from './objects';
+import type { PreparedChange, Step } from './prepare';
+
+export interface SentStep extends Step {
+  readonly id: string;
+  /** The spec of an updated object, in the form in which the engine has stored it. */
+  readonly after?: unknown;
+  readonly warnings: readonly string[];
+}
+
+export interface AppliedChange<T = unknown> {
+  readonly result: T;
+  readonly sent: readonly SentStep[];
+  readonly failed: readonly { readonly step: Step; readonly error: unknown }[];
+  /** The steps that weren't tried, after a conflict, an error or a cancellation. */
+  readonly unsent: readonly Step[];
+  readonly conflicts: readonly Conflict[];
+}
+
+export interface ApplyOptions {
+  /** Stops at the first refusal, as `docker stack deploy` does. Otherwise only a refused creation stops the change. */
+  readonly stopsAtRefusal?: boolean;
+  readonly signal?: AbortSignal;
+  readonly onStep?: (step: Step) => void;
+  /** Waits for a moment, in which stopped tasks may leave their networks. */
+  readonly pause: () => Promise<unknown>;
+}
+
+const maxRetries = 20;
+const versionInPath = /(?<=[?&]version=)\d+/;
+const staleVersion = /update out of sequence/;
+const tasksStillAttached = /in use by task|active endpoints/;
+
+/** Checks all objects, and then sends the steps in order. After a conflict in that check, it sends nothing. */
+export async function applyChange<T>(
+  client: EngineClient,
+  change: PreparedChange<T>,
+  options: ApplyOptions,
+): Promise<AppliedChange<T>> {
+  const conflicts = await conflictsOf(client, change);
+  const sent: SentStep[] = [];
+  const failed: { step: Step; error: unknown }[] = [];
+  const ids = new Map<string, string>();
+
+  for (const [index, step] of change.steps.entries()) {
+    if (conflicts.length > 0 || options.signal?.aborted) break;
+    options.onStep?.(step);
+    const request = { ...step.request, body: withIDs(step.request.body, ids) };
+    const stopsTasks = sent.some(({ kind }) => kind === 'services');
+    try {
+      const outcome = await sendStep(client, { ...step, request }, stopsTasks ? options.pause : undefined);
+      if ('now' in outcome) conflicts.push(outcome);
+      else {
+        sent.push(outcome);
+        ids.set(createdID(index), outcome.id);
+      }
+    } catch (error) {
+      failed.push({ step, error });
+      if (options.stopsAtRefusal || step.action === 'create' || !isRefusal(error)) break;
+    }
+  }
+
+  const unsent = change.steps.slice(sent.length + failed.length);
+  return { result: withIDs(change.result, ids) as T, sent, failed, unsent, conflicts };
+}
+
+async function sendStep(client: EngineClient, step: Step, pause?: ApplyOptions['pause']): Promise<SentStep | Conflict> {
+  for (let retries = 0; ; retries++) {
+    // Check again, because the earlier steps took time, and the engine checks no version for a removal.
+    const now = step.action === 'create' ? step.before : await readSubject(client, step);
+    const conflict = conflictOf(step, now);
+    if (conflict) return conflict;
+
+    const path = step.request.path.replace(versionInPath, String(now?.version));
+    const request = { ...step.request, path, headers: step.headers };
+    const { status, body } = await client.transport.request(request);
+    if (status < 400) return sentStep(client, step, body);
+
+    const refusal = refusalOf(request, status, body);
+    if (retries === maxRetries) throw refusal;
+    if (pause && tasksStillAttached.test(refusal.message)) await pause();
+    else if (!staleVersion.test(refusal.message)) throw refusal;
+  }
+}
+
+async function sentStep(client: EngineClient, step: Step, answer: unknown): Promise<SentStep> {
+  const { ID, Id, Warnings } = (answer ?? {}) as Readonly<Record<string, unknown>>;
+  const id = String(ID ?? Id ?? step.before?.id ?? step.name);
+  const warnings = Array.isArray(Warnings) ? Warnings.map(String) : [];
+  if (step.action !== 'update') return { ...step, id, warnings };
+
+  // The engine adds defaults and replaces names with IDs. Undo must not take those for somebody's later edits.
+  const stored = await readObject(client, step.kind, id).catch(() => undefined);
+  return { ...step, id, warnings, after: stored?.spec ?? step.request.body };
+}
+
+function withIDs(value: unknown, ids: ReadonlyMap<string, string>): unknown {
+  if (typeof value === 'string') return ids.get(value) ?? value;
+  if (Array.isArray(value)) return value.map((item) => withIDs(item, ids));
+  if (!isPlainObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, withIDs(member, ids)]));
+}

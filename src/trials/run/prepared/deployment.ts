@@ -1,0 +1,38 @@
+import type { Service, ServiceSpec } from '../../../api';
+import type { EngineClient } from '../../../client/engine-client';
+import type { ComposeConfig } from '../../../stack/compose/types';
+import { stackLabel } from '../../../stack/convert/namespace';
+import type { DeployedService, DeployOptions, StackHost } from '../../../stack/deploy/deploy';
+import { deployStack } from '../../../stack/deploy/deploy';
+import type { RegistryAnswers } from '../../plan/registry';
+import { withRegistryAnswer } from '../../plan/registry';
+import type { PreparedChange, Step } from './prepare';
+import { prepareChange } from './prepare';
+
+export interface DeploymentInputs extends Pick<DeployOptions, 'stack' | 'prune' | 'createsFolders' | 'registryAuth'> {
+  readonly config: ComposeConfig;
+  readonly read: StackHost['read'];
+  /** The stack's services, as the user or the plan has seen them. */
+  readonly running: readonly Service[];
+  /** The registries' answers that the forecast gets too. Without them, the deployment asks for the digests itself. */
+  readonly registry?: RegistryAnswers;
+}
+
+/** Prepares `docker stack deploy`. Throws Docker's error if the command would stop before it sends a service. */
+export async function prepareDeployment(
+  client: EngineClient,
+  { config, read, registry, ...options }: DeploymentInputs,
+): Promise<PreparedChange<DeployedService[]>> {
+  const finish =
+    registry && (async (spec: ServiceSpec, service?: Service) => withRegistryAnswer(spec, registry, service?.Spec));
+  const write = (to: EngineClient) => deployStack(to, config, { ...options, finish }, { read, out() {}, err() {} });
+  const change = await prepareChange(client, write, options.running);
+
+  // The deployment creates a service because it wasn't running. If one has appeared since, that is a conflict.
+  const isNewService = ({ kind, action }: Step) => kind === 'services' && action === 'create';
+  const isOfStack = (spec: unknown) => (spec as ServiceSpec | undefined)?.Labels?.[stackLabel] === options.stack;
+  const steps = change.steps.map((step) =>
+    isNewService(step) && isOfStack(step.before?.spec) ? { ...step, before: undefined } : step,
+  );
+  return { ...change, steps, ...(options.prune && { wholeStack: options.stack }) };
+}
