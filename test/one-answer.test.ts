@@ -176,7 +176,10 @@ async function answersFor(from: string, to: string) {
       preview: preview.map(({ code, declaration }) =>
         told({ code, place: `${declaration?.file}:${declaration?.line}` }),
       ),
-      planAndDeploy: ofPlan(planReport(page) as never),
+      // On a running swarm, another machine may have a misspelt name. The rules still report it.
+      planAndDeploy: page.brokenConnections?.length
+        ? ofPlan(planReport(page) as never)
+        : page.flaws?.map(({ code, line }) => `${code} stack.yml:${line}`),
     },
     rules: {
       folder: await checked(folder),

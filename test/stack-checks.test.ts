@@ -16,6 +16,9 @@ const defended: Readonly<Record<string, readonly string[]>> = {
   'print-shop.yml': ['5 ignored-key', '7 kept-quotes'],
   // This stack's nginx has no configuration, so it listens only on port 80.
   'map-tiles.yml': ['13 port-not-served', '13 port-not-served'],
+  // Two services share a local volume, and nothing keeps them on one node.
+  'library.yml': ['12 split-volume'],
+  'wordpress-names.yml': ['20 split-volume'],
   // These images were on Docker Hub only until 2025.
   'redis-sentinel.yml': ['4 gone-image', '10 gone-image', '19 gone-image'],
   'spark.yml': ['4 gone-image', '8 gone-image'],

@@ -559,13 +559,6 @@ export type FindingCode =
   | keyof typeof observed
   | Extract<(typeof traceCauses)[Kind], { doctor: unknown }>['doctor'][number];
 
-/** The findings of `check` that predict a broken connection, besides those that have its cause's code. */
-export const checksOfConnections: Readonly<Record<string, readonly string[]>> = {
-  'wrong-network': ['no-shared-network'],
-  'unknown-name': ['ignored-name'],
-  'proxy-error': ['unknown-entry-point', 'traefik-name', 'traefik-setting', 'traefik-rule'],
-};
-
 export type Tool = 'lab' | 'doctor' | 'check';
 
 /** Every known cause of failure, with its codes in each tool and its page in the manual. */

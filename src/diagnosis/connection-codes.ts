@@ -35,3 +35,10 @@ export const codesOfConnections = [
 ] as const;
 
 export type ConnectionCode = (typeof codesOfConnections)[number];
+
+/** The findings of `check` that predict a broken connection, besides those that have its cause's code. */
+export const checksOfConnections: Readonly<Record<string, readonly string[]>> = {
+  'wrong-network': ['no-shared-network'],
+  'unknown-name': ['ignored-name'],
+  'proxy-error': ['unknown-entry-point', 'traefik-name', 'traefik-setting', 'traefik-rule'],
+};

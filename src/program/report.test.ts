@@ -53,8 +53,8 @@ it('routes with their own faults are problems of their own, each at its line', a
   const { out } = await run(plan, folderWith(files));
 
   expect(out.match(/^✗ .*/gm)).toEqual([
-    expect.stringMatching(/a.stack\.yml:8 {2}Route a .*81/),
-    expect.stringMatching(/b.stack\.yml:8 {2}Route b .*82/),
+    expect.stringMatching(/a.stack\.yml:9 {2}Route a .*81/),
+    expect.stringMatching(/b.stack\.yml:9 {2}Route b .*82/),
   ]);
 });
 
@@ -70,8 +70,8 @@ it('a sound folder gets counts, and --verbose gets the lists', async () => {
   expect(out).not.toMatch(/docker network create|settings\.yml/);
 
   const verbose = (await run(plan, '--verbose', folder)).out;
-  expect(verbose).toMatch(/s11.stack\.yml.*docker network create.*settings\.yml/s);
-  expect(verbose).not.toContain('ci.yml');
+  expect(verbose).toMatch(/s11.stack\.yml.*docker network create/s);
+  expect(verbose).not.toMatch(/ci\.yml|settings\.yml/);
 });
 
 it('a plan says that its swarm is invented, and how to use the one that docker would use', async () => {

@@ -30,7 +30,7 @@ services:
     depends_on: {setup: {condition: service_completed_successfully}}
   web:
     <<: *app
-    command: [sh, -c, "until wget -T 2 -O /tmp/index.html http://album-store; do sleep 1; done; httpd -f -p 80 -h /tmp"]
+    command: [sh, -c, "until wget -T 2 -O /index.html http://album-store; do sleep 1; done; httpd -f -p 80 -h /"]
     ports: [{published: "8080", target: 80, mode: host}]
 volumes:
   pages:

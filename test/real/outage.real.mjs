@@ -24,7 +24,7 @@ const shapes = {
 const names = Object.keys(shapes);
 
 /** This server starts at once, and stops at SIGTERM. */
-const command = ['sh', '-c', 'trap exit TERM; echo ok > /tmp/index.html; httpd -h /tmp; sleep 9999 & wait'];
+const command = ['sh', '-c', 'trap exit TERM; echo ok > /index.html; httpd -h /; sleep 9999 & wait'];
 
 function stackText(release) {
   const sites = Object.entries(shapes).map(([name, { deploy, ...more }]) => {

@@ -151,7 +151,7 @@ const withImage = (Image: string) => (spec: ServiceSpec) => ({
 });
 const variables = { env: {}, title: '' };
 const documents = {
-  names: { remember: async () => {}, fileOf() {} },
+  names: { remember: async () => {}, fileOf() {}, known: () => 'shop' },
   variables: { of: async () => variables, usable: async () => variables },
 } as unknown as StackDocuments;
 const uri = ({ path }: { path: string }): object => ({ path, with: uri });
@@ -259,8 +259,8 @@ const replaces =
   };
 
 /** For each use, a conflicting change and the words that report it. */
-const onWeb = [labels('services', 'web'), /^web labels.turn: /] as const;
-const onNode = [labels('nodes', 'swarm-2'), /^swarm-2 labels.turn: /] as const;
+const onWeb = [labels('services', 'web'), /^web .*labels.turn: /] as const;
+const onNode = [labels('nodes', 'swarm-2'), /^swarm-2 .*labels.turn: /] as const;
 const rivals: Record<string, readonly [Rival, RegExp]> = {
   createNetwork: [creates('networks', 'back'), /back was created/],
   createSecret: [creates('secrets', 'key'), /key was created/],
@@ -284,12 +284,12 @@ const rivals: Record<string, readonly [Rival, RegExp]> = {
   rotateSecret: [creates('secrets', 'key_v2'), /key_v2 was created/],
   rotateConfig: [creates('configs', 'site_v2'), /site_v2 was created/],
   deployStack: [creates('services', 'shop_web'), /shop_web was created/],
-  removeStack: [labels('services', 'shop_web'), /shop_web labels.turn/],
+  removeStack: [labels('services', 'shop_web'), /shop_web .*labels.turn/],
   removeNetwork: [replaces('networks', 'back'), /back was removed/],
-  removeSecret: [labels('secrets', 'key'), /key labels.turn/],
-  removeConfig: [labels('configs', 'site'), /site labels.turn/],
+  removeSecret: [labels('secrets', 'key'), /key .*labels.turn/],
+  removeConfig: [labels('configs', 'site'), /site .*labels.turn/],
   removeVolume: [replaces('volumes', 'data'), /data was changed/],
-  removeNode: [labels('nodes', 'swarm-3'), /swarm-3 labels.turn/],
+  removeNode: [labels('nodes', 'swarm-3'), /swarm-3 .*labels.turn/],
 };
 
 const declined = ['forecast', 'dialog'];
@@ -377,7 +377,7 @@ it('a deployment checks all its services before the first write, and names what 
   onRequest = ({ method }) => method === 'POST' && rival();
   await eventsOf(deployFile('two', pair('1.28')), accept);
   expect(editor.notices.join()).toMatch(
-    /meantime: two_b labels.turn.* Changes sent: two_a\. Changes not sent: two_b\./,
+    /meantime: two_b .*labels.turn.* Changes sent: two_a\. Changes not sent: two_b\./,
   );
   expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.28', 'nginx:1.27']);
 });

@@ -39,7 +39,7 @@ const inSite = (number?: number) => ({ kind: 'upstream', declaredIn: inFile('/si
 const siteLine = { file: 'shown/site.conf', line: 2 };
 
 it('points each broken connection to its own declaration, if the files have it', async () => {
-  const upstream = broken('shop_web', 'db', { ...inSite(2), port: 80, cause: say('Other') });
+  const upstream = broken('shop_web', 'db', { ...inSite(2), port: 80, code: 'port-not-served', cause: say('Other') });
   const { brokenConnections } = await placed(withConnections(toDb, toCache, upstream, broken('other_web', 'db')));
   expect(brokenConnections?.map(({ place }) => place)).toEqual([line(5), line(6), siteLine, undefined]);
 });

@@ -1,6 +1,7 @@
 // Sorts and formats the results of connection tests, for plans, the doctor and the editor's confirmation dialogs.
 
-import { causeCodesFor, checksOfConnections } from '../../diagnosis/causes';
+import { causeCodesFor } from '../../diagnosis/causes';
+import { checksOfConnections } from '../../diagnosis/connection-codes';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';

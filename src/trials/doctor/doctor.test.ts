@@ -25,13 +25,13 @@ describe("the doctor's report", () => {
     await swarm.pass(40);
     const seen = await readObservation(swarm.client);
     const report = reportOf(seen);
-    expect(codes(report)).toEqual(['crash-loop', 'single-manager', 'local-data']);
+    expect(codes(report)).toEqual(['crash-loop', 'split-volume', 'single-manager', 'local-data']);
     expect(reportText(report)).toMatch(
       /Log: error +<b>.*#\\u0023.*Notes\n.*shop_a: .*The same problem affects shop_b\.\n\nNot checked/s,
     );
     expect(reportMarkdown(report)).toMatch(/- `` Log: error +<b>\|`x/);
     expect(reportText(report) + reportMarkdown(report)).not.toMatch(/[^\P{Cc}\n]/u);
-    expect(codes(reportOf(seen, 'shop'))).toEqual(['single-manager', 'local-data']);
+    expect(codes(reportOf(seen, 'shop'))).toEqual(['split-volume', 'single-manager', 'local-data']);
     expect(() => reportOf(seen, 'shpo')).toThrow('It has blog, shop');
     expect(codes(reportOfSnapshot(readFile(JSON.stringify(await readSnapshot(swarm.client)))))).toEqual(codes(report));
     expect(() => reportOfSnapshot(readFile('nodes: 3'))).toThrow('no tasks');

@@ -105,9 +105,9 @@ it.each([
 });
 
 it.each([
-  [['error: login failed', '    at main (a.js:1:1) {', "  severity: 'FATAL',", '}'], 'error: login failed'],
+  [['error: start failed', '    at main (a.js:1:1) {', "  severity: 'FATAL',", '}'], 'error: start failed'],
   [['  File "a.py", line 1', '    log.fatal(text)', 'KeyError: 1'], 'KeyError: 1'],
-  [['{', '  "message": "login failed"', '}'], '"message": "login failed"'],
+  [['{', '  "message": "start failed"', '}'], '"message": "start failed"'],
 ])("quotes a log's error, and not a detail of it", (log, line) => {
   expect(errorLine(log)).toBe(line);
 });

@@ -11,7 +11,7 @@ it.each([
   ['http://swarmscope.example.com/', undefined],
   ['http://shop.example.com/?token=(hidden)', undefined],
   ['http://a b/', undefined],
-  ['file:///tmp/page.html', undefined],
+  ['file:///srv/page.html', undefined],
   [undefined, undefined],
 ])('a route that was tested at %s opens %s, and only on a real swarm', (url, opened) => {
   expect(findBrowserUrl({ simulated: false, objects }, { url })).toBe(opened);

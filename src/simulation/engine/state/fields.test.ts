@@ -57,7 +57,7 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
   ],
   'daemon/containers/health.ts HealthMonitor': [
     'status streak #began #log #next #everHealthy #asleep',
-    '#plan #host #timer #stopProbe #endSleep #stopped',
+    '#plan #host #timer #stopProbe #endSleep #stopped #isTrusted',
   ],
   'daemon/containers/logs/log-buffer.ts LogBuffer': ['#chunks #checks', '#listeners expander'],
   'daemon/containers/logs/check-log.ts CheckLog': ['rows', '#growing #listeners #timer'],

@@ -46,7 +46,7 @@ export const dataPages = {
   },
   'split-volume': {
     title: 'Services that share a volume may run on different nodes',
-    what: 'One service doesn’t find the files that another has written, such as the uploads that a worker should process.',
+    what: 'One service doesn’t find the files that another has written, such as the uploads that it should process.',
     rule: 'Each node has its own volume of that name. The scheduler doesn’t keep the services of a volume together.',
     mend: 'Give all services of the volume the same constraint, which only one node meets. Or use storage that all nodes share.',
     example: 'deploy:\n  placement: {constraints: [node.labels.uploads == true]}',

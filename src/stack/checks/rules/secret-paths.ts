@@ -32,7 +32,7 @@ export function checkSecretPaths(view: StackView, report: Report): void {
             setting,
           )
         : say(
-            '{1} holds the path of a secret, and not its contents. That works only if the program of "{0}" reads the file itself.',
+            '{1} holds the path of a secret, and not its contents. That works only if the process of "{0}" reads the file itself.',
             name,
             setting,
           );
