@@ -126,6 +126,7 @@ export default async function walk(workbench, step) {
     await workbench.press('Backspace', 'Backspace');
     await type('environment:\n  REDIS_URL: ');
     await accept('redis://redis:6379');
+    await shows('# fits on');
     await shots('next-snippets');
     await workbench.runCommand('View: Revert and Close Editor');
   });
