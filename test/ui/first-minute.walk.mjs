@@ -68,6 +68,11 @@ export default async function walk(workbench, step) {
     await panel.locator('#summary.good', { hasText: 'go-demo-db resolves to' }).waitFor();
     await arrow(toDatabase, 'works').waitFor();
     await workbench.shot('dns-repaired');
+
+    // The next walk gets this window.
+    await panel.locator('#clear').click();
+    await panel.locator('#history li').waitFor({ state: 'detached' });
+    await panel.locator('#name').fill('');
     await workbench.runCommand('View: Toggle Panel Visibility');
   });
 
