@@ -1,6 +1,5 @@
 // Plans a stack against a commit, for the editor's page.
-import { listUsualBases, readRevision } from '../../../client/node/git/read-revision';
-import { RevisionDisk } from '../../../client/node/git/revision-disk';
+
 import { RevisionError } from '../../../client/revision';
 import { decodeTextFile } from '../../../formats/text';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
@@ -15,6 +14,7 @@ import type { Difference } from '../../../trials/compare/comparison';
 import { assumedLines } from '../../../trials/complete/fitting/assumption';
 import type { Plan } from '../../../trials/plan/plan';
 import { wordsFor } from '../../../trials/run/change/result';
+import { openCommit } from './git';
 import type { EditorInputs, EditorStack } from './request';
 import { requestFor, withoutDescribedSwarm } from './request';
 
@@ -22,15 +22,13 @@ export interface ComparedCommit extends Difference {
   readonly commit: string;
 }
 
-export const listBases = ({ folder }: { readonly folder: string }): Promise<string[]> => listUsualBases(folder);
-
 /** Plans the first stack, with the others as its neighbours. Throws if its files or the commit can't be read. */
 export async function planAgainstCommit(
   inputs: EditorInputs & { readonly base: string },
 ): Promise<{ readonly plan: Plan; readonly compared: ComparedCommit }> {
   const { sources, base, read } = inputs;
   const own = sources[0]!;
-  const revision = await readRevision(folderOf(own.files[0] ?? ''), base).catch((error: unknown) => {
+  const { commit, disk } = await openCommit(folderOf(own.files[0] ?? ''), base).catch((error: unknown) => {
     throw error instanceof RevisionError ? new Error(wordsFor(inputs)(error.reason)) : error;
   });
 
@@ -39,7 +37,6 @@ export async function planAgainstCommit(
   const [{ stacks: all }, request] = requestFor(hasSnapshot ? withoutDescribedSwarm(inputs) : inputs);
   const opened = { stacks: all.slice(0, 1), neighbours: all.slice(1), folders: [] };
 
-  const disk = new RevisionDisk(revision);
   const variablesOf = ({ files }: OpenedStack) =>
     readEarlierVariables(sources.find((source) => source.files[0] === files[0]) ?? own, read, disk.read);
   const files = { ...request.files, disk, variablesOf };
@@ -58,7 +55,7 @@ export async function planAgainstCommit(
   const { assumptions } = difference;
   return {
     plan: { ...(stacks[0]?.plan ?? unchanged), assumptions, assumed: assumedLines(assumptions) },
-    compared: { ...difference, commit: revision.commit },
+    compared: { ...difference, commit },
   };
 }
 

@@ -1,7 +1,7 @@
-import type * as machine from './commit';
+import type * as machine from './git';
 
 export const listBases: typeof machine.listBases = async () => [];
 
-export const planAgainstCommit: typeof machine.planAgainstCommit = async () => {
+export const openCommit: typeof machine.openCommit = async () => {
   throw new Error("A browser can't run Git. Choose another swarm for plans.");
 };
