@@ -1,6 +1,6 @@
 // Runs the console examples of the manual with the built program, each page in a folder of its own. A command has to succeed, and
 // has to print the lines that the page shows below it. The context `prod` is a simulated swarm, so its output isn't compared.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -90,9 +90,24 @@ function mistakeOf({ command, shown }, { code, output }) {
   return (code !== 0) === showsError ? undefined : `its status is ${code}`;
 }
 
+/** Gives a page's folder the state that its examples start from. */
+const preparations = {
+  'docs/convert.md': ({ cwd }) => fs.rmSync(path.join(cwd, 'stack.yml')),
+  'docs/compare.md': (place) => {
+    const git = (...args) =>
+      execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], place);
+    git('init', '-q');
+    git('add', '.');
+    git('commit', '-qm', 'Start');
+    git('update-ref', 'refs/remotes/origin/main', 'HEAD');
+  },
+};
+
 async function runPage(page, examples) {
   const { cwd, env } = sandbox(path.basename(page, '.md'));
   fs.copyFileSync(path.join(base, 'prod.json'), path.join(cwd, 'prod.json'));
+  preparations[page]?.({ cwd, env });
+
   const started = [];
   for (const example of examples) {
     const all = example.map(({ command }) => command).join('\n');
