@@ -89,7 +89,10 @@ export function reportOfFolder(plans: readonly Plan[], options: FolderReportOpti
   }
 
   const assumptions = distinctAssumptions(plans.flatMap((plan) => plan.assumptions ?? []));
-  const more = [...foldedSentence(skipped), 'For the whole plan of one stack, add --stack NAME.'];
+  const more = [
+    ...foldedSentence(skipped),
+    ...(plans.length > 0 ? ['For the whole plan of one stack, add --stack NAME.'] : []),
+  ];
   return {
     ...report,
     basis: withFirstStacks({ ...basis, stacks }),

@@ -11,7 +11,7 @@ import { disk, shownPath } from './disk';
 
 /** The reasons why a change isn't written to the real file, apart from disk errors. */
 const reasons = {
-  standIn: "it comes from a container with a program that is only imitated, or it only stands for such a program",
+  standIn: 'it comes from a container with a program that is only imitated, or it only stands for such a program',
   differs: "the real file isn't the one that the container had",
   link: 'a symbolic link or a file is part of its path',
   name: "its name isn't a plain one",
