@@ -38,6 +38,8 @@ export interface OpenedStack extends Partial<ProjectStack> {
   readonly isUnlisted?: boolean;
   /** True if the request names the stack's files, and not only its folder. */
   readonly isNamed?: boolean;
+  /** True if the request names only the override, and the search has found its base. */
+  readonly isBaseAssumed?: boolean;
   /** True if no file may be added to these. */
   readonly isExact?: boolean;
 }
@@ -151,6 +153,8 @@ async function chooseByFiles(group: FileGroup, name: string | undefined, finder:
 
   return owners.map((owner) => {
     const isPart = !isExact && overrides.length === 0 && owner.files.includes(first);
+    const isOverride = isPart && owner.files.length === 2 && owner.files[1] === first;
+    const isSearched = owner.evidence !== undefined && owner.evidence.level !== 'stated';
     return {
       stack: {
         ...renamed(owner, name),
@@ -159,6 +163,7 @@ async function chooseByFiles(group: FileGroup, name: string | undefined, finder:
         replaces,
         isExact,
         isNamed: true,
+        ...(isOverride && isSearched && { isBaseAssumed: true }),
       },
       inPlaceOf: listed.filter((other) => other.name === owner.name),
     };

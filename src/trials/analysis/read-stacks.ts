@@ -110,7 +110,7 @@ async function readOne(opened: OpenedStack, from: StackFiles, { files, trial }: 
 
   const knownName = opened.name ?? (trial && (await guessName(written, from, trial.disk)));
   const stack = knownName ?? guessStackName(opened.files[0]);
-  return { opened, stack, knownName, from, written, isBaseAssumed: base !== undefined };
+  return { opened, stack, knownName, from, written, isBaseAssumed: opened.isBaseAssumed ?? base !== undefined };
 }
 
 /** Docker doesn't need a `.env`, so an unreadable one only gets a notice. */
