@@ -151,7 +151,7 @@ async function applyRepair(swarm, workbench) {
   const panel = await workbench.webview('#name');
   await panel.getByRole('button', { name: 'Connect calls_store to calls_front' }).click();
   await workbench.pick('Choose a repair', 'Add calls_store to the network calls_front');
-  assert.match(await workbench.dialogText('Add calls_store'), /calls_store joins the network/);
+  assert.match(await workbench.dialogText('Add calls_store'), /calls_store gets the alias store on the network/);
   await workbench.shot('repair');
   await workbench.dialog('Add calls_store', 'Update');
   await workbench.until(async () => /404/.test(await request()), 'an answer from store');

@@ -22,12 +22,17 @@ export function fieldText(
     return say('{0} (another order, or a value that no stack file can set)', name);
 
   const value = after || before || '(empty)';
-  const setting =
-    key === 'environment' && path.length > 1
-      ? say('the variable {0}={1}', path.slice(1).join('.'), value)
-      : say('the setting {0}: {1}', name, value);
+  const setting = nameSetting(path, name, value);
   if (before === undefined) return say('gets {0}', [setting]);
   if (after === undefined) return say('loses {0}', [setting]);
   if (before === after) return say('gets a new value for {0} {1}', name, value);
   return say('{0}: {1} → {2}', name, before || '(empty)', after || '(empty)');
+}
+
+function nameSetting([key, ...rest]: FieldChange['path'], name: string, value: string): Message {
+  const [network = '', option] = rest;
+  if (key === 'networks' && option === 'aliases') return say('the alias {0} on the network {1}', value, network);
+  if (key === 'environment' && rest.length > 0) return say('the variable {0}={1}', rest.join('.'), value);
+
+  return say('the setting {0}: {1}', name, value);
 }

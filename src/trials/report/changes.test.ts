@@ -11,7 +11,7 @@ it.each<[string, FieldChange]>([
   ['leaves the network default', { path: ['networks', 'default'], old: null }],
   ['gets the setting networks.back: x', { path: ['networks', 'back'], new: 'x' }],
   ['loses the setting networks.back: x', { path: ['networks', 'back'], old: 'x' }],
-  ['gets the setting networks.back.aliases: (empty)', { path: ['networks', 'back', 'aliases'], new: null }],
+  ['gets the alias db on the network back', { path: ['networks', 'back', 'aliases'], new: 'db' }],
   ['gets the variable DEBUG=(empty)', { path: ['environment', 'DEBUG'], new: null }],
   ['loses the variable DEBUG=(empty)', { path: ['environment', 'DEBUG'], old: null }],
   ['deploy.replicas: 2 → 3', { path: ['deploy', 'replicas'], old: 2, new: 3 }],
