@@ -10,6 +10,7 @@ import { rememberConnection, resumeConnection } from './cluster/last-connection'
 import { hasMachine } from './cluster/reach';
 import { needNewCluster } from './cluster/settings';
 import { rememberPace, simulationOpener, timers } from './cluster/simulation';
+import { silenceLiveTrial } from './doctor/silences';
 import { backgroundTrials } from './thread/trials';
 import { setIsReal } from './ui/errors';
 import { notify } from './ui/notify';
@@ -36,7 +37,7 @@ export function createApp(context: vscode.ExtensionContext): App {
   const { client, model, travel, connections } = createViewContext(
     session,
     (path) => labChanged.fire(path),
-    (trial) => backgroundTrials.run('tryLiveConnections', trial, timers),
+    (trial) => backgroundTrials.run('tryLiveConnections', silenceLiveTrial(trial), timers),
   );
   const active = new ActiveSwarm({
     session,

@@ -1,4 +1,4 @@
-// Reads what the project in the current folder silences, for `doctor`.
+// Reads what the project in the current folder silences, for the commands that read a running swarm.
 import { messageOf } from '../api/errors';
 import type { ClusterView } from '../stack/checks';
 import { repositoryOf } from '../stack/project/disk';

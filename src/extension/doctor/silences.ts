@@ -1,24 +1,42 @@
 import * as vscode from 'vscode';
 import type { ClusterView } from '../../stack/checks';
 import type { Report } from '../../trials/doctor/report';
+import type { LiveTrial } from '../../views/connections/live-trial';
 import { setting } from '../cluster/settings';
 import { openInWorkspace, projectDiskOf } from '../stack-files/projects';
 import { pathOfUri } from '../stacks/files';
 import { trials } from '../thread/trials';
 
-/** Leaves out the findings that the workspace's projects silence. */
-export async function silenceInWorkspace(report: Report, cluster: ClusterView, signal: AbortSignal): Promise<Report> {
+/** Returns undefined if nothing can silence a problem. The editor underlines a project file's mistake in that file. */
+async function openWorkspace(signal: AbortSignal) {
   const uris = vscode.workspace.workspaceFolders?.map(({ uri }) => uri) ?? [];
   const [near] = uris;
-  if (!near || !vscode.workspace.isTrusted) return report;
+  if (!near || !vscode.workspace.isTrusted) return undefined;
 
   const files = { disk: projectDiskOf(near, signal), folder: pathOfUri(near), variablesOf: async () => ({}) };
-  const ignore = [...setting('stackFiles.ignore', near)];
-  try {
-    const opened = await openInWorkspace(near, { folders: uris.map(pathOfUri) }, signal);
-    return await trials.run('silenceReport', report, opened, { files, cluster, ignore });
-  } catch {
-    // The editor underlines a project file's mistake in that file.
-    return report;
-  }
+  const opened = await openInWorkspace(near, { folders: uris.map(pathOfUri) }, signal).catch(() => undefined);
+  return opened && { opened, request: { files, ignore: [...setting('stackFiles.ignore', near)] } };
+}
+
+/** Leaves out the findings that the workspace's projects silence. */
+export async function silenceInWorkspace(report: Report, cluster: ClusterView, signal: AbortSignal): Promise<Report> {
+  const workspace = await openWorkspace(signal);
+  if (!workspace) return report;
+
+  return trials.run('silenceReport', report, workspace.opened, { ...workspace.request, cluster }).catch(() => report);
+}
+
+/** Lets the same silences hold for the map, the rows and the DNS panel. Only a failure makes it read the workspace. */
+export function silenceLiveTrial(trial: LiveTrial): LiveTrial {
+  let opening: ReturnType<typeof openWorkspace> | undefined;
+
+  const takePart: LiveTrial['takePart'] = async (tried) => {
+    if (!tried.some(({ result }) => result === 'fails')) return trial.takePart(tried);
+
+    opening ??= openWorkspace(trial.signal);
+    const workspace = await opening;
+    const judging = workspace && trials.run('silenceConnections', tried, workspace.opened, workspace.request);
+    return trial.takePart((await judging?.catch(() => undefined)) ?? tried);
+  };
+  return { ...trial, takePart };
 }

@@ -5,7 +5,7 @@ import { copySwarm } from '../../trials/copy/copy-swarm';
 import { fullReport } from '../../trials/doctor/examine';
 import { expectedAnswers } from '../../trials/doctor/expected';
 import { probeCopy } from '../../trials/doctor/probe-copy';
-import { silenceReport } from '../../trials/doctor/silences';
+import { silenceConnections, silenceReport } from '../../trials/doctor/silences';
 import { withTriedRepairs } from '../../trials/doctor/try-repairs';
 import { whatIf } from '../../trials/doctor/what-if';
 import { tryChaos } from '../../trials/exercises/chaos/stack-chaos';
@@ -38,6 +38,7 @@ export const trialFunctions = {
   rehearse,
   repairInFiles,
   runTest,
+  silenceConnections,
   silenceReport,
   tryChaos,
   tryLiveConnections,

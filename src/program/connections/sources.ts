@@ -11,9 +11,11 @@ import { joinConnections } from '../../trials/analysis/connections';
 import type { ReadLogs } from '../../trials/connections/logs/read';
 import { logReader } from '../../trials/connections/logs/read';
 import { connectionsIn, readForReport } from '../../trials/doctor/examine';
+import { withdrawSilenced } from '../../trials/doctor/silences';
 import type { SkippedFiles } from '../../trials/report/of-folder';
 import type { Basis } from '../../trials/report/report';
 import { engineOf } from '../arguments';
+import { readProjectSilences } from '../doctor-project';
 import { openForTrial } from '../open';
 import type { OptionValues } from '../options/read';
 import { skippedFiles, swarmSentences } from '../plans/basis';
@@ -93,10 +95,11 @@ export async function connectionsOfSwarm(
   });
   if (failure) throw new Error(`not checked: ${english(failure)}`);
 
+  const hasFailure = tried.some(({ result }) => result === 'fails');
   return {
     source: 'swarm',
     stacks: stack === undefined ? undefined : [stack],
-    connections: tried,
+    connections: hasFailure ? await withdrawSilenced(tried, await readProjectSilences(stack, cluster)) : tried,
     services: (cluster.services ?? []).map((service) => ({ name: service.Spec.Name, stack: stackOf(service) })),
     refused: [],
     failures: [],

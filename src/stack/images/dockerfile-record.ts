@@ -12,10 +12,10 @@ import type { ImageRecord } from '../../simulation/daemon/images/records';
 import { relativePath } from '../project/disk';
 import { addedProgramsOf } from './added-programs';
 import type { Build, BuildFiles } from './build';
-import { readBuildFile } from './build';
+import { maxBuildFileBytes, readBuildFile } from './build';
 import { copiedFilesOf } from './copied-files';
 import type { Stage, Step } from './stages';
-import { stageOf, unknownValue } from './stages';
+import { hasTooManyInstructions, stageOf, unknownValue } from './stages';
 
 export interface DockerfileSource extends BuildFiles {
   /** The text of the images file. */
@@ -46,6 +46,11 @@ async function wholeStageOf(build: Build, source: DockerfileSource, depth = 0): 
 
   const base = await wholeStageOf(ofBase, source, depth + 1);
   return base ? { base: base.base, steps: [...base.steps, ...stage.steps] } : stage;
+}
+
+export async function isAboveLimits({ dockerfile }: Build, files: BuildFiles): Promise<boolean> {
+  const { size = 0 } = (await files.disk.stat(dockerfile)) ?? {};
+  return size > maxBuildFileBytes || hasTooManyInstructions((await readBuildFile(dockerfile, files)) ?? '');
 }
 
 /** Returns the words of a command that only needs its shell to split it. */

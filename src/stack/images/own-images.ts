@@ -46,6 +46,8 @@ function buildFrom(
 
 /** Reads the Dockerfiles of stacks' images. It searches a repository once, and only for a stack that may need it. */
 export class OwnImages {
+  /** The images whose Dockerfiles `recordsOf` has skipped for their size. */
+  readonly oversized = new Set<string>();
   readonly #searches = new Map<string, Promise<FoundBuild[]>>();
   #seen: ReadonlySet<string> | undefined;
   #entries: ReturnType<typeof parseCatalogue> | undefined;
@@ -75,9 +77,10 @@ export class OwnImages {
       const build = await buildOf(image);
       if (!build) continue;
 
-      const { dockerfileRecord } = await import('./dockerfile-record');
+      const { dockerfileRecord, isAboveLimits } = await import('./dockerfile-record');
       const record = await dockerfileRecord(image, build, { root, disk, images: imagesFile?.text, buildOf });
       if (record) records.push(record);
+      else if (await isAboveLimits(build, { root, disk })) this.oversized.add(image);
     }
     return records;
   }

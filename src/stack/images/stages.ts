@@ -95,6 +95,9 @@ export const stageOf = (text: string, build: Build): Stage | undefined =>
     return instructions.length > maxInstructions ? undefined : lastStageOf(instructions, build);
   });
 
+export const hasTooManyInstructions = (text: string): boolean =>
+  (attempt(() => readDockerfile(text))?.length ?? 0) > maxInstructions;
+
 const endOfCommand = /&&|\|\||[;|\n]/;
 const quote = /["']/g;
 const plainVariable = /\$\{(\w+)\}|\$(\w+)/g;

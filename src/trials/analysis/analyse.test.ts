@@ -5,6 +5,7 @@ import type { OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readCluster } from '../../stack/snapshot/read-swarm';
+import { silenceConnections } from '../doctor/silences';
 import { gateOf, isBlocking } from '../problems/gate';
 import { problemsOfPlan } from '../problems/of-plan';
 import { analyse } from './analyse';
@@ -161,4 +162,27 @@ it('a rendered copy takes the place of its stack, and does not clash with it', a
   const { loaded } = await analysed(texts, { trial: undefined }, { files: ['/repo/out/rendered.yml'] });
 
   expect(loaded.map(({ stack }) => stack)).toEqual(['rendered']);
+});
+
+it.each([
+  ['ENV A=1\n'.repeat(1_001), 1],
+  ['# padding\n'.repeat(30_000), 1],
+  ['EXPOSE 80\n', 0],
+])('a Dockerfile is named as unread only above a limit (%#)', async (steps, count) => {
+  const texts = { 'stack.yml': 'services: {api: {image: acme/api, build: .}}', Dockerfile: `FROM nginx\n${steps}` };
+  const result = await analysed(texts, {}, { files: ['/repo/stack.yml'] });
+  expect(result.trial?.connections?.unreadInputs).toHaveLength(count);
+});
+
+it.each([
+  ['no-shared-network', 'not checked'],
+  ['port-not-served', 'fails'],
+])('with %s silenced, the running connection is "%s"', async (code, result) => {
+  const tried = (await analysed(shop('front'))).trial!.connections!.connections;
+  const disk = memoryDisk(shop('front', `# swarmscope-ignore-line ${code}`));
+  const request = { files: { disk, folder: '/repo', variablesOf: () => ({}) } };
+
+  expect(await silenceConnections(tried, await openProject({ folders: ['/repo'] }, disk), request)).toMatchObject([
+    { result },
+  ]);
 });

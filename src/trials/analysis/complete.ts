@@ -50,7 +50,8 @@ export async function completeRound(round: Round, request: RequestWithTrial) {
   const { stacks, unread, rivalries } = await completeInRepository(sources, inputs, async (one, examples) => {
     const filling = one.isNeighbour ? { fillsGaps: true, fillsAll: true } : {};
     const complete = await completeOne(one.source, request, { ...filling, ...examples, isIgnored });
-    return { ...complete, imageRecords: await ownImages.recordsOf(complete.loaded) };
+    const imageRecords = await ownImages.recordsOf(complete.loaded);
+    return { ...complete, imageRecords, oversizedBuilds: [...ownImages.oversized] };
   });
 
   const reported = new Map(round.stacks.map(({ stack, opened }) => [stack, opened]));

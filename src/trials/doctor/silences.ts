@@ -1,5 +1,6 @@
 // Applies a project's `ignore` and the comments in its stack files to the doctor's findings.
 
+import { theSwarm } from '../../diagnosis/finding';
 import { say } from '../../formats/message';
 import { decodeTextFile } from '../../formats/text';
 import { silencedCodes } from '../../stack/checks/silencing';
@@ -8,10 +9,14 @@ import { analyse } from '../analysis/analyse';
 import type { AnalysisRequest } from '../analysis/analysis';
 import { PlaceFinder } from '../analysis/places';
 import { Silencer } from '../analysis/silence';
+import type { TriedConnection } from '../connections/connection';
+import { notChecked } from '../connections/outcomes';
 import type { Report, ReportedFinding } from './report';
 import { hideFindings } from './report';
 
-export type SilenceTest = (finding: ReportedFinding) => Promise<boolean>;
+export type SilenceTest = (
+  finding: Pick<ReportedFinding, 'code' | 'subject' | 'connections' | 'serviceNames'>,
+) => Promise<boolean>;
 
 const silencingComment = /swarmscope-ignore/i;
 
@@ -35,7 +40,10 @@ export async function readSilences(opened: OpenedProject, request: AnalysisReque
   };
 }
 
-export async function dropSilenced(report: Report, isSilenced: SilenceTest): Promise<Report> {
+export async function dropSilenced(
+  report: Report,
+  isSilenced: (finding: ReportedFinding) => Promise<boolean>,
+): Promise<Report> {
   const silenced = await Promise.all(report.findings.map(isSilenced));
   return hideFindings(
     report,
@@ -44,6 +52,24 @@ export async function dropSilenced(report: Report, isSilenced: SilenceTest): Pro
   );
 }
 
-/** Takes both steps in one call, for a caller in another thread. */
+/** A silenced failure stays in a running swarm's list, but without a verdict. */
+export async function withdrawSilenced(tried: readonly TriedConnection[], isSilenced: SilenceTest) {
+  const withdrawn = { ...notChecked(say('The project silences the problem of this connection.')), fix: undefined };
+
+  const connections: TriedConnection[] = [];
+  for (const one of tried) {
+    const isHidden = await isSilenced({ code: 'broken-connection', subject: theSwarm, connections: [one] });
+    connections.push(isHidden ? { ...one, ...withdrawn, mayBeRepaired: undefined } : one);
+  }
+  return connections;
+}
+
+/** This function and the next take both steps in one call, for a caller in another thread. */
+export const silenceConnections = async (
+  tried: readonly TriedConnection[],
+  opened: OpenedProject,
+  request: AnalysisRequest,
+) => withdrawSilenced(tried, await readSilences(opened, request));
+
 export const silenceReport = async (report: Report, opened: OpenedProject, request: AnalysisRequest): Promise<Report> =>
   dropSilenced(report, await readSilences(opened, request));

@@ -206,6 +206,8 @@ export interface PlanOptions {
   readonly images?: string;
   /** What the repository's Dockerfiles say about the stack's images. */
   readonly imageRecords?: readonly ImageRecord[] | undefined;
+  /** The images whose Dockerfiles are too large to read. */
+  readonly oversizedBuilds?: readonly string[];
   /** The assumptions made while reading the files. */
   readonly assumptions?: readonly Assumption[];
   readonly missing?: MissingInputs;

@@ -1,8 +1,11 @@
 // The user's inputs that a plan has to go without. Each of them is a doubt, and none is Docker's fault.
+
 import { say } from '../../../formats/message';
 import type { LoadedStack } from '../../../stack/compose/load';
 import { scopedName } from '../../../stack/convert/namespace';
 import { descriptionFault, descriptionKey } from '../../../stack/deploy/describe';
+import { maxBuildFileBytes } from '../../../stack/images/build';
+import { maxInstructions } from '../../../stack/images/stages';
 import { mountLimits, oversizedMounts } from '../../copy/mounted-files';
 import type { Doubt } from '../../plan/doubts';
 import { specificDoubt } from '../../plan/doubts';
@@ -34,7 +37,21 @@ export function unreadInputDoubts(options: PlanOptions): Doubt[] {
     const message = say('The plan doesn’t use the description of {0}, because it has a mistake: {1}.', service, fault);
     return specificDoubt('stand-in', service, message);
   });
-  return [...ofDescriptions, ...oversizedMountDoubts(options)];
+  return [...ofDescriptions, ...oversizedMountDoubts(options), ...oversizedBuildDoubts(options)];
+}
+
+function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: PlanOptions): Doubt[] {
+  return Object.entries(loaded.config.services).flatMap(([name, { image = '' }]) => {
+    if (!oversizedBuilds.includes(image)) return [];
+
+    const message = say(
+      'Swarmscope didn’t read the Dockerfile of {0}, which is above the limit of {1} KB or {2} instructions.',
+      image,
+      maxBuildFileBytes / 1024,
+      maxInstructions,
+    );
+    return specificDoubt('stand-in', scopedName(stack, name), message);
+  });
 }
 
 function oversizedMountDoubts({ stack, loaded: { config }, disk, state }: PlanOptions): Doubt[] {
