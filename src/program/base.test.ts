@@ -275,3 +275,28 @@ describe.each(['plan', 'check'] as const)('%s in a pull request', (command) => {
     ]);
   });
 });
+
+it('shows a note that the edit brings in, and none that the base has too', async () => {
+  const stack = (condition: string, tag: number) => ({
+    'stack.yml': `services: {cache: {image: "redis:${tag}", deploy: {restart_policy: {condition: ${condition}}}}}`,
+  });
+  for (const earlier of ['any', 'on-failure']) {
+    const change = makeChange(stack(earlier, 6));
+    change.write(stack('on-failure', 7));
+    const { status, out } = await change.run(plan, ['--base', 'HEAD']);
+    expect([status, out.includes('[restart-gives-up]')], out).toEqual([0, earlier === 'any']);
+  }
+});
+
+it.each([
+  [18, 0],
+  [17, 1],
+])('a moved mount of postgres:%i is harm only if the server could use the old one', async (version, wanted) => {
+  const stack = (folder: string) => ({
+    'stack.yml': `services: {db: {image: "postgres:${version}", environment: {POSTGRES_PASSWORD: x}, volumes: ["rows:${folder}"]}}\nvolumes: {rows: }`,
+  });
+  const change = makeChange(stack('/var/lib/postgresql/data'));
+  change.write(stack('/var/lib/postgresql'));
+  const { status, out } = await change.run(plan, ['--base', 'HEAD', '--fail-on', 'harm']);
+  expect(status, out).toBe(wanted);
+});

@@ -1,9 +1,10 @@
 // Takes the problems that the base has too out of a plan.
+
 import { fileLineText } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { LeftData } from '../plan/data/left-data';
-import type { Plan } from '../plan/plan';
+import type { Plan, PlanFlaw } from '../plan/plan';
 import { problemsOfPlan } from '../problems/of-plan';
 import type { Problem } from '../problems/problem';
 import { identityOf } from '../problems/problem';
@@ -38,7 +39,13 @@ export function comparePlans(
   const { added, gone } = matchItems(earlier, later, [keyOf, (problem) => problem.taskError ?? keyOf(problem)]);
 
   const older = later.filter((problem) => !added.includes(problem) || isIndependent(problem, after));
-  const rest = dropProblems(after, older);
+  const rest = {
+    ...dropProblems(after, older),
+    leftData: after.leftData?.map((data) =>
+      wasUnusable(data, findings) ? { ...data, level: 'doubt' as const } : data,
+    ),
+    flaws: [...(after.flaws ?? []), ...(before ? listNewNotes(findings, words) : [])],
+  };
   const plan =
     before && isStillRefused(before, after) && !findings.added.some(isError) ? markUntried(rest, words) : rest;
 
@@ -55,6 +62,17 @@ export function comparePlans(
   const absent = new Set<Problem>([...findings.gone, ...gone.filter(runs)]);
   const repaired = counted.filter((problem) => absent.has(problem));
   return { plan, repaired, olderCount: counted.length - repaired.length };
+}
+
+/** True if the server refuses to start with the base's mount, so that it can't have stored anything through it. */
+const wasUnusable = ({ service }: LeftData<string>, { gone }: Matched<Finding>): boolean =>
+  gone.some((finding) => finding.code === 'moved-data' && isError(finding) && finding.services.includes(service));
+
+/** A whole project has too many notes for a plan, but the few that an edit brings in deserve a look. */
+function listNewNotes({ added }: Matched<Finding>, words: (message: Message) => string): PlanFlaw[] {
+  return added.flatMap(({ source: { severity, code, message }, places: [place] = [] }) =>
+    severity === 'information' && place ? { ...place, severity, code, message: words(message) } : [],
+  );
 }
 
 /** Lists the problems that don't come from the rules. One fault has another code in an update, but the same error. */

@@ -1,10 +1,11 @@
 // Builds the report of a comparison with a commit. It is about the change, and only counts the rest.
+
 import { shortList } from '../../diagnosis/finding';
 import { english } from '../../formats/message';
 import type { Difference } from '../compare/comparison';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { Plan } from '../plan/plan';
-import { hasChanges, planFails } from '../plan/verdict';
+import { flawsOf, hasChanges, planFails } from '../plan/verdict';
 import { defaultGate } from '../problems/gate';
 import { sumOfSilenced } from '../problems/of-plan';
 import { changesOf } from './changes';
@@ -12,9 +13,10 @@ import { assumptionSentences, counted, olderSentence, silencedSentence } from '.
 import type { ReportOptions } from './of-plan';
 import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, warningEntries } from './of-plan';
 import { openQuestions, specificDoubts, standingDoubts } from './open-questions';
-import { problemsOf } from './problems';
+import { flawEntry, problemsOf } from './problems';
 import type { Report, ReportedProblem, Verdict } from './report';
 import { entriesOf, noBasis, withEntries } from './report';
+import { foldWarnings } from './warnings';
 
 export interface ChangeReportOptions extends ReportOptions {
   readonly difference: Difference;
@@ -37,11 +39,13 @@ export function reportOfChange(plans: readonly Plan[], options: ChangeReportOpti
     ...specificDoubts(plan, gate),
     ...(plan.isUntried ? standingDoubts(plan) : []),
   ]);
+  const notes = plans.flatMap((plan) => flawsOf(plan, 'information')).map(flawEntry);
   const listsAssumptions = isVerbose || assumptions.length <= maxAssumptions;
   const sections = [
     { title: 'Removed', entries: entriesOf(removed.map(removalSentence)) },
     ...effectSections(plans, english),
     { title: 'Warnings', entries: plans.flatMap((plan) => warningEntries(plan, english)) },
+    { title: 'Notes', entries: isVerbose ? notes : foldWarnings(notes, english) },
     { title: 'Not checked', entries: [...moves, ...(isVerbose ? openQuestions(plans, gate, english) : doubts)] },
     assumedSection(listsAssumptions ? assumedLines(assumptions) : []),
     { title: 'Repaired', entries: repaired },
