@@ -4,7 +4,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 
 export const options = { viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 10 } };
-export const follows = 'first-minute';
 
 const stack = `services:
   store:
