@@ -44,7 +44,8 @@ function inStackFile(
       new vscode.Range(positionAt(range.start), positionAt(range.end)),
     );
     item.keepWhitespace = isIndented;
-    if (isOutdented) item.sortText = `~${prefix}`;
+    // VS Code ranks a longer range higher. A match that starts later puts the cursor's own snippets first again.
+    if (isOutdented) item.filterText = ` ${prefix}`;
     // Rank the `swarm-stack` snippet above the Compose keys. It is offered only in a file without services.
     if (prefix === 'swarm-stack') Object.assign(item, { sortText: '!', preselect: true });
     item.additionalTextEdits = declarations.map(({ offset, text }) => vscode.TextEdit.insert(positionAt(offset), text));
