@@ -67,8 +67,8 @@ export function planPage(plan: Plan, options: PageOptions): string {
       ? `<p class="verdict warn" role="status">${htmlText([t('This plan is outdated.'), ...changes].join(' '))}</p><p class="quiet">${htmlText(t('The earlier result was: {0}', verdict.text))}</p>`
       : `<p class="verdict ${verdict.mood}">${htmlText(verdict.text)}</p>`,
     navigation(plan, report, options),
-    section(t('Repaired'), repaired.length, htmlList(repaired)),
     ...resultParts(plan, report, rows.map(changeRow), options),
+    section(t('Repaired'), repaired.length, htmlList(repaired)),
   ];
   return htmlPage(t('Plan of {0}', plan.stack), parts, nonce, isOutdated);
 }
