@@ -47,7 +47,7 @@ function changeOneStack(cwd: string, file: string): void {
   for (const args of ['init -q', 'add -A', 'commit -qm Base'])
     execFileSync('git', [...author, ...args.split(' ')], { cwd });
 
-  fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(/image: ([^\s:]+).*/, 'image: $1:next'));
+  fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(/image: ([^\s:]+).*/, 'image: $1:alpine'));
 }
 
 export default function bench(): Result[] {
