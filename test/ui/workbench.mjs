@@ -529,7 +529,14 @@ export class Workbench {
   async runCommand(title, row) {
     await this.#inQuickInput('F1', `>${title}`, async (options) => {
       await this.quickRow(new RegExp(`^${loosely(title)}(\\s\\(.*\\))?$`)).click(options);
-      if (row) await this.quickRow(row).click(options);
+      if (!row) return;
+
+      // This list is longer than the screen.
+      if (title === 'Swarmscope: More…') {
+        await this.question('Choose an action', options.timeout);
+        await this.quickInput.fill(row, options);
+      }
+      await this.quickRow(row).click(options);
     });
   }
 
