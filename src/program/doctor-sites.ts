@@ -42,12 +42,15 @@ export function watchSites(urls: readonly URL[]): SiteWatch {
   }
 
   askAll();
-  const timer = setInterval(askAll, times.pause);
+  let timer = setInterval(askAll, times.pause);
   return {
     sites,
     async stop() {
       clearInterval(timer);
       await recorded;
+    },
+    resume() {
+      timer = setInterval(askAll, times.pause);
     },
   };
 }

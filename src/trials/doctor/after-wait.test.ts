@@ -46,17 +46,29 @@ async function wait(
 
   const crashes: string[] = [];
   let examinations = 0;
+  let isAsking = site !== undefined;
   const report = await waitForStack(client, 'shop', {
     timeout,
     clock: { now: () => now, sleep },
     crash: ({ evidence }) => crashes.push(`${now < 10_000 ? 'early' : 'late'} ${evidence.map(english)}`),
     progress: (look) => {
-      if ('text' in look && look.text.startsWith('Examining')) examinations++;
+      if (!('text' in look && look.text.startsWith('Examining'))) return;
+
+      examinations++;
+      expect(isAsking, 'no request is open during the examination').toBe(false);
     },
     host,
     ...(site && {
       minUptime: 5_000,
-      siteWatch: { sites: [{ name: 'http://shop.test/', answers }], stop: async () => {} },
+      siteWatch: {
+        sites: [{ name: 'http://shop.test/', answers }],
+        stop: async () => {
+          isAsking = false;
+        },
+        resume: () => {
+          isAsking = true;
+        },
+      },
     }),
   });
   return { report, text: reportText(report), crashes, examinations, took: now };

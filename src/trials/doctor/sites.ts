@@ -21,6 +21,7 @@ export interface SiteWatch {
   readonly sites: readonly Site[];
   /** Sends no further request, and waits for the open ones. */
   stop(): Promise<void>;
+  resume(): void;
 }
 
 /** So many answers decide. */

@@ -132,8 +132,12 @@ export async function waitForStack(
 
     examination = undefined;
     if (host && verdict?.outcome === 'well' && problem === undefined) {
+      // The examination keeps this thread busy, so an open request would run out of time although its site answers.
+      await siteWatch?.stop();
       progress?.(say('Examining the connections, the data and the logs'));
       examination = await examineStack(client, stack, host);
+      siteWatch?.resume();
+
       if (examination.isSettling && elapsed() + delays.settling < timeout) {
         verdict = { ...verdict, outcome: undefined };
         await clock.sleep(delays.settling);
