@@ -37,5 +37,7 @@ it("the DNS panel gives the map's cause and repair for each broken connection", 
   // No setting of `near` has this name, so the map has no repair for it.
   await ask('s_near', 'far');
   await host.receive({ kind: 'fix', label: 'Connect s_far to s_front' });
-  expect(editor.connect).toHaveBeenCalledWith([{ kind: 'network', service: 's_far', network: 's_front' }]);
+  expect(editor.connect).toHaveBeenCalledWith([
+    { kind: 'network', service: 's_far', network: 's_front', partner: 's_near' },
+  ]);
 });
