@@ -46,7 +46,7 @@ export default async function walk(workbench, step) {
       await workbench.rowAction('Services', /^web/, 'Scale Service…');
       await workbench.answer('Number of tasks', '4');
       await workbench.runCommand('Swarmscope: More…', 'Compare Nodes');
-      const page = await workbench.webview('h1, h2');
+      const page = await workbench.webview('h1:has-text("Compare nodes")');
       await page.locator('h2', { hasText: 'Network backend' }).waitFor();
       await page.locator('td', { hasText: '≠' }).first().waitFor();
       assert.deepEqual((await page.locator('table').last().locator('th').allInnerTexts()).slice(3), [
