@@ -14,9 +14,9 @@ import type { LeftOut, Project } from '../stack/project/types';
 import { stackFiles } from './stack-files';
 
 function kindOf(entry: Dirent | Stats): FolderEntry['kind'] {
-  if (entry.isSymbolicLink()) return 'link';
+  if (entry.isFile()) return 'file';
   if (entry.isDirectory()) return 'folder';
-  return entry.isFile() ? 'file' : 'other';
+  return entry.isSymbolicLink() ? 'link' : 'other';
 }
 
 function statOf(file: string) {

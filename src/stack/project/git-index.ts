@@ -19,9 +19,10 @@ export function pathsInIndex(index: Uint8Array, hashSize = 20): string[] {
   if (bytes.length < headerSize || view.getUint32(0) !== signature) return [];
 
   const isCompressed = view.getUint32(4) === 4;
-  const decoder = new TextDecoder();
-  const paths: string[] = [];
-  let name: Uint8Array = new Uint8Array();
+  // All names are decoded at once, which is several times as quick. Each ends with a zero.
+  let names = new Uint8Array(maxPathBytes + 1);
+  let size = 0;
+  let lastLength = 0;
   let start = headerSize;
 
   for (let left = view.getUint32(8); left > 0; left--) {
@@ -30,19 +31,28 @@ export function pathsInIndex(index: Uint8Array, hashSize = 20): string[] {
     if (view.getUint16(at - 2) & extendedFlag) at += 2;
 
     // Version 4 says how many bytes to drop from the previous name, and then what to append.
-    let dropped = name.length;
+    let dropped = lastLength;
     if (isCompressed) [dropped, at] = readOffset(bytes, at);
 
     const end = bytes.indexOf(0, at);
-    if (end < 0 || dropped > name.length || name.length - dropped + end - at > maxPathBytes) break;
+    const kept = lastLength - dropped;
+    const length = kept + end - at;
+    if (end < 0 || kept < 0 || length > maxPathBytes) break;
 
-    const kept = name.subarray(0, name.length - dropped);
-    const added = bytes.subarray(at, end);
-    name = kept.length === 0 ? added : Uint8Array.of(...kept, ...added);
-    paths.push(decoder.decode(name));
+    if (size + length >= names.length) names = doubled(names);
+    if (kept > 0) names.copyWithin(size, size - lastLength - 1, size - dropped - 1);
+    names.set(bytes.subarray(at, end), size + kept);
+    size += length + 1;
+    lastLength = length;
     start = isCompressed ? end + 1 : start + ((end - start + 8) & ~7);
   }
-  return paths;
+  return new TextDecoder().decode(names.subarray(0, size)).split('\0').slice(0, -1);
+}
+
+function doubled(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+  const larger = new Uint8Array(2 * bytes.length);
+  larger.set(bytes);
+  return larger;
 }
 
 const maxPathBytes = 4_096;
@@ -63,7 +73,7 @@ function readOffset(bytes: Uint8Array, start: number): [value: number, next: num
 export async function readTrackedNames(
   repository: string,
   disk: ProjectDisk,
-): Promise<ReadonlyMap<string, readonly string[]>> {
+): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const gitFolder = await gitFolderOf(repository, disk);
   const read = async (name: string) => {
     const path = toAbsolutePath(gitFolder, name);
@@ -72,15 +82,15 @@ export async function readTrackedNames(
   };
   const hashSize = sha256Setting.test(decodeTextFile(await read('config'))) ? 32 : 20;
 
-  const tracked = new Map<string, string[]>();
+  const tracked = new Map<string, Set<string>>();
   function add(path: string): void {
     const slash = path.lastIndexOf('/');
     const folder = path.slice(0, Math.max(0, slash));
-    if (!tracked.has(folder)) {
-      tracked.set(folder, []);
-      if (folder !== '') add(folder);
-    }
-    tracked.get(folder)?.push(path.slice(slash + 1));
+    const name = path.slice(slash + 1);
+    if (tracked.get(folder)?.add(name)) return;
+
+    tracked.set(folder, new Set([name]));
+    if (folder !== '') add(folder);
   }
 
   for (const path of pathsInIndex(await read('index'), hashSize)) add(path);

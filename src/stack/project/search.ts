@@ -48,10 +48,8 @@ interface GitView {
   trackedIn(folder: string): ReadonlySet<string>;
 }
 
-const isProjectFile = ({ name }: FolderEntry): boolean => projectFileNames.some((known) => known === name);
-
-const isOtherFile = ({ name, kind }: FolderEntry): boolean =>
-  kind === 'file' && !yamlEnding.test(name) && !templateEnding.test(name);
+const yamlOrTemplate = new RegExp(`${yamlEnding.source}|${templateEnding.source}`, 'i');
+const unlistedNames = new Set([...skippedFolders, ...projectFileNames]);
 
 /** Lists the files in and below a folder. Like Git, it follows no link to a folder. Throws above the limits. */
 export async function searchFiles(
@@ -62,33 +60,35 @@ export async function searchFiles(
   const yamlFiles: string[] = [];
   const leftOut: LeftOut[] = [];
   const excluded = exclude.length > 0 ? [ignoreRules(excludeFrom, exclude)] : [];
+  const startPrefix = toAbsolutePath(start, '_').slice(0, -1);
   let seen = 0;
 
   async function visitFolder(folder: string, above: GitView): Promise<void> {
     const leave = (kind: LeftOut['kind'], reason: Message) => void leftOut.push({ path: folder, kind, reason });
     const entries = await disk.list(folder).catch(() => undefined);
     if (!entries) return leave('unread', say('the folder can’t be read'));
-    if (folder !== start && entries.some(isProjectFile))
+
+    const names = entries.map(({ name }) => name);
+    const has = (wanted: string) => names.includes(wanted);
+    if (folder !== start && projectFileNames.some(has))
       return leave('project', say('the folder has its own swarmscope.yml'));
 
     seen += entries.length;
     if (seen > searchLimits.entries) throw new SearchLimitError(start, searchLimits.entries, 'files and folders');
 
     // The rules of a repository end at a submodule.
-    const has = (wanted: string) => entries.some(({ name }) => name === wanted);
     const outer = has('.git') && folder !== start ? await gitViewOf(folder, [], disk) : above;
-    const own = has('.gitignore') ? await gitRulesIn(folder, disk) : [];
-    const git = { ...outer, rules: [...own, ...outer.rules] };
+    const git = has('.gitignore') ? { ...outer, rules: [...(await gitRulesIn(folder, disk)), ...outer.rules] } : outer;
 
-    const prefix = toAbsolutePath(folder, '_').slice(0, -1);
+    const prefix = folder === start ? startPrefix : folder + startPrefix.slice(-1);
     const tracked = git.trackedIn(folder);
     const listed: string[] = [];
     const visited: FolderEntry[] = [];
     for (const entry of entries) {
-      if (skippedFolders.has(entry.name) || isProjectFile(entry)) continue;
+      if (unlistedNames.has(entry.name)) continue;
 
       // Most files are only listed, and one that Git tracks needs none of its rules.
-      if (!isOtherFile(entry)) visited.push(entry);
+      if (entry.kind !== 'file' || yamlOrTemplate.test(entry.name)) visited.push(entry);
       else if (tracked.has(entry.name) || !isIgnoredBy(git.rules, prefix + entry.name)) listed.push(entry.name);
     }
 
@@ -152,5 +152,5 @@ export async function filesAbove({ root, folder }: SearchScope, disk: ProjectDis
 
 async function gitViewOf(repository: string, rules: readonly IgnoreRules[], disk: ProjectDisk): Promise<GitView> {
   const tracked = await readTrackedNames(repository, disk);
-  return { rules, trackedIn: (folder) => new Set(tracked.get(relativePath(repository, folder))) };
+  return { rules, trackedIn: (folder) => tracked.get(relativePath(repository, folder)) ?? new Set() };
 }

@@ -133,8 +133,8 @@ describe('Git’s index', () => {
       '.git/index': indexOf([first], 32),
     });
     expect([...(await readTrackedNames('/repo', disk))]).toEqual([
-      ['in', ['a.yml']],
-      ['', ['in']],
+      ['in', new Set(['a.yml'])],
+      ['', new Set(['in'])],
     ]);
   });
 });
