@@ -1,4 +1,4 @@
-/** Measures the heap during 200 previews of 20 services. Goal: it stays flat once the first previews have warmed it up. */
+/** Measures the heap during 200 previews of 20 services. Goal: it stays flat, apart from the code that V8 compiles. */
 import v8 from 'node:v8';
 import vm from 'node:vm';
 import { tryPreview } from '../src/extension/preview/model/try-preview';
@@ -25,13 +25,16 @@ async function preview(edit: number): Promise<void> {
   if (!connections.some(({ result }) => result === 'fails')) throw new Error('The edit broke no connection.');
 }
 
-async function usedMegabytes(): Promise<number> {
+async function usedMegabytes() {
   v8.setFlagsFromString('--expose-gc');
   for (let round = 0; round < 3; round++) {
     await new Promise((done) => setTimeout(done, 100));
     vm.runInNewContext('gc')();
   }
-  return process.memoryUsage().heapUsed / 2 ** 20;
+
+  const { code_and_metadata_size, bytecode_and_metadata_size } = v8.getHeapCodeStatistics();
+  const code = (code_and_metadata_size + bytecode_and_metadata_size) / 2 ** 20;
+  return { code, data: process.memoryUsage().heapUsed / 2 ** 20 - code };
 }
 
 export default async function bench(): Promise<Result[]> {
@@ -39,7 +42,13 @@ export default async function bench(): Promise<Result[]> {
   const before = await usedMegabytes();
 
   for (let edit = warmUp; edit < warmUp + previews; edit++) await preview(edit);
-  const value = await usedMegabytes();
+  const after = await usedMegabytes();
 
-  return [{ name: `heap after ${previews} previews`, value, unit: 'MB', anchor: 'before them', anchorValue: before }];
+  return (['data', 'code'] as const).map((part) => ({
+    name: `${part} in the heap after ${previews} previews`,
+    value: after[part],
+    unit: 'MB',
+    anchor: 'before them',
+    anchorValue: before[part],
+  }));
 }

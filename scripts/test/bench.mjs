@@ -40,8 +40,8 @@ const common = {
 // Builds the shell library, which the benchmarks' bundles include.
 await makeCached();
 await esbuild.build({ ...common, entryPoints: found, outbase: 'bench', outExtension: { '.js': '.cjs' } });
-// Builds the worker script for the simulation's thread beside the benchmarks.
-await esbuild.build({ ...common, entryPoints: ['src/client/background/simulation-worker.ts'] });
+// Builds the worker script for the threads of the simulation and the trials beside the benchmarks.
+await esbuild.build({ ...common, entryPoints: { 'simulation-worker': 'src/extension/thread/trial-worker.ts' } });
 
 const round = (number) => (number === undefined ? '' : String(Number(number.toPrecision(4))));
 
