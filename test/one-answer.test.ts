@@ -119,7 +119,7 @@ const mistakes: [title: string, from: string, to: string, answer: string, ofChec
   ],
   ['a route off the network of its proxy', '[edge, default]', '[default]', 'wrong-network stack.yml:8'],
   ['a route with a wrong port', 'port: "80"', 'port: "8080"', 'port-not-served stack.yml:13'],
-  ['a route without traefik.enable', 'traefik.enable: "true"', '', 'proxy-error stack.yml:8'],
+  ['a route without traefik.enable', 'traefik.enable: "true"', '', 'proxy-error stack.yml:8', 'route-not-enabled'],
   ['a misspelt entry point', 'entrypoints: web', 'entrypoints: wbe', 'proxy-error stack.yml:9', 'unknown-entry-point'],
   ['a misspelt middleware', 'middlewares: squeeze', 'middlewares: sqeeze', 'proxy-error stack.yml:10', 'traefik-name'],
   ['a misspelt service of Traefik', 'service: store', 'service: stroe', 'proxy-error stack.yml:11', 'traefik-name'],

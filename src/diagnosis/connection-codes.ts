@@ -40,5 +40,12 @@ export type ConnectionCode = (typeof codesOfConnections)[number];
 export const checksOfConnections: Readonly<Record<string, readonly string[]>> = {
   'wrong-network': ['no-shared-network'],
   'unknown-name': ['ignored-name'],
-  'proxy-error': ['unknown-entry-point', 'traefik-name', 'traefik-setting', 'traefik-rule'],
+  'proxy-error': [
+    'unknown-entry-point',
+    'traefik-name',
+    'traefik-setting',
+    'traefik-rule',
+    'route-not-enabled',
+    'copied-router',
+  ],
 };

@@ -65,7 +65,7 @@ it.each(someSettings(4, 5).map((changed) => [changed]))(
     // A new label makes the trial run.
     change.write({ 'stack.yml': writeStack(changed, 'second') });
     const { status, out } = await strictly();
-    expect([status, out.startsWith('Plan for 1 of 1')], out).toEqual([0, true]);
+    expect([status, !out.includes('nothing changes')], out).toEqual([0, true]);
   },
 );
 

@@ -38,7 +38,7 @@ describe('plan --base', () => {
     const { status, out } = await plan();
 
     expect(out).toMatch(
-      /^Plan for 0 of 2 stacks: nothing changes, and 1 older problem remains\n {2}Compared with HEAD \(\w{7}\).*\n$/,
+      /^Plan for 2 stacks: nothing changes, and 1 older problem remains\n {2}Compared with HEAD \(\w{7}\).*\n$/,
     );
     expect(status).toBe(0);
   });

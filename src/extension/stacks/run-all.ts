@@ -238,7 +238,11 @@ async function deployAll(
     const text = [t('All stacks are deployed, and their services are ready.'), ...notes].join(' ');
     showProgress(app, ids, title, { undo: { text, run: undo } });
   } else {
-    const lines = [t('Swarmscope has deployed {0} of {1} stacks.', deployed.length, total)];
+    const lines = [
+      deployed.length === 0
+        ? t('Swarmscope has deployed no stack.')
+        : t('Swarmscope has deployed {0} of {1} stacks.', deployed.length, total),
+    ];
     if (failed.length > 0)
       lines.push(
         t(

@@ -55,6 +55,7 @@ import { checkStickiness } from './rules/sticky';
 import { checkStrayCharacters } from './rules/stray-characters';
 import { checkSubnets } from './rules/subnets';
 import { checkTraefikNames } from './rules/traefik-names';
+import { checkTraefikRouters } from './rules/traefik-routers';
 import { checkTraefikSettings } from './rules/traefik-settings';
 import { checkUpdates } from './rules/updates';
 import { checkVariables } from './rules/variables';
@@ -130,10 +131,16 @@ export function* checkEachStack(
 ): Generator<void, StackFindings[]> {
   const release = chosen ?? newestEngineOf(cluster);
   const engine = profileFor(release);
-  const views = stacks.map(({ stack, name }) => new StackView(stack, name, { contents, images }));
+  const views: StackView[] = [];
+  for (const { stack, name } of stacks) {
+    views.push(new StackView(stack, name, { contents, images }));
+    yield;
+  }
+
   const neighbours = new Neighbours(views, cluster);
   const named = stacks.map(({ stack, name = '' }) => ({ stack: name, loaded: stack }));
   const project = isProject && stacks.length > 1 ? combinedConfig(named) : undefined;
+  yield;
   const misspelt = project && misspeltNetworks(project);
   const ignored = new Set(ignore.flatMap(silencedCodes));
   const results: StackFindings[] = [];
@@ -195,6 +202,7 @@ export function* checkEachStack(
         checkLabelPlaces(view, report, setups);
         checkTraefikSettings(view, report, setups);
         checkTraefikNames(view, report, setups, neighbours, contents);
+        checkTraefikRouters(view, report, setups, neighbours);
         checkCertificateOrders(view, report, setups, cluster);
       },
       () => checkProxyNetworks(view, report, neighbours, contents),
@@ -202,12 +210,16 @@ export function* checkEachStack(
       () => checkSharedUpstreams(view, report, contents),
       () => checkStickiness(view, report, names, contents),
       () => checkAllowLists(view, report, neighbours, contents),
-      () => ignored.has('shared-name') || checkSharedNames(view, report, neighbours, contents),
-      // The engine check runs last, because it skips mistakes that other rules reported. It has places only in stack files.
-      () => checkEngine(new StackView(view.loaded, view.name), report, engine),
     ];
-    for (const rule of isReadable ? rules : []) {
-      rule(view, report);
+    if (isReadable) {
+      for (const rule of rules) {
+        rule(view, report);
+        yield;
+      }
+      if (!ignored.has('shared-name')) yield* checkSharedNames(view, report, neighbours, contents);
+
+      // The engine check runs last, because it skips mistakes that other rules reported. It has places only in stack files.
+      checkEngine(new StackView(view.loaded, view.name), report, engine);
       yield;
     }
 

@@ -75,5 +75,6 @@ function roomHint(service: ComposeService, cluster: LiveCluster | undefined): Me
 
   const fitting = room.filter(({ tasks }) => tasks > 0).length;
   if (fitting === 0) return say('fits on no node');
-  return room.length === 1 ? say('fits on the only node') : say('fits on {0} of {1} nodes', fitting, room.length);
+  if (fitting < room.length) return say('fits on {0} of {1} nodes', fitting, room.length);
+  return room.length === 1 ? say('fits on the only node') : say('fits on every node');
 }

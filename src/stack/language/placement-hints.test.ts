@@ -27,6 +27,7 @@ it.each<[string, LiveCluster | undefined, string[]]>([
   ['', undefined, []],
   ['', swarmOf(1), ['# fits on the only node']],
   ['placement: {constraints: [node.hostname == n1]}', swarmOf(2), ['# fits on 1 of 2 nodes']],
+  ['placement: {constraints: [node.hostname != n9]}', swarmOf(2), ['# fits on every node']],
   ['placement: {constraints: [node.hostname == gone]}', swarmOf(2), ['# fits on no node']],
   ['', swarmOf(2, [0, 0, 1]), ['# runs on n1 (2), n2']],
   ['', swarmOf(5, [0, 1, 2, 3, 4]), ['# runs on 5 nodes']],

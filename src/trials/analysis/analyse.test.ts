@@ -186,3 +186,23 @@ it.each([
     { result },
   ]);
 });
+
+describe('a mounted path of Windows', () => {
+  const mounting = (path: string) => ({
+    'shop/stack.yml': `services: {app: {image: "nginx:1.27", volumes: ['${path}:/srv'], deploy: {replicas: 1}}}`,
+  });
+  const doubtsOf = ({ stacks }: Analysis) => stacks[0]?.plan?.notChecked?.map(({ message }) => message).join();
+
+  it('is a doubt on an invented swarm', async () => {
+    const analysis = await analysed(mounting('C:\\data'));
+
+    expect(blocking(analysis)).toEqual([]);
+    expect(doubtsOf(analysis)).toContain('shop_app mounts a path of Windows');
+    expect(doubtsOf(await analysed(mounting('/c/data')))).not.toContain('Windows');
+  });
+
+  it('fails on a swarm of Linux nodes', async () => {
+    const cluster = await swarmWith(mounting('/data'));
+    expect(blocking(await analysed(mounting('C:\\data'), { cluster }))).toEqual(['update-paused']);
+  });
+});

@@ -14,6 +14,7 @@ import type { Assumption } from '../complete/fitting/assumption';
 import { statedAssumption } from '../complete/fitting/assumption';
 import type { CompletionOptions } from '../complete/fitting/complete-stack';
 import { completeStack } from '../complete/fitting/complete-stack';
+import { translateDesktopPaths } from '../complete/fitting/desktop-paths';
 import { completeInRepository } from '../complete/repository/complete-in-repository';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import { rivalAssumption } from '../complete/repository/rival-stacks';
@@ -51,7 +52,8 @@ export async function completeRound(round: Round, request: RequestWithTrial) {
     const filling = one.isNeighbour ? { fillsGaps: true, fillsAll: true } : {};
     const complete = await completeOne(one.source, request, { ...filling, ...examples, isIgnored });
     const imageRecords = await ownImages.recordsOf(complete.loaded);
-    return { ...complete, imageRecords, oversizedBuilds: [...ownImages.oversized] };
+    const fitted = cluster ? {} : translateDesktopPaths(complete.loaded);
+    return { ...complete, ...fitted, imageRecords, oversizedBuilds: [...ownImages.oversized] };
   });
 
   const reported = new Map(round.stacks.map(({ stack, opened }) => [stack, opened]));
@@ -102,13 +104,13 @@ async function joinProjects({ stacks, neighbours }: Round, request: AnalysisRequ
   const named = new Set(stacks.filter(({ opened }) => opened.isNamed).map(({ stack }) => stack));
   return {
     ...first,
-    files: [...new Set(lists.flat())],
+    files: lists.length === 1 ? lists[0] : [...new Set(lists.flat())],
     undeployed: projects.flatMap(({ undeployed = [] }) => undeployed).filter((stack) => !named.has(stack)),
   };
 }
 
 /** A swarm that lists its services has its own neighbours. On an invented one, only those matter that touch a stack. */
-export function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: AnalysisRequest): readonly ReadStack[] {
+function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: AnalysisRequest): readonly ReadStack[] {
   if (cluster) return cluster.services ? [] : neighbours;
 
   const named = ({ stack, written }: ReadStack): NamedStack => ({ stack, loaded: written });

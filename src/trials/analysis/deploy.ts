@@ -12,7 +12,12 @@ import { ownersOfServices } from './places';
 /** The copy at the trial's end. A network's name is its ID here, so that the parts of several trials fit together. */
 export interface CopyContents {
   readonly services: readonly { readonly service: Service; readonly state: ServiceState }[];
-  readonly networks: readonly { readonly Id: string; readonly Name: string; readonly Labels?: Labels }[];
+  readonly networks: readonly {
+    readonly Id: string;
+    readonly Name: string;
+    readonly Labels?: Labels;
+    readonly Internal?: boolean;
+  }[];
 }
 
 export interface Deployment extends CopyContents {
@@ -50,7 +55,9 @@ function readContents(copy: TrialCluster): CopyContents {
     return { service: { ...stored, ID: Spec.Name, Spec }, state: countTasks(copy, stored) };
   });
 
-  const networks = copy.all('network').map(({ Spec }) => ({ Id: Spec.Name, Name: Spec.Name, Labels: Spec.Labels }));
+  const networks = copy
+    .all('network')
+    .map(({ Spec: { Name, Labels, Internal } }) => ({ Id: Name, Name, Labels, Internal }));
   return { services, networks };
 }
 

@@ -102,7 +102,8 @@ async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): P
 
 const findHosts = (rule: string): string[] => [...rule.matchAll(hostOfRule)].map(([, host = '']) => host);
 
-async function readInputs({ stack, loaded, read, disk, env, examples, missing, imageRecords }: PlanOptions) {
+async function readInputs(options: PlanOptions) {
+  const { stack, loaded, read, disk, env, examples, missing, imageRecords, desktopServices } = options;
   const { config, refusal, sources } = loaded;
   const files = [...Object.values(config.configs), ...Object.values(config.secrets)].flatMap(({ file }) => file ?? []);
   const contents = await Promise.all(files.map((file) => read(file).then(decodeTextFile, () => null)));
@@ -120,7 +121,10 @@ async function readInputs({ stack, loaded, read, disk, env, examples, missing, i
   ]);
 
   const said = JSON.stringify([settings, contents, mounted, imageRecords]);
-  return { said, text: said + JSON.stringify([stack, config, refusal, templates, examples, values, missing]) };
+  return {
+    said,
+    text: said + JSON.stringify([stack, config, refusal, templates, examples, values, missing, desktopServices]),
+  };
 }
 
 function listNames(stack: string, full: string, { networks = {}, hostname, container_name }: ComposeService) {

@@ -1,8 +1,10 @@
 // Plans the stacks that a change affects, on a copy that runs the base.
+
 import { beforeDeploy } from '../../stack/deploy/read';
 import type { AnalysedStack, CompletedStack, TrialResult } from '../analysis/analysis';
 import type { Completion, RequestWithTrial } from '../analysis/complete';
-import { completeRound, neighboursToDeploy } from '../analysis/complete';
+import { completeRound } from '../analysis/complete';
+import { findInfluences, readFootprints } from '../analysis/influence';
 import type { ReadStack } from '../analysis/read-stacks';
 import type { Round } from '../analysis/rules';
 import { joinResults } from '../analysis/rules';
@@ -65,8 +67,8 @@ async function tryRound(round: Round, change: Change) {
     stacks: whole.stacks.filter(({ stack }) => affected.has(stack)),
     neighbours: [...whole.stacks.filter(({ stack }) => !affected.has(stack)), ...whole.neighbours],
   });
-  const listNear = (own: Round) => (now.cluster ? own.neighbours : neighboursToDeploy(own, now));
-  const near = new Set([round, oldRound].map(focus).flatMap(listNear).map(nameOf));
+  const touched = new Set([...affected, ...changed]);
+  const near = new Set([...(await findNear(before, touched, past)), ...(await findNear(after, touched, now))]);
   const narrow = (whole: Completion): Completion => ({
     ...whole,
     stacks: whole.stacks
@@ -100,6 +102,18 @@ async function tryRound(round: Round, change: Change) {
 }
 
 const nameOf = ({ stack }: { readonly stack: string }): string => stack;
+
+/** Returns the stacks that the touched ones can affect, and all that those depend on. Described nodes tie all stacks. */
+async function findNear({ stacks }: Completion, touched: ReadonlySet<string>, request: RequestWithTrial) {
+  if (request.cluster) return stacks.map(nameOf);
+
+  const { host, disk } = request.trial;
+  const images = request.imagesFile?.text;
+  const footprints = await readFootprints(stacks.map((stack) => ({ ...stack, host, disk, images })));
+
+  const groups = [...findInfluences(footprints).values()].map((group) => group.map(nameOf));
+  return groups.filter((group) => group.some((name) => touched.has(name))).flat();
+}
 
 const isDeployable = ({ loaded, missing }: CompletedStack): boolean =>
   !hasMissingInputs(missing) && beforeDeploy(loaded).refusal === undefined;

@@ -208,6 +208,8 @@ export interface PlanOptions {
   readonly imageRecords?: readonly ImageRecord[] | undefined;
   /** The images whose Dockerfiles are too large to read. */
   readonly oversizedBuilds?: readonly string[];
+  /** The keys of the services whose mounted paths of Windows were translated. */
+  readonly desktopServices?: readonly string[] | undefined;
   /** The assumptions made while reading the files. */
   readonly assumptions?: readonly Assumption[];
   readonly missing?: MissingInputs;

@@ -7,6 +7,7 @@ import { toAbsolutePath } from '../../stack/compose/paths';
 import { shortName } from '../../stack/convert/namespace';
 import { moveRouteLabels, setPair } from '../../stack/fixes/labels';
 import { findJoinSource, joinNetwork, renameNetwork } from '../../stack/fixes/networks';
+import { renameRouterIn } from '../../stack/fixes/routers';
 import { applyEdits } from '../../stack/fixes/text-edits';
 import { YamlEditor } from '../../stack/fixes/yaml/editor';
 import { readOutline } from '../../stack/fixes/yaml/outline';
@@ -17,8 +18,7 @@ import { declarationOf } from '../analysis/declaration';
 import type { PlanOptions } from '../plan/plan';
 import type { Setting } from './corrections';
 import { correctSettings } from './corrections';
-import { renameRouter } from './router-steps';
-import type { Correction, NetworkStep, Renaming, RepairStep } from './steps';
+import type { Correction, NetworkStep, RepairStep } from './steps';
 
 type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
 
@@ -46,7 +46,7 @@ export async function fileChangesOf(step: RepairStep, files: StackFiles): Promis
     case 'move-labels':
       return files.loaded.sources.flatMap((source) => change(source, (yaml) => moveRouteLabels(yaml, service)));
     case 'rename-router':
-      return files.loaded.sources.flatMap((source) => change(source, (yaml) => renameLabels(yaml, labels, step)));
+      return files.loaded.sources.flatMap((source) => change(source, (yaml) => renameRouterIn(yaml, labels, step)));
     default:
       return correct(step, files, key);
   }
@@ -58,18 +58,6 @@ function change({ name, document }: StackSource, edit: (yaml: YamlEditor) => voi
 
   const after = yaml.text();
   return after === document.text ? [] : [{ file: name, before: document.text, after }];
-}
-
-function renameLabels(yaml: YamlEditor, labels: Path, step: Renaming): void {
-  const before = readPairs(yaml.get(labels), labels);
-
-  for (const [index, { key, value, path }] of renameRouter(before, step).entries()) {
-    const hasNewValue = value !== before[index]?.value;
-    if (isMap(yaml.get(labels))) {
-      if (hasNewValue) yaml.set(path, value);
-      yaml.move(path, [...labels, key]);
-    } else if (hasNewValue || key !== before[index]?.key) yaml.set(path, `${key}=${value}`);
-  }
 }
 
 function keyOfNetwork(view: StackView, network: string): string | undefined {

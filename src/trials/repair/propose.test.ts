@@ -6,6 +6,7 @@ import type { TriedConnection } from '../connections/connection';
 import { withRepairHints } from './hints';
 import { needsRepair, proposeSteps } from './propose';
 import { repairTitle } from './steps';
+import { SwarmSpecs } from './swarm-specs';
 import { serviceOn, swarmOf, tried } from './testing/specs';
 
 function proposals(connection: TriedConnection, services: Service[], others: TriedConnection[] = []): string[] {
@@ -28,6 +29,16 @@ const db = (...networks: string[]) => serviceOn('s_db', networks);
 const proxy = (...networks: string[]) => serviceOn('p_proxy', networks);
 const cutOff = tried({ code: 'no-shared-network' });
 const cutOffRoute = route({ code: 'no-shared-network' });
+
+it('a step says that its network is internal', () => {
+  const titleWith = (Internal: boolean) => {
+    const swarm = new SwarmSpecs([web(), db('vault')], [{ Id: 'vault', Name: 'vault', Internal }]);
+    return english(repairTitle(proposeSteps(swarm, cutOff, [cutOff])));
+  };
+
+  expect(titleWith(true)).toBe('Add s_web to the internal network vault');
+  expect(titleWith(false)).toBe('Add s_web to the network vault');
+});
 
 it.each<[string, boolean, Partial<TriedConnection>]>([
   ['a name that no service has', true, { code: 'unknown-name' }],

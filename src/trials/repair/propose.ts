@@ -120,7 +120,13 @@ function joiningSteps(swarm: SwarmSpecs, joiner: Service, partner: Service, netw
   const isUnused = (own: string) =>
     swarm.services.every((one) => stackOf(one) === stackOf(joiner) || !swarm.networksOf(one).includes(own));
 
-  const step = { kind: 'network', service: joiner.Spec.Name, network, partner: partner.Spec.Name } as const;
+  const step = {
+    kind: 'network',
+    service: joiner.Spec.Name,
+    network,
+    partner: partner.Spec.Name,
+    ...(swarm.network(network)?.Internal && { isInternal: true }),
+  } as const;
   const replaces = nearName(network, external);
   return replaces !== undefined && isUnused(replaces) ? [{ ...step, replaces }, step] : [step];
 }

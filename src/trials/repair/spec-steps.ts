@@ -3,10 +3,10 @@
 import type { ContainerSpec, ServiceSpec } from '../../api';
 import { buildAttachment } from '../../stack/convert/attachment';
 import { isRouteLabel } from '../../stack/fixes/labels';
+import { renameRouter } from '../../stack/fixes/routers';
 import { applyEdits } from '../../stack/fixes/text-edits';
 import type { Setting } from './corrections';
 import { correctSettings } from './corrections';
-import { renameRouter } from './router-steps';
 import type { Correction, NetworkStep, RepairStep } from './steps';
 
 type NetworkID = (name: string) => string | undefined;

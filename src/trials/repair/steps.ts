@@ -24,6 +24,7 @@ export interface NetworkStep {
   readonly replaces?: string;
   /** True if the network has to be created. */
   readonly isNew?: boolean;
+  readonly isInternal?: boolean;
   /** The service that is then on the same network. */
   readonly partner?: string;
 }
@@ -50,6 +51,7 @@ function stepTitle(step: RepairStep): Message {
     case 'network':
       if (step.replaces) return say('Change the network {0} of {1} to {2}', step.replaces, service, step.network);
       if (step.isNew) return say('Add {0} to a new network {1}', service, step.network);
+      if (step.isInternal) return say('Add {0} to the internal network {1}', service, step.network);
       return say('Add {0} to the network {1}', service, step.network);
     case 'port':
       return say('Change the port {0} to {1} in {2}', step.from, step.to, service);

@@ -8,6 +8,7 @@ export interface NamedNetwork {
   readonly Id: string;
   readonly Name: string;
   readonly Labels?: Labels | null | undefined;
+  readonly Internal?: boolean | undefined;
 }
 
 export class SwarmSpecs {

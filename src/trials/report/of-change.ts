@@ -5,18 +5,17 @@ import { english } from '../../formats/message';
 import type { Difference } from '../compare/comparison';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { Plan } from '../plan/plan';
-import { flawsOf, hasChanges, planFails } from '../plan/verdict';
+import { hasChanges, planFails } from '../plan/verdict';
 import { defaultGate } from '../problems/gate';
 import { sumOfSilenced } from '../problems/of-plan';
 import { changesOf } from './changes';
 import { assumptionSentences, counted, olderSentence, silencedSentence } from './counts';
 import type { ReportOptions } from './of-plan';
-import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, warningEntries } from './of-plan';
+import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, noteSection, warningEntries } from './of-plan';
 import { openQuestions, specificDoubts, standingDoubts } from './open-questions';
-import { flawEntry, problemsOf } from './problems';
+import { problemsOf } from './problems';
 import type { Report, ReportedProblem, Verdict } from './report';
 import { entriesOf, noBasis, withEntries } from './report';
-import { foldWarnings } from './warnings';
 
 export interface ChangeReportOptions extends ReportOptions {
   readonly difference: Difference;
@@ -39,13 +38,12 @@ export function reportOfChange(plans: readonly Plan[], options: ChangeReportOpti
     ...specificDoubts(plan, gate),
     ...(plan.isUntried ? standingDoubts(plan) : []),
   ]);
-  const notes = plans.flatMap((plan) => flawsOf(plan, 'information')).map(flawEntry);
   const listsAssumptions = isVerbose || assumptions.length <= maxAssumptions;
   const sections = [
     { title: 'Removed', entries: entriesOf(removed.map(removalSentence)) },
     ...effectSections(plans, english),
     { title: 'Warnings', entries: plans.flatMap((plan) => warningEntries(plan, english)) },
-    { title: 'Notes', entries: isVerbose ? notes : foldWarnings(notes, english) },
+    noteSection(plans, english, isVerbose),
     { title: 'Not checked', entries: [...moves, ...(isVerbose ? openQuestions(plans, gate, english) : doubts)] },
     assumedSection(listsAssumptions ? assumedLines(assumptions) : []),
     { title: 'Repaired', entries: repaired },
@@ -55,8 +53,9 @@ export function reportOfChange(plans: readonly Plan[], options: ChangeReportOpti
   const isUnchanged = plans.length + removed.length + repaired.length === 0;
   const counts = [serviceSentence(plans), olderSentence(difference), silencedSentence(sumOfSilenced(plans))];
   const rows = isVerbose ? plans.flatMap((plan) => changesOf(plan, english)?.rows ?? []) : [];
+  const share = plans.length > 0 && plans.length < stackCount ? `${plans.length} of ` : '';
   return {
-    title: `Plan for ${plans.length} of ${counted(stackCount, 'stack')}`,
+    title: `Plan for ${share}${counted(stackCount, 'stack')}`,
     verdict: isUnchanged ? unchangedVerdict(difference) : changeVerdict(plans, problems, difference),
     basis: { swarm: basis.swarm, stacks: isVerbose ? basis.stacks : [] },
     problems,

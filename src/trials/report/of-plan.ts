@@ -70,6 +70,7 @@ export function reportOfPlan(plan: Plan, options: PlanReportOptions = {}): PlanR
     { title: words(say('Not checked')), entries: questions },
     assumedSection(plan.assumed ?? []),
     { title: words(say('Warnings')), entries: isVerbose ? warnings : foldWarnings(warnings, words) },
+    noteSection([plan], words, isVerbose),
     { title: words(say('Tasks that would not run')), entries: waitingEntries(unexplainedTasks(plan), words) },
   ];
   if (plan.withExamples) sections.push(exampleSection(plan.withExamples));
@@ -110,6 +111,12 @@ export function effectSections(plans: readonly Plan[], words: Words): Section[] 
     { title: words(say('Connections that would change')), entries: changed },
     { title: words(say('Data that is no longer used')), entries: unused },
   ];
+}
+
+/** Only a comparison with a commit gives a plan notes. */
+export function noteSection(plans: readonly Plan[], words: Words, isVerbose = false): Section {
+  const notes = plans.flatMap((plan) => flawsOf(plan, 'information')).map(flawEntry);
+  return { title: words(say('Notes')), entries: isVerbose ? notes : foldWarnings(notes, words) };
 }
 
 export const assumedSection = (lines: readonly string[]): Section => ({

@@ -19,16 +19,23 @@ interface SharedName extends Details {
  * Reports names that two services have on the same network, which resolve to both (DISC-57). It is only a note while
  * no service on that network uses the name.
  */
-export function checkSharedNames(
+export function* checkSharedNames(
   view: StackView,
   report: Report,
   neighbours: Neighbours,
   contents: FileContents,
-): void {
+): Generator<void> {
   for (const [name, service] of view.services) {
     for (const network of view.networksOf(service)) {
       const aliases = service.networks?.[network]?.aliases ?? [];
-      const isUsed = ({ host }: SharedName) => isUsedOn(view, network, host, neighbours, contents);
+      const inside = aliases.flatMap((alias) => sharedInStack(view, name, network, alias));
+      const outside = sharedWithNeighbours(view, name, network, aliases, neighbours);
+
+      const used = new Set<string>();
+      for (const host of new Set([...inside, ...outside].map((shared) => shared.host)))
+        if (yield* isUsedOn(view, network, host, neighbours, contents)) used.add(host);
+
+      const isUsed = ({ host }: SharedName) => used.has(host);
       const add = (shared: SharedName) =>
         report.add(
           view,
@@ -39,9 +46,7 @@ export function checkSharedNames(
           shared,
         );
 
-      for (const shared of aliases.flatMap((alias) => sharedInStack(view, name, network, alias))) add(shared);
-
-      const outside = sharedWithNeighbours(view, name, network, aliases, neighbours);
+      for (const shared of inside) add(shared);
       const worst = outside.find(isUsed) ?? outside[0];
       if (worst) add(worst);
     }
@@ -103,13 +108,13 @@ function stackUses(view: StackView, network: string, host: string, contents: Fil
   return answer;
 }
 
-function isUsedOn(
+function* isUsedOn(
   view: StackView,
   network: string,
   host: string,
   neighbours: Neighbours,
   contents: FileContents,
-): boolean {
+): Generator<void, boolean> {
   if (stackUses(view, network, host, contents)) return true;
 
   const real = view.networkName(network);
@@ -118,6 +123,7 @@ function isUsedOn(
   for (const other of neighbours.stacksBeside(view)) {
     const key = ['default', ...Object.keys(other.config.networks)].find((key) => other.networkName(key) === real);
     if (key !== undefined && stackUses(other, key, host, contents)) return true;
+    yield;
   }
 
   // The file replaces the stack's own running services.

@@ -23,6 +23,20 @@ export const proxyPages = {
     example:
       'deploy:\n  labels:\n    - traefik.http.middlewares.gzip.compress=true\n    - traefik.http.routers.shop.middlewares=gzip',
   },
+  'route-not-enabled': {
+    title: 'The service lacks the label that makes Traefik read it',
+    what: 'Traefik ignores the route, and answers "404 page not found".',
+    rule: 'With `exposedByDefault=false`, Traefik reads only the services that have `traefik.enable=true`.',
+    mend: 'Add the label. If the route is meant to be off, set the label to `false`.',
+    example: 'deploy:\n  labels:\n    - traefik.enable=true',
+  },
+  'copied-router': {
+    title: 'Two services define different routers with one name',
+    what: 'Both routes answer 404, and Traefik logs "defined multiple times with different configurations".',
+    rule: 'The names of routers are shared by all stacks that one Traefik reads. Docker adds no prefix to them.',
+    mend: 'Rename one router, and Traefik’s service of the same name.',
+    example: 'deploy:\n  labels:\n    - traefik.http.routers.blog.rule=Host(`blog.test`)',
+  },
   'several-orderers': {
     title: 'Several tasks of Traefik order certificates',
     what: 'Orders fail at random, and browsers see Traefik’s default certificate. Repeated orders reach the limits of Let’s Encrypt.',

@@ -9,7 +9,7 @@ import {
 } from '../../../formats/proxies/traefik/labels';
 import { memoizeByObject } from '../../../simulation/runtime/once';
 import { unsetText } from '../../compose/interpolate';
-import { nearName } from '../../project/proxy-networks';
+import { findMeantName } from '../../fixes/routers';
 import type { TraefikPair } from '../../proxies/pairs';
 import { changeWord, labelSetsOf, valueRangeOf } from '../../proxies/pairs';
 import { findProviderKeys } from '../../proxies/traefik-names';
@@ -112,7 +112,7 @@ function checkReference(
   const accepted = kind === 'entrypoints' ? ['traefik', ...names] : [...names];
   if (accepted.some((known) => known.toLowerCase() === name.toLowerCase())) return;
 
-  const meant = nearName(name, names);
+  const meant = findMeantName(reference, [...names]);
   if (!meant && !isComplete) return;
 
   const range = valueRangeOf(label, { offset, length: name.length });

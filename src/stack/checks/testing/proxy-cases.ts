@@ -3,8 +3,10 @@ import { services } from './case';
 
 const traefik = (tag: string, flags = '', more = '') =>
   `proxy: {image: "traefik:${tag}", command: [--entrypoints.web.address=:80, ${flags}], ${more}}`;
-const labelled = (label: string) => `web: {image: nginx, deploy: {labels: [${JSON.stringify(label)}]}}`;
+const labelled = (label: string, name = 'web') =>
+  `${name}: {image: nginx, deploy: {labels: [${JSON.stringify(label)}]}}`;
 const ruled = (tag: string, rule: string) => services(traefik(tag), labelled(`traefik.http.routers.web.rule=${rule}`));
+const router = (name: string, host: string) => `traefik.http.routers.${name}.rule=Host(\`${host}\`)`;
 const acme = '--certificatesresolvers.le.acme.tlschallenge';
 const kafka = (more: string) =>
   services(`kafka: {image: x, environment: {KAFKA_CONTROLLER_QUORUM_VOTERS: "1@kafka:9093"}, ${more}}`);
@@ -38,6 +40,20 @@ export const proxyCases = {
       bad: services(traefik('v3.6', acme), labelled('traefik.http.routers.web.tls.certresolver=notary')),
       marks: 'notary',
       fine: services(traefik('v3.6', acme), labelled('traefik.http.routers.web.tls.certresolver=le')),
+    },
+  ],
+  'route-not-enabled': [
+    {
+      bad: services(traefik('v3.6', '--providers.swarm.exposedByDefault=false'), labelled(router('web', 'a'))),
+      marks: JSON.stringify(router('web', 'a')),
+      fine: services(traefik('v3.6', '--providers.swarm'), labelled(router('web', 'a'))),
+    },
+  ],
+  'copied-router': [
+    {
+      bad: services(labelled(router('web', 'a')), labelled(router('web', 'b'), 'blog')),
+      marks: JSON.stringify(router('web', 'b')),
+      fine: services(labelled(router('web', 'a')), labelled(router('blog', 'b'), 'blog')),
     },
   ],
   'several-orderers': [

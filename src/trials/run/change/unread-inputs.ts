@@ -37,7 +37,23 @@ export function unreadInputDoubts(options: PlanOptions): Doubt[] {
     const message = say('The plan doesn’t use the description of {0}, because it has a mistake: {1}.', service, fault);
     return specificDoubt('stand-in', service, message);
   });
-  return [...ofDescriptions, ...oversizedMountDoubts(options), ...oversizedBuildDoubts(options)];
+  return [
+    ...ofDescriptions,
+    ...oversizedMountDoubts(options),
+    ...oversizedBuildDoubts(options),
+    ...desktopDoubts(options),
+  ];
+}
+
+function desktopDoubts({ stack, desktopServices = [] }: PlanOptions): Doubt[] {
+  return desktopServices.map((key) => {
+    const service = scopedName(stack, key);
+    const message = say(
+      '{0} mounts a path of Windows. The plan assumes Docker Desktop, because a Linux node rejects such a task.',
+      service,
+    );
+    return specificDoubt('stand-in', service, message);
+  });
 }
 
 function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: PlanOptions): Doubt[] {
