@@ -63,7 +63,7 @@ export default async function walk(workbench, step) {
     }, 'the red arrow to be in view');
     await workbench.shot('dns-cause');
 
-    await panel.getByRole('button', { name: 'Connect demo_go-demo-db to demo_go-demo' }).click();
+    await panel.getByRole('button', { name: 'Repair demo_go-demo → go-demo-db…' }).click();
     await workbench.pick('Choose a repair', 'Add demo_go-demo-db to the network demo_go-demo');
     await panel.locator('#summary.good', { hasText: 'go-demo-db resolves to' }).waitFor();
     await arrow(toDatabase, 'works').waitFor();

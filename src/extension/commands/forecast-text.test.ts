@@ -90,6 +90,16 @@ it('the forecast warns that promoting the node of a database limited to workers 
   expect(await nodeOf('db')).not.toBe(home);
 });
 
+it('the forecast of a drain counts a task that is still starting, but not one that keeps crashing', async () => {
+  const slow = { Healthcheck: { Test: ['CMD', 'true'], Interval: 120e9 } };
+  const crashing = service('mail', 1, { Image: 'acme/broken' }, 'node.hostname != swarm-2');
+  await open([service('db', 1, slow, 'node.hostname == swarm-2'), crashing]);
+
+  expect(await dialog(node('swarm-2', { Availability: 'drain' }))).toMatch(/✗ .*\bdb\b/);
+  for (const other of ['swarm-1', 'swarm-3'])
+    expect(await dialog(node(other, { Availability: 'drain' }))).toContain('No service goes down');
+});
+
 it('the forecast shows an outage for rolling back a completed update, but not a half-done one', async () => {
   await open([
     { ...service('web', 2), UpdateConfig: { Parallelism: 1, Delay: 10e9 }, RollbackConfig: { Parallelism: 0 } },
@@ -280,7 +290,7 @@ it("a large swarm's forecast includes the affected services, and shortens long l
   );
   await open(many);
   expect(await dialog(node('swarm-2', { Availability: 'drain' }))).toContain(
-    'doesn’t come back. … and 9 more for these services: s1, s2, s3, s4, s5, s6, s7, s8, s9',
+    'doesn’t come back. There are more like it for s1, s2, s3, s4, s5, s6, s7, s8, s9',
   );
 });
 

@@ -30,6 +30,8 @@ const maxConsequences = 4;
 /** In characters. */
 const maxLengths = { consequence: 220, changes: 125, value: 60 };
 
+const openEnd = /[\w)]$/;
+
 const signs: Readonly<Record<Consequence['mood'], string>> = { bad: '✗', warn: '⚠', good: '✓', neutral: '•' };
 
 export function forecastReport(plan: Plan, { warning, deletesData }: Findings, isVerbose = false): PlanReport {
@@ -47,7 +49,7 @@ export function forecastText(findings: Findings): string {
   const all = consequencesIn(findings);
   const lines = all.slice(0, maxConsequences).map(({ mood, text, others }) => {
     const shown = shortened(oneLine(engineWords(text)), maxLengths.consequence);
-    return [signs[mood], shown, others].filter(Boolean).join(' ');
+    return others ? `${signs[mood]} ${shown.replace(openEnd, '$&.')} ${others}` : `${signs[mood]} ${shown}`;
   });
 
   const rest = all.slice(maxConsequences).filter(({ mood }) => mood !== 'good').length;

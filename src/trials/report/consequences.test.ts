@@ -64,14 +64,14 @@ describe('the reassurance', () => {
 
 describe('many cases of one kind', () => {
   it('share a line that names the other services', () => {
-    const expected = ['bad: a crashes. … and 2 more for these services: b, c'];
+    const expected = ['bad: a crashes. There are more like it for b, c.'];
     expect(consequences(failing(failure('a'), failure('b'), failure('c')))).toEqual(expected);
     expect(consequences(failing(failure('a', 'log'), failure('b', 'log'), failure('c', 'log')))).toEqual(expected);
   });
 
   it('are only counted within one service', () => {
     expect(consequences({ leftData: [leftData(), leftData()] })).toEqual([
-      'bad: Data stays behind: the volume data … and 1 more',
+      'bad: Data stays behind: the volume data There is 1 more like it.',
     ]);
   });
 

@@ -85,8 +85,8 @@ function othersText(first: Fact, rest: readonly Fact[], words: Words): string | 
   if (rest.length === 0) return undefined;
 
   const services = rest.flatMap(({ service }) => (service && service !== first.service ? service : []));
-  if (services.length === 0) return words(say('… and {0} more', rest.length));
-  return words(say('… and {0} more for these services: {1}', rest.length, shortList(services, maxNames)));
+  if (services.length > 0) return words(say('There are more like it for {0}.', shortList(services, maxNames)));
+  return words(rest.length === 1 ? say('There is 1 more like it.') : say('There are {0} more like it.', rest.length));
 }
 
 /** Gives a good answer only if the change does no harm, and the copy has shown all of it. */

@@ -245,7 +245,13 @@ export class DnsHost {
       .map(({ id, name, node, networks }) => ({ id, name, node, networks }));
 
     const { status, tried } = this.#context.connections.state;
-    const directory = new Directory(this.#context.model.objects, this.#askers, status === 'current' ? tried : []);
+    const connections = status === 'current' ? tried : [];
+    const directory = new Directory(
+      this.#context.model.objects,
+      this.#askers,
+      connections,
+      this.#environment.repair !== undefined,
+    );
     return { resolver, signal, directory };
   }
 
@@ -415,11 +421,11 @@ export class DnsHost {
       await environment.run(fix.command, { type: 'service', id: ID, name: Spec.Name });
       return fix.command !== 'showLogs';
     }
-    if (fix.kind !== 'join') return false;
+    if (fix.kind === 'ask') return false;
 
     // A connection on the map gets the map's repair, which is tested on a copy and may belong in a stack file.
     const onMap = findFailure((await connections.whenCurrent()).tried, fix.client, fix);
-    if (!onMap?.mayBeRepaired || !environment.repair) return environment.connect(fix.steps);
+    if (!onMap?.mayBeRepaired || !environment.repair) return fix.kind === 'join' && environment.connect(fix.steps);
 
     await environment.repair(onMap);
     return true;

@@ -30,8 +30,10 @@ it("the DNS panel gives the map's cause and repair for each broken connection", 
   expect((await ask('s_app', 'near', 80)).isGood).toBe(true);
   expect((await ask('s_app', 'near')).isGood).toBe(true);
 
-  await host.receive({ kind: 'fix', label: 'Connect s_app to s_back' });
-  expect(editor.repair.mock.calls).toMatchObject([[{ service: 's_app', host: 'far' }]]);
+  await host.receive({ kind: 'fix', label: 'Repair s_app → far…' });
+  await host.receive({ kind: 'fix', label: 'Repair s_app → near:81…' });
+  expect(editor.repair.mock.calls).toMatchObject([[{ service: 's_app', host: 'far' }], [{ host: 'near', port: 81 }]]);
+  expect((await ask('s_app', 'idle')).causes[0]?.fixes).toMatchObject([{ command: 'scaleService' }]);
   expect(editor.connect).not.toHaveBeenCalled();
 
   // No setting of `near` has this name, so the map has no repair for it.
@@ -40,4 +42,8 @@ it("the DNS panel gives the map's cause and repair for each broken connection", 
   expect(editor.connect).toHaveBeenCalledWith([
     { kind: 'network', service: 's_far', network: 's_front', partner: 's_near' },
   ]);
+
+  // The website has no tested repairs.
+  Object.assign(editor, { repair: undefined });
+  expect((await ask('s_app', 'far')).causes[0]?.fixes).toMatchObject([{ label: 'Connect s_app to s_back' }]);
 });

@@ -44,6 +44,8 @@ export type Fix = { readonly label: string } & (
   | { readonly kind: 'ask'; readonly change: Partial<Question> }
   /** Adds services to a network, so that `name` resolves for `client`. */
   | { readonly kind: 'join'; readonly steps: readonly NetworkStep[]; readonly client: string; readonly name: string }
+  /** Offers the map's repair. Only its trial decides which service changes. */
+  | ({ readonly kind: 'repair'; readonly client: string } & Pick<Question, 'name' | 'port'>)
   | {
       readonly kind: 'command';
       readonly command: 'showLogs' | 'scaleService' | 'updateService';

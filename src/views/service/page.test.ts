@@ -77,7 +77,7 @@ it("a service's page has its facts, names, mounts and connections, and hides its
 it("a failing service's page starts with the cause and the log, or says why there is no log", async () => {
   const { read, client } = await deploy({
     crash: { image: 'alpine', command: ['sh', '-c', 'echo no database; exit 3'] },
-    stuck: { image: 'nginx', deploy: { placement: { constraints: ['node.labels.disk==ssd'] } } },
+    stuck: { image: 'nginx', deploy: { replicas: 2, placement: { constraints: ['node.labels.disk==ssd'] } } },
   });
   await expect.poll(async () => (await read('s_crash')).cause?.message).toContain('3');
 
@@ -86,7 +86,10 @@ it("a failing service's page starts with the cause and the log, or says why ther
   expect(crash.sections[0]?.log?.at(-1)).toContain('crash.1 | no database');
   expect(crash.section('tasks').rows?.filter(({ detail }) => detail === 'non-zero exit (3)')).toHaveLength(3);
   expect(crash.section('connections').note).toContain('No connections');
-  expect((await read('s_stuck')).section('log').note).toContain('no container has started');
+
+  const stuck = await read('s_stuck');
+  expect(stuck.section('log').note).toContain('no container has started');
+  expect(stuck.section('tasks').rows?.map(({ detail }) => Boolean(detail))).toEqual([true, false]);
 
   vi.spyOn(client.tasks, 'logs').mockImplementation(() => {
     throw new Error('refused');

@@ -124,9 +124,11 @@ function listTasks({ model, service }: PageInput): Section {
     .sort((a, b) => (a.CreatedAt < b.CreatedAt ? 1 : -1));
 
   const shown = [...[...waiting, ...running].slice(0, limits.tasks), ...ended.slice(0, limits.endedTasks)];
-  const rows = shown.map((task): TableRow => {
+  const rows = shown.map((task, index): TableRow => {
     const { label, icon } = taskRow(model, task, { under: '', parent: 'service' });
-    const problem = problemText(model, task);
+    // Replicas usually wait for one reason.
+    const isRepeated = task.Status.State === 'pending' && task.Status.Err === shown[index - 1]?.Status.Err;
+    const problem = isRepeated ? undefined : problemText(model, task);
     return {
       tone: toneOf(icon.color),
       cells: [label, nodeName(model, task.NodeID), stateText(model, task), age(stateSince(task), model.now())],

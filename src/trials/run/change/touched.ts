@@ -54,7 +54,14 @@ function movedServices(trial: TrialCluster, old: Baseline): string[] {
   const filled = new Set(oldTasks.filter((task) => isLive(task) && task.Status.State !== 'pending').map(keyOf));
   const started = trial.all('task').filter((task) => isLive(task) && task.NodeID && !filled.has(keyOf(task)));
 
-  return [...stopped, ...started].map(({ ServiceAnnotations }) => ServiceAnnotations.Name);
+  // A task that was still starting counts too, unless its service is known to fail.
+  const prevented = oldTasks.filter((task) => {
+    const now = trial.swarm.store.get('task', task.ID);
+    const isFailing = old.services.get(task.ServiceAnnotations.Name)?.Precedents?.some(isFailure);
+    return isLive(task) && !isRunning(task) && now?.Status.State === 'shutdown' && !isFailing;
+  });
+
+  return [...stopped, ...prevented, ...started].map(({ ServiceAnnotations }) => ServiceAnnotations.Name);
 }
 
 /** Names the services whose running tasks don't run in the copy, although they aren't known to fail. */

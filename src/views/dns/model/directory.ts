@@ -30,6 +30,7 @@ export class Directory {
     readonly askers: readonly Asker[],
     /** The map's results, if they are current. */
     readonly connections: readonly TriedConnection[] = [],
+    readonly offersRepairs = false,
   ) {
     this.services = state.services.values();
   }

@@ -27,6 +27,12 @@ export function findFailure(
 }
 
 export function findMapCause(address: Address, asker: Asker, directory: Directory): Cause | undefined {
-  const failure = findFailure(directory.connections, directory.serviceOf(asker)?.Spec.Name, address);
-  return failure?.cause && describeOutcome(failure);
+  const client = directory.serviceOf(asker)?.Spec.Name ?? '';
+  const failure = findFailure(directory.connections, client, address);
+  if (!failure?.cause) return undefined;
+  if (!failure.mayBeRepaired || !directory.offersRepairs) return describeOutcome(failure);
+
+  const { name, port } = address;
+  const label = t('Repair {0} → {1}…', client, port === undefined ? name : `${name}:${port}`);
+  return { ...describeOutcome(failure), fixes: [{ kind: 'repair', label, client, name, port }] };
 }
