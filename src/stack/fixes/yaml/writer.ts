@@ -139,7 +139,10 @@ export class Writer {
 
   #rename(slot: Slot, path: Path, value: YamlValue): void {
     if (slot.key && isSameYaml(slot.value, value) && this.changedAnchors.size === 0) {
-      this.#edit(slot.key.start, slot.key.end, this.#printer.value(String(path.at(-1)), true));
+      // In JSON's style, a value may follow the colon without a space, which only a key in quotes allows.
+      const name = String(path.at(-1));
+      const hasQuotes = `"'`.includes(this.outline.text.charAt(slot.key.start));
+      this.#edit(slot.key.start, slot.key.end, hasQuotes ? JSON.stringify(name) : this.#printer.value(name, true));
       return;
     }
 
