@@ -1,45 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Compose files have variables
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { english } from '../../formats/message';
-import type { ConvertOptions } from './convert';
-import { convertCompose } from './convert';
-import { summarize } from './summary';
-
-type Files = Readonly<Record<string, string>>;
-
-/** The project is in `/My Shop`. A name without a text is a folder. */
-async function convert(text: string, files: Files = {}, options: Partial<ConvertOptions> = {}) {
-  const at = (path: string) => files[path.replace('/My Shop/', '')];
-  const disk: ConvertOptions['disk'] = {
-    read: async (path) => (at(path) ? new TextEncoder().encode(at(path)) : Promise.reject(new Error('missing'))),
-    stat: async (path) => (at(path) === undefined ? undefined : { kind: at(path) ? 'file' : 'folder', size: 1 }),
-  };
-  const result = await convertCompose({
-    file: '/My Shop/compose.yaml',
-    output: '/My Shop/stack.yml',
-    text,
-    env: {},
-    disk,
-    ...options,
-  });
-
-  const file = parse(result.text, { merge: true });
-  return {
-    text: result.text,
-    file,
-    services: file.services,
-    losses: result.losses.map(english).join('\n'),
-    problems: result.problems.map(({ code }) => code),
-    commands: result.steps.flatMap(({ commands }) => commands),
-    summary: summarize(result, english),
-  };
-}
-
-const stack = (services: Files, rest = '') =>
-  `services:\n${Object.entries(services)
-    .map(([name, body]) => `  ${name}: {image: acme/app, ${body}}\n`)
-    .join('')}${rest}`;
+import { convert, stack } from './testing/project';
 
 it('a converted file keeps its comments, anchors and variables', async () => {
   const { text, commands, losses } = await convert(`# The shop.

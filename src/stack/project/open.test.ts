@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { OpenedStack, OpenRequest } from './open';
-import { openProject } from './open';
+import { isGuess, openProject } from './open';
 import { memoryDisk } from './testing/memory-disk';
 
 const stack = (name: string) =>
@@ -64,4 +64,57 @@ it('a wrong project file stops only its own paths if the caller takes the errors
   await expect(open(request, files)).rejects.toThrow('stakcs');
   expect(await open({ ...request, onError: (error) => errors.push(error) }, files)).toEqual([[edge], []]);
   expect(errors).toHaveLength(1);
+});
+
+it('a name makes named files one stack, unless folders are named too', async () => {
+  const request = { files: ['/repo/edge/stack.yml', '/repo/shop/stack.yml'], mergesFiles: true, name: 'all' };
+
+  expect((await open(request))[0]).toEqual(['all edge/stack.yml,shop/stack.yml']);
+  expect((await open({ ...request, folders: ['/repo'] }))[0]).toHaveLength(2);
+  expect((await open({ ...request, name: undefined }))[0]).toEqual([edge, whole]);
+  expect((await open({ folders: ['/repo'], mergesFiles: true }))[0]).toHaveLength(2);
+});
+
+it('a name chooses no stack among several others, and gives a listed stack other files', async () => {
+  expect((await open({ folders: ['/repo'], name: 'other' }))[0]).toEqual([]);
+  expect((await open({ files: ['/repo/edge/stack.yml'], name: 'store' }))[0]).toEqual(['store edge/stack.yml']);
+});
+
+it('a base is assumed only if no project file states it', async () => {
+  const files = ['/repo/shop/prod.yml', '/repo/edge/stack.yml'];
+  const stated = { 'swarmscope.yml': 'stacks: {a: {files: [shop/stack.yml, shop/prod.yml]}, b: edge/stack.yml}' };
+  const [found] = (await openProject({ files }, memoryDisk(repository))).stacks;
+  const [a, b] = (await openProject({ files }, memoryDisk({ ...repository, ...stated }))).stacks;
+
+  expect([found?.isBaseAssumed, a?.isBaseAssumed, a?.name]).toEqual([true, undefined, 'a']);
+  expect(a?.project).toBe(b?.project);
+});
+
+it('variants and jobs are reported only for a whole folder', async () => {
+  const files = {
+    'shop/stack.prod.yml': stack('web'),
+    'shop/stack.staging.yml': stack('web'),
+    'db/stack.yml': stack('db'),
+    'db/stack-migrate.yml': 'services: {migrate: {image: acme/db, deploy: {mode: replicated-job}}}',
+    'other.yml': 'a: b',
+  };
+  const count = async (more: OpenRequest) => (await open({ folders: ['/repo'], ...more }, files))[0]?.length;
+
+  expect(await count({})).toBe(2);
+  expect(await count({ includesVariants: true })).toBe(4);
+  expect(await count({ includesVariants: true, name: 'db' })).toBe(1);
+});
+
+it('a stack that the user names is no guess', async () => {
+  const text = 'services: {a: {image: x, container_name: a, deploy: {}}}\nnetworks: {default: {external: true}}';
+  const disk = memoryDisk({ ...repository, 'a/compose.yml': text });
+  const guesses = async (request: OpenRequest) => (await openProject(request, disk)).stacks.map(isGuess);
+
+  expect(await guesses({ folders: ['/repo/a'] })).toEqual([true]);
+  expect(await guesses({ files: ['/repo/a/compose.yml'] })).toEqual([false]);
+});
+
+it('a wrong project file elsewhere in the repository stops no named file', async () => {
+  const files = { '.git/HEAD': '', 'a.txt': stack('web'), 'b/swarmscope.yml': 'stakcs: {}' };
+  expect(await open({ files: ['/repo/a.txt'] }, files)).toEqual([['undefined a.txt'], []]);
 });

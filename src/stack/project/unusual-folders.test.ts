@@ -115,6 +115,20 @@ describe('Git’s index', () => {
     expect(pathsIn([first, [0, 'x'.repeat(5_000)]])).toEqual(['in/a.yml']);
   });
 
+  it('may have many long names in one folder', async () => {
+    const names = ['a', 'é', 'c'].map((letter) => letter.repeat(2_000));
+    const entries = names.map((name, index) => [0, index === 0 ? `in/${name}` : name.slice(0, 500)] as const);
+    const paths = entries.map((_, last) =>
+      entries
+        .slice(0, last + 1)
+        .map(([, text]) => text)
+        .join(''),
+    );
+
+    expect(pathsIn(entries)).toEqual(paths);
+    expect((await readTrackedNames('/repo', memoryDisk({ '.git/index': indexOf(entries) }))).get('in')?.size).toBe(3);
+  });
+
   it('needs its signature', () => {
     expect(pathsIn([first], 20, 'JUNK')).toEqual([]);
   });

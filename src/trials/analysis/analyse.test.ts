@@ -206,3 +206,71 @@ describe('a mounted path of Windows', () => {
     expect(blocking(await analysed(mounting('C:\\data'), { cluster }))).toEqual(['update-paused']);
   });
 });
+
+const file = (services: string, rest = '') => `services: {${services}}\n${rest}`;
+const joins = (name: string) => `networks: {default: {external: true, name: ${name}}}`;
+
+it('a named stack is tried beside those that touch it, and those that these need', async () => {
+  const subnet = (number: number) => `networks: {default: {ipam: {config: [{subnet: 10.${number}.0.0/24}]}}}`;
+  const texts = {
+    'own/stack.yml': file('a: {image: nginx, ports: ["80:80", "81"]}', subnet(8)),
+    'port/stack.yml': file('b: {image: nginx, ports: ["80:80/udp"]}', joins('shared')),
+    'needed/stack.yml': file('c: {image: nginx}', 'networks: {default: {name: shared}}'),
+    'subnet/stack.yml': file('d: {image: nginx, cpus: 1}', subnet(9)),
+    'apart/stack.yml': file('e: {image: nginx, ports: ["81"]}'),
+  };
+  const { trial, stacks } = await analysed(texts, {}, { files: ['/repo/own/stack.yml'] });
+
+  expect(trial?.completed.map(({ stack }) => stack).sort()).toEqual(['needed', 'own', 'port', 'subnet']);
+  expect(stacks[0]?.plan?.assumed?.join()).toContain('the stack subnet is absent');
+});
+
+it('only the connection to a container’s name fails for it', async () => {
+  const app = 'app: {image: nginx, environment: [A_URL=http://store:80, B_URL=http://other:80]}';
+  const { stacks } = await analysed({ 'stack.yml': file(`${app}, db: {image: nginx, container_name: store}`) });
+
+  expect(stacks[0]?.plan?.brokenConnections?.map(({ host }) => host)).toEqual(['store']);
+});
+
+it('a wrong port is reported in the line of its own variable', async () => {
+  const app = 'app: {image: nginx, environment: [CACHE_HOST=cache,\n  CACHE_PORT=1]}';
+  const { trial } = await analysed({ 'stack.yml': file(`${app}, cache: {image: "redis:7"}`) });
+
+  expect(trial?.connections?.connections).toMatchObject([{ result: 'fails', declaration: { line: 2 } }]);
+});
+
+describe('the running stack of a file with a guessed name', () => {
+  const whole = 'web: {image: nginx}, api: {image: nginx}, db: {image: redis}';
+
+  it.each<[string, Files, string[]]>([
+    ['fits an open image', { 'a/stack.yml': file(whole.replaceAll('nginx', '$IMAGE')) }, ['live']],
+    ['fits no other image', { 'a/stack.yml': file(whole.replaceAll('nginx', 'httpd, user: $ME')) }, ['a']],
+    [
+      'goes to the closest file',
+      { 'a/stack.yml': file(`${whole}, x: {image: x}`), 'b/stack.yml': file(whole) },
+      ['a', 'live'],
+    ],
+    ['goes to neither of two equal files', { 'a/stack.yml': file(whole), 'b/stack.yml': file(whole) }, ['a', 'b']],
+  ])('%s', async (_, texts, names) => {
+    const cluster = await swarmWith({ 'live/stack.yml': file(whole) });
+    const { stacks } = await analysed(texts, { cluster, trial: undefined });
+    expect(stacks.map(({ stack }) => stack)).toEqual(names);
+  });
+});
+
+describe('the rules alone', () => {
+  const check = (texts: Files, asked?: OpenRequest) => analysed(texts, { trial: undefined }, asked);
+
+  it('find no error in a stack that is only a guess', async () => {
+    const guess = file('a: {image: x, container_name: a, deploy: {}, secrets: [s]}', joins('edge'));
+    const { stacks } = await check({ 'a/compose.yml': guess, 'b/stack.yml': file('b: {image: x, secrets: [s]}') });
+    const severities = stacks.map(({ diagnostics }) => diagnostics.find(({ code }) => code === 'undeclared')?.severity);
+
+    expect(severities.sort()).toEqual(['error', 'warning']);
+  });
+
+  it('go on without a .env above the limit', async () => {
+    const { notices, stacks } = await check({ 'stack.yml': file('a: {image: x}'), '.env': ' '.repeat(9e6) });
+    expect([stacks.length, JSON.stringify(notices)]).toEqual([1, expect.stringContaining('limit of 8 MB')]);
+  });
+});

@@ -39,6 +39,16 @@ interface Case {
 }
 
 const cases: Readonly<Record<string, Case>> = {
+  'another port of an unchanged server whose ports are unknown': {
+    before: { app: calling('http://api:81'), api: client({}) },
+    after: { app: calling('http://api:82'), api: client({}) },
+    changes: ['s_app shifted doubt'],
+  },
+  'another port of a server that changes too': {
+    before: { app: calling('http://api:81'), api: client({}) },
+    after: { app: calling('http://api:82'), api: client({ MODE: 'new' }) },
+    changes: [],
+  },
   'a misspelt host in a URL': {
     before: { app: calling('http://api'), api },
     after: { app: calling('http://apii'), api },

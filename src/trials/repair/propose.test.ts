@@ -279,3 +279,12 @@ describe('the hints for a map', () => {
     expect(hints.slice(-3)).toEqual([false, true, false]);
   });
 });
+
+it.each<[Labels, Partial<TriedConnection>, number]>([
+  [{}, {}, 1],
+  [{ 'traefik.enable': 'false' }, {}, 0],
+  [{}, { kind: 'upstream' }, 0],
+])('a dropped route with %j and %j gets traefik.enable %i times', (labels, more, count) => {
+  const found = proposals(route({ code: 'proxy-error', ...more }), [serviceOn('s_web', [], labels), proxy()]);
+  expect(found).toEqual(Array(count).fill('Add the label traefik.enable=true to s_web'));
+});

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { loadTexts } from '../../stack/fixes/testing/stacks';
+import { findInfluences, readFootprints } from './influence';
+
+const one = (name: string, body = '', rest = '') => `services: {${name}: {image: acme/app, ${body}}}\n${rest}`;
+const joins = 'networks: {default: {external: true, name: edge}}';
+const pool = (subnet: string, more = '') => `networks: {default: {${more} ipam: {config: [{subnet: ${subnet}}]}}}`;
+const route = (rule: string) => `deploy: {labels: ["traefik.http.routers.r.rule=${rule}"]}`;
+
+it.each<[string, boolean, string, string]>([
+  ['only a common network', false, one('web', '', joins), one('db', '', joins)],
+  ['a name that it calls', true, one('web', 'command: ping db'), one('db')],
+  ['a name that both have apart', false, one('db', 'command: ping db'), one('db')],
+  ['a name that both have on one network', true, one('db', 'command: ping db', joins), one('db', '', joins)],
+  ['one published port', true, one('web', 'ports: ["80:1"]'), one('db', 'ports: ["80:2"]')],
+  ['a port that it calls', true, one('web', 'command: "get node:80/"'), one('db', 'ports: ["80:2"]')],
+  ['the start of that port', false, one('web', 'command: "get node:8080"'), one('db', 'ports: ["80:2"]')],
+  ['a network that it needs', true, one('web', '', joins), one('db', '', 'networks: {default: {name: edge}}')],
+  ['a folder above its own', true, one('web', 'volumes: ["/srv/a:/a"]'), one('db', 'volumes: ["/srv:/a"]')],
+  ['a folder below its own', true, one('web', 'volumes: ["/srv:/a"]'), one('db', 'volumes: ["/srv/a:/a"]')],
+  ['a chosen subnet each', true, one('web', '', pool('10.1.0.0/24')), one('db', '', pool('10.2.0.0/24'))],
+  ['a place in its small subnet', true, one('web', '', pool('10.1.0.0/28', 'name: edge,')), one('db', '', joins)],
+  ['no place in its small subnet', false, one('web', '', pool('10.1.0.0/28')), one('db')],
+  ['a route for any host', true, one('web'), one('db', route('Path(`/`)'))],
+  ['a route for another host', false, one('web'), one('db', route('Host(`b.test`)'))],
+  ['a proxy that reads labels', true, one('web'), 'services: {proxy: {image: lucaslorentz/caddy-docker-proxy}}'],
+])('a stack depends on another with %s: %s', async (_, depends, ...texts) => {
+  const read = async () => new Uint8Array();
+  const stacks = texts.map((text, index) => ({ stack: `s${index}`, loaded: loadTexts(text), read, host: nodeTimers }));
+  const [own] = findInfluences(await readFootprints(stacks)).values();
+
+  expect(own?.map(({ stack }) => stack)).toEqual(depends ? ['s0', 's1'] : ['s0']);
+});

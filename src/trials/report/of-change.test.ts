@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest';
+import type { Difference } from '../compare/comparison';
+import type { Plan } from '../plan/plan';
+import type { ChangeReportOptions } from './of-change';
+import { reportOfChange } from './of-change';
+import { reportOfPlan } from './of-plan';
+import { doubt, failing, failure, flaw, gate, leftData, planWith, service } from './testing/plans';
+
+function report(plans: Partial<Plan>[], more: Partial<Difference> = {}, options: Partial<ChangeReportOptions> = {}) {
+  const difference = { stackCount: 2, olderCount: 0, repaired: [], removed: [], assumptions: [], ...more };
+  return reportOfChange(plans.map(planWith), { difference, skipped: [], ...options });
+}
+const titlesOf = ({ sections }: ReturnType<typeof report>) => sections.map(({ title }) => title);
+const mayMove = { leftData: [leftData({ level: 'doubt' })] };
+const unchanged = { services: [service('web', 'none')] };
+
+it.each<[string, Partial<Plan>[], Partial<Difference>?]>([
+  ['2 stacks: nothing changes', []],
+  ['2 stacks: nothing changes, and 2 older problems remain', [], { olderCount: 2 }],
+  ['2 stacks: 1 stack is removed', [], { removed: ['old'] }],
+  ['2 stacks: the change would work, as far as it was checked', [{}, mayMove]],
+  ['1 of 2 stacks: no service changes', [unchanged]],
+  ['1 of 2 stacks: the deployment would be refused', [{ refusal: 'no' }]],
+  ['1 of 2 stacks: the deployment would fail', [failing(failure('web'))]],
+  ['1 of 2 stacks: the tasks would start, but data stays behind', [{ leftData: [leftData()] }]],
+  ['1 of 2 stacks: 1 stack couldn’t be checked', [{ isUntried: true }]],
+])('Plan for %s', (wanted, plans, more) => {
+  const { title, verdict } = report(plans, more);
+  expect(`${title}: ${verdict.headline}`).toBe(`Plan for ${wanted}`);
+});
+
+it('the counts leave out what is zero', () => {
+  const both = { olderCount: 1, repaired: [{ message: 'Gone.' }] };
+
+  expect(report([], { olderCount: 1 }).counts).toEqual([]);
+  expect(report([unchanged]).counts).toEqual([]);
+  expect(report([{ silencedCount: 2 }], both).counts).toEqual([
+    '1 service changes: web. 1 problem is repaired, and 1 older one remains. 2 problems are silenced.',
+  ]);
+});
+
+it('data that may move is a problem only if it stops the change', () => {
+  expect(titlesOf(report([mayMove]))).toEqual(['Not checked']);
+  expect(report([mayMove], {}, { gate: gate('doubt') }).problems).toHaveLength(1);
+});
+
+it('general limits, the changes and many assumptions need --verbose', () => {
+  const plan = { notChecked: [doubt('uncopied', 'Unknown.', 'standing')] };
+  const assumptions = [...'abcdef'].map((name) => ({ kind: 'secret' as const, name, line: name }));
+  const short = report([plan], { assumptions });
+  const long = report([plan], { assumptions }, { isVerbose: true });
+
+  expect([titlesOf(short), short.changes, short.advice.length]).toEqual([[], undefined, 1]);
+  expect([titlesOf(long).length, long.changes?.rows.length, long.advice]).toEqual([2, 1, []]);
+  expect(titlesOf(report([{ ...plan, isUntried: true }], { assumptions: assumptions.slice(1) }))).toHaveLength(2);
+});
+
+it('the command and the editor both show a new note', () => {
+  const plan = { flaws: [flaw('restart-gives-up', { severity: 'information' })] };
+  expect([report([plan]), reportOfPlan(planWith(plan))].map(titlesOf)).toEqual([['Notes'], ['Notes']]);
+});
