@@ -111,6 +111,13 @@ const tests = {
     await expectRun(['init', at('stacks')], /Found 1 stack/);
     assert.match(read('stacks/swarmscope.yml'), /blog\/stack\.yml/);
   },
+  async 'convert and check --fix keep the line ends of Windows'() {
+    fs.mkdirSync(at('compose'));
+    fs.writeFileSync(at('compose/compose.yaml'), 'services:\r\n  web:\r\n    image: nginx\r\n    mem_limit: 1g\r\n');
+    await expectRun(['convert', 'compose\\compose.yaml', '-o', 'compose\\stack.yml'], /-c stack\.yml compose/);
+    await expectRun(['check', '--fix', 'compose\\compose.yaml'], /Fixed 1 problem/);
+    for (const name of ['stack.yml', 'compose.yaml']) assert.match(read(`compose/${name}`), / memory: 1g\r\n/);
+  },
   'images loads its bundle, and asks no registry for a name with an unset variable'() {
     fs.writeFileSync(at('unset.yml'), 'services:\n  web: {image: "127.0.0.1:1/web:$NO_TAG"}\n');
     return expectRun(['images', at('unset.yml')], /needs a value for NO_TAG/, 1);
