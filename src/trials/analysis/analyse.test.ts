@@ -210,10 +210,12 @@ describe('a mounted path of Windows', () => {
 const file = (services: string, rest = '') => `services: {${services}}\n${rest}`;
 const joins = (name: string) => `networks: {default: {external: true, name: ${name}}}`;
 
-it('a named stack is tried beside those that touch it, and those that these need', async () => {
+it('a named stack is tried beside those that can affect it, and those that these need', async () => {
+  const key = 'secrets: {key: {external: true}}';
   const subnet = (number: number) => `networks: {default: {ipam: {config: [{subnet: 10.${number}.0.0/24}]}}}`;
   const texts = {
-    'own/stack.yml': file('a: {image: nginx, ports: ["80:80", "81"]}', subnet(8)),
+    'own/stack.yml': file('a: {image: nginx, ports: ["80:80", "81"], secrets: [key]}', `${subnet(8)}\n${key}`),
+    'idle/stack.yml': file('f: {image: nginx, secrets: [key]}', key),
     'port/stack.yml': file('b: {image: nginx, ports: ["80:80/udp"]}', joins('shared')),
     'needed/stack.yml': file('c: {image: nginx}', 'networks: {default: {name: shared}}'),
     'subnet/stack.yml': file('d: {image: nginx, cpus: 1}', subnet(9)),

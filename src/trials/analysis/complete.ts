@@ -20,6 +20,7 @@ import type { UnreadStack } from '../complete/repository/complete-stacks';
 import { rivalAssumption } from '../complete/repository/rival-stacks';
 import { traefikServicesOf } from '../complete/repository/traefik-services';
 import type { AnalysisRequest, CompletedStack, TrialRequest } from './analysis';
+import { findSurroundings, readFootprints } from './influence';
 import type { ReadStack } from './read-stacks';
 import { readStacks } from './read-stacks';
 import type { Round } from './rules';
@@ -128,6 +129,30 @@ function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: Analysis
       if (sharedObjects(named(other), 'creates').some((object) => needed.includes(object))) chosen.add(other);
   }
   return neighbours.filter((other) => chosen.has(other));
+}
+
+/** Returns the stacks that the touched ones can affect, and all that those depend on. Described nodes tie all stacks. */
+export async function findNear({ stacks }: Completion, touched: ReadonlySet<string>, request: RequestWithTrial) {
+  if (request.cluster) return stacks.map(({ stack }) => stack);
+
+  const { host, disk } = request.trial;
+  const images = request.imagesFile?.text;
+  const footprints = await readFootprints(stacks.map((stack) => ({ ...stack, host, disk, images })));
+
+  return findSurroundings(footprints, touched);
+}
+
+/** Leaves out the neighbours that share something with a reported stack, but can't change its result. */
+export async function dropDistantNeighbours(completion: Completion, request: RequestWithTrial): Promise<Completion> {
+  const reported = completion.stacks.flatMap(({ stack, isNeighbour }) => (isNeighbour ? [] : stack));
+  if (reported.length === completion.stacks.length) return completion;
+
+  const near = new Set(await findNear(completion, new Set(reported), request));
+  return {
+    ...completion,
+    stacks: completion.stacks.filter(({ stack }) => near.has(stack)),
+    assumptions: completion.assumptions.filter(({ kind, name }) => kind !== 'neighbour' || near.has(name)),
+  };
 }
 
 /** Returns what a stack can share with another: networks, secrets, configs, published ports and the address space. */

@@ -1,8 +1,12 @@
 // Finds the stacks that can change another stack's result on an invented swarm. It errs towards too many.
+
 import { isAtOrBelow } from '../../formats/paths';
 import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import type { Condition, MatcherCall } from '../../formats/proxies/traefik/rules';
+import { callsIn, parseRule } from '../../formats/proxies/traefik/rules';
 import { decodeTextFile } from '../../formats/text';
 import { imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
+import { holdsNoHost } from '../../stack/checks/discovery/references';
 import { emptyConfig } from '../../stack/compose/load';
 import type { ComposeService } from '../../stack/compose/types';
 import { shortName } from '../../stack/convert/namespace';
@@ -17,8 +21,8 @@ export interface Footprint {
   readonly stack: string;
   /** Everything that a trial reads of the stack. */
   readonly text: string;
-  /** The words in its settings and files that may be hosts. */
-  readonly words: ReadonlySet<string>;
+  /** The words in its settings and files that may be hosts, each with its callers' networks. */
+  readonly words: ReadonlyMap<string, ReadonlySet<string>>;
   /** The names of its services, each with the service's networks. */
   readonly names: readonly { readonly name: string; readonly networks: readonly string[] }[];
   /** The other texts by which a stack may refer to it: hosts, ports, and names in Traefik. */
@@ -36,7 +40,6 @@ export interface Footprint {
 
 /** Only the first part of a dotted name, or the part after `tasks.`, can name a service. */
 const wordSeparator = /\\[nrt]|(?<!\btasks)\.[\w.-]*|[^\w-]/;
-const hostOfRule = /\bHost(?:SNI)?\(`([^`*]+)`\)/g;
 /** The tasks and services for which a network of the default size surely has addresses. */
 const roomOfNetwork = 200;
 const smallSubnet = /\/(?:2[5-9]|3\d)$/;
@@ -56,13 +59,13 @@ export async function readFootprints(stacks: readonly PlanOptions[]): Promise<Fo
 
 async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): Promise<Footprint> {
   const { stack, loaded, images } = options;
-  const { text, said } = await readInputs(options);
+  const { text, inFiles } = await readInputs(options);
   // Only a combination of stacks has full names.
   const config = combinedConfig([options, { stack, loaded: { ...loaded, config: emptyConfig } }]);
   const services = Object.values(config.services);
 
   const labels = services.flatMap(({ labels, deploy }) => readTraefikLabels({ ...labels, ...deploy?.labels }));
-  const hosts = labels.filter(isRuleLabel).map(({ value }) => value.split('||').map(findHosts));
+  const rules = labels.filter(isRuleLabel).map(({ value }) => value);
   const ports = services.flatMap(({ ports = [] }) =>
     ports.flatMap(({ published }) => (published ? `:${published}` : [])),
   );
@@ -76,11 +79,11 @@ async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): P
   return {
     stack,
     text,
-    words: new Set(said.toLowerCase().split(wordSeparator)),
+    words: indexWords(services, inFiles),
     names: Object.entries(config.services).flatMap(([name, service]) => listNames(stack, name, service)),
     handles: [
       ...new Set([
-        ...hosts.flat(2),
+        ...rules.flatMap(callsIn).flatMap(findHosts),
         ...ports,
         ...named.filter(({ kind }) => kind !== 'routers').map(({ name }) => name),
       ]),
@@ -94,13 +97,35 @@ async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): P
     ],
     needs: sharedObjects(options, 'needs'),
     folders: findOwnMounts(config),
-    hasRoutes: hosts.length > 0,
-    affectsAll: isTraefik || isOtherProxy || hosts.flat().some(({ length }) => length === 0),
+    hasRoutes: rules.length > 0,
+    affectsAll: isTraefik || isOtherProxy || rules.some(mayMatchAnyHost),
     dependsOnAll: isOtherProxy || mayLackAddresses,
   };
 }
 
-const findHosts = (rule: string): string[] => [...rule.matchAll(hostOfRule)].map(([, host = '']) => host);
+/** Matches the literal end of a pattern for hosts, such as `.shop.test`. */
+const domainOfPattern = /(?:\.[\w-]+){2}(?=\$?$)/;
+
+/** Returns the hosts, or the ends of hosts, to which a matcher limits a route. */
+function findHosts({ name, values }: MatcherCall): string[] {
+  if (name === 'Host' || name === 'HostSNI') return values.some((host) => host.includes('*')) ? [] : [...values];
+
+  const isOnePattern = name === 'HostRegexp' && values.length === 1 && !values[0]?.includes('|');
+  return (isOnePattern && values[0]?.replaceAll('\\.', '.').match(domainOfPattern)) || [];
+}
+
+function needsHost(condition: Condition): boolean {
+  if ('call' in condition) return findHosts(condition.call).length > 0;
+  if ('not' in condition) return false;
+
+  const sides = [condition.left, condition.right];
+  return condition.operator === '&&' ? sides.some(needsHost) : sides.every(needsHost);
+}
+
+function mayMatchAnyHost(rule: string): boolean {
+  const parsed = parseRule(rule);
+  return 'step' in parsed || !needsHost(parsed.condition);
+}
 
 async function readInputs(options: PlanOptions) {
   const { stack, loaded, read, disk, env, examples, missing, imageRecords, desktopServices } = options;
@@ -111,20 +136,41 @@ async function readInputs(options: PlanOptions) {
   const templates = sources.map((source) => source.templates);
   const values = examples?.variables.map((name) => env?.[name]);
 
-  const settings = Object.values(config.services).map((service) => [
-    service.environment,
-    service.command,
-    service.entrypoint,
-    service.healthcheck,
-    service.extras,
-    Object.values({ ...service.labels, ...service.deploy?.labels }).filter((value) => String(value).includes(':')),
-  ]);
-
-  const said = JSON.stringify([settings, contents, mounted, imageRecords]);
+  const named = [contents, mounted, imageRecords];
   return {
-    said,
-    text: said + JSON.stringify([stack, config, refusal, templates, examples, values, missing, desktopServices]),
+    inFiles: withoutComments(named),
+    text: JSON.stringify([named, stack, config, refusal, templates, examples, values, missing, desktopServices]),
   };
+}
+
+const commentLine = /^[ \t]*#.*/gm;
+const bareWord = /^[\w-]*$/;
+
+const withoutComments = (data: unknown): string =>
+  JSON.stringify(data, (_, value) => (typeof value === 'string' ? value.replace(commentLine, '') : value));
+
+/** Maps each word that may be a host to the networks of the services that may call it. */
+function indexWords(services: readonly ComposeService[], inFiles: string): Footprint['words'] {
+  const index = new Map<string, Set<string>>();
+  function add(text: string, callers: readonly ComposeService[]): void {
+    const networks = new Set(callers.flatMap(({ networks = {} }) => Object.keys(networks)));
+    for (const word of new Set(text.toLowerCase().split(wordSeparator)))
+      index.set(word, new Set([...(index.get(word) ?? []), ...networks]));
+  }
+
+  add(inFiles, services);
+  for (const service of services) {
+    const { command, entrypoint, healthcheck, extras, environment = {}, labels, deploy } = service;
+    const scripts = withoutComments([command, entrypoint, healthcheck, extras]);
+    // A script or a template may use any variable as a host.
+    const variables = Object.entries(environment).filter(
+      ([name, value]) =>
+        !holdsNoHost(name) || !bareWord.test(value ?? '') || scripts.includes(name) || inFiles.includes(name),
+    );
+    const addresses = Object.values({ ...labels, ...deploy?.labels }).filter((value) => String(value).includes(':'));
+    add(scripts + JSON.stringify([variables, addresses]), [service]);
+  }
+  return index;
 }
 
 function listNames(stack: string, full: string, { networks = {}, hostname, container_name }: ComposeService) {
@@ -143,14 +189,15 @@ const hasWhole = (text: string, part: string): boolean =>
     .slice(1)
     .some((rest) => !startsWithinWord.test(rest));
 
-function influences(other: Footprint, own: Footprint): boolean {
+/** A namesake on another network only explains a failure, so it counts only for a result that `isRead`. */
+function influences(other: Footprint, own: Footprint, isRead = true): boolean {
   if (other.affectsAll || own.dependsOnAll) return true;
 
-  // A stack that has a name itself means its own service, unless the other one is on one of its networks.
+  // A stack that has a name itself means its own service, unless the other one is on a network of the caller.
   const isMeant = ({ name, networks }: Footprint['names'][number]) =>
     own.words.has(name) &&
-    (own.names.every((mine) => mine.name !== name) ||
-      own.names.some((mine) => mine.networks.some((network) => networks.includes(network))));
+    ((isRead && own.names.every((mine) => mine.name !== name)) ||
+      networks.some((network) => own.words.get(name)?.has(network)));
 
   return (
     other.names.some(isMeant) ||
@@ -171,4 +218,14 @@ export function findInfluences(stacks: readonly Footprint[]): Map<Footprint, Foo
       return [own, stacks.filter((stack) => found.has(stack))];
     }),
   );
+}
+
+/** Returns the names of the stacks in focus, of their callers, and of all that those need to run. */
+export function findSurroundings(stacks: readonly Footprint[], focus: ReadonlySet<string>): string[] {
+  const chosen = stacks.filter(({ stack }) => focus.has(stack));
+  const found = new Set([...chosen, ...stacks.filter((own) => chosen.some((other) => influences(other, own)))]);
+
+  for (const own of found)
+    for (const other of stacks) if (!found.has(other) && influences(other, own, focus.has(own.stack))) found.add(other);
+  return [...found].map(({ stack }) => stack);
 }

@@ -12,7 +12,7 @@ import { wordsFor } from '../run/change/result';
 import { planStack } from '../run/stacks/plan-stacks';
 import type { AnalysedStack, AnalysisRequest, CompletedStack, TrialResult } from './analysis';
 import type { Completion, RequestWithTrial } from './complete';
-import { absentStack, completeOne, completeRound } from './complete';
+import { absentStack, completeOne, completeRound, dropDistantNeighbours } from './complete';
 import { joinConnections, listConnections } from './connections';
 import { deployStacks } from './deploy';
 import { assumedHosts, newErrors, withFlaws } from './flaws';
@@ -49,7 +49,7 @@ export async function tryRounds(
 }
 
 async function tryRound(round: Round, absent: readonly UnreadStack[], request: RequestWithTrial) {
-  const completion = await completeRound(round, request);
+  const completion = await dropDistantNeighbours(await completeRound(round, request), request);
   const assumptions = [...completion.assumptions, ...absent.map(absentStack)];
   return tryCompleted(round, { ...completion, assumptions }, request);
 }

@@ -3,8 +3,7 @@
 import { beforeDeploy } from '../../stack/deploy/read';
 import type { AnalysedStack, CompletedStack, TrialResult } from '../analysis/analysis';
 import type { Completion, RequestWithTrial } from '../analysis/complete';
-import { completeRound } from '../analysis/complete';
-import { findInfluences, readFootprints } from '../analysis/influence';
+import { completeRound, findNear } from '../analysis/complete';
 import type { ReadStack } from '../analysis/read-stacks';
 import type { Round } from '../analysis/rules';
 import { joinResults } from '../analysis/rules';
@@ -102,18 +101,6 @@ async function tryRound(round: Round, change: Change) {
 }
 
 const nameOf = ({ stack }: { readonly stack: string }): string => stack;
-
-/** Returns the stacks that the touched ones can affect, and all that those depend on. Described nodes tie all stacks. */
-async function findNear({ stacks }: Completion, touched: ReadonlySet<string>, request: RequestWithTrial) {
-  if (request.cluster) return stacks.map(nameOf);
-
-  const { host, disk } = request.trial;
-  const images = request.imagesFile?.text;
-  const footprints = await readFootprints(stacks.map((stack) => ({ ...stack, host, disk, images })));
-
-  const groups = [...findInfluences(footprints).values()].map((group) => group.map(nameOf));
-  return groups.filter((group) => group.some((name) => touched.has(name))).flat();
-}
 
 const isDeployable = ({ loaded, missing }: CompletedStack): boolean =>
   !hasMissingInputs(missing) && beforeDeploy(loaded).refusal === undefined;

@@ -43,6 +43,9 @@ const nonAddressKey =
 const nonHostKey =
   /name|user|login|passw|secret|_db$|database|schema|type|driver|engine|provider|mode|prefix|role|realm|bucket|topic|queue|image|version|tag|label|profile|store$|cache$|connection$|client|group|cluster$|env$|environment$|channel|index$|level|service$/i;
 
+/** True for a variable in which a bare word is no host, as in `DB_USER=postgres`. */
+export const holdsNoHost = (key: string): boolean => nonHostKey.test(key) && !hostKey.test(key);
+
 /** An option such as `--password` is searched within this many characters before its value. */
 const optionReach = 300;
 
@@ -53,7 +56,7 @@ export function referencesIn(text: ServiceText, names: KnownNames): Reference[] 
 
   const isCredential = credentialHostsIn(text.key, text.text, text.before.slice(-optionReach));
   return found
-    .filter((reference) => names.isKnown(reference.host) || !isCredential(reference))
+    .filter((reference) => names.isKnown(reference.host) || reference.host === 'localhost' || !isCredential(reference))
     .map((reference) => ({ ...reference, in: text }));
 }
 
@@ -185,7 +188,7 @@ const serverWord =
 /** Finds hosts in a variable whose value is a bare name or a list of names. */
 function wordsIn(text: ServiceText, names: KnownNames): Reference[] {
   const isHostKey = hostKey.test(text.key);
-  if (!isHostKey && nonHostKey.test(text.key)) return [];
+  if (holdsNoHost(text.key)) return [];
   const words = matchesOf(text.text, /[^\s,;]+/g);
   if (!isHostKey && words.length > 1) return [];
   return words
