@@ -2,9 +2,11 @@
  * Compares this checkout with an earlier one in alternating runs: `EARLIER=FOLDER npm run bench -- earlier`. Run `npm
  * run package` in both first. Nothing is written into that folder.
  */
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
+import os from 'node:os';
 import path from 'node:path';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { loadStack } from '../src/stack/compose/load';
@@ -16,7 +18,9 @@ import type { Result } from './result';
 
 const { EARLIER } = process.env;
 const checkouts = [process.cwd(), path.resolve(EARLIER ?? '.')];
-const scratch = (name: string): string => path.join(__dirname, name);
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'earlier-'));
+const scratch = (name: string): string => path.join(folder, name);
+process.once('exit', () => fs.rmSync(folder, { recursive: true }));
 
 function row(name: string, unit: string, [value = 0, anchorValue = 0]: readonly number[]): Result {
   return { name, unit, value, anchor: 'earlier', anchorValue };
@@ -53,9 +57,15 @@ const size = (): Result =>
     checkouts.map((one) => fs.statSync(path.join(one, 'out/swarmscope.vsix')).size / 1e6),
   );
 
-function plan(): Result {
-  const times = timesOf([process.execPath, '-e', '0'], ['plan', 'examples/scenarios/edge-stack.yml'], 21);
-  return row('plan of a small stack', 'times node -e 0', times);
+/** In a repository, a plan also reads the other stacks, and deploys those that can affect its own. */
+function plan(): Result[] {
+  const example = 'examples/scenarios/edge-stack.yml';
+  const alone = scratch('edge-stack.yml');
+  fs.copyFileSync(example, alone);
+
+  return Object.entries({ 'plan of a small stack': alone, 'the same in this repository': example }).map(
+    ([name, file]) => row(name, 'times node -e 0', timesOf([process.execPath, '-e', '0'], ['plan', file], 11)),
+  );
 }
 
 /** Times `plan` for 500 services. Goal: at most 1.3 times as long as a release that doesn't check connections. */
@@ -102,7 +112,7 @@ function life(): Result[] {
       (file) => fs.existsSync(path.join(resolveDir, file)),
     );
     const stdin = { resolveDir, contents: files.map((file) => `import '${file}';`).join('') };
-    const outfile = scratch(`life-${index}.cjs`);
+    const outfile = path.join(__dirname, `life-${index}.cjs`);
     esbuild.buildSync({
       stdin,
       outfile,

@@ -1,9 +1,13 @@
 import { setFlagsFromString } from 'node:v8';
 
 /**
- * Makes V8 optimize only the hottest functions. Most code of a trial runs too briefly to repay the optimizing compiler,
- * which would take a fifth of the processor time. Later versions of Node have a cheaper compiler, and lack this flag.
+ * Makes V8 optimize only the hottest functions, and collect young objects less often and in one thread. An analysis is
+ * brief, and the defaults would cost a third of its processor time. Later versions of Node have a cheaper compiler.
  */
-export function optimizeLater(): void {
-  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=2000000');
+export function tuneForShortRun(): void {
+  if (!process.versions.node.startsWith('20.')) return;
+
+  setFlagsFromString('--interrupt-budget=2000000 --no-parallel-scavenge --semi-space-growth-factor=16');
+  // The code cache is written at the end, and a long run would have dropped the code of the start by then.
+  setFlagsFromString('--no-flush-bytecode');
 }

@@ -1,6 +1,6 @@
 import './node-version';
 import { version } from '../../package.json';
-import { optimizeLater } from './compiler';
+import { tuneForShortRun } from './compiler';
 import { didYouMean } from './options/words';
 import { isUsageError, printError, UsageError } from './usage';
 
@@ -54,7 +54,7 @@ async function main([name, ...rest]: readonly string[]): Promise<number> {
     const suggestion = didYouMean(name, [...commands.keys(), 'help', '--help', 'version', '--version']);
     throw new UsageError(`unknown command: ${name}${suggestion}\nRun 'swarmscope --help' for a list of commands`);
   }
-  if (name === 'plan' || name === 'connections') optimizeLater();
+  if (['check', 'plan', 'connections'].includes(name)) tuneForShortRun();
   const command = await load();
   return command(rest);
 }

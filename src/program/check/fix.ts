@@ -5,7 +5,7 @@ import { messageOf } from '../../api/errors';
 import { english } from '../../formats/message';
 import { escapeCiCommands, escapeEachLine, oneLine } from '../../formats/one-line';
 import { encodeTextLike } from '../../formats/text';
-import { redactedFix, redactedLine } from '../../stack/checks/redacted-fix';
+import { redactedLine, redactedTitle } from '../../stack/checks/redacted-fix';
 import type { FixedFile } from '../../stack/fixes/fix-all';
 import { printError } from '../usage';
 import { writeAtomically } from '../write-atomically';
@@ -40,7 +40,7 @@ async function replaceFile({ file, before, after }: FixedFile): Promise<void> {
 
 function listFixes({ file, before, applied }: FixedFile): string {
   const lines = applied.map(({ finding: { subject, code }, fix }) => {
-    const title = english(redactedFix(before, { ...fix, edits: [] }).title);
+    const title = english(redactedTitle(before, fix.title));
     return `    ${oneLine(subject ? `${subject}: ${title}` : title)} [${code}]\n`;
   });
   return `Fixed ${applied.length === 1 ? '1 problem' : `${applied.length} problems`} in ${oneLine(file)}:\n${lines.join('')}`;

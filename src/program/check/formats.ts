@@ -5,7 +5,7 @@ import { plainPalette } from '../../formats/palette';
 import type { Diagnostic, Fix } from '../../stack/checks';
 import { english, groupDiagnostics, pages, pageText } from '../../stack/checks';
 import { isAboutNodeData, nodeDataMessage, oneNodeAdvice } from '../../stack/checks/node-data';
-import { redactedFix } from '../../stack/checks/redacted-fix';
+import { redactedFix, redactedTitle } from '../../stack/checks/redacted-fix';
 import type { Checked } from '../../stack/fixes/fix-all';
 import { chooseFixes, isSafeFix } from '../../stack/fixes/fix-all';
 import type { SourceDocument } from '../../stack/yaml/source';
@@ -87,10 +87,10 @@ function diagnosticLines(diagnostic: Diagnostic, files: Documents, style: TextSt
   const excerpt = showsLines && severity === 'error' ? excerptLines(document, range, palette) : [];
   lines.push(...excerpt);
 
-  const fix = fixes[0] && redactedFix(document, fixes[0]);
-  if (fix) lines.push(`    ${palette.strong(fix.isSecondChoice ? 'or:' : 'fix:')} ${oneLine(english(fix.title))}`);
-  if (fix && showsLines)
-    lines.push(...newLines(files.get(fix.file ?? file) ?? document, fixes[0]?.edits ?? [], palette));
+  const [fix] = fixes;
+  const title = fix ? oneLine(english(redactedTitle(document, fix.title))) : '';
+  if (fix) lines.push(`    ${palette.strong(fix.isSecondChoice ? 'or:' : 'fix:')} ${title}`);
+  if (fix && showsLines) lines.push(...newLines(files.get(fix.file ?? file) ?? document, fix.edits, palette));
   return excerpt.length > 0 ? [...lines, ''] : lines;
 }
 

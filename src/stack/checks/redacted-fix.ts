@@ -42,6 +42,11 @@ function credentialsOf(document: SourceDocument): CredentialContext {
 export const redactedLine = (document: SourceDocument, line: string): string =>
   shownText(line, undefined, credentialsOf(document));
 
+export const redactedTitle = (document: SourceDocument, title: Fix['title']): Fix['title'] => ({
+  ...title,
+  values: title.values.map((value) => (typeof value === 'string' ? redactedLine(document, value) : value)),
+});
+
 /** Strips quotes, escapes, dollar signs and spaces, so that different spellings of a value compare equal. */
 const lettersOf = (text: string): string => text.replace(/["'\\$\s]/g, '');
 
@@ -79,10 +84,9 @@ export function redactedFix(document: SourceDocument, fix: Fix): Fix {
       [...new Set(words)].sort((a, b) => b.length - a.length),
     );
   });
-  const values = title.values.map((value) => (typeof value === 'string' ? shownText(value, undefined, known) : value));
   return {
     ...fix,
-    title: { ...title, values },
+    title: redactedTitle(document, title),
     edits: narrow.some(({ text }) => shownText(text, undefined, known) !== text) ? [] : narrow,
   };
 }

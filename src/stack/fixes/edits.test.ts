@@ -93,8 +93,8 @@ describe('routers', () => {
   });
 
   it('only an entry point has another usual name', () => {
-    expect(findMeantName({ kind: 'entrypoints', name: 'http', offset: 0 }, ['web'])).toBe('web');
-    expect(findMeantName({ kind: 'services', name: 'http', offset: 0 }, ['web'])).toBeUndefined();
+    expect(findMeantName({ kind: 'entrypoints', name: 'http', provider: undefined, offset: 0 }, ['web'])).toBe('web');
+    expect(findMeantName({ kind: 'services', name: 'http', provider: undefined, offset: 0 }, ['web'])).toBeUndefined();
   });
 });
 

@@ -2,6 +2,7 @@
 
 import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { readTraefikPairs } from '../../formats/proxies/traefik/labels';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Fix, TextRange } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
@@ -46,17 +47,36 @@ export function pairsAt(stack: StackView, path: Path): Pair[] {
   return [...new Map(pairs.map((pair) => [pair.key, pair])).values()];
 }
 
-/** Returns a service's own labels, and then those of its containers. */
-export const labelSetsOf = (view: StackView, service: string): readonly [ofService: Pair[], ofContainers: Pair[]] => [
-  pairsAt(view, ['services', service, 'deploy', 'labels']),
-  pairsAt(view, ['services', service, 'labels']),
-];
-
 export type TraefikPair = Pair & TraefikLabel;
 
+interface ServiceLabels {
+  readonly sets: readonly [ofService: readonly Pair[], ofContainers: readonly Pair[]];
+  readonly ofTraefik: readonly TraefikPair[];
+}
+
+/** Many rules ask for the same labels. */
+const knownLabels = memoizeByObject((_: StackView) => new Map<string, ServiceLabels>());
+
+function readLabels(view: StackView, service: string): ServiceLabels {
+  const known = knownLabels(view).get(service);
+  if (known) return known;
+
+  const path = ['services', service];
+  const sets = [pairsAt(view, [...path, 'deploy', 'labels']), pairsAt(view, [...path, 'labels'])] as const;
+  const labels = { sets, ofTraefik: readTraefikPairs(sets.flat()) };
+  knownLabels(view).set(service, labels);
+  return labels;
+}
+
+/** Returns a service's own labels, and then those of its containers. */
+export const labelSetsOf = (view: StackView, service: string) => readLabels(view, service).sets;
+
 /** Returns Traefik's labels on a service and on its containers. */
-export const traefikPairsOf = (view: StackView, service: string): TraefikPair[] =>
-  readTraefikPairs(labelSetsOf(view, service).flat());
+export const traefikPairsOf = (view: StackView, service: string) => readLabels(view, service).ofTraefik;
+
+/** Returns Traefik's labels under a service's `deploy`. */
+export const deployedPairsOf = (view: StackView, service: string): TraefikPair[] =>
+  traefikPairsOf(view, service).filter(({ path }) => path[2] === 'deploy');
 
 export const valueOffsetOf = ({ key, keyOffset }: Pair): number =>
   keyOffset === undefined ? 0 : keyOffset + key.length + 1;

@@ -10,8 +10,9 @@ import type { Basis } from './report';
 export const counted = (count: number, one: string, several = `${one}s`): string =>
   `${count} ${count === 1 ? one : several}`;
 
-const listFormat = new Intl.ListFormat('en-GB');
-export const listed = (items: readonly string[]): string => listFormat.format(items);
+// `Intl.ListFormat` would add 20 milliseconds to each start.
+export const listed = (items: readonly string[]): string =>
+  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 
 const resultWords: readonly (readonly [ArrowStatus, one: string, several: string])[] = [
   ['fails', 'fails', 'fail'],

@@ -26,7 +26,7 @@ it.each<[string, Partial<Plan>[], Partial<Difference>?]>([
   ['1 of 2 stacks: 1 stack couldn’t be checked', [{ isUntried: true }]],
 ])('Plan for %s', (wanted, plans, more) => {
   const { title, verdict } = report(plans, more);
-  expect(`${title}: ${verdict.headline}`).toBe(`Plan for ${wanted}`);
+  expect(`${title}: ${verdict?.headline}`).toBe(`Plan for ${wanted}`);
 });
 
 it('the counts leave out what is zero', () => {

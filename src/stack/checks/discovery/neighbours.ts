@@ -84,7 +84,9 @@ export class Neighbours {
 
   /** Returns the services on a network, except those that belong to the stack `besides`. */
   on(network: string, besides: StackView): Neighbour[] {
-    const others = this.stacksBeside(besides).flatMap((stack) => neighboursInStack(stack, network));
+    const others = this.stacksBeside(besides).flatMap((stack) =>
+      listAttached(stack).filter((one) => one.network === network),
+    );
     const own = ownServices(besides, this.cluster);
     const running = (this.cluster?.services ?? []).filter((service) => !own.has(service));
     const id = this.cluster?.networks?.find(({ Name }) => Name === network)?.Id;

@@ -1,7 +1,7 @@
-import { isPortLabel, isRuleLabel, isServerUrlLabel, readTraefikPairs } from '../../../formats/proxies/traefik/labels';
+import { isPortLabel, isRuleLabel, isServerUrlLabel } from '../../../formats/proxies/traefik/labels';
 import { unsetText } from '../../compose/interpolate';
 import { labelFix, namePortLabel } from '../../fixes/labels';
-import { labelSetsOf, valueOffsetOf } from '../../proxies/pairs';
+import { deployedPairsOf, valueOffsetOf } from '../../proxies/pairs';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
@@ -22,7 +22,7 @@ export function checkProxies(view: StackView, report: Report, names: StackNames)
   if (!proxy) return;
   const near = new Set(proxies.flatMap(([, service]) => view.networksOf(service)));
   for (const [name, service] of view.services) {
-    const labels = readTraefikPairs(labelSetsOf(view, name)[0]);
+    const labels = deployedPairsOf(view, name);
     const route = labels.find(isRuleLabel);
     if (!route || isHiddenFromTraefik(view, name) || proxies.some(([proxyName]) => proxyName === name)) continue;
     if (!view.networksOf(service).some((network) => near.has(network))) {

@@ -1,6 +1,6 @@
 import { isRuleLabel, readTraefikLabels } from '../../../formats/proxies/traefik/labels';
 import type { ComposeService } from '../../compose/types';
-import { changeTo } from '../change-to';
+import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
 import type { Report } from '../report';
@@ -20,7 +20,10 @@ export function checkRestartPolicies(view: StackView, report: Report): void {
         name,
         policy.condition,
       );
-      report.add(view, path, 'information', 'restart-gives-up', message, { fixes: [changeTo(view, path, 'any')] });
+      const title = say('Restart the tasks after any exit');
+      const word = { offset: 0, length: policy.condition.length };
+      const fixes = changePartTo(view, path, word, 'any').map((fix) => ({ ...fix, title }));
+      report.add(view, path, 'information', 'restart-gives-up', message, { fixes });
     } else if (policy.max_attempts) {
       const message = say(
         '"{0}" stays down once it has used up its restarts, even after the cause is gone. Remove "max_attempts".',

@@ -1,17 +1,12 @@
 // Checks that the entry points, resolvers, middlewares and services in Traefik's labels exist.
 
 import type { TraefikKey, TraefikLabel, TraefikReference } from '../../../formats/proxies/traefik/labels';
-import {
-  disablesTraefik,
-  findTraefikReferences,
-  readTraefikLabels,
-  readTraefikPairs,
-} from '../../../formats/proxies/traefik/labels';
+import { disablesTraefik, findTraefikReferences, readTraefikLabels } from '../../../formats/proxies/traefik/labels';
 import { memoizeByObject } from '../../../simulation/runtime/once';
 import { unsetText } from '../../compose/interpolate';
 import { findMeantName } from '../../fixes/routers';
 import type { TraefikPair } from '../../proxies/pairs';
-import { changeWord, labelSetsOf, valueRangeOf } from '../../proxies/pairs';
+import { changeWord, deployedPairsOf, valueRangeOf } from '../../proxies/pairs';
 import { findProviderKeys } from '../../proxies/traefik-names';
 import type { TraefikSetup } from '../../proxies/traefik-setup';
 import { namesInSection, readersOf } from '../../proxies/traefik-setup';
@@ -40,7 +35,7 @@ export function checkTraefikNames(
   contents: FileContents,
 ): void {
   for (const [name, service] of view.services) {
-    const labels = service.deploy?.labels ? readTraefikPairs(labelSetsOf(view, name)[0]) : [];
+    const labels = service.deploy?.labels ? deployedPairsOf(view, name) : [];
     if (labels.length === 0 || labels.some(disablesTraefik)) continue;
 
     const { setups, isNear } = readersOf(view, service, all);

@@ -1,6 +1,6 @@
 // Finds the routers that Traefik never serves: those of a service that isn't enabled, and those with another's name.
 import { groupBy } from '../../../formats/collections';
-import { isEnableLabel, isRuleLabel, parseTraefikKey, readTraefikPairs } from '../../../formats/proxies/traefik/labels';
+import { isEnableLabel, isRuleLabel, parseTraefikKey } from '../../../formats/proxies/traefik/labels';
 import { memoizeByObject } from '../../../simulation/runtime/once';
 import { unsetText } from '../../compose/interpolate';
 import { editFix } from '../../fixes/fix';
@@ -8,7 +8,7 @@ import { labelFix } from '../../fixes/labels';
 import type { RouterOwner } from '../../fixes/routers';
 import { listRouterNames, rankOwners, renameRouterIn } from '../../fixes/routers';
 import type { TraefikPair } from '../../proxies/pairs';
-import { labelSetsOf, traefikPairsOf } from '../../proxies/pairs';
+import { deployedPairsOf, traefikPairsOf } from '../../proxies/pairs';
 import type { TraefikSetup } from '../../proxies/traefik-setup';
 import { hasSwarmProvider, isRead, readersOf } from '../../proxies/traefik-setup';
 import type { Fix } from '../diagnostic';
@@ -26,7 +26,7 @@ interface RoutedService extends RouterOwner {
 
 const listRouted = memoizeByObject((view: StackView) =>
   view.services.flatMap(([key, { deploy }]): RoutedService | [] => {
-    const labels = deploy?.labels && deploy.replicas !== 0 ? readTraefikPairs(labelSetsOf(view, key)[0]) : [];
+    const labels = deploy?.labels && deploy.replicas !== 0 ? deployedPairsOf(view, key) : [];
     const rules = labels.filter((label) => label.kind === 'routers' && isRuleLabel(label));
     if (rules.length === 0 || isHiddenFromTraefik(view, key)) return [];
 
