@@ -178,6 +178,7 @@ describe('the text', () => {
     ['a: [b]\n', (yaml) => yaml.append(['a'], 'c?d'), 'a: [b, "c?d"]\n'],
     ["a: ['b']\n", (yaml) => yaml.append(['a'], 'c'), "a: ['b', 'c']\n"],
     ['a:\n', (yaml) => yaml.append(['a'], 'c'), 'a:\n  - c\n'],
+    ['a: &k b\n*k : 1\n', (yaml) => yaml.set(['b'], 2), 'a: &k b\n*k : 2\n'],
     ['a: 1\nb: 2\n', (yaml) => yaml.move(['a'], ['b']), 'a: 1\nb: 2\n'],
   ])('%j keeps its style', (before, change, after) => {
     expect(edit(before, change)).toBe(after);

@@ -276,3 +276,61 @@ describe('the rules alone', () => {
     expect([stacks.length, JSON.stringify(notices)]).toEqual([1, expect.stringContaining('limit of 8 MB')]);
   });
 });
+
+describe('a missing config', () => {
+  const texts = { 'stack.yml': file('a: {image: nginx, configs: [c]}', 'configs: {c: {file: c.txt}}') };
+  const named = { files: ['/repo/stack.yml'] };
+
+  it.each<[string, Files, OpenRequest | undefined, boolean]>([
+    ['that nothing explains', {}, undefined, true],
+    ['that Git ignores', { '.gitignore': 'c.txt' }, undefined, false],
+    ['that Git ignores, of a named file', { '.gitignore': 'c.txt' }, named, true],
+    ['that a script writes', { 'go.sh': 'date > c.txt' }, undefined, false],
+    ['of a rewritten file', { 'go.sh': 'sed s/a/b/ stack.yml | docker stack deploy -c - shop' }, named, false],
+  ])('%s refuses the stack or not', async (_, more, asked, isRefused) => {
+    const { stacks } = await analysed({ ...texts, ...more }, {}, asked);
+    expect([stacks[0]?.plan?.refusal !== undefined, stacks[0]?.plan?.withExamples !== undefined]).toEqual([
+      isRefused,
+      isRefused,
+    ]);
+  });
+
+  it('is only a note for the rules if Git ignores it in a searched folder', async () => {
+    const severityOf = async (more: Files, asked?: OpenRequest) =>
+      (await analysed({ ...texts, ...more }, { trial: undefined }, asked)).stacks[0]?.diagnostics[0]?.severity;
+    const ignored = { '.gitignore': 'c.txt' };
+
+    expect(await severityOf(ignored)).toBe('information');
+    expect([await severityOf({}), await severityOf(ignored, named)]).not.toContain('information');
+  });
+});
+
+it('a host of another stack is assumed only without a swarm', async () => {
+  const texts = { 'stack.yml': file('a: {image: nginx, environment: [URL=redis://cache:6379]}', joins('edge')) };
+  const assumed = async (cluster?: ClusterView) =>
+    (await analysed(texts, { cluster })).stacks[0]?.plan?.assumed?.join();
+
+  expect(await assumed()).toContain('another stack has "cache"');
+  expect(await assumed(await swarmWith(texts))).not.toContain('cache');
+});
+
+it('two stacks with one port get a warning as alternatives', async () => {
+  const publishing = (name: string) => file(`${name}: {image: nginx, ports: ["80:80"]}`);
+  const { stacks } = await analysed({ 'a/stack.yml': publishing('a'), 'b/stack.yml': publishing('b') });
+
+  expect(stacks.map(({ plan }) => plan?.warnings?.map(({ code }) => code) ?? [])).toEqual([[], ['rival-stacks']]);
+});
+
+it('a neighbour whose variables can’t be read is absent, and a reported stack is unread', async () => {
+  const disk = memoryDisk({
+    '.git/HEAD': '',
+    'a/stack.yml': file('a: {image: x}'),
+    'b/stack.yml': file('b: {image: x}'),
+  });
+  const variablesOf = async ({ name = '' }) => (name === 'b' ? Promise.reject(new Error('locked')) : {});
+  const run = async (folder: string) =>
+    analyse(await openProject({ folders: [folder] }, disk), { files: { disk, folder, variablesOf }, trial });
+
+  expect((await run('/repo/a')).stacks[0]?.plan?.assumed).toEqual(['# the stack b is absent: locked']);
+  expect((await run('/repo')).unread).toMatchObject([{ stack: 'b', error: 'locked' }]);
+});

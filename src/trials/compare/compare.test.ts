@@ -158,3 +158,14 @@ it('the trial has the stacks that call the changed one, and not all on its netwo
   const result = await compare(before, { 'store/stack.yml': `services:\n${cache}` });
   expect(result).toMatchObject({ planned: ['store'], deployed: ['shop', 'store'], stops: ['broken-connection'] });
 });
+
+it('a variant is compared with its own override', async () => {
+  const override = (line: string) => `services:\n  web:\n    ${line}\n`;
+  const before = shop(web(), {
+    'shop/stack.prod.yml': override(level('a')),
+    'shop/stack.staging.yml': override('cpus: 1'),
+  });
+
+  const result = await compare(before, {}, { folders: ['/repo'], includesVariants: true });
+  expect(result).toMatchObject({ planned: [], olderCount: 1 });
+});

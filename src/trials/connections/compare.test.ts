@@ -49,6 +49,14 @@ const cases: Readonly<Record<string, Case>> = {
     after: { app: calling('http://api:82'), api: client({ MODE: 'new' }) },
     changes: [],
   },
+  'a new route that is turned off': {
+    before: { proxy },
+    after: {
+      proxy,
+      web: whoami({ deploy: { labels: { 'traefik.enable': 'false', 'traefik.http.routers.a.rule': 'Host(`a`)' } } }),
+    },
+    changes: [],
+  },
   'a misspelt host in a URL': {
     before: { app: calling('http://api'), api },
     after: { app: calling('http://apii'), api },

@@ -1,5 +1,5 @@
 // The settings that turn a rule on or off, or that change its fix.
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { findingsOf, isReported, severitiesOf } from '../testing/findings';
 
 const one = (web: object, rest = {}) => ({ services: { web: { image: 'acme/web', ...web } }, ...rest });
@@ -50,4 +50,59 @@ it.each([
 
 it('a lost dollar sign is doubled', () => {
   expect(findingsOf('lost-dollar', one({ command: 'pay 5$ to $ME' }))[0]?.fixed).toContain('5$$ to');
+});
+
+it('an anonymous volume gets a name only in its short form', () => {
+  const fixed = (mount: unknown) => findingsOf('anonymous-volume', one({ volumes: [mount] }))[0]?.fixed;
+
+  expect(fixed('/data')).toContain('web-data:/data');
+  expect(fixed({ type: 'volume', target: '/data', read_only: true })).toBeUndefined();
+});
+
+it('external.name moves only to a free place', () => {
+  const fixed = (more: object) =>
+    findingsOf('old-form', one({}, { networks: { default: { external: { name: 'a' }, ...more } } }))[0]?.fixed;
+  expect([Boolean(fixed({})), Boolean(fixed({ name: 'b' }))]).toEqual([true, false]);
+});
+
+describe('beside a Traefik', () => {
+  const rule = 'traefik.http.routers.a.rule=Host(`a`)';
+  const behind = (web: object, proxy: object = {}) => ({
+    services: {
+      web: { image: 'nginx', ...web },
+      proxy: { image: 'traefik:v3.6', command: ['--providers.swarm', '--entrypoints.web.address=:80'], ...proxy },
+    },
+  });
+  const labelled = (...labels: string[]) => ({ deploy: { labels: [rule, ...labels] } });
+
+  it('labels on containers are a warning if a script starts its swarm provider', () => {
+    const script = { entrypoint: ['sh', '-c'], command: ['exec traefik --providers.swarm'] };
+    expect(severitiesOf('misplaced-labels', behind({ labels: [rule] }, script))).toEqual(['warning']);
+  });
+
+  it.each([
+    ['missing-port-label', 'traefik.enable=true', 'traefik.http.services.a.loadbalancer.server.url=http://b'],
+    [
+      'traefik-name',
+      'traefik.http.routers.a.service=dashbord@internal',
+      'traefik.http.routers.a.middlewares=dashbord@internal',
+    ],
+  ])('%s objects to %s, and not to %s', (code, bad, fine) => {
+    expect([bad, fine].map((label) => isReported(code, behind(labelled(label))))).toEqual([true, false]);
+  });
+
+  it('an entry point may be the one that a variable names', () => {
+    const web = labelled('traefik.http.routers.a.entrypoints=public');
+    const isUnknown = (name: string) =>
+      isReported('unknown-entry-point', behind(web, { command: [`--entrypoints.${name}.address=:80`] }));
+    expect([isUnknown('web'), isUnknown('$NAME')]).toEqual([true, false]);
+  });
+
+  it('a middleware is looked up in a mounted file of its provider', () => {
+    const proxy = { command: ['--providers.file.filename=/rules.yml'], volumes: ['./rules.yml:/rules.yml'] };
+    const files = { 'rules.yml': 'http: {middlewares: {squeeze: {compress: {}}}}' };
+    const isUnknown = (name: string) =>
+      isReported('traefik-name', behind(labelled(`traefik.http.routers.a.middlewares=${name}@file`), proxy), { files });
+    expect([isUnknown('sqeeze'), isUnknown('squeeze')]).toEqual([true, false]);
+  });
 });

@@ -15,7 +15,10 @@ export function memoryDisk(files: Readonly<Record<string, string>>): ProjectDisk
       texts.has(path) || namesIn(path).length > 0
         ? { kind: kindOf(path), size: texts.get(path)?.length ?? 0 }
         : undefined,
-    read: async (path) => new TextEncoder().encode(texts.get(path)),
+    async read(path) {
+      if (!texts.has(path)) throw Object.assign(new Error(`${path} is missing`), { code: 'ENOENT' });
+      return new TextEncoder().encode(texts.get(path));
+    },
     realPath: async (path) => path,
   };
 }
