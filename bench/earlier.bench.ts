@@ -57,7 +57,7 @@ const size = (): Result =>
     checkouts.map((one) => fs.statSync(path.join(one, 'out/swarmscope.vsix')).size / 1e6),
   );
 
-/** In a repository, a plan also reads the other stacks, and deploys those that can affect its own. */
+/** In a repository, a plan also reads the other stacks, and deploys those that touch its own. */
 function plan(): Result[] {
   const example = 'examples/scenarios/edge-stack.yml';
   const alone = scratch('edge-stack.yml');

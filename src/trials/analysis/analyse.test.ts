@@ -214,9 +214,14 @@ it('a named stack is tried beside those that can affect it, and those that these
   const key = 'secrets: {key: {external: true}}';
   const subnet = (number: number) => `networks: {default: {ipam: {config: [{subnet: 10.${number}.0.0/24}]}}}`;
   const texts = {
-    'own/stack.yml': file('a: {image: nginx, ports: ["80:80", "81"], secrets: [key]}', `${subnet(8)}\n${key}`),
-    'idle/stack.yml': file('f: {image: nginx, secrets: [key]}', key),
-    'port/stack.yml': file('b: {image: nginx, ports: ["80:80/udp"]}', joins('shared')),
+    'own/stack.yml': file('a: {image: nginx, ports: ["90:80", "81"], secrets: [key]}', `${subnet(8)}\n${key}`),
+    ...Object.fromEntries(
+      Array.from({ length: 30 }, (_, at) => [
+        `idle${at}/stack.yml`,
+        file(`f${at}: {image: nginx, secrets: [key]}`, key),
+      ]),
+    ),
+    'port/stack.yml': file('b: {image: nginx, ports: ["90:80/udp"]}', joins('shared')),
     'needed/stack.yml': file('c: {image: nginx}', 'networks: {default: {name: shared}}'),
     'subnet/stack.yml': file('d: {image: nginx, cpus: 1}', subnet(9)),
     'apart/stack.yml': file('e: {image: nginx, ports: ["81"]}'),

@@ -142,10 +142,13 @@ export async function findNear({ stacks }: Completion, touched: ReadonlySet<stri
   return findSurroundings(footprints, touched);
 }
 
+/** Up to this many neighbours are all deployed, which takes little time and needs no estimate of their influence. */
+const fewNeighbours = 30;
+
 /** Leaves out the neighbours that share something with a reported stack, but can't change its result. */
 export async function dropDistantNeighbours(completion: Completion, request: RequestWithTrial): Promise<Completion> {
   const reported = completion.stacks.flatMap(({ stack, isNeighbour }) => (isNeighbour ? [] : stack));
-  if (reported.length === completion.stacks.length) return completion;
+  if (completion.stacks.length - reported.length <= fewNeighbours) return completion;
 
   const near = new Set(await findNear(completion, new Set(reported), request));
   return {

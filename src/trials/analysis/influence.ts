@@ -11,6 +11,7 @@ import { emptyConfig } from '../../stack/compose/load';
 import type { ComposeService } from '../../stack/compose/types';
 import { shortName } from '../../stack/convert/namespace';
 import { combinedConfig, sharedObjects } from '../../stack/project/together';
+import { withBigints } from '../../stack/yaml/values';
 import { findOwnMounts } from '../complete/fitting/fitting-cluster';
 import { traefikServicesOf } from '../complete/repository/traefik-services';
 import { mountedFiles } from '../copy/mounted-files';
@@ -32,7 +33,9 @@ export interface Footprint {
   readonly needs: readonly string[];
   readonly folders: readonly string[];
   readonly hasRoutes: boolean;
-  /** True for a proxy that reads labels, and for a route that any host matches. */
+  /** True if its routes depend on its callers, which may use a port that it doesn't publish. */
+  readonly isProxy: boolean;
+  /** True for a proxy that reads labels, for what may stand in front of one, and for a route that any host matches. */
   readonly affectsAll: boolean;
   /** True for a proxy that makes one file of all labels, and for a network with few addresses. */
   readonly dependsOnAll: boolean;
@@ -42,6 +45,7 @@ export interface Footprint {
 const wordSeparator = /\\[nrt]|(?<!\btasks)\.[\w.-]*|[^\w-]/;
 /** The tasks and services for which a network of the default size surely has addresses. */
 const roomOfNetwork = 200;
+const webPorts = [':80', ':443'];
 const smallSubnet = /\/(?:2[5-9]|3\d)$/;
 
 export async function readFootprints(stacks: readonly PlanOptions[]): Promise<Footprint[]> {
@@ -71,10 +75,9 @@ async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): P
   );
   const named = labels.filter(({ name }) => name !== '');
   const isTraefik = traefikServicesOf(loaded, images).length > 0;
-  const isOtherProxy = services.some(({ image }) => {
-    const { family, traits = [] } = likelySoftware(imageFacts(image, images));
-    return family !== 'traefik' && traits.includes('reads-labels');
-  });
+  const software = services.map(({ image }) => likelySoftware(imageFacts(image, images)));
+  const isOtherProxy = software.some(({ family, traits }) => family !== 'traefik' && traits?.includes('reads-labels'));
+  const isEntrance = software.some(({ role }) => role === 'tunnel') || ports.some((port) => webPorts.includes(port));
 
   return {
     stack,
@@ -98,7 +101,8 @@ async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): P
     needs: sharedObjects(options, 'needs'),
     folders: findOwnMounts(config),
     hasRoutes: rules.length > 0,
-    affectsAll: isTraefik || isOtherProxy || rules.some(mayMatchAnyHost),
+    isProxy: isTraefik || (ports.length > 0 && software.some(({ role }) => role === 'proxy')),
+    affectsAll: isTraefik || isOtherProxy || isEntrance || rules.some(mayMatchAnyHost),
     dependsOnAll: isOtherProxy || mayLackAddresses,
   };
 }
@@ -139,7 +143,10 @@ async function readInputs(options: PlanOptions) {
   const named = [contents, mounted, imageRecords];
   return {
     inFiles: withoutComments(named),
-    text: JSON.stringify([named, stack, config, refusal, templates, examples, values, missing, desktopServices]),
+    text: JSON.stringify(
+      [named, stack, config, refusal, templates, examples, values, missing, desktopServices],
+      withBigints,
+    ),
   };
 }
 
@@ -147,7 +154,9 @@ const commentLine = /^[ \t]*#.*/gm;
 const bareWord = /^[\w-]*$/;
 
 const withoutComments = (data: unknown): string =>
-  JSON.stringify(data, (_, value) => (typeof value === 'string' ? value.replace(commentLine, '') : value));
+  JSON.stringify(data, (key, value) =>
+    typeof value === 'string' ? value.replace(commentLine, '') : withBigints(key, value),
+  );
 
 /** Maps each word that may be a host to the networks of the services that may call it. */
 function indexWords(services: readonly ComposeService[], inFiles: string): Footprint['words'] {
@@ -189,18 +198,20 @@ const hasWhole = (text: string, part: string): boolean =>
     .slice(1)
     .some((rest) => !startsWithinWord.test(rest));
 
+const calls = ({ words }: Footprint, { name, networks }: Footprint['names'][number]): boolean =>
+  networks.some((network) => words.get(name)?.has(network));
+
 /** A namesake on another network only explains a failure, so it counts only for a result that `isRead`. */
 function influences(other: Footprint, own: Footprint, isRead = true): boolean {
   if (other.affectsAll || own.dependsOnAll) return true;
 
   // A stack that has a name itself means its own service, unless the other one is on a network of the caller.
-  const isMeant = ({ name, networks }: Footprint['names'][number]) =>
-    own.words.has(name) &&
-    ((isRead && own.names.every((mine) => mine.name !== name)) ||
-      networks.some((network) => own.words.get(name)?.has(network)));
+  const isMeant = (named: Footprint['names'][number]) =>
+    calls(own, named) || (isRead && own.words.has(named.name) && own.names.every(({ name }) => name !== named.name));
 
   return (
     other.names.some(isMeant) ||
+    (own.isProxy && own.names.some((named) => calls(other, named))) ||
     other.handles.some((handle) => hasWhole(own.text, handle)) ||
     other.claims.some((claim) => own.claims.includes(claim) || own.needs.includes(claim)) ||
     other.folders.some((a) => own.folders.some((b) => isAtOrBelow(a, b) || isAtOrBelow(b, a)))
