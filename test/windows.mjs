@@ -102,8 +102,11 @@ const given = {
 const tests = {
   'check accepts a stack file with CRLF line ends': () => expectRun(['check', at('shop.yml')], /0 errors|No problems/i),
   'plan reads a stack file from a Windows path': () => expectRun(['plan', at('shop.yml')], /shop_web/),
-  'plan refuses a bind mount source with a drive letter': () =>
-    expectRun(['plan', 'drive.yml'], /invalid bind mount source/, 1),
+  async 'a mount with a drive letter is a doubt on an invented swarm, and fails on described nodes'() {
+    fs.writeFileSync(at('nodes.yml'), 'nodes: [{name: one, role: manager}]');
+    await expectRun(['plan', '--strict', 'drive.yml'], /mounts a path of Windows/, 1);
+    await expectRun(['plan', '--cluster', 'nodes.yml', 'drive.yml'], /invalid bind mount source/, 1);
+  },
   'connections names the line of a port': () => expectRun(['connections', at('shop.yml')], /works .* shop\.yml:2/),
   'explain has the page of a code': () => expectRun(['explain', 'local-data'], /volume/),
   'completion prints a script': () => expectRun(['completion', 'bash'], /_swarmscope/),
