@@ -17,7 +17,7 @@ import { completeStack } from '../complete/fitting/complete-stack';
 import { translateDesktopPaths } from '../complete/fitting/desktop-paths';
 import { completeInRepository } from '../complete/repository/complete-in-repository';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
-import { rivalAssumption } from '../complete/repository/rival-stacks';
+import { apartAssumption, rivalAssumption } from '../complete/repository/rival-stacks';
 import { traefikServicesOf } from '../complete/repository/traefik-services';
 import type { AnalysisRequest, CompletedStack, TrialRequest } from './analysis';
 import { findSurroundings, readFootprints } from './influence';
@@ -115,20 +115,45 @@ function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: Analysis
   if (cluster) return cluster.services ? [] : neighbours;
 
   const named = ({ stack, written }: ReadStack): NamedStack => ({ stack, loaded: written });
-  const touched = new Set(stacks.flatMap((read) => contactsOf(named(read))));
+  const touching = findTouching(stacks.map(named), neighbours.map(named));
+  return neighbours.filter(({ stack }) => touching.has(stack));
+}
+
+/** Returns the names of the neighbours that share something with a stack or have a Traefik, and of those they need. */
+function findTouching(stacks: readonly NamedStack[], neighbours: readonly NamedStack[]): Set<string> {
+  const touched = new Set(stacks.flatMap(contactsOf));
   const chosen = new Set(
     neighbours.filter(
       (other) =>
-        traefikServicesOf(other.written).length > 0 || contactsOf(named(other)).some((contact) => touched.has(contact)),
+        traefikServicesOf(other.loaded).length > 0 || contactsOf(other).some((contact) => touched.has(contact)),
     ),
   );
 
   for (const user of chosen) {
-    const needed = sharedObjects(named(user), 'needs');
+    const needed = sharedObjects(user, 'needs');
     for (const other of neighbours)
-      if (sharedObjects(named(other), 'creates').some((object) => needed.includes(object))) chosen.add(other);
+      if (sharedObjects(other, 'creates').some((object) => needed.includes(object))) chosen.add(other);
   }
-  return neighbours.filter((other) => chosen.has(other));
+  return new Set([...chosen].map(({ stack }) => stack));
+}
+
+/** Leaves out the neighbours that shared only a port with a reported stack, and so are assumed never to run with it. */
+function dropAlternatives(completion: Completion): Completion {
+  const { stacks, rivalries, assumptions } = completion;
+  const reported = stacks.filter(({ isNeighbour }) => !isNeighbour);
+  const neighbours = stacks.filter(({ isNeighbour }) => isNeighbour);
+  const isReported = (name: string) => reported.some(({ stack }) => stack === name);
+
+  const touching = findTouching(reported, neighbours);
+  const apart = rivalries.filter(({ stack, rival }) => isReported(rival) && !isReported(stack) && !touching.has(stack));
+  const isKept = (name: string) => apart.every(({ stack }) => stack !== name);
+
+  return {
+    ...completion,
+    stacks: stacks.filter(({ stack }) => isKept(stack)),
+    rivalries: rivalries.filter(({ stack }) => isKept(stack)),
+    assumptions: [...apart.map(apartAssumption), ...assumptions.filter(({ name }) => isKept(name))],
+  };
 }
 
 /** Returns the stacks that the touched ones can affect, and all that those depend on. Described nodes tie all stacks. */
@@ -146,7 +171,10 @@ export async function findNear({ stacks }: Completion, touched: ReadonlySet<stri
 const fewNeighbours = 30;
 
 /** Leaves out the neighbours that share something with a reported stack, but can't change its result. */
-export async function dropDistantNeighbours(completion: Completion, request: RequestWithTrial): Promise<Completion> {
+export async function dropDistantNeighbours(whole: Completion, request: RequestWithTrial): Promise<Completion> {
+  if (request.cluster) return whole;
+
+  const completion = dropAlternatives(whole);
   const reported = completion.stacks.flatMap(({ stack, isNeighbour }) => (isNeighbour ? [] : stack));
   if (completion.stacks.length - reported.length <= fewNeighbours) return completion;
 

@@ -105,12 +105,17 @@ function portList(ports: Iterable<number>): string {
   return `${all.length > 1 ? 'ports' : 'port'} ${all.slice(0, maxNamedPorts).join(', ')}${more}`;
 }
 
-export const rivalAssumption = ({ stack, rival, moved }: Rivalry): Assumption =>
-  statedAssumption(
-    'rival',
-    stack,
-    `the stacks ${rival} and ${stack} never run together, because both publish ${portList(moved.keys())}; here ${stack} gets ${portList(moved.values())}`,
-  );
+const neverTogether = ({ stack, rival, moved }: Rivalry): string =>
+  `the stacks ${rival} and ${stack} never run together, because both publish ${portList(moved.keys())}`;
+
+/** The assumption about a stack that the trial leaves out. */
+export const apartAssumption = (rivalry: Rivalry): Assumption =>
+  statedAssumption('rival', rivalry.stack, neverTogether(rivalry));
+
+export function rivalAssumption(rivalry: Rivalry): Assumption {
+  const { stack, moved } = rivalry;
+  return statedAssumption('rival', stack, `${neverTogether(rivalry)}; here ${stack} gets ${portList(moved.values())}`);
+}
 
 export const rivalWarning = ({ stack, rival, services, moved }: Rivalry) => ({
   code: 'rival-stacks' as const,
