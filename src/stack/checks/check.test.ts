@@ -82,6 +82,12 @@ describe('the checks of a stack file', () => {
     expect(told('services:\n  a:\n    image: "x" y\n')[0]).not.toContain('indentation');
   });
 
+  it('check names a folder with its drive letter', () => {
+    const text = 'services: {db: {image: mysql, volumes: ["C:/data:/var/lib/mysql"]}}\n';
+    const found = diagnose(text).filter(({ code }) => code === 'local-data');
+    expect(found.map(({ message }) => english(message))).toEqual([expect.stringContaining('"C:/data"')]);
+  });
+
   it('check names all node-local volumes and folders of a service in one message', () => {
     const text =
       'services: {db: {image: mysql, volumes: ["data:/var/lib/mysql", "./files:/files"]}}\nvolumes: {data: {}}\n';

@@ -9,7 +9,7 @@ const propagations = new Set(['rprivate', 'private', 'rshared', 'shared', 'rslav
 export function parseMount(spec: string): ComposeMount {
   if (spec === '') throw new Error('invalid empty volume spec');
   if (spec.length <= 2) return { type: 'volume', target: spec };
-  const parts = split(spec);
+  const parts = splitMount(spec);
   if (parts.includes('')) throw new Error(`invalid spec: ${spec}: empty section between colons`);
   if (parts.length > 3) throw new Error(`invalid spec: ${spec}: too many colons`);
   const [source, target, options = ''] = parts.length === 1 ? [undefined, parts[0]] : parts;
@@ -26,7 +26,7 @@ export function parseMount(spec: string): ComposeMount {
 }
 
 /** Splits at colons, except after a single letter, which counts as a Windows drive in any position. */
-function split(spec: string): string[] {
+export function splitMount(spec: string): string[] {
   const parts = [''];
   for (const char of spec) {
     if (char === ':' && !/^\p{L}$/u.test(parts.at(-1)!)) parts.push('');

@@ -5,6 +5,7 @@ import { isAppendOnlyRedis, isDatabase } from '../../../diagnosis/data/servers';
 import { shortList } from '../../../diagnosis/finding';
 import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
 import { unsetText } from '../../compose/interpolate';
+import { splitMount } from '../../compose/mounts';
 import type { ComposeMount, ComposeService } from '../../compose/types';
 import { convertMount } from '../../convert/mounts';
 import { withStackLabel } from '../../convert/namespace';
@@ -227,7 +228,7 @@ function locateMount(
   const { view, path } = stack.itemOf(service, 'volumes', given);
   const raw = view.at(path);
   const source = String(
-    typeof raw === 'string' ? raw.split(':')[0] : (view.at([...path, 'source']) ?? given.source ?? ''),
+    typeof raw === 'string' ? splitMount(raw)[0] : (view.at([...path, 'source']) ?? given.source ?? ''),
   );
 
   // Judge a relative path as it is written, because the stack may be deployed from another folder.
