@@ -62,6 +62,7 @@ export default async function walk(workbench, step) {
       await panel.locator('#from').selectOption(container);
       await workbench.until(async () => String(await offered()) === names, `the names of ${service}`);
     }
+    assert.doesNotMatch(await panel.locator('body').innerText(), /shop_cache\.1 was replaced/);
     await workbench.shot('dns');
   });
 

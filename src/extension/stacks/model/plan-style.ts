@@ -36,6 +36,10 @@ nav { display: flex; flex-wrap: wrap; gap: 8px; margin: 14px 0; }
 .changes { border-collapse: collapse; }
 .changes td { padding: 2px 14px 2px 0; vertical-align: top; }
 .changes td:last-child { overflow-wrap: anywhere; }
+@media (max-width: 600px) {
+  .changes tr { display: flex; flex-wrap: wrap; }
+  .changes td:last-child { flex-basis: 100%; padding: 0 0 4px 24px; }
+}
 .create td:first-child { color: var(--vscode-gitDecoration-addedResourceForeground); }
 .update td:first-child { color: var(--vscode-gitDecoration-modifiedResourceForeground); }
 .remove td:first-child { color: var(--vscode-gitDecoration-deletedResourceForeground); }

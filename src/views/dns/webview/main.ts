@@ -398,6 +398,10 @@ element('age-again').addEventListener('click', () => {
 setInterval(showAge, 1_000);
 cancel.addEventListener('click', () => send({ kind: 'cancel' }));
 element('clear').addEventListener('click', () => send({ kind: 'clear' }));
-from.addEventListener('change', choose);
+from.addEventListener('change', () => {
+  // The last message may be about the previous container.
+  status.textContent = '';
+  choose();
+});
 name.addEventListener('input', showResult);
 send({ kind: 'ready' });
