@@ -27,6 +27,7 @@ export async function servedSwarm() {
 
   return {
     client: new EngineClient(simulation.transportFor('swarm-1')),
+    host: `unix://${socket}`,
 
     write(name: string, text: string): string {
       const file = path.join(folder, name);
