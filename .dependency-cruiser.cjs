@@ -3,7 +3,7 @@
 // Biome finds circles of imports (noImportCycles), as it can ignore the harmless circles of types.
 
 const TEMPLATE = 'formats/template';
-const TOP = ['client', 'diagnosis', 'stack', 'trials', 'views', 'terminal'];
+const TOP = ['client', 'observation', 'stack', 'rules', 'diagnosis', 'trials', 'views', 'terminal'];
 const ENTRIES = ['program', 'extension', 'site'];
 
 /** Every folder of `src`, from the lowest to the highest, with the lower folders that it must not import. */
@@ -18,14 +18,25 @@ const floors = {
   'simulation/daemon': [],
   'simulation/engine': [],
   client: [TEMPLATE],
-  diagnosis: [TEMPLATE, 'simulation/unix', 'simulation/daemon'],
+  problems: [TEMPLATE],
+  observation: [TEMPLATE, 'simulation/unix', 'simulation/daemon'],
   stack: [],
+  rules: [],
+  diagnosis: [TEMPLATE, 'simulation/unix', 'simulation/daemon'],
   trials: [],
   views: ['simulation/daemon'],
   terminal: ['trials', 'views'],
   'imitations/guests': ['simulation/engine', ...TOP],
   'imitations/machine-tools': ['trials', 'views'],
-  'imitations/tutorials': [TEMPLATE, 'diagnosis', 'trials', 'views', 'imitations/guests', 'imitations/machine-tools'],
+  'imitations/tutorials': [
+    TEMPLATE,
+    'observation',
+    'diagnosis',
+    'trials',
+    'views',
+    'imitations/guests',
+    'imitations/machine-tools',
+  ],
   ...Object.fromEntries(ENTRIES.map((entry) => [entry, [TEMPLATE, ...ENTRIES.filter((other) => other !== entry)]])),
 };
 const folders = Object.keys(floors);
@@ -50,6 +61,8 @@ const trialFloors = [
 const TEST = '\\.test\\.ts$|/testing/';
 // Every tool asks this one file about images, also from a folder that knows nothing else of the daemon.
 const IMAGE_FACTS = '^src/simulation/daemon/images/facts\\.ts$';
+// These files have yet to move above `rules`, or to stop importing from there.
+const MOVING = '^src/(problems/|stack/checks/|stack/project/project-file)';
 const OUTER = '^src/imitations/';
 // Node's built-ins are allowed here, and in all tests.
 const NODE = '^src/(simulation/engine/listeners|client|imitations/tutorials/machines|program|extension)/';
@@ -63,7 +76,7 @@ module.exports = {
         name: `floor-of-${folder}`,
         comment: `src/${folder} may import only from ${allowed.join(', ')}`,
         severity: 'error',
-        from: { path: within(folder), pathNot: TEST },
+        from: { path: within(folder), pathNot: [TEST, MOVING] },
         to: { path: '^src/', pathNot: [within(...allowed), ...(TOP.includes(folder) ? [IMAGE_FACTS] : [])] },
       };
     }),

@@ -84,7 +84,7 @@ it.each<[string, (text: string) => string]>([
           const isOwner =
             hasFinding(owner) ||
             [finding, ...before.found.filter(({ range }) => ranges.includes(range))].some(
-              ({ subject }) => subject === path[1],
+              ({ entry }) => entry === path[1],
             );
           const isNamed =
             path[0] === 'services' &&

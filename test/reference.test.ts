@@ -4,6 +4,7 @@ import { contributes } from '../package.json';
 import { fromPlainText, table } from '../scripts/reference/markdown';
 import { generatedPages } from '../scripts/reference/pages';
 import { allExplanations } from '../src/program/explain/explanations';
+import { causeOf } from '../src/rules/codes';
 
 const read = (file: string) => fs.readFileSync(file, 'utf8');
 const pages = generatedPages();
@@ -18,7 +19,8 @@ it('the generated pages of the manual are up to date', () => {
 
 it('the reference has a fix for every code that explain knows', () => {
   const sections = [...pages.values()].flatMap((text) => text.split('\n### '));
-  const hasFix = (code: string) => sections.some((text) => text.startsWith(`\`${code}\``) && text.includes('**Fix:**'));
+  const hasFix = (code: string) =>
+    sections.some((text) => text.startsWith(`\`${causeOf({ code })?.code}\``) && text.includes('**Fix:**'));
 
   expect([...allExplanations().keys(), 'made-up'].filter((code) => !hasFix(code))).toEqual(['made-up']);
 });

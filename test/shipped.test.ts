@@ -52,7 +52,7 @@ it('every link and picture of the installed manual leads to a file of the packag
         .map((url) => path.posix.join(file, '..', url.replace(/#.*/, ''))),
     );
 
-  expect(targets).toContain('docs/reference/check.md');
+  expect(targets).toContain('docs/reference/causes.md');
   expect(targets.filter((target) => !files.has(target))).toEqual([]);
 });
 

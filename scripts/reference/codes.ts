@@ -1,109 +1,90 @@
-// Writes the reference's pages about codes, from the texts that `swarmscope explain` prints.
-import type { Tool } from '../../src/diagnosis/causes';
-import { causes } from '../../src/diagnosis/causes';
-import type { ConnectionPage } from '../../src/program/explain/connection-pages';
-import { connectionPages } from '../../src/program/explain/connection-pages';
-import { doctorPages } from '../../src/program/explain/doctor-pages';
-import { labPages } from '../../src/program/explain/lab-pages';
-import type { ShortPage } from '../../src/program/explain/short-page';
-import { meaningOf } from '../../src/program/explain/short-page';
-import { pages as checkPages } from '../../src/stack/checks/pages';
-import type { Page } from '../../src/stack/checks/pages/page';
-import type { Level } from '../../src/trials/plan/codes';
-import { objectionPages } from '../../src/trials/plan/objection-pages';
-import { remarkPages } from '../../src/trials/plan/remark-pages';
-import { code, codeBlock, linkTo, table } from './markdown';
+// Writes the reference's page about causes, from the texts that `swarmscope explain` prints.
+import type { Cause } from '../../src/rules/cause';
+import { families } from '../../src/rules/list';
+import { detailBlocks, effectSentences, exampleBlocks } from '../../src/rules/page';
+import { code, linkTo, table } from './markdown';
 
-const tools: readonly Tool[] = ['check', 'doctor', 'lab'];
+const titles: Readonly<Record<keyof typeof families, string>> = {
+  syntax: 'The form of a file',
+  variables: 'Variables',
+  secrets: 'Secrets, configs and passwords',
+  images: 'Images',
+  names: 'Names',
+  ports: 'Ports',
+  routes: 'Routes and proxies',
+  connections: 'Other connections',
+  networks: 'Networks',
+  data: 'Data',
+  placement: 'Placement',
+  updates: 'Updates',
+  tasks: 'Tasks',
+  nodes: 'Nodes',
+  unchecked: 'What Swarmscope couldn’t check',
+};
 
-/** Returns the paragraph that links to the codes that the other tools use for the same cause, if there are any. */
-function relatedCodes(tool: Tool, name: string): string[] {
-  const cause = causes.find((each) => each[tool].includes(name));
-  if (!cause) return [];
+const otherCodes = ({ codeIn = {} }: Cause): string[] =>
+  Object.entries(codeIn).map(([command, name]) => `${code(name)} in ${code(command)}`);
 
-  const links = tools
-    .filter((other) => other !== tool)
-    .flatMap((other) => cause[other].map((spelling) => `${linkTo(spelling, `${other}.md`)} in ${code(other)}`));
-  return links.length > 0 ? [`See also ${links.join(', ')}.`] : [];
+function causeSection(cause: Cause): string[] {
+  const { page, isCaseOf } = cause;
+  const others = otherCodes(cause);
+  const notes = [
+    ...(others.length > 0 ? [`Its code is ${others.join(', and ')}.`] : []),
+    ...(isCaseOf ? [`It is a case of ${linkTo(isCaseOf.code)}.`] : []),
+    ...effectSentences(cause),
+  ];
+
+  return [
+    `### ${code(cause.code)}`,
+    `**${page.title}.**`,
+    page.what,
+    ...(page.rule ? [`**Why:** ${page.rule}`] : []),
+    ...detailBlocks(page),
+    `**Fix:** ${page.fix}`,
+    ...exampleBlocks(page),
+    ...(notes.length > 0 ? [notes.join(' ')] : []),
+  ];
 }
 
-function bodyOf(page: Page | ShortPage): string[] {
-  if ('fix' in page) return [...meaningOf(page), `**Fix:** ${page.fix}`];
+function familySection([family, causes]: [string, readonly Cause[]]): string[] {
+  const sorted = causes.toSorted((a, b) => (a.code < b.code ? -1 : 1));
+  const rows = sorted.map((cause) => [[linkTo(cause.code), ...otherCodes(cause)].join(', '), cause.page.title]);
 
-  const blocks = [page.what, `**Why:** ${page.rule}`, `**Fix:** ${page.mend}`];
-  if (page.example) blocks.push(codeBlock('yaml', page.example));
-  if (page.script) blocks.push(page.script.about, codeBlock('sh', page.script.text));
-  return blocks;
+  return [
+    `## ${titles[family as keyof typeof families]}`,
+    table(['code', 'meaning'], rows),
+    ...sorted.flatMap(causeSection),
+  ];
 }
 
-/** Returns a table of the codes in alphabetical order, and then a section for each. */
-function sections(entries: readonly [string, Page | ShortPage][], tool?: Tool): string[] {
-  const sorted = entries.toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const rows = sorted.map(([name, { title }]) => [linkTo(name), title]);
-
-  const blocks = [table(['code', 'meaning'], rows)];
-  for (const [name, page] of sorted) {
-    blocks.push(`### ${code(name)}`, `**${page.title}.**`, ...bodyOf(page));
-    if (tool) blocks.push(...relatedCodes(tool, name));
-  }
-  return blocks;
-}
-
-export const checkCodes = (): string[] => [
-  '`swarmscope check` and the editor report these mistakes in [stack files](../check.md). Each message ends with its code. The examples on this page are excerpts, and most of them belong inside a service.',
-  'To hide a finding, write the comment `# swarmscope-ignore-line CODE` on its line, or `# swarmscope-ignore CODE` for its whole file. You can’t hide a mistake that keeps Docker from reading the file.',
-  '## Findings',
-  ...sections(Object.entries(checkPages), 'check'),
-];
-
-export const doctorCodes = (): string[] => [
-  '[`swarmscope doctor`](../doctor.md) and the editor’s *Diagnosis* tab report these problems of a running swarm. This page has the usual fix for each. Prefer the fix in your own report, because it takes the state of your swarm into account.',
-  'A diagnosis also notes risks in the settings of running services, which have the [codes of `check`](check.md). [Limits](../limits.md) has the thresholds of the findings.',
-  'Two conditions hold for every suggested command. One that replaces the tasks of a service with local data must keep them on the node that has the data, and adds a constraint if that node is known. One that restarts a manager’s engine must leave the other managers, if there are any, their quorum.',
-  '## Findings',
-  ...sections(Object.entries(doctorPages), 'doctor'),
-];
-
-export const labCodes = (): string[] => [
-  '`swarmscope lab trace` and `swarmscope lab dns` name these causes when a request goes wrong in a simulated swarm. A scenario test can expect one with the key `cause`. If you have only a symptom, start with [Network troubles](../network-troubles.md).',
-  '## Causes',
-  ...sections(Object.entries(labPages), 'lab'),
-];
-
-const objectionsOf = (level: Level) =>
-  sections(Object.entries(objectionPages).filter(([, page]) => page.level === level));
-
-export const planCodes = (): string[] => [
-  'A problem of [`swarmscope plan`](../plan.md) is a [failure](#failures), [harm](#harm) or a [doubt](#doubts). If you intend its effect, accept it with `--accept CODE:SERVICE`. A plan also makes [remarks](#remarks), and gives the results of [connections](connections.md).',
-  '## Failures',
-  'A failure means that the deployment wouldn’t work, and gives the exit status 1. When a task or an update would fail, the problem has a [code of `doctor`](doctor.md) or a [code of `check`](check.md). An error of `check` is a failure if it keeps a new task from running.',
-  ...objectionsOf('failure'),
-  '## Harm',
-  'Harm means that the deployment would break something, even if all its tasks run. It gives the exit status 1 with `--fail-on harm` or `--fail-on doubt`. Errors in the files and broken connections count only if the deployment introduces them. Such an error keeps its [code of `check`](check.md).',
-  ...objectionsOf('harm'),
-  '## Doubts',
-  'A doubt is a specific part of the change that the plan couldn’t check. It gives the exit status 1 only with `--fail-on doubt`, or its short form `--strict`. A setting raises no doubt if a task already runs with it.',
-  ...objectionsOf('doubt'),
-  '## Remarks',
-  'These warnings and assumptions never change the exit status. `--format json` shows their codes. The same holds for a host name or a log server that matches no service, but may exist outside the swarm. With `--fail-on doubt`, a specific doubt about the same change still fails the plan.',
-  ...sections(Object.entries(remarkPages)),
-];
-
-const connectionsWith = (result: ConnectionPage['result']) =>
-  sections(Object.entries(connectionPages).filter(([, page]) => page.result === result));
-
-export const connectionCodes = (): string[] => [
-  'Swarmscope tests the [connections that your stacks declare](../connections.md) on a copy of the swarm. A connection’s code, which `swarmscope connections` prints in square brackets, says why it [fails](#fails), is only [partly checked](#partly-checked) or is [not checked](#not-checked). This page lists each code under its usual result.',
-  '## Works',
-  'The connection reached the intended service. Most such connections have no code.',
-  ...connectionsWith('works'),
-  '## Fails',
-  'The connection didn’t reach the intended service. A failure may also have one of the [codes of network traces](lab.md).',
-  ...connectionsWith('fails'),
-  '## Partly checked',
-  'Nothing failed, but Swarmscope couldn’t test every step. In JSON, such a connection has `"result": "works"` and `"isPartial": true`. It has no code if the only open question is whether the server listens on the port.',
-  ...connectionsWith('partly checked'),
-  '## Not checked',
-  'Swarmscope has no evidence that the connection works, and none that it fails. Some reasons have a message but no code.',
-  ...connectionsWith('not checked'),
+export const causeCodes = (): string[] => [
+  'Each message of Swarmscope ends with the code of its cause. This page has the usual fix for each. Prefer the fix in your own report, because it takes your files and your swarm into account. If you have only a symptom, start with [Network troubles](../network-troubles.md).',
+  '## How commands use the codes',
+  '[`check`](../check.md) and the editor report mistakes in stack files. The examples on this page are excerpts, and most of them belong inside a service. [Problems](../problems.md) says how to silence a code or accept it.',
+  'A problem of a [plan](../plan.md) has one of three levels:',
+  table(
+    ['level', 'meaning', 'exit status 1'],
+    [
+      [
+        'failure',
+        'The deployment wouldn’t work. An error in the files is a failure if it keeps a new task from running.',
+        'always',
+      ],
+      [
+        'harm',
+        'The deployment would break something, even if all its tasks run. Errors in the files and broken connections count only if the deployment introduces them.',
+        'with `--fail-on harm` or `--fail-on doubt`',
+      ],
+      [
+        'doubt',
+        'The plan couldn’t check a specific part of the change. A setting raises no doubt if a task already runs with it.',
+        'with `--fail-on doubt`, or its short form `--strict`',
+      ],
+    ],
+  ),
+  'A remark never changes the exit status, and `--format json` shows its code. The same holds for a host name or a log server that matches no service, but may exist outside the swarm.',
+  'The code of a [connection](../connections.md) says why it fails, is only partly checked, or is not checked. Most working connections have no code, and neither has a partly checked one whose only open question is the server’s port. In JSON, "partly checked" is `"result": "works"` with `"isPartial": true`.',
+  '[`doctor`](../doctor.md) also notes risks in the settings of running services, and [Limits](../limits.md) has its thresholds. Two conditions hold for every command that it suggests. One that replaces the tasks of a service with local data must keep them on the node that has the data, and adds a constraint if that node is known. One that restarts a manager’s engine must leave the other managers, if there are any, their quorum.',
+  '`swarmscope lab trace` and `swarmscope lab dns` name a cause when a request goes wrong in a simulated swarm. A scenario test can expect it with the key `cause`.',
+  ...Object.entries(families).flatMap(familySection),
 ];

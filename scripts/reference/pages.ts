@@ -1,4 +1,4 @@
-import { checkCodes, connectionCodes, doctorCodes, labCodes, planCodes } from './codes';
+import { causeCodes } from './codes';
 import { commandLine } from './command-line';
 import { editorCommands, editorSettings } from './editor';
 import { table } from './markdown';
@@ -6,39 +6,11 @@ import { projectFile } from './project-file';
 
 const reference = [
   {
-    file: 'check.md',
-    title: 'Codes of `check`',
-    contents: 'mistakes in stack files',
-    source: 'src/stack/checks/pages',
-    blocks: checkCodes,
-  },
-  {
-    file: 'plan.md',
-    title: 'Codes of `plan`',
-    contents: 'reasons against a deployment, and the assumptions of a plan',
-    source: 'src/trials/plan/objection-pages.ts and src/trials/plan/remark-pages.ts',
-    blocks: planCodes,
-  },
-  {
-    file: 'doctor.md',
-    title: 'Codes of `doctor`',
-    contents: 'problems of a running swarm',
-    source: 'src/program/explain/doctor-pages.ts',
-    blocks: doctorCodes,
-  },
-  {
-    file: 'connections.md',
-    title: 'Codes of connections',
-    contents: 'why a connection fails or isn’t fully checked',
-    source: 'src/program/explain/connection-pages.ts',
-    blocks: connectionCodes,
-  },
-  {
-    file: 'lab.md',
-    title: 'Codes of network traces',
-    contents: 'why a request or a DNS query goes wrong in a simulated swarm',
-    source: 'src/program/explain/lab-pages.ts',
-    blocks: labCodes,
+    file: 'causes.md',
+    title: 'Causes and their codes',
+    contents: 'what can be wrong with a stack file, a change, a connection or a running swarm',
+    source: 'src/rules',
+    blocks: causeCodes,
   },
   {
     file: 'command-line.md',

@@ -10,7 +10,7 @@ interface ProxyCause {
   readonly setting: string;
 }
 
-/** The cause of a failed lookup or request. `diagnosis/causes.ts` has each cause's explanation and fix. */
+/** The cause of a failed lookup or request. Its kind is the code of a cause in `rules`, which has its explanation and fix. */
 export type Trouble =
   | ({ readonly kind: 'node-unreachable' } & NodePair)
   | ({ readonly kind: 'data-port-closed'; readonly port: number } & NodePair)

@@ -1,12 +1,12 @@
 import type { Task, TaskExplanation } from '../api';
 import { english } from '../formats/message';
 import { compareNatural } from '../formats/natural';
+import type { Observation } from '../observation/observation';
+import { byID, isGlobal, tasksByNode, tasksByService } from '../observation/observation';
+import { nodeInfosOf, taskRequirements } from '../observation/room';
+import { isLive } from '../observation/slots';
 import { explainNode } from '../simulation/swarm/scheduler/explain';
 import { remediesFor } from '../simulation/swarm/scheduler/remedies';
-import type { Observation } from './observation';
-import { byID, isGlobal, tasksByNode, tasksByService } from './observation';
-import { nodeInfosOf, taskRequirements } from './room';
-import { isLive } from './slots';
 import { diagnoseService } from './state';
 
 /**

@@ -1,7 +1,8 @@
 /** Diagnoses real and simulated swarms from the data of the Engine API. */
+
+export type { Diagnosis, Finding, ServiceFinding, Subject } from '../observation/finding';
+export type { Observation } from '../observation/observation';
 export { diagnose } from './diagnose';
-export type { Diagnosis, Finding, ServiceFinding, Severity, Subject } from './finding';
-export type { Observation } from './observation';
 export { readObservation } from './read';
 export type { ServiceState } from './state';
 export { diagnoseService, stateOf } from './state';

@@ -4,14 +4,14 @@ import { isBrokenAnswer, refusalOf } from '../client/transport';
 import { credentialContextOf, shownOutput } from '../formats/credentials';
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
+import { errorLine } from '../observation/failures';
+import { verbatim } from '../observation/finding';
+import { withMemory } from '../observation/history/memory';
+import { taskCredentialContext } from '../observation/known';
+import type { Observation, Unread } from '../observation/observation';
+import { byID, isDown, tasksByService } from '../observation/observation';
+import { forEachConcurrently, logOf, maxConcurrency, NoAnswer, withTimeout } from '../observation/requests';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
-import { errorLine } from './failures';
-import { verbatim } from './finding';
-import { withMemory } from './history/memory';
-import { taskCredentialContext } from './known';
-import type { Observation, Unread } from './observation';
-import { byID, isDown, tasksByService } from './observation';
-import { forEachConcurrently, logOf, maxConcurrency, NoAnswer, withTimeout } from './requests';
 import { diagnoseService } from './state';
 
 /** The timeout of a list request, in milliseconds. A log or a network gets a third of it. */

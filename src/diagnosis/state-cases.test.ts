@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Task } from '../api';
 import { english } from '../formats/message';
-import { stateSince } from './observation';
+import { stateSince } from '../observation/observation';
 import { stateOf } from './state';
 import type { ServiceFacts, Stage } from './testing/timeline';
 import { at, checked, image, oneShot, port, restart, serviceOf, swarmAt, taskOf } from './testing/timeline';

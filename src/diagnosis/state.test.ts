@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../formats/message';
+import { tasksByService } from '../observation/observation';
 import { diagnose } from './diagnose';
-import { tasksByService } from './observation';
 import { readObservation } from './read';
 import { stateOf } from './state';
 import type { ServiceOptions, TestSwarm } from './testing/swarm';

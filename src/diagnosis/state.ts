@@ -2,16 +2,16 @@
 import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import { causeOf } from './causes';
-import { hasHealthCheck, minute, restartDelayOf, taskLifetime } from './ends';
-import type { ServiceFinding } from './finding';
-import { verbatim } from './finding';
-import { lastingTime } from './history/tasks';
-import type { Observation } from './observation';
-import { isJob, isUpdating, millisecondsSince, runsNow, stateSince, timeInState } from './observation';
+import { hasHealthCheck, minute, restartDelayOf, taskLifetime } from '../observation/ends';
+import type { ServiceFinding } from '../observation/finding';
+import { verbatim } from '../observation/finding';
+import { lastingTime } from '../observation/history/tasks';
+import type { Observation } from '../observation/observation';
+import { isJob, isUpdating, millisecondsSince, runsNow, stateSince, timeInState } from '../observation/observation';
+import type { ServiceView, Slot, Symptom } from '../observation/slots';
+import { hasSpec, isLive, isUnclear, serviceViewOf } from '../observation/slots';
+import { describeUpdateStuck } from '../rules/updates/update-stuck';
 import { findingOf, findingsOf } from './service-rules';
-import type { ServiceView, Slot, Symptom } from './slots';
-import { hasSpec, isLive, isUnclear, serviceViewOf } from './slots';
 
 export interface ServiceState {
   /**
@@ -177,7 +177,7 @@ function stalled({ name, wanted }: ServiceView, missing: number, slot: Slot | un
   return {
     severity: 'error',
     evidence: State ? [verbatim(`${State}: ${Err || Message}`)] : [],
-    ...causeOf('update-stuck', name),
+    ...describeUpdateStuck(name),
     reason: say('update stuck'),
     ...(missing > 0 && {
       code: 'tasks-missing',

@@ -2,13 +2,13 @@ import type { Service } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { english, say } from '../formats/message';
+import { oneShotLabel } from '../observation/ends';
+import { hostnameOf, shortList, standingLimit } from '../observation/finding';
+import { restartedNodes } from '../observation/nodes';
+import type { Observation } from '../observation/observation';
+import { attachmentsOf, isDown, isJob, tasksByService } from '../observation/observation';
+import { networksWithRecords } from '../observation/records';
 import { expiryOf } from '../simulation/swarm/ca/authority';
-import { oneShotLabel } from './ends';
-import { hostnameOf, shortList, standingLimit } from './finding';
-import { restartedNodes } from './nodes';
-import type { Observation } from './observation';
-import { attachmentsOf, isDown, isJob, tasksByService } from './observation';
-import { networksWithRecords } from './records';
 import { stateOf } from './state';
 
 /** Lists the checks of the services and their swarm that couldn't be made with the available data. */

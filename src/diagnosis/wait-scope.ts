@@ -3,7 +3,6 @@
 import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 import {
   healthCheckTimes,
   isDeclaredOneShot,
@@ -11,10 +10,11 @@ import {
   minute,
   publishesPorts,
   restartsAfterSuccess,
-} from './ends';
-import { historyOf } from './history';
-import type { Observation } from './observation';
-import { isJob, isRunning, isUpdating, stackOf, stateSince, tasksByService } from './observation';
+} from '../observation/ends';
+import { historyOf } from '../observation/history';
+import type { Observation } from '../observation/observation';
+import { isJob, isRunning, isUpdating, stackOf, stateSince, tasksByService } from '../observation/observation';
+import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 
 /**
  * The longest pause between two requests of one deployment, and the longest time from a deployment's end to its wait, in

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { NetworkAttachment, Service, Task } from '../api';
 import { english } from '../formats/message';
-import { withMemory } from './history/memory';
-import type { Observation } from './observation';
+import { withMemory } from '../observation/history/memory';
+import type { Observation } from '../observation/observation';
 import type { Attempt, ServiceFacts } from './testing/timeline';
 import { checked, image, oneShot, port, restart, serviceOf, slotAt, swarmAt, taskOf } from './testing/timeline';
 import type { Verdict, WaitOptions } from './wait';

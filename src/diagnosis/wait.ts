@@ -3,11 +3,11 @@
 import type { Service, Task } from '../api';
 import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
-import { minute } from './ends';
-import type { ServiceFinding } from './finding';
-import type { Observation } from './observation';
-import { isRolledBack } from './observation';
-import { isLive } from './slots';
+import { minute } from '../observation/ends';
+import type { ServiceFinding } from '../observation/finding';
+import type { Observation } from '../observation/observation';
+import { isRolledBack } from '../observation/observation';
+import { isLive } from '../observation/slots';
 import type { ServiceState } from './state';
 import { stateOf } from './state';
 import type { Lifetime } from './wait-scope';

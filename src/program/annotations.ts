@@ -3,9 +3,9 @@
 import path from 'node:path';
 import { english } from '../formats/message';
 import { escapeCiCommands, oneLine } from '../formats/one-line';
-import type { Diagnostic } from '../stack/checks';
+import type { Entry } from '../problems/problem';
+import type { FileProblem } from '../stack/checks';
 import type { SourceDocument } from '../stack/yaml/source';
-import type { Entry } from '../trials/problems/problem';
 import type { Report } from '../trials/report/report';
 
 const escapeText = (text: string): string => escapeCiCommands(oneLine(text)).replaceAll('%', '%25');
@@ -36,9 +36,9 @@ export function annotateReport({ problems, sections }: Report): void {
   for (const entry of sections.flatMap(({ entries }) => entries)) if (entry.places?.length) annotate('warning', entry);
 }
 
-export function annotateFindings(found: readonly Diagnostic[], documents: ReadonlyMap<string, SourceDocument>): void {
+export function annotateFindings(found: readonly FileProblem[], documents: ReadonlyMap<string, SourceDocument>): void {
   for (const { file, range, severity, code, message } of found) {
     const line = documents.get(file)?.position(range.start).line ?? 1;
-    if (severity !== 'information') annotate(severity, { places: [{ file, line }], code, message: english(message) });
+    if (severity !== 'note') annotate(severity, { places: [{ file, line }], code, message: english(message) });
   }
 }

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import type { Problem } from '../problems/problem';
 import { loadStack } from '../stack/compose/load';
 import { deployStack } from '../stack/deploy/deploy';
-import type { Problem } from '../trials/problems/problem';
 import { plan } from './plan';
 import { snapshot } from './snapshot';
 import { makeChange } from './testing/change';

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Finding } from '../diagnosis';
-import { shortList } from '../diagnosis/finding';
 import type { WatchedService } from '../diagnosis/wait';
 import { isCrash } from '../diagnosis/wait';
 import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { escapeCiCommands, oneLine } from '../formats/one-line';
+import { shortList } from '../observation/finding';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { Report } from '../trials/doctor/report';

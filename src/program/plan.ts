@@ -1,11 +1,11 @@
 import { english } from '../formats/message';
+import type { Gate } from '../problems/gate';
+import { gateMessages, gateOf, isBlocking } from '../problems/gate';
 import { stackLabel } from '../stack/convert/namespace';
 import type { OpenedProject } from '../stack/project/open';
 import type { UnreadStack } from '../trials/complete/repository/complete-stacks';
 import type { Plan } from '../trials/plan/plan';
 import { hasChanges } from '../trials/plan/verdict';
-import type { Gate } from '../trials/problems/gate';
-import { gateMessages, gateOf, isBlocking } from '../trials/problems/gate';
 import { problemsOfPlan } from '../trials/problems/of-plan';
 import { reportMarkdown } from '../trials/report/markdown';
 import { reportOfChange } from '../trials/report/of-change';

@@ -1,6 +1,6 @@
 import { isTerminal } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { rawLogOf, withTimeout } from '../requests';
+import { rawLogOf, withTimeout } from '../../observation/requests';
 import type { RunOptions } from './temporary';
 import { newRunName, TemporaryRun } from './temporary';
 

@@ -1,10 +1,15 @@
 import type { Node } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { orInEditor, say } from '../../formats/message';
-import { causeOf, traceCauses } from '../causes';
-import type { Finding } from '../finding';
-import { aboutNode, hostnameOf, shortList, theSwarm } from '../finding';
-import { isEncrypted } from '../observation';
+import type { Finding } from '../../observation/finding';
+import { aboutNode, hostnameOf, shortList, theSwarm } from '../../observation/finding';
+import { isEncrypted } from '../../observation/observation';
+import { fixDataPortClosed } from '../../rules/networks/data-port-closed';
+import { fixEspBlocked } from '../../rules/networks/esp-blocked';
+import { fixLargePackets } from '../../rules/networks/large-packets';
+import { describeMeshFailed } from '../../rules/networks/mesh-failed';
+import { fixNoIpvs } from '../../rules/networks/no-ipvs';
+import { describeVipFailed } from '../../rules/networks/vip-failed';
 import { agreeOnEncryption, encryptionFault } from '../rules/engine-faults';
 import { gossipFix } from '../rules/gossip';
 import type { Matrix, ProbePlan } from './probe';
@@ -87,7 +92,7 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
         fix: isEncrypted(network)
           ? say('Open {0}/udp {1}. The network is encrypted, so also allow IP protocol 50 (ESP).', port, where)
           : say('{0}. If the port is already open, capture the traffic to see where the packets stop.', [
-              traceCauses['data-port-closed'].fix({ port }),
+              fixDataPortClosed({ port }),
             ]),
         command: `sudo tcpdump -ni any udp port ${Number(port)} or esp`,
       };
@@ -100,7 +105,7 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
         ),
         fix: say(
           '{0}. The suggested command lets the firewall accept ESP packets from any address, until the next boot.',
-          [traceCauses['esp-blocked'].fix()],
+          [fixEspBlocked()],
         ),
         command: 'sudo iptables -I INPUT -p esp -j ACCEPT',
       };
@@ -114,7 +119,7 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
       };
     case 'large': {
       const mtu = Number(options['com.docker.network.driver.mtu']) || 1500;
-      const lower = traceCauses['large-packets'].fix({ network: network?.Name ?? 'NAME', largest: mtu - 100 });
+      const lower = fixLargePackets({ network: network?.Name ?? 'NAME', largest: mtu - 100 });
       return {
         code: 'mtu-too-large',
         message: say(
@@ -175,7 +180,7 @@ const noIpvs = (names: string): Advice => ({
     names,
   ),
   evidence: [say('On the affected node, DNS works and the test task responds at its own IP address.')],
-  fix: traceCauses['no-ipvs'].fix({ node: names }),
+  fix: fixNoIpvs({ node: names }),
   command: 'sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker',
 });
 
@@ -189,11 +194,11 @@ const noIpvsOnNeededManager = (names: string): Advice => ({
 });
 
 const lostAtVirtualIP = (names: string): Advice => ({
-  ...causeOf('vip-failed', names),
+  ...describeVipFailed(names),
   evidence: [say('On the affected node, DNS works and the test task responds at its own IP address.')],
 });
 
 const lostInMesh = (names: string, port: number): Advice => ({
-  ...causeOf('mesh-failed', names),
+  ...describeMeshFailed(names),
   evidence: [say('Requests to port {0} failed on the affected node, although virtual IPs work there.', port)],
 });

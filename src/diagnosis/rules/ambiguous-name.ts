@@ -1,12 +1,12 @@
 import { say } from '../../formats/message';
-import { describeTrouble } from '../causes';
-import type { Finding } from '../finding';
-import { aboutNetwork } from '../finding';
-import { editFix, joinSentences } from '../fixes';
-import type { Observation } from '../observation';
-import { isJob, stackOf } from '../observation';
-import { nameOwners } from '../peers';
-import { replicasOf } from '../slots';
+import type { Finding } from '../../observation/finding';
+import { aboutNetwork } from '../../observation/finding';
+import { editFix, joinSentences } from '../../observation/fixes';
+import type { Observation } from '../../observation/observation';
+import { isJob, stackOf } from '../../observation/observation';
+import { nameOwners } from '../../observation/peers';
+import { replicasOf } from '../../observation/slots';
+import { describeTrouble } from '../../rules/codes';
 
 /** Finds names that services of different stacks share on a network. Within a stack, a shared alias is intentional. */
 export function ambiguousName(swarm: Observation): Finding[] {

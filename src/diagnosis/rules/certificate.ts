@@ -1,9 +1,9 @@
 import { say } from '../../formats/message';
+import type { Finding } from '../../observation/finding';
+import { theSwarm } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { describeCertificateExpiry } from '../../rules/nodes/certificate-expiry';
 import { expiryOf } from '../../simulation/swarm/ca/authority';
-import { causeOf } from '../causes';
-import type { Finding } from '../finding';
-import { theSwarm } from '../finding';
-import type { Observation } from '../observation';
 
 const day = 86_400_000;
 
@@ -14,7 +14,7 @@ export function certificate({ trustRoot = '', now, nodes }: Observation): Findin
   const time = new Date(end).toISOString();
   return [
     {
-      ...causeOf('certificate-expiry', time.slice(0, 10), end < now),
+      ...describeCertificateExpiry(time.slice(0, 10), end < now),
       severity: end < now ? 'error' : 'warning',
       subject: theSwarm,
       evidence: [

@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import type { Mount, NetworkResource, Node, Task, TaskSpec } from '../../api';
 import { say } from '../../formats/message';
+import { prunedError } from '../../observation/history/tasks';
+import type { Observation } from '../../observation/observation';
 import { expiryOf } from '../../simulation/swarm/ca/authority';
 import { certificateOne } from '../../simulation/swarm/ca/testing/certificates';
 import { diagnose } from '../diagnose';
-import { prunedError } from '../history/tasks';
-import type { Observation } from '../observation';
 import { troubles } from '../testing/swarm';
 import type { ServiceFacts, Stage } from '../testing/timeline';
 import { at, image, port, restart, serviceOf, taskOf } from '../testing/timeline';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { english } from '../../formats/message';
+import type { Observation } from '../../observation/observation';
 import { diagnose } from '../diagnose';
-import type { Observation } from '../observation';
 import { readObservation } from '../read';
 import type { ServiceOptions } from '../testing/swarm';
 import { testSwarm, troubles, withEngines } from '../testing/swarm';

@@ -3,13 +3,13 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import { causeOf } from '../causes';
-import type { Finding } from '../finding';
-import { hostnameOf, shortList, theSwarm } from '../finding';
-import { joinSentences } from '../fixes';
-import type { Observation } from '../observation';
-import { byID, isDown, isEncrypted, isRunning, tasksByNode, tasksByService } from '../observation';
-import { pullErrorIn } from '../pull-errors';
+import type { Finding } from '../../observation/finding';
+import { hostnameOf, shortList, theSwarm } from '../../observation/finding';
+import { joinSentences } from '../../observation/fixes';
+import type { Observation } from '../../observation/observation';
+import { byID, isDown, isEncrypted, isRunning, tasksByNode, tasksByService } from '../../observation/observation';
+import { pullErrorIn } from '../../observation/pull-errors';
+import { describeEngineFault } from '../../rules/nodes/engine-fault';
 
 /** A bug in some releases of the engine. */
 interface EngineFault {
@@ -103,7 +103,7 @@ export const agreeOnEncryption = (a: Node, b: Node): boolean =>
   !versionOf(a) || !versionOf(b) || has(a, otherEncryption) === has(b, otherEncryption);
 
 const findingOf = (fault: Omit<EngineFault, 'affects'>, networks = '') => ({
-  ...causeOf('engine-fault', fault, networks),
+  ...describeEngineFault(fault, networks),
   cause: fault.report,
 });
 

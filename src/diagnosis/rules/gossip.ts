@@ -1,13 +1,13 @@
 import type { Node } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { traceCauses } from '../causes';
-import type { Finding } from '../finding';
-import { aboutNode, hostnameOf, shortList } from '../finding';
-import { restartedNodes } from '../nodes';
-import type { Observation } from '../observation';
-import { addressesOf, byID, millisecondsSince, tasksByNode } from '../observation';
-import { isAnnounced, networksWithRecords, serviceRecordsOf } from '../records';
+import type { Finding } from '../../observation/finding';
+import { aboutNode, hostnameOf, shortList } from '../../observation/finding';
+import { restartedNodes } from '../../observation/nodes';
+import type { Observation } from '../../observation/observation';
+import { addressesOf, byID, millisecondsSince, tasksByNode } from '../../observation/observation';
+import { isAnnounced, networksWithRecords, serviceRecordsOf } from '../../observation/records';
+import { fixGossipPortClosed } from '../../rules/networks/gossip-port-closed';
 import { withLostNames } from './engine-faults';
 
 /**
@@ -116,7 +116,7 @@ function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
 }
 
 export const gossipFix = (node: Node) => ({
-  fix: say('{0}. Test the port from another node.', [traceCauses['gossip-port-closed'].fix()]),
+  fix: say('{0}. Test the port from another node.', [fixGossipPortClosed()]),
   command: `nc -zv -w 5 ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
   cause: node.ID,
 });

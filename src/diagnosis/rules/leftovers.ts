@@ -1,8 +1,8 @@
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import type { Finding } from '../finding';
-import { shortList, theSwarm } from '../finding';
-import type { Observation } from '../observation';
+import type { Finding } from '../../observation/finding';
+import { shortList, theSwarm } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { describeProbeLeftovers } from '../../rules/unchecked/probe-leftovers';
 import { probeLifetime } from '../probe/script';
 
 /** The label of a probe's temporary objects. Its value is their name, which is new for each run. */
@@ -23,7 +23,7 @@ export function leftovers({ services = [], networks = [], now }: Observation): F
   const abandoned = objects.filter(({ time }) => now - Date.parse(time) > probeLifetime * 1_000);
   return [
     {
-      ...causeOf('probe-leftovers', shortList(objects.map(({ name }) => name))),
+      ...describeProbeLeftovers(shortList(objects.map(({ name }) => name))),
       severity: 'warning',
       subject: theSwarm,
       evidence: objects.map(({ kind, name, time }) => say('{0}, created at {1}', `${kind} ${name}`, time)),

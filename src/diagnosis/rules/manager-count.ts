@@ -1,8 +1,9 @@
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import type { Finding } from '../finding';
-import { hostnameOf, shortList, theSwarm } from '../finding';
-import type { Observation } from '../observation';
+import type { Finding } from '../../observation/finding';
+import { hostnameOf, shortList, theSwarm } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { describeSingleManager } from '../../rules/nodes/single-manager';
+import { describeTwoManagers } from '../../rules/nodes/two-managers';
 
 /** Finds a swarm that can't afford to lose a manager. */
 export function managerCount({ nodes = [] }: Observation): Finding[] {
@@ -14,7 +15,7 @@ export function managerCount({ nodes = [] }: Observation): Finding[] {
   const workers = nodes.filter(({ ManagerStatus, Status }) => !ManagerStatus && Status.State === 'ready');
   return [
     {
-      ...causeOf(managers.length === 1 ? 'single-manager' : 'two-managers'),
+      ...(managers.length === 1 ? describeSingleManager() : describeTwoManagers()),
       severity: managers.length === 1 ? 'note' : 'warning',
       subject: theSwarm,
       evidence: [say('Managers: {0}', shortList(managers.map(hostnameOf).sort()))],

@@ -1,8 +1,8 @@
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import type { Finding } from '../finding';
-import { shortList } from '../finding';
-import type { Observation } from '../observation';
+import type { Finding } from '../../observation/finding';
+import { shortList } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { describeNoIngress } from '../../rules/networks/no-ingress';
 
 /**
  * Finds a removed ingress network. Needs the node list, to rule out a leaderless manager, which lists neither swarm
@@ -15,7 +15,7 @@ export function noIngress({ networks, nodes, services }: Observation): Finding[]
   );
   return [
     {
-      ...causeOf('no-ingress'),
+      ...describeNoIngress(),
       severity: publishing.length > 0 ? 'error' : 'warning',
       subject: { kind: 'network', id: '', name: 'ingress' },
       evidence:

@@ -1,21 +1,22 @@
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import type { Finding } from '../finding';
-import { shortList, theSwarm, verbatim } from '../finding';
-import type { Observation } from '../observation';
+import type { Finding } from '../../observation/finding';
+import { shortList, theSwarm, verbatim } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { describeNoManager } from '../../rules/nodes/no-manager';
+import { describeSwarmLocked } from '../../rules/nodes/swarm-locked';
 
 /** Finds out why the queried engine isn't a working manager. */
 export function noManager({ self }: Observation): Finding[] {
   if (!self || self.ControlAvailable) return [];
   const common = {
-    ...causeOf('no-manager'),
+    ...describeNoManager(),
     severity: 'error',
     subject: theSwarm,
     evidence: [verbatim(self.Error || `Swarm: ${self.LocalNodeState}`)],
   } as const;
   switch (self.LocalNodeState) {
     case 'locked':
-      return [{ ...common, ...causeOf('swarm-locked'), command: 'docker swarm unlock' }];
+      return [{ ...common, ...describeSwarmLocked(), command: 'docker swarm unlock' }];
     case 'active': {
       const managers = shortList((self.RemoteManagers ?? []).map(({ Addr }) => Addr.replace(/:\d+$/, '')));
       return [

@@ -1,11 +1,14 @@
 import type { Node } from '../../api';
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import type { Finding } from '../finding';
-import { aboutNode, hostnameOf, shortList, verbatim } from '../finding';
-import { labelCommand, lostLabels, successorOf } from '../nodes';
-import type { Observation } from '../observation';
-import { addressesOf, byID, isDown, tasksByNode } from '../observation';
+import type { Finding } from '../../observation/finding';
+import { aboutNode, hostnameOf, shortList, verbatim } from '../../observation/finding';
+import { labelCommand, lostLabels, successorOf } from '../../observation/nodes';
+import type { Observation } from '../../observation/observation';
+import { addressesOf, byID, isDown, tasksByNode } from '../../observation/observation';
+import { describeLabelsLost } from '../../rules/nodes/labels-lost';
+import { describeManagerDown } from '../../rules/nodes/manager-down';
+import { describeNodeDown } from '../../rules/nodes/node-down';
+import { describeNodeReplaced } from '../../rules/nodes/node-replaced';
 
 /** Finds nodes that are down, and unreachable managers. */
 export function nodeDown(swarm: Observation): Finding[] {
@@ -36,7 +39,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
     return {
       ...common,
       services,
-      ...causeOf('labels-lost', name, labels.join(', ')),
+      ...describeLabelsLost(name, labels.join(', ')),
       severity: 'warning',
       command: `${labelCommand(labels, successor)} && docker node rm ${node.ID}`,
     };
@@ -54,13 +57,13 @@ function findingOf(node: Node, swarm: Observation): Finding {
         Math.floor(managers.length / 2) + 1,
       ),
     );
-    return { ...common, ...causeOf('manager-down', name, isDown(node)), severity: 'error' };
+    return { ...common, ...describeManagerDown(name, isDown(node)), severity: 'error' };
   }
   if (successor) {
     return {
       ...common,
       services,
-      ...causeOf('node-replaced', name),
+      ...describeNodeReplaced(name),
       severity: 'note',
       command: `docker node rm ${node.ID}`,
     };
@@ -69,7 +72,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
   return {
     ...common,
     services,
-    ...causeOf('node-down', name),
+    ...describeNodeDown(name),
     severity: node.Spec.Availability === 'drain' ? 'note' : 'error',
   };
 }

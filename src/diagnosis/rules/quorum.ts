@@ -1,8 +1,8 @@
 import { english, say } from '../../formats/message';
-import { causeOf } from '../causes';
-import type { Finding } from '../finding';
-import { hostnameOf, shortList, theSwarm, verbatim } from '../finding';
-import type { Observation } from '../observation';
+import type { Finding } from '../../observation/finding';
+import { hostnameOf, shortList, theSwarm, verbatim } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { describeQuorumLost } from '../../rules/nodes/quorum-lost';
 
 /** Finds a lost quorum: half of the managers or more are gone. */
 export function quorum({ self, nodes, services, unread = [] }: Observation): Finding[] {
@@ -19,7 +19,7 @@ export function quorum({ self, nodes, services, unread = [] }: Observation): Fin
   const said = refusal ?? timeout;
   return [
     {
-      ...causeOf('quorum-lost'),
+      ...describeQuorumLost(),
       severity: 'error',
       subject: theSwarm,
       ...(!isSure && { message: say('The manager gets no answer from a leader. The quorum is probably lost.') }),

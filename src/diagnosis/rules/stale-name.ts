@@ -1,13 +1,13 @@
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
-import { traceCauses } from '../causes';
-import type { Finding } from '../finding';
-import { aboutNetwork, hostnameOf, shortList } from '../finding';
-import type { Advice } from '../fixes';
-import { restartedNodes, restartLosesQuorum } from '../nodes';
-import type { Observation } from '../observation';
-import { addressesOf, byID, isDown, timeInState } from '../observation';
-import { gossipTime, serviceRecordsOf } from '../records';
+import type { Finding } from '../../observation/finding';
+import { aboutNetwork, hostnameOf, shortList } from '../../observation/finding';
+import type { Advice } from '../../observation/fixes';
+import { restartedNodes, restartLosesQuorum } from '../../observation/nodes';
+import type { Observation } from '../../observation/observation';
+import { addressesOf, byID, isDown, timeInState } from '../../observation/observation';
+import { gossipTime, serviceRecordsOf } from '../../observation/records';
+import { fixStaleRecord } from '../../rules/names/stale-record';
 
 /** Finds DNS records that point to tasks that have ended. */
 export function staleName(swarm: Observation): Finding[] {
@@ -57,7 +57,7 @@ function restartEngine(swarm: Observation): Advice {
     };
 
   return {
-    fix: say('{0}. Other nodes may have the stale DNS record too.', [traceCauses['stale-record'].fix({ node })]),
+    fix: say('{0}. Other nodes may have the stale DNS record too.', [fixStaleRecord({ node })]),
     command: 'sudo systemctl restart docker',
   };
 }

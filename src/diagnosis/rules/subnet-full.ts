@@ -1,8 +1,10 @@
 import { say } from '../../formats/message';
-import type { Finding } from '../finding';
-import { aboutNetwork } from '../finding';
-import type { Observation } from '../observation';
-import { isNearlyFull, networkReplacementFix, servicesOn, subnetsOf, subnetUses } from '../subnets';
+import type { Finding } from '../../observation/finding';
+import { aboutNetwork } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { isNearlyFull, servicesOn, subnetsOf, subnetUses } from '../../observation/subnets';
+import { networkReplacementFix } from '../../rules/networks/replacement';
+import { fixSubnetFull } from '../../rules/networks/subnet-full';
 
 /** Finds full or nearly full subnets. The warning becomes an error when a task waits for an address. */
 export function subnetFull(swarm: Observation): Finding[] {
@@ -28,7 +30,7 @@ export function subnetFull(swarm: Observation): Finding[] {
             nodes,
           ),
         ],
-        ...networkReplacementFix(network, 'subnet-full'),
+        ...networkReplacementFix(network, fixSubnetFull),
         services: servicesOn(network, swarm),
         cause: network.Id,
       };

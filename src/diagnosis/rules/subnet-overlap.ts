@@ -1,10 +1,12 @@
 import { say } from '../../formats/message';
+import type { Finding } from '../../observation/finding';
+import { aboutNetwork, hostnameOf, shortList } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { addressesOf } from '../../observation/observation';
+import { servicesOn, subnetsOf } from '../../observation/subnets';
+import { networkReplacementFix } from '../../rules/networks/replacement';
+import { fixSubnetHidesAddress } from '../../rules/networks/subnet-hides-address';
 import { containsAddress, parseAddress, parsePrefix } from '../../simulation/network/ipam/prefix';
-import type { Finding } from '../finding';
-import { aboutNetwork, hostnameOf, shortList } from '../finding';
-import type { Observation } from '../observation';
-import { addressesOf } from '../observation';
-import { networkReplacementFix, servicesOn, subnetsOf } from '../subnets';
 
 /**
  * Finds overlay subnets that contain a node's address. Skips other drivers, such as macvlan, which do that on purpose.
@@ -33,7 +35,7 @@ export function subnetOverlap(swarm: Observation): Finding[] {
             evidence: [
               say('The subnet contains these addresses: {0}.', shortList(covered.map(({ label }) => label).sort(), 3)),
             ],
-            ...networkReplacementFix(network, 'subnet-hides-address'),
+            ...networkReplacementFix(network, fixSubnetHidesAddress),
             services: servicesOn(network, swarm),
           },
         ];

@@ -3,17 +3,18 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
-import { causeOf } from '../causes';
-import { hasHealthCheck } from '../ends';
-import type { Failures } from '../failures';
-import { exceededLimitOf, exitStatusOf, exitsWith, failuresByEnd, showsError } from '../failures';
-import { shortList } from '../finding';
-import type { Advice } from '../fixes';
-import { changeFix, restartFix, writtenSources } from '../fixes';
-import { byID, nodeNameOf, runsNow, sharesDataInUpdates } from '../observation';
-import { buildTargets, imagePlatforms, nodePlatform } from '../platforms';
-import type { ServiceRule, ServiceView } from '../slots';
-import { hasSpec } from '../slots';
+import { hasHealthCheck } from '../../observation/ends';
+import type { Failures } from '../../observation/failures';
+import { exceededLimitOf, exitStatusOf, exitsWith, failuresByEnd, showsError } from '../../observation/failures';
+import { shortList } from '../../observation/finding';
+import type { Advice } from '../../observation/fixes';
+import { changeFix, restartFix, writtenSources } from '../../observation/fixes';
+import { byID, nodeNameOf, runsNow, sharesDataInUpdates } from '../../observation/observation';
+import { buildTargets, imagePlatforms, nodePlatform } from '../../observation/platforms';
+import type { ServiceRule, ServiceView } from '../../observation/slots';
+import { hasSpec } from '../../observation/slots';
+import { describeCrashLoop } from '../../rules/tasks/crash-loop';
+import { describeTaskFailed } from '../../rules/tasks/task-failed';
 import { returnedPeers } from './given-up';
 
 /** Finds tasks that exit with an error. */
@@ -26,7 +27,7 @@ export const crash: ServiceRule = (view) => {
   const status = exitStatusOf(last);
   const limit = exceededLimitOf(last);
   return {
-    ...(count > 1 ? causeOf('crash-loop', view.name, status, count) : causeOf('task-failed', view.name, status)),
+    ...(count > 1 ? describeCrashLoop(view.name, status, count) : describeTaskFailed(view.name, status)),
     severity,
     reason: count > 1 ? exitsWith(status, found) : say('exited with {0}', status),
     evidence: [...evidence, ...overlapOf(last, view)],

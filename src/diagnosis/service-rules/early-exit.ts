@@ -1,7 +1,6 @@
 import type { Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
 import {
   isLabelledOneShot,
   isServer,
@@ -10,11 +9,13 @@ import {
   publishesPorts,
   restartDelayOf,
   taskLifetime,
-} from '../ends';
-import { exitsWith, failuresByEnd, taskEvidence } from '../failures';
-import { suggestsRepeats } from '../history/outcome';
-import type { ServiceRule, ServiceView, Symptom } from '../slots';
-import { isUnclear } from '../slots';
+} from '../../observation/ends';
+import { exitsWith, failuresByEnd, taskEvidence } from '../../observation/failures';
+import { suggestsRepeats } from '../../observation/history/outcome';
+import type { ServiceRule, ServiceView, Symptom } from '../../observation/slots';
+import { isUnclear } from '../../observation/slots';
+import { describeExitLoop } from '../../rules/tasks/exit-loop';
+import { describeFailingHealthCheck } from '../../rules/tasks/unhealthy';
 import { healthCheckEvidence } from './unhealthy';
 
 /** Explains why an exit with 0 counts as a failure, if only the service's earlier tasks show that. */
@@ -40,7 +41,7 @@ export const earlyExit: ServiceRule = (view) => {
   const runsNowhere = view.slots.every(({ current }) => current.Status.State !== 'running');
   const isDown = runsNowhere && isLabelledOneShot(view.service) === false;
   return {
-    ...causeOf('exit-loop', view.name),
+    ...describeExitLoop(view.name),
     severity: isDown || taskLifetime(last) < minute ? 'error' : 'warning',
     reason: exitsWith(0, found),
     evidence: [...evidence, ...ranBeforeEvidence(last, view)],
@@ -80,7 +81,7 @@ function unclearEnds({ name, history, slots, swarm }: ServiceView): Symptom | un
 
   if (swarm.failedChecks?.has(last.ID))
     return {
-      ...causeOf('unhealthy', name),
+      ...describeFailingHealthCheck(name),
       severity: ends.length > 1 ? 'error' : 'warning',
       reason: say('unhealthy'),
       evidence: [...healthCheckEvidence(last, swarm), ...taskEvidence(last, swarm)],

@@ -1,10 +1,10 @@
 import type { Service, Task } from '../../api';
 import { say } from '../../formats/message';
-import { shortList } from '../finding';
-import { joinSentences, restartFix } from '../fixes';
-import { isJob, runsNow, stateSince, tasksByService } from '../observation';
-import { peersUsedBy } from '../peers';
-import type { ServiceView, Symptom } from '../slots';
+import { shortList } from '../../observation/finding';
+import { joinSentences, restartFix } from '../../observation/fixes';
+import { isJob, runsNow, stateSince, tasksByService } from '../../observation/observation';
+import { peersUsedBy } from '../../observation/peers';
+import type { ServiceView, Symptom } from '../../observation/slots';
 
 /**
  * Adds the advice to force a restart if the swarm has stopped restarting a task. Removing the cause alone would start

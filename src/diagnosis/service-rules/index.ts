@@ -1,7 +1,7 @@
 import type { Service } from '../../api';
-import type { ServiceFinding } from '../finding';
-import { aboutService, bySeverity } from '../finding';
-import type { ServiceRule, ServiceView, Symptom } from '../slots';
+import type { ServiceFinding } from '../../observation/finding';
+import { aboutService, bySeverity } from '../../observation/finding';
+import type { ServiceRule, ServiceView, Symptom } from '../../observation/slots';
 import { crash } from './crash';
 import { earlyExit, prunedEnds } from './early-exit';
 import { withRestart } from './given-up';

@@ -1,12 +1,11 @@
 import type { Task } from '../../api';
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import { isServer, minute, publishesPorts, restartsAfterSuccess } from '../ends';
-import { taskEvidence } from '../failures';
-import { verbatim } from '../finding';
-import { changeFix, restartFix, unpinFix } from '../fixes';
-import { lastingTime } from '../history/tasks';
+import { isServer, minute, publishesPorts, restartsAfterSuccess } from '../../observation/ends';
+import { taskEvidence } from '../../observation/failures';
+import { verbatim } from '../../observation/finding';
+import { changeFix, restartFix, unpinFix } from '../../observation/fixes';
+import { lastingTime } from '../../observation/history/tasks';
 import {
   byID,
   isDown,
@@ -16,9 +15,11 @@ import {
   nodeNameOf,
   sharesDataInUpdates,
   timeInState,
-} from '../observation';
-import type { ServiceRule, ServiceView, Symptom } from '../slots';
-import { isLive, nodeMeetsConstraints } from '../slots';
+} from '../../observation/observation';
+import type { ServiceRule, ServiceView, Symptom } from '../../observation/slots';
+import { isLive, nodeMeetsConstraints } from '../../observation/slots';
+import { describeRunsNowhere } from '../../rules/placement/runs-nowhere';
+import { describeTasksMissing } from '../../rules/tasks/tasks-missing';
 import { ranBeforeEvidence } from './early-exit';
 
 /** Finds replicas whose task was stopped, and whose restart policy allows no new task. */
@@ -34,7 +35,7 @@ export const missingTasks: ServiceRule = (view) => {
   if (missing <= 0) return undefined;
   const [task] = stopped;
   const condition = task?.Spec.RestartPolicy?.Condition || 'any';
-  const cause = causeOf('tasks-missing', name, missing);
+  const cause = describeTasksMissing(name, missing);
   if (task && hasQuit(task, view)) return quitSymptom(task, view);
 
   return {
@@ -119,7 +120,7 @@ export const runsNowhere: ServiceRule = (view) => {
     nodes.some((node) => nodeMeetsConstraints(constraints, node))
   )
     return undefined;
-  const cause = causeOf('runs-nowhere', name);
+  const cause = describeRunsNowhere(name);
   const unmet =
     constraints.find((constraint) => !nodes.some((node) => nodeMeetsConstraints([constraint], node))) ??
     constraints[0]!;

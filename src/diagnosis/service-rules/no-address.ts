@@ -1,9 +1,9 @@
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import { millisecondsSince } from '../observation';
-import type { ServiceRule } from '../slots';
-import { isLive } from '../slots';
-import { fullNetworkOf } from '../subnets';
+import { millisecondsSince } from '../../observation/observation';
+import type { ServiceRule } from '../../observation/slots';
+import { isLive } from '../../observation/slots';
+import { fullNetworkOf } from '../../observation/subnets';
+import { describeNoAddress } from '../../rules/networks/no-address';
 
 /** Finds tasks without an address. They stay `new`, without an error. */
 export const noAddress: ServiceRule = ({ service, name, slots, swarm }) => {
@@ -13,7 +13,7 @@ export const noAddress: ServiceRule = ({ service, name, slots, swarm }) => {
   if (waiting.every(({ current }) => millisecondsSince(swarm, current.CreatedAt) < (cause ? 1_000 : 10_000)))
     return undefined;
   return {
-    ...causeOf('no-address', name, waiting.length),
+    ...describeNoAddress(name, waiting.length),
     severity: 'error',
     reason: cause ? say('no free address in {0}', cause.Name) : say('gets no address'),
     evidence: [say('The tasks stay in the state "new", without an error.')],

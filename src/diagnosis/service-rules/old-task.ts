@@ -1,8 +1,7 @@
 import type { Task } from '../../api';
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import { minute } from '../ends';
-import { resendFix } from '../fixes';
+import { minute } from '../../observation/ends';
+import { resendFix } from '../../observation/fixes';
 import {
   byID,
   isJob,
@@ -12,9 +11,10 @@ import {
   nodeNameOf,
   runsNow,
   timeInState,
-} from '../observation';
-import type { ServiceRule } from '../slots';
-import { isLive } from '../slots';
+} from '../../observation/observation';
+import type { ServiceRule } from '../../observation/slots';
+import { isLive } from '../../observation/slots';
+import { describeOldTask } from '../../rules/updates/old-task';
 
 /** Returns the milliseconds for which a task may run beside its replacement. */
 const handoverTime = ({ Spec }: Task): number => 2 * minute + (Spec.ContainerSpec?.StopGracePeriod ?? 0) / 1e6;
@@ -35,7 +35,7 @@ export const oldTask: ServiceRule = (view) => {
   if (!old) return undefined;
 
   const node = nodeNameOf(swarm, old);
-  const cause = causeOf('old-task', name, node);
+  const cause = describeOldTask(name, node);
   const container = old.Status.ContainerStatus?.ContainerID?.slice(0, 12) || 'CONTAINER';
   const stop = {
     fix: say("The swarm has told {0} to stop the task, but it hasn't. Stop the task's container on that node.", node),

@@ -3,22 +3,22 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatCpus, formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
+import { hostnameOf, shortList, verbatim } from '../../observation/finding';
+import type { Advice, SpecChange } from '../../observation/fixes';
+import { changeFix, localSources, unpinFix, writtenSources } from '../../observation/fixes';
+import { hadContainer } from '../../observation/history/tasks';
+import { labelCommand, lostLabels, successorOf } from '../../observation/nodes';
+import { byID, isDown, nodeNameOf } from '../../observation/observation';
+import { buildTargets, imagePlatforms } from '../../observation/platforms';
+import type { NodeChange } from '../../observation/repair';
+import type { Candidate } from '../../observation/room';
+import { candidatesFor, suitsWhenEmpty } from '../../observation/room';
+import type { ServiceRule, ServiceView, Slot, Symptom } from '../../observation/slots';
+import { isLive, nodeMeetsConstraints } from '../../observation/slots';
+import { describeNoSuitableNode } from '../../rules/placement/no-suitable-node';
 import type { NodeView } from '../../simulation/swarm/scheduler/node-info';
 import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../simulation/swarm/scheduler/node-info';
 import type { Requirements } from '../../simulation/swarm/scheduler/requirements';
-import { causeOf } from '../causes';
-import { hostnameOf, shortList, verbatim } from '../finding';
-import type { Advice, SpecChange } from '../fixes';
-import { changeFix, localSources, unpinFix, writtenSources } from '../fixes';
-import { hadContainer } from '../history/tasks';
-import { labelCommand, lostLabels, successorOf } from '../nodes';
-import { byID, isDown, nodeNameOf } from '../observation';
-import { buildTargets, imagePlatforms } from '../platforms';
-import type { NodeChange } from '../repair';
-import type { Candidate } from '../room';
-import { candidatesFor, suitsWhenEmpty } from '../room';
-import type { ServiceRule, ServiceView, Slot, Symptom } from '../slots';
-import { isLive, nodeMeetsConstraints } from '../slots';
 
 type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'repair' | 'cause' | 'evidence'>>;
 
@@ -45,7 +45,7 @@ export const pending: ServiceRule = (view) => {
     .slice(0, 3)
     .map(({ node, failed }) => verbatim(`${hostnameOf(node)}: ${[...failed.values()].join('; ')}`));
   return {
-    ...causeOf('no-suitable-node', view.name, waiting.length, obstacle.reason),
+    ...describeNoSuitableNode(view.name, waiting.length, obstacle.reason),
     ...obstacle,
     severity: 'error',
     needsRoom: candidates.some(({ info }) => suitsWhenEmpty(needs, info)),

@@ -4,22 +4,25 @@ import { suggestImage } from '../../formats/image-names';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
+import { minute } from '../../observation/ends';
+import { failuresByEnd } from '../../observation/failures';
+import { hostnameOf, shortList } from '../../observation/finding';
+import type { Advice } from '../../observation/fixes';
+import { changeFix, hasNeverStarted, joinSentences, localSources, writtenSources } from '../../observation/fixes';
+import { hadContainer } from '../../observation/history/tasks';
+import type { Observation } from '../../observation/observation';
+import { byID, isGlobal, isRunning, millisecondsSince, nodeNameOf, takesTasks } from '../../observation/observation';
+import { buildTargets, nodePlatform } from '../../observation/platforms';
+import { pullAdvice } from '../../observation/pull-advice';
+import { pullErrorIn } from '../../observation/pull-errors';
+import type { ServiceRule, ServiceView, Symptom } from '../../observation/slots';
+import { fullNetworkOf, subnetsOf } from '../../observation/subnets';
+import { describeImageMissing } from '../../rules/images/image-missing';
+import { describeBindPathMissing } from '../../rules/tasks/bind-path-missing';
+import { describeDiskFull } from '../../rules/tasks/disk-full';
+import { describeStartFailed } from '../../rules/tasks/start-failed';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { vxlanIDList } from '../../simulation/swarm/allocator/networks';
-import { causeOf } from '../causes';
-import { minute } from '../ends';
-import { failuresByEnd } from '../failures';
-import { hostnameOf, shortList } from '../finding';
-import type { Advice } from '../fixes';
-import { changeFix, hasNeverStarted, joinSentences, localSources, writtenSources } from '../fixes';
-import { hadContainer } from '../history/tasks';
-import type { Observation } from '../observation';
-import { byID, isGlobal, isRunning, millisecondsSince, nodeNameOf, takesTasks } from '../observation';
-import { buildTargets, nodePlatform } from '../platforms';
-import { pullAdvice } from '../pull-advice';
-import { pullErrorIn } from '../pull-errors';
-import type { ServiceRule, ServiceView, Symptom } from '../slots';
-import { fullNetworkOf, subnetsOf } from '../subnets';
 
 /** Finds tasks whose node can't create or start the container. */
 export const rejected: ServiceRule = (view) => {
@@ -33,7 +36,7 @@ export const rejected: ServiceRule = (view) => {
     return {
       ...common,
       cause: `disk ${nodes}`,
-      ...causeOf('disk-full', nodes, name),
+      ...describeDiskFull(nodes, name),
       reason: say('disk full'),
       command: 'docker system df',
     };
@@ -45,7 +48,7 @@ export const rejected: ServiceRule = (view) => {
   )
     return {
       ...common,
-      ...causeOf('start-failed', name, nodes),
+      ...describeStartFailed(name, nodes),
       reason: say("its image isn't built for {0}", nodePlatform(node)),
       fix: say("The image isn't built for {0}. Build it for {1}.", nodePlatform(node), buildTargets(last, [node])),
     };
@@ -53,13 +56,13 @@ export const rejected: ServiceRule = (view) => {
   if (pull === 'image') return { ...common, ...missingImage(last, nodes, view) };
   if (pull) {
     const [image = ''] = last.Spec.ContainerSpec?.Image?.split('@') ?? [];
-    return { ...common, ...causeOf('image-missing', image, name, nodes), ...pullAdvice(pull, nodes) };
+    return { ...common, ...describeImageMissing(image, name, nodes), ...pullAdvice(pull, nodes) };
   }
   if (error.includes('error creating vxlan interface: file exists'))
     return {
       ...common,
       cause: `${error} ${nodes}`,
-      ...causeOf('start-failed', name, nodes),
+      ...describeStartFailed(name, nodes),
       reason: say('leftover VXLAN interface'),
       ...vxlanFix(last, nodes, view.swarm),
     };
@@ -68,7 +71,7 @@ export const rejected: ServiceRule = (view) => {
     return {
       ...common,
       cause: `${error} ${nodes}`,
-      ...causeOf('bind-path-missing', nodes, name, path),
+      ...describeBindPathMissing(nodes, name, path),
       reason: say('no path {0}', path),
       ...pathFix(path, last, nodes, view),
     };
@@ -80,7 +83,7 @@ export const rejected: ServiceRule = (view) => {
     // Attribute "missing network attachments" to a full subnet, if there is one: a node needs its own address on each
     // network.
     cause: (error.includes('missing network attachments') && fullNetworkOf(view.service, view.swarm)?.Id) || error,
-    ...causeOf('start-failed', name, nodes),
+    ...describeStartFailed(name, nodes),
     reason: isPort ? say('host port in use') : isCommand ? say('no such command') : say("can't start"),
     command: `docker service ps --no-trunc ${quoteIfNeeded(name)}`,
   };
@@ -101,7 +104,7 @@ function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Sympto
   const { name, swarm } = view;
   const image = task.Spec.ContainerSpec?.Image ?? '';
   const [tagged = '', digest] = image.split('@');
-  const usual = { ...causeOf('image-missing', tagged, name, nodes), reason: say('no such image') };
+  const usual = { ...describeImageMissing(tagged, name, nodes), reason: say('no such image') };
   const started = startedByImage(swarm).get(image) ?? [];
   if (!digest && started.length === 0) return { ...usual, ...nameFix(tagged, usual.fix, view) };
   const pull = (fix: Message) => ({

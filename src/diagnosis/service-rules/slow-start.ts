@@ -1,12 +1,12 @@
 import type { Task } from '../../api';
 import { compareTaskStates } from '../../api';
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import { healthCheckTimes, minute, restartDelayOf } from '../ends';
-import { taskEvidence } from '../failures';
-import { nodeNameOf, timeInState } from '../observation';
-import type { ServiceRule } from '../slots';
-import { isLive } from '../slots';
+import { healthCheckTimes, minute, restartDelayOf } from '../../observation/ends';
+import { taskEvidence } from '../../observation/failures';
+import { nodeNameOf, timeInState } from '../../observation/observation';
+import type { ServiceRule } from '../../observation/slots';
+import { isLive } from '../../observation/slots';
+import { describeStartStalled } from '../../rules/tasks/start-stalled';
 import { healthCheckEvidence, healthCommandOf } from './unhealthy';
 
 const hour = 60 * minute;
@@ -35,7 +35,7 @@ export const slowStart: ServiceRule = ({ name, slots, swarm }) => {
   const hours = Math.floor(age(task) / hour);
   const node = nodeNameOf(swarm, task);
   return {
-    ...causeOf('start-stalled', node, name, State, minutes),
+    ...describeStartStalled(node, name, State, minutes),
     severity: age(task) > allowanceOf(task).error ? 'error' : 'warning',
     reason: hours < 2 ? say('{0} for {1} minutes', State, minutes) : say('{0} for {1} hours', State, hours),
     // Show the health check as evidence, because a task stays "starting" until that check passes.

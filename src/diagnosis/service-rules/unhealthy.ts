@@ -2,14 +2,14 @@ import type { Task } from '../../api';
 import { withoutCredentials } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { causeOf } from '../causes';
-import { isLabelledOneShot, isServer, oneShotLabel, restartsAfterSuccess } from '../ends';
-import { failuresByEnd, taskEvidence } from '../failures';
-import { outlivedHealthCheck } from '../history/outcome';
-import { localhostAdvice } from '../localhost';
-import type { Observation } from '../observation';
-import { isJob } from '../observation';
-import type { ServiceRule, ServiceView } from '../slots';
+import { isLabelledOneShot, isServer, oneShotLabel, restartsAfterSuccess } from '../../observation/ends';
+import { failuresByEnd, taskEvidence } from '../../observation/failures';
+import { outlivedHealthCheck } from '../../observation/history/outcome';
+import { localhostAdvice } from '../../observation/localhost';
+import type { Observation } from '../../observation/observation';
+import { isJob } from '../../observation/observation';
+import type { ServiceRule, ServiceView } from '../../observation/slots';
+import { describeFailingHealthCheck } from '../../rules/tasks/unhealthy';
 
 const labelHint = say("If the service's tasks are meant to exit, give it the label {0}=true.", oneShotLabel);
 
@@ -19,7 +19,7 @@ export const unhealthy: ServiceRule = (view) => {
   if (!found) return undefined;
   const { last, severity, evidence } = found;
   const isInferred = last.Status.State === 'complete' && !view.swarm.failedChecks?.has(last.ID);
-  const cause = causeOf('unhealthy', view.name);
+  const cause = describeFailingHealthCheck(view.name);
   return {
     ...cause,
     severity,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Service, SwarmInfo } from '../../api';
 import { english } from '../../formats/message';
-import type { Observation } from '../observation';
+import type { Observation } from '../../observation/observation';
 import { diagnoseService } from '../state';
 import type { Row } from '../testing/findings';
 import { findingsAt, taskAt } from '../testing/findings';

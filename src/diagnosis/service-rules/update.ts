@@ -3,19 +3,22 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
+import { healthCheckTimes, isDeclaredOneShot, minute } from '../../observation/ends';
+import { exceededLimitOf, showsError, taskEvidence } from '../../observation/failures';
+import { verbatim } from '../../observation/finding';
+import { changeFix, forced, joinSentences, resendFix, stopFirst } from '../../observation/fixes';
+import type { TrackRecord } from '../../observation/history';
+import { hasFailed } from '../../observation/history';
+import { hadContainer } from '../../observation/history/tasks';
+import { localhostAdvice } from '../../observation/localhost';
+import { isRolledBack, isRunning, runsNow, sharesDataInUpdates, stackOf } from '../../observation/observation';
+import type { ServiceView, Slot, Symptom } from '../../observation/slots';
+import { hasSpec, isLive } from '../../observation/slots';
+import { describeFailingHealthCheck } from '../../rules/tasks/unhealthy';
+import { describeRolledBack } from '../../rules/updates/rolled-back';
+import { describeUpdatePaused } from '../../rules/updates/update-paused';
+import { describeUpdateStuck } from '../../rules/updates/update-stuck';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
-import { causeOf } from '../causes';
-import { healthCheckTimes, isDeclaredOneShot, minute } from '../ends';
-import { exceededLimitOf, showsError, taskEvidence } from '../failures';
-import { verbatim } from '../finding';
-import { changeFix, forced, joinSentences, resendFix, stopFirst } from '../fixes';
-import type { TrackRecord } from '../history';
-import { hasFailed } from '../history';
-import { hadContainer } from '../history/tasks';
-import { localhostAdvice } from '../localhost';
-import { isRolledBack, isRunning, runsNow, sharesDataInUpdates, stackOf } from '../observation';
-import type { ServiceView, Slot, Symptom } from '../slots';
-import { hasSpec, isLive } from '../slots';
 import { ranBeforeEvidence } from './early-exit';
 import { healthCheckEvidence } from './unhealthy';
 
@@ -93,7 +96,7 @@ function paused(view: ServiceView, symptom: Symptom | undefined): Symptom {
 
   const isPartial = slots.some(({ current }) => !hasSpec(current, service.Spec.TaskTemplate));
   return {
-    ...causeOf('update-paused', name),
+    ...describeUpdatePaused(name),
     severity: symptom || isPartial ? 'error' : 'warning',
     evidence: [...why, verbatim(Message)],
     task: symptom ? symptom.task : failed && hadContainer(failed) ? failed.ID : undefined,
@@ -213,7 +216,7 @@ function afterPausedUpdate(view: ServiceView, symptom: Symptom | undefined): Adv
       view,
       say('It is too early to tell whether the new tasks keep running. Roll back, or check again in a minute.'),
     );
-  return rollBack(view, causeOf('update-paused', view.name).fix);
+  return rollBack(view, describeUpdatePaused(view.name).fix);
 }
 
 function afterPausedRollback(view: ServiceView, symptom: Symptom | undefined): Advice {
@@ -244,7 +247,7 @@ function stuck(view: ServiceView, symptom: Symptom): Symptom {
     symptom.needsRoom && slots.some(({ current, tasks }) => !isRunning(current) && tasks.some(isRunning));
   return {
     ...symptom,
-    ...causeOf('update-stuck', name, symptom.reason),
+    ...describeUpdateStuck(name, symptom.reason),
     fix: symptom.fix,
     reason: say('update stuck: {0}', [symptom.reason]),
     ...(waitsForOld &&
@@ -287,7 +290,7 @@ function rolledBack(view: ServiceView): Symptom {
     )
     .sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt));
   return {
-    ...causeOf('rolled-back', name),
+    ...describeRolledBack(name),
     severity: service.PreviousSpec ? 'note' : 'warning',
     ...(State === 'rollback_started'
       ? { reason: say('rolling back'), message: say('The swarm is rolling back the last update of {0}.', name) }
@@ -296,7 +299,7 @@ function rolledBack(view: ServiceView): Symptom {
     task: failed?.Status.State === 'rejected' ? undefined : failed?.ID,
     ...(failed &&
       history.runOf(failed).outcome === 'unhealthy' && {
-        fix: localhostAdvice(failed) ?? causeOf('unhealthy', name).fix,
+        fix: localhostAdvice(failed) ?? describeFailingHealthCheck(name).fix,
       }),
   };
 }

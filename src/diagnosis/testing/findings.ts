@@ -1,6 +1,6 @@
 import type { Task } from '../../api';
 import { english } from '../../formats/message';
-import type { Observation } from '../observation';
+import type { Observation } from '../../observation/observation';
 import { diagnoseService } from '../state';
 import type { ServiceFacts, Stage } from './timeline';
 import { serviceOf, swarmAt, taskOf } from './timeline';

@@ -4,9 +4,9 @@ import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import type { Transport, TransportRequest } from '../../client/transport';
 import { english } from '../../formats/message';
+import type { Finding } from '../../observation/finding';
 import type { ClusterConfig } from '../../simulation/engine/config';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import type { Finding } from '../finding';
 
 export interface ServiceOptions extends Partial<ServiceSpec> {
   readonly replicas?: number;

@@ -1,6 +1,6 @@
 // Builds services and tasks without a simulation. All times are seconds after a fixed moment.
 import type { Node, Service, ServiceSpec, Task, TaskSpec, TaskState, UpdateState } from '../../api';
-import type { Observation } from '../observation';
+import type { Observation } from '../../observation/observation';
 
 const origin = Date.UTC(2026, 0, 2);
 export const at = (seconds: number): string => new Date(origin + seconds * 1_000).toISOString();

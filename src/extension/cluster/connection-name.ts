@@ -1,6 +1,6 @@
 import { parseHost } from '../../client/node/endpoint';
 import type { Transport } from '../../client/transport';
-import { withTimeout } from '../../diagnosis/requests';
+import { withTimeout } from '../../observation/requests';
 import type { RealTarget } from './real';
 
 /** The longest wait for an engine's name, in milliseconds. Without a leader, `/info` takes five seconds. */

@@ -1,9 +1,9 @@
 import type { Finding, Observation } from '../../diagnosis';
-import { aboutService } from '../../diagnosis/finding';
-import { byID } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
 import { placeText } from '../../formats/place';
+import { aboutService } from '../../observation/finding';
+import { byID } from '../../observation/observation';
 import type { Report } from '../../trials/doctor/report';
 import { headlineOf, tablesOf } from '../../trials/doctor/sections';
 import { editorText } from '../../views/model/editor-text';

@@ -1,4 +1,4 @@
-import type { Severity } from '../../diagnosis/finding';
+import type { Severity } from '../../problems/problem';
 
 /** A button of the page, which posts the button's ID on a click. After loading, the page posts `ready`. */
 export interface Button {

@@ -1,5 +1,5 @@
 import type { Finding } from '../../diagnosis';
-import { withTimeout } from '../../diagnosis/requests';
+import { withTimeout } from '../../observation/requests';
 import { withRivals } from '../../trials/doctor/repair-scope';
 import { observationOf } from '../../views/model/health';
 import type { App } from '../app';

@@ -63,7 +63,7 @@ export class ConnectionUnderlines implements vscode.Disposable {
   #checkedIn(stack: string, file: vscode.Uri): CheckUnderline[] {
     return this.checks.underlinedIn(file).map(({ finding, range: { start, end } }) => ({
       finding,
-      service: scopedName(stack, finding.subject ?? ''),
+      service: scopedName(stack, finding.entry ?? ''),
       place: { file: pathOfUri(file), line: start.line + 1, start: start.character, end: end.character },
     }));
   }

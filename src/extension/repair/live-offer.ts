@@ -1,7 +1,7 @@
 // Offers the repair of a running service's connection: an edit of its stack's files, or else an update.
 
-import { stackOf } from '../../diagnosis/observation';
 import { formatMessage } from '../../formats/message';
+import { stackOf } from '../../observation/observation';
 import type { TriedConnection } from '../../trials/connections/connection';
 import type { SwarmRepair } from '../../trials/repair/in-swarm';
 import { repairTitle } from '../../trials/repair/steps';

@@ -1,5 +1,5 @@
 import type * as vscode from 'vscode';
-import { stackOf } from '../../diagnosis/observation';
+import { stackOf } from '../../observation/observation';
 import { StackView } from '../../stack/checks/stack-view';
 import { shortName } from '../../stack/convert/namespace';
 import { SourceDocument } from '../../stack/yaml/source';

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { LoadedStack } from '../../stack';
-import type { Diagnostic, Message } from '../../stack/checks';
+import type { FileProblem, Message } from '../../stack/checks';
 import { formatMessage, groupDiagnostics } from '../../stack/checks';
 import { distinctFindings } from '../../stack/checks/check';
 import { isSafeFix } from '../../stack/fixes/fix-all';
@@ -47,7 +47,7 @@ export interface FixOffer {
   readonly diagnostic: vscode.Diagnostic;
   /** The diagnostic's own range, or the range of a duplicate finding that was merged into the diagnostic. */
   readonly range: vscode.Range;
-  readonly finding: Diagnostic;
+  readonly finding: FileProblem;
   /** The checked texts of the stack's files, since a fix may edit any of them. */
   readonly texts: ReadonlyMap<string, string>;
 }
@@ -263,7 +263,7 @@ export class StackDiagnostics implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  #toEditor(document: vscode.TextDocument, finding: Diagnostic): vscode.Diagnostic {
+  #toEditor(document: vscode.TextDocument, finding: FileProblem): vscode.Diagnostic {
     const severity = severities[severityOf(finding, this.#app.model.simulated)];
     const diagnostic = new vscode.Diagnostic(rangeOf(document, finding.range), say(finding.message), severity);
     diagnostic.source = 'swarmscope';
@@ -282,6 +282,6 @@ export class StackDiagnostics implements vscode.Disposable {
   }
 }
 
-export function rangeOf(document: vscode.TextDocument, range: Diagnostic['range']): vscode.Range {
+export function rangeOf(document: vscode.TextDocument, range: FileProblem['range']): vscode.Range {
   return new vscode.Range(document.positionAt(range.start), document.positionAt(range.end));
 }

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { pageText } from '../../stack/checks';
+import { pageText } from '../../rules/page';
 import { t } from '../../views/model/l10n';
 
 const SCHEME = 'swarmscope-code';

@@ -1,9 +1,9 @@
 // Opens a line for the links of maps, plans and the diagnosis.
 
 import * as vscode from 'vscode';
-import { stackOf } from '../../diagnosis/observation';
 import { isRecord } from '../../formats/collections';
 import { placeName, readPlace } from '../../formats/place';
+import { stackOf } from '../../observation/observation';
 import type { LinePart } from '../../trials/analysis/declaration';
 import { declarationInText, declarationOf } from '../../trials/analysis/declaration';
 import type { Connection } from '../../trials/connections/connection';

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { ProfileName } from '../../api';
-import { shortList } from '../../diagnosis/finding';
+import { shortList } from '../../observation/finding';
 import { t } from '../../views/model/l10n';
 import { editorInputs, sourcesOf } from '../analysis/inputs';
 import type { App } from '../app';

@@ -1,12 +1,12 @@
 import { messageOf } from '../../api/errors';
 import { english } from '../../formats/message';
 import { escapeCiCommands } from '../../formats/one-line';
+import { gateOf, isBlocking } from '../../problems/gate';
 import { distinctFindings } from '../../stack/checks/check';
 import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedProject, OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { analyse } from '../../trials/analysis/analyse';
-import { gateOf, isBlocking } from '../../trials/problems/gate';
 import { problemsOfRules } from '../../trials/problems/of-rules';
 import { findFixable, fixFiles } from '../../trials/repair/fix-files';
 import { annotateFindings } from '../annotations';

@@ -4,7 +4,7 @@ import { lineCellWidth } from '../../formats/cells';
 import { groupBy } from '../../formats/collections';
 import { oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
-import type { Diagnostic, Fix } from '../../stack/checks';
+import type { FileProblem, Fix } from '../../stack/checks';
 import { redactedLine } from '../../stack/checks/redacted-fix';
 import { applyEdits } from '../../stack/fixes/text-edits';
 import type { SourceDocument } from '../../stack/yaml/source';
@@ -17,7 +17,7 @@ const maxLead = 40;
 const printable = (text: string): string => oneLine(text.replaceAll('\t', ' '));
 
 /** Returns the line with its number, and a second line that underlines the finding. Credentials are hidden. */
-export function excerptLines(document: SourceDocument, range: Diagnostic['range'], palette: Palette): string[] {
+export function excerptLines(document: SourceDocument, range: FileProblem['range'], palette: Palette): string[] {
   const { line, column } = document.position(range.start);
   const start = column - 1;
   const [written = ''] = document.text.slice(range.start - start).split(lineEnd, 1);

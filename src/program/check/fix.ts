@@ -39,9 +39,9 @@ async function replaceFile({ file, before, after }: FixedFile): Promise<void> {
 }
 
 function listFixes({ file, before, applied }: FixedFile): string {
-  const lines = applied.map(({ finding: { subject, code }, fix }) => {
+  const lines = applied.map(({ finding: { entry, code }, fix }) => {
     const title = english(redactedTitle(before, fix.title));
-    return `    ${oneLine(subject ? `${subject}: ${title}` : title)} [${code}]\n`;
+    return `    ${oneLine(entry ? `${entry}: ${title}` : title)} [${code}]\n`;
   });
   return `Fixed ${applied.length === 1 ? '1 problem' : `${applied.length} problems`} in ${oneLine(file)}:\n${lines.join('')}`;
 }

@@ -2,8 +2,11 @@ import { say } from '../../formats/message';
 import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
-import type { Diagnostic, Fix } from '../../stack/checks';
-import { english, groupDiagnostics, pages, pageText } from '../../stack/checks';
+import { releasedSeverity } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
+import { pageText } from '../../rules/page';
+import type { FileProblem, Fix } from '../../stack/checks';
+import { english, groupDiagnostics } from '../../stack/checks';
 import { isAboutNodeData, nodeDataMessage, oneNodeAdvice } from '../../stack/checks/node-data';
 import { redactedFix, redactedTitle } from '../../stack/checks/redacted-fix';
 import type { Checked } from '../../stack/fixes/fix-all';
@@ -12,7 +15,7 @@ import type { SourceDocument } from '../../stack/yaml/source';
 import { excerptLines, newLines } from './excerpt';
 
 type Documents = ReadonlyMap<string, SourceDocument>;
-type Format = (found: readonly Diagnostic[], files: Documents, style?: TextStyle) => string;
+type Format = (found: readonly FileProblem[], files: Documents, style?: TextStyle) => string;
 
 export interface TextStyle {
   /** If true, notes are only listed by code in a closing line. */
@@ -36,16 +39,16 @@ function region(files: Documents, file: string, range: { readonly start: number;
   return { line: start.line, column: start.column, endLine: end.line, endColumn: end.column };
 }
 
-const severityStyles = { error: 'bad', warning: 'warn', information: 'quiet' } as const;
+const severityStyles = { error: 'bad', warning: 'warn', note: 'quiet' } as const;
 
 /** Formats each diagnostic on one line, as compilers do, followed by its first fix. */
-function text(all: readonly Diagnostic[], files: Documents, style: TextStyle = {}): string {
+function text(all: readonly FileProblem[], files: Documents, style: TextStyle = {}): string {
   const { hidesNotes = false, palette = plainPalette } = style;
   const found = style.joinsNodeData ? joinNodeData(all, files) : groupDiagnostics(all);
-  const isHidden = ({ severity }: Diagnostic) => hidesNotes && severity === 'information';
+  const isHidden = ({ severity }: FileProblem) => hidesNotes && severity === 'note';
   const lines = found.filter((one) => !isHidden(one)).flatMap((one) => diagnosticLines(one, files, style));
 
-  const count = (severity: Diagnostic['severity'], word: string) => {
+  const count = (severity: FileProblem['severity'], word: string) => {
     const number = found.filter((diagnostic) => diagnostic.severity === severity).length;
     const counted = `${number} ${word}${number === 1 ? '' : 's'}`;
     return number > 0 ? palette[severityStyles[severity]](counted) : counted;
@@ -53,7 +56,7 @@ function text(all: readonly Diagnostic[], files: Documents, style: TextStyle = {
   const where = `${files.size} file${files.size === 1 ? '' : 's'}`;
   const silenced = style.silenced ? ` (${style.silenced} silenced)` : '';
   lines.push(
-    `${count('error', 'error')}, ${count('warning', 'warning')}, ${count('information', 'note')} in ${where}${silenced}`,
+    `${count('error', 'error')}, ${count('warning', 'warning')}, ${count('note', 'note')} in ${where}${silenced}`,
   );
 
   const codes = [...new Set(found.filter(isHidden).map(({ code }) => code))];
@@ -61,8 +64,8 @@ function text(all: readonly Diagnostic[], files: Documents, style: TextStyle = {
   return escapeCiCommands(`${lines.join('\n')}\n`);
 }
 
-function joinNodeData(all: readonly Diagnostic[], files: Documents): Diagnostic[] {
-  const isJoined = (finding: Diagnostic) => finding.severity === 'warning' && isAboutNodeData(finding);
+function joinNodeData(all: readonly FileProblem[], files: Documents): FileProblem[] {
+  const isJoined = (finding: FileProblem) => finding.severity === 'warning' && isAboutNodeData(finding);
   const others = groupDiagnostics(all.filter((finding) => !isJoined(finding)));
   const joined = all.filter(isJoined);
 
@@ -74,14 +77,14 @@ function joinNodeData(all: readonly Diagnostic[], files: Documents): Diagnostic[
   return [...others, { ...first, message: nodeDataMessage(places), fixes: [] }];
 }
 
-function diagnosticLines(diagnostic: Diagnostic, files: Documents, style: TextStyle): string[] {
+function diagnosticLines(diagnostic: FileProblem, files: Documents, style: TextStyle): string[] {
   const { file, range, severity, code, message, fixes } = diagnostic;
   const { showsLines = false, palette = plainPalette } = style;
   const document = files.get(file)!;
   const { line, column } = document.position(range.start);
 
   const place = palette.place(`${oneLine(file)}:${line}:${column}`);
-  const level = palette.strong(palette[severityStyles[severity]](severity));
+  const level = palette.strong(palette[severityStyles[severity]](releasedSeverity(severity)));
   const lines = [`${place}: ${level}: ${oneLine(english(message))} ${palette.quiet(`[${code}]`)}`];
 
   const excerpt = showsLines && severity === 'error' ? excerptLines(document, range, palette) : [];
@@ -104,11 +107,11 @@ export function countFixes(checked: Checked): string {
   return `${safe} can be fixed with --fix${unsafe > 0 ? `, and ${unsafe} more with --unsafe-fixes` : ''}.\n`;
 }
 
-function json(found: readonly Diagnostic[], files: Documents): string {
+function json(found: readonly FileProblem[], files: Documents): string {
   const diagnostics = found.map((diagnostic) => ({
     file: diagnostic.file,
     ...region(files, diagnostic.file, diagnostic.range),
-    severity: diagnostic.severity,
+    severity: releasedSeverity(diagnostic.severity),
     code: diagnostic.code,
     message: english(diagnostic.message),
     ...(diagnostic.fixes[0] ? { fix: fixed(files, diagnostic.file, diagnostic.fixes[0]) } : {}),
@@ -123,17 +126,15 @@ function fixed(files: Documents, own: string, whole: Fix) {
   return { title: english(fix.title), file, isSafe, edits };
 }
 
-const levels = { error: 'error', warning: 'warning', information: 'note' } as const;
-
 /** Formats diagnostics as SARIF 2.1.0, which code hosts show beside the changed lines. */
-function sarif(found: readonly Diagnostic[], files: Documents): string {
+function sarif(found: readonly FileProblem[], files: Documents): string {
   const codes = [...new Set(found.map((diagnostic) => diagnostic.code))].sort();
   const rules = codes.map((code) => ({
     id: code,
-    shortDescription: { text: pages[code as keyof typeof pages].title },
+    shortDescription: { text: causeOf({ code })?.page.title },
     help: { text: pageText(code)!, markdown: pageText(code)! },
   }));
-  const physical = (file: string, range: Diagnostic['range']) => {
+  const physical = (file: string, range: FileProblem['range']) => {
     const { line, column, endLine, endColumn } = region(files, file, range);
     return {
       artifactLocation: { uri: encodeURI(file.replaceAll('\\', '/').replace(/^[a-z]:\//i, 'file:///$&')) },
@@ -143,7 +144,7 @@ function sarif(found: readonly Diagnostic[], files: Documents): string {
   const results = found.map((diagnostic) => ({
     ruleId: diagnostic.code,
     ruleIndex: codes.indexOf(diagnostic.code),
-    level: levels[diagnostic.severity],
+    level: diagnostic.severity,
     message: { text: english(diagnostic.message) },
     locations: [{ physicalLocation: physical(diagnostic.file, diagnostic.range) }],
     relatedLocations: diagnostic.related.map(({ file, range, message }) => ({

@@ -1,9 +1,9 @@
 // Gets the connections of stack files as `plan` does, and those of a running swarm as `doctor` does.
 
 import { defaultProfile } from '../../api';
-import { shortList } from '../../diagnosis/finding';
-import { stackOf } from '../../diagnosis/observation';
 import { english } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import { stackOf } from '../../observation/observation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
 import type { StackConnections } from '../../trials/analysis/connections';

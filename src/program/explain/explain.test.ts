@@ -1,15 +1,14 @@
 import { expect, it } from 'vitest';
-import { causes } from '../../diagnosis/causes';
-import { pages } from '../../stack/checks';
+import { releasedCodes } from '../../rules/cause';
+import { allCodes } from '../../rules/codes';
+import { causes } from '../../rules/list';
 import { run } from '../testing/run';
 import { readIgnoredCodes } from './codes';
 import { explain } from './command';
-import { connectionPages } from './connection-pages';
-import { doctorPages } from './doctor-pages';
 import { allExplanations } from './explanations';
 
-it('explain has a whole page for every code of check, doctor and lab', () => {
-  const codes = [...Object.keys(pages), ...causes.flatMap(({ lab, doctor }) => [...lab, ...doctor])];
+it('explain has a whole page for every code', () => {
+  const codes = causes.flatMap(releasedCodes);
   const all = allExplanations();
 
   expect(codes.filter((code) => !all.has(code))).toEqual([]);
@@ -39,8 +38,7 @@ it('explain refuses a word that is no code, and suggests one', async () => {
   await expect(explain(['constructor'])).rejects.toThrow("isn't a code\n");
 });
 
-it('--ignore accepts every code of check, doctor and connections, but not one that only a plan has', () => {
-  const codes = Object.keys({ ...pages, ...doctorPages, ...connectionPages });
-  expect(readIgnoredCodes(codes)).toEqual(codes);
-  expect(() => readIgnoredCodes(['refused'])).toThrow("isn't a code");
+it('--ignore accepts every code, and no other word', () => {
+  expect(readIgnoredCodes(allCodes)).toEqual(allCodes);
+  expect(() => readIgnoredCodes(['crashes'])).toThrow("isn't a code");
 });

@@ -55,5 +55,5 @@ export function reportBaseFile(view: StackView, report: Report): void {
     base!,
     override!,
   );
-  report.add(view, ['services'], 'information', 'override-file', message, { key: true });
+  report.add(view, ['services'], 'note', 'override-file', message, { key: true });
 }

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { causeOf } from '../../rules/codes';
+import { pageText } from '../../rules/page';
 import { readDotEnv } from '../compose/dotenv';
 import { loadStack } from '../compose/load';
 import { lookupIn } from '../compose/template';
@@ -6,8 +8,6 @@ import { checkStacks } from './check';
 import { readCluster } from './cluster/read-cluster';
 import { english } from './diagnostic';
 import { groupDiagnostics } from './grouping';
-import type { PageCode } from './pages';
-import { pages, pageText } from './pages';
 import type { Case } from './testing/case';
 import { dataCases } from './testing/data-cases';
 import { discoveryCases } from './testing/discovery-cases';
@@ -34,7 +34,7 @@ function marked(code: string, text: string, { cluster, dotEnv, files, engine }: 
 }
 
 /** The codes that need two files are tested in `several-files.test.ts`. */
-const cases: Readonly<Record<Exclude<PageCode, 'lost-in-merge' | 'override-file'>, readonly Case[]>> = {
+const cases: Readonly<Record<string, readonly Case[]>> = {
   ...fileCases,
   ...discoveryCases,
   ...dataCases,
@@ -48,7 +48,7 @@ describe('the checks of a stack file', () => {
   });
 
   for (const [code, ofCode] of Object.entries(cases)) {
-    it(`check reports ${code} only for the faulty file: ${pages[code as PageCode].title}`, () => {
+    it(`check reports ${code} only for the faulty file: ${causeOf({ code })?.page.title}`, () => {
       for (const { bad, marks, fine, ...beside } of ofCode) {
         expect(marked(code, bad, beside)).toContain(marks);
         expect(marked(code, fine, beside)).toEqual([]);
@@ -181,7 +181,7 @@ describe('the checks of a stack file', () => {
 
   it('check reports a missing image only for a service without "extends", and each refused key once', () => {
     const text = 'services: {a: {extends: c}, b: {user: me}, c: {image: x, mem_limit: 5m}}';
-    expect(diagnose(text).map(({ code, subject }) => `${subject} ${code}`)).toEqual([
+    expect(diagnose(text).map(({ code, entry }) => `${entry} ${code}`)).toEqual([
       'a refused-key',
       'b no-image',
       'c refused-key',
@@ -195,7 +195,7 @@ describe('the checks of a stack file', () => {
     };
     const site = 'configs: [{source: c, target: /etc/nginx/nginx.conf}]';
     expect([severities(site), severities(''), severities(site, '20.10')]).toEqual([['warning'], [], []]);
-    expect([severities('read_only: true'), severities('user: nginx')]).toEqual([['information'], ['information']]);
+    expect([severities('read_only: true'), severities('user: nginx')]).toEqual([['note'], ['note']]);
   });
 
   it('a swarmscope-ignore comment silences a finding, unless Docker would refuse the file', () => {

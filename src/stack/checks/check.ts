@@ -8,7 +8,7 @@ import { combinedConfig } from '../project/together';
 import { traefikSetupOf } from '../proxies/traefik-setup';
 import { reportBaseFile } from './base-file';
 import type { ClusterView } from './cluster/cluster-view';
-import type { Diagnostic } from './diagnostic';
+import type { FileProblem } from './diagnostic';
 import { checkDiscovery } from './discovery/check';
 import { StackNames } from './discovery/names';
 import { Neighbours } from './discovery/neighbours';
@@ -69,6 +69,8 @@ export interface StackToCheck {
   readonly stack: LoadedStack;
   /** The name that the stack will be deployed under, if known. */
   readonly name?: string;
+  /** The name that reports use, which may be a guess. */
+  readonly shownName?: string;
   readonly dotEnv?: DotEnv;
   /** True if the user named only the override file, and `baseFileOf` found its base. */
   readonly isBaseAssumed?: boolean;
@@ -97,7 +99,7 @@ export interface CheckOptions {
  * Checks stacks before deployment and returns diagnostics in file order. Stacks checked together are assumed to share a
  * cluster, but not to be deployed at the same time.
  */
-export function checkStacks(stacks: readonly StackToCheck[], options: CheckOptions = {}): Diagnostic[] {
+export function checkStacks(stacks: readonly StackToCheck[], options: CheckOptions = {}): FileProblem[] {
   return runToCompletion(checkStacksInSteps(stacks, options));
 }
 
@@ -110,9 +112,9 @@ export function* checkStacksInSteps(stacks: readonly StackToCheck[], options: Ch
 }
 
 export interface StackFindings {
-  readonly diagnostics: readonly Diagnostic[];
+  readonly diagnostics: readonly FileProblem[];
   /** The findings that a comment or `ignore` has silenced. */
-  readonly silenced: readonly Diagnostic[];
+  readonly silenced: readonly FileProblem[];
 }
 
 /** Returns the findings of each stack that isn't a neighbour. Yields after each rule. */
@@ -146,7 +148,7 @@ export function* checkEachStack(
   const results: StackFindings[] = [];
   for (const [index, view] of views.entries()) {
     if (view.loaded.sources.length === 0 || stacks[index]?.isNeighbour) continue;
-    const report = new Report(showsNote);
+    const report = new Report(stacks[index]?.shownName ?? view.name ?? '', showsNote);
     const hasStrayCharacters = checkStrayCharacters(view, report);
     if (!hasStrayCharacters) checkRefusals(view, report);
     // An ignore comment can't silence the findings reported up to here, because Docker refuses such a file.
@@ -223,10 +225,10 @@ export function* checkEachStack(
       yield;
     }
 
-    const silencers = new Map<string, (finding: Diagnostic) => boolean>();
+    const silencers = new Map<string, (finding: FileProblem) => boolean>();
     for (const { name, document } of isReadable ? view.loaded.sources : [])
       silencers.set(name, yield* silencerOf(document.text));
-    const isSilenced = (finding: Diagnostic) => ignored.has(finding.code) || silencers.get(finding.file)?.(finding);
+    const isSilenced = (finding: FileProblem) => ignored.has(finding.code) || silencers.get(finding.file)?.(finding);
     const found = report.found.slice(refusals.length).filter((finding) => !dependsOnUnreadEntries(view, finding));
     const shown = [...refusals, ...found.filter((finding) => !isSilenced(finding))];
     results.push({ diagnostics: distinctFindings(sorted(view, shown)), silenced: found.filter(isSilenced) });
@@ -235,8 +237,8 @@ export function* checkEachStack(
 }
 
 /** Removes duplicates: an anchor repeats a mistake in several services, and a base file in several stacks. */
-export function distinctFindings(found: readonly Diagnostic[]): Diagnostic[] {
-  const keyOf = ({ file, range, code, message }: Diagnostic) => JSON.stringify([file, range, code, message]);
+export function distinctFindings(found: readonly FileProblem[]): FileProblem[] {
+  const keyOf = ({ file, range, code, message }: FileProblem) => JSON.stringify([file, range, code, message]);
   return [...new Map(found.map((finding) => [keyOf(finding), finding])).values()];
 }
 
@@ -248,7 +250,7 @@ function newestEngineOf(cluster: ClusterView | undefined): string {
   return versions.sort(compareNatural).at(-1) ?? cluster?.engine ?? defaultProfile;
 }
 
-function sorted({ loaded }: StackView, found: readonly Diagnostic[]): Diagnostic[] {
-  const rank = ({ file }: Diagnostic) => loaded.sources.findIndex(({ name }) => name === file);
+function sorted({ loaded }: StackView, found: readonly FileProblem[]): FileProblem[] {
+  const rank = ({ file }: FileProblem) => loaded.sources.findIndex(({ name }) => name === file);
   return found.toSorted((a, b) => (a.file === b.file ? a.range.start - b.range.start : rank(a) - rank(b)));
 }

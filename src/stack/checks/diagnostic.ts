@@ -1,5 +1,6 @@
+import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
-import type { PageCode } from './pages';
+import type { Severity } from '../../problems/problem';
 
 export { english, formatMessage, type Message, type MessageValue, say } from '../../formats/message';
 
@@ -8,12 +9,6 @@ export interface TextRange {
   readonly start: number;
   readonly end: number;
 }
-
-/**
- * `error`: the stack can't be deployed or can't work. `warning`: the stack won't behave as written. `information`: a
- * hint.
- */
-export type Severity = 'error' | 'warning' | 'information';
 
 export interface TextEdit extends TextRange {
   readonly text: string;
@@ -36,23 +31,27 @@ export interface Fix {
 }
 
 /** A finding about a stack file, reported before deployment. */
-export interface Diagnostic {
+export interface FileProblem {
+  readonly stack: string;
+  /** The full name of the service that it concerns, if any. */
+  readonly services: readonly string[];
+  readonly places: readonly [FileLine];
   /** The file's name as the caller passed it. */
   readonly file: string;
   readonly range: TextRange;
   readonly severity: Severity;
-  /** The diagnostic code, a key of `pages`. A code never changes its meaning. */
-  readonly code: PageCode;
+  /** The cause's code in `check`. */
+  readonly code: string;
   readonly message: Message;
   readonly fixes: readonly Fix[];
   readonly related: readonly {
     readonly file: string;
     readonly range: TextRange;
     readonly message: Message;
-    readonly subject?: string;
+    readonly entry?: string;
   }[];
-  /** The service, network, volume, secret or config that the finding concerns. */
-  readonly subject?: string;
+  /** The key of the service, network, volume, secret or config that the finding concerns. */
+  readonly entry?: string;
   /** The host name that the finding concerns, as the file spells it. */
   readonly host?: string;
   /**

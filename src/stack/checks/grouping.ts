@@ -1,15 +1,15 @@
 import { groupBy } from '../../formats/collections';
-import type { Diagnostic, Fix } from './diagnostic';
+import { causeOf } from '../../rules/codes';
+import type { FileProblem, Fix } from './diagnostic';
 import { english, say } from './diagnostic';
-import type { PageCode } from './pages';
 
 /** A diagnostic that stands for all findings with the same cause. */
-export interface MergedDiagnostic extends Diagnostic {
-  readonly repeats: readonly Diagnostic[];
+export interface MergedDiagnostic extends FileProblem {
+  readonly repeats: readonly FileProblem[];
 }
 
 /** Merges a file's findings that share a cause into one diagnostic, at the first finding's position. */
-export function groupDiagnostics(found: readonly Diagnostic[]): MergedDiagnostic[] {
+export function groupDiagnostics(found: readonly FileProblem[]): MergedDiagnostic[] {
   const groups = groupBy(found, (finding) =>
     [finding.file, finding.code, finding.severity, finding.isAboutCluster, reasonOf(finding)].join('\0'),
   );
@@ -18,30 +18,13 @@ export function groupDiagnostics(found: readonly Diagnostic[]): MergedDiagnostic
   );
 }
 
-/**
- * The diagnostic codes whose findings merge only if their message values are equal: two different unknown keys stay
- * separate, whereas two missing files merge.
- */
-const quotingReason: ReadonlySet<string> = new Set<PageCode>([
-  'yaml-syntax',
-  'bad-value',
-  'refused-key',
-  'compose-only-key',
-  'newer-key',
-  'unknown-key',
-  'refused-service',
-  'impossible-constraint',
-  'no-suitable-node',
-  'unknown-name',
-]);
-
-function reasonOf({ code, group, message, subject }: Diagnostic): string {
+function reasonOf({ code, group, message, entry }: FileProblem): string {
   if (group) return group.key;
-  if (!quotingReason.has(code)) return message.text;
-  return english({ ...message, values: message.values.map((value) => (value === subject ? '' : value)) });
+  if (!causeOf({ code })?.differsByValue) return message.text;
+  return english({ ...message, values: message.values.map((value) => (value === entry ? '' : value)) });
 }
 
-function mergeDiagnostics(first: Diagnostic, repeats: readonly Diagnostic[]): MergedDiagnostic {
+function mergeDiagnostics(first: FileProblem, repeats: readonly FileProblem[]): MergedDiagnostic {
   const all = [first, ...repeats];
   const names = [...new Set(all.flatMap(({ group }) => group?.name ?? []))];
   const places = [...new Set(repeats.map((repeat) => placeOf(repeat, first)))];
@@ -56,21 +39,18 @@ function mergeDiagnostics(first: Diagnostic, repeats: readonly Diagnostic[]): Me
   };
 }
 
-/** Labels a repeated finding by its subject and the first message value that differs: `api (./api.env)`. */
-function placeOf({ subject, message, file }: Diagnostic, first: Diagnostic): string {
+/** Labels a repeated finding by its entry and the first message value that differs: `api (./api.env)`. */
+function placeOf({ entry, message, file }: FileProblem, first: FileProblem): string {
   const detail = message.values.find(
     (value): value is string =>
-      typeof value === 'string' &&
-      value !== subject &&
-      !first.message.values.includes(value) &&
-      /^\S{1,60}$/.test(value),
+      typeof value === 'string' && value !== entry && !first.message.values.includes(value) && /^\S{1,60}$/.test(value),
   );
-  if (subject === undefined) return detail ?? file.replace(/^.*[/\\]/, '');
-  return detail === undefined ? subject : `${subject} (${detail})`;
+  if (entry === undefined) return detail ?? file.replace(/^.*[/\\]/, '');
+  return detail === undefined ? entry : `${entry} (${detail})`;
 }
 
 /** Combines the fixes with the same title. Returns none if only one finding has the fix, or if two edits touch. */
-function fixForAll(fix: Fix, all: readonly Diagnostic[]): Fix[] {
+function fixForAll(fix: Fix, all: readonly FileProblem[]): Fix[] {
   const title = english(fix.title);
   const same = all.flatMap(({ fixes }) =>
     fixes.filter((other) => english(other.title) === title && other.file === fix.file),

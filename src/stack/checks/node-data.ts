@@ -1,10 +1,12 @@
 // Data on one node is one decision for a whole project, so people read it as one problem.
-import { shortList } from '../../diagnosis/finding';
+
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import { causeOf } from '../../rules/codes';
 
-export const isAboutNodeData = ({ code }: { readonly code?: string | undefined }): boolean =>
-  code === 'local-data' || code === 'local-path';
+export const isAboutNodeData = (problem: { readonly code?: string | undefined }): boolean =>
+  causeOf(problem)?.isAboutNodeData === true;
 
 export const oneNodeAdvice = say(
   'If your swarm has only one node, put "ignore: [local-data, local-path]" into swarmscope.yml.',

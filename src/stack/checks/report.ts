@@ -1,14 +1,15 @@
 import { shownText } from '../../formats/credentials';
+import type { Severity } from '../../problems/problem';
 import { unsetText } from '../compose/interpolate';
 import type { StackSource } from '../compose/load';
+import { scopedName } from '../convert/namespace';
 import { losesVariable, nameServices } from '../fixes/fix';
 import { fitEdits } from '../fixes/text-edits';
 import { readOutline } from '../fixes/yaml/outline';
 import type { SourceDocument } from '../yaml/source';
 import type { Path } from '../yaml/values';
-import type { Diagnostic, Fix, Message, MessageValue, Severity, TextRange } from './diagnostic';
+import type { FileProblem, Fix, Message, MessageValue, TextRange } from './diagnostic';
 import { english } from './diagnostic';
-import type { PageCode } from './pages';
 import type { StackView } from './stack-view';
 
 export interface Details {
@@ -21,7 +22,7 @@ export interface Details {
   readonly fixes?: readonly Fix[];
   readonly related?: readonly { readonly view?: StackView; readonly path: Path; readonly message: Message }[];
   readonly host?: string;
-  readonly group?: Diagnostic['group'];
+  readonly group?: FileProblem['group'];
   readonly isGeneral?: boolean;
   readonly isAboutCluster?: boolean;
 }
@@ -31,26 +32,32 @@ const redacted = (value: MessageValue): MessageValue =>
   typeof value === 'string' && /[ =@]/.test(value) ? shownText(value) : value;
 
 export class Report {
-  readonly found: Diagnostic[] = [];
+  readonly found: FileProblem[] = [];
   /** The services that have an error, including errors that depend on an unset variable. */
   readonly refused = new Set<string>();
 
-  constructor(private readonly showsNote: (code: PageCode) => boolean = () => true) {}
+  constructor(
+    private readonly stack: string,
+    private readonly showsNote: (code: string) => boolean = () => true,
+  ) {}
 
-  add(view: StackView, path: Path, severity: Severity, code: PageCode, message: Message, details: Details = {}): void {
+  add(view: StackView, path: Path, severity: Severity, code: string, message: Message, details: Details = {}): void {
     if (severity === 'error' && path[0] === 'services') this.refused.add(String(path[1]));
-    if (severity === 'information' && !this.showsNote(code)) return;
+    if (severity === 'note' && !this.showsNote(code)) return;
     // Drops findings that quote an unset variable, whose real value is unknown.
     if (english(message).includes(unsetText)) return;
     const range = details.range ?? (details.key ? view.keyRange(path) : view.rangeOf(path, details.part));
     const { name: file, document } = details.source ?? view.sourceOf(path);
     this.found.push({
+      stack: this.stack,
+      services: path[0] === 'services' && path.length > 1 ? [scopedName(this.stack, String(path[1]))] : [],
+      places: [{ file, line: document.position(range.start).line }],
       file,
       range,
       severity,
       code,
       message: { ...message, values: message.values.map(redacted) },
-      ...(path.length > 1 && { subject: String(path[1]) }),
+      ...(path.length > 1 && { entry: String(path[1]) }),
       ...(details.host && { host: details.host }),
       ...(details.group && { group: details.group }),
       fixes: (details.fixes ?? [])
@@ -60,7 +67,7 @@ export class Report {
         file: other.sourceOf(where).name,
         range: other.keyRange(where),
         message: note,
-        subject: String(where[1]),
+        entry: String(where[1]),
       })),
       isGeneral: details.isGeneral ?? false,
       isAboutCluster: details.isAboutCluster ?? false,

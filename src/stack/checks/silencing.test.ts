@@ -18,7 +18,7 @@ it.each([
   ['inside a value', service('a', `, command: "x ${comment} "`), ['a', 'b']],
 ])('a line comment %s leaves the right findings', (_, lines, left) => {
   const found = check(`services:\n${lines}\n${service('b')}\n`);
-  expect(found.filter(({ code }) => code === 'ignored-key').map(({ subject }) => subject)).toEqual(left);
+  expect(found.filter(({ code }) => code === 'ignored-key').map(({ entry }) => entry)).toEqual(left);
 });
 
 it("a line comment doesn't silence a mistake for which Docker refuses the file", () => {

@@ -1,9 +1,10 @@
 // The comments that silence findings: `# swarmscope-ignore CODE` for a file, `# swarmscope-ignore-line CODE` for a line.
 
-import { causeCodesFor } from '../../diagnosis/causes';
-import { codesOfConnections } from '../../diagnosis/connection-codes';
+import { codesMeantBy } from '../../rules/codes';
+import { brokenConnection } from '../../rules/connections/broken-connection';
+import { causes } from '../../rules/list';
 import { isScalarLexeme, lexemesOf } from '../yaml/lexemes';
-import type { Diagnostic, Fix, TextEdit, TextRange } from './diagnostic';
+import type { FileProblem, Fix, TextEdit, TextRange } from './diagnostic';
 import { say } from './diagnostic';
 
 const fileComment = /(?<!\S)#[ \t]*swarmscope-ignore:?([ \t][\w \t,-]+)/gi;
@@ -14,8 +15,8 @@ const indentation = /^ */;
 
 /** Returns a code that the user has silenced, with the codes that `check` has for the same problem. */
 export function silencedCodes(code: string): string[] {
-  const causes = code === 'broken-connection' ? codesOfConnections : [code];
-  return [code, ...causes.flatMap((cause) => causeCodesFor('check', cause))];
+  const ofConnections = causes.filter(({ connectionResult }) => connectionResult).map((cause) => cause.code);
+  return [code, ...(code === brokenConnection.code ? ofConnections : [])].flatMap(codesMeantBy);
 }
 
 function codesIn(text: string, comment: RegExp): string[] {
@@ -55,7 +56,7 @@ export function* linesOf(text: string): Generator<void, Line[]> {
   return lines;
 }
 
-type Finding = Pick<Diagnostic, 'range'> & { readonly code: string };
+type Finding = Pick<FileProblem, 'range'> & { readonly code: string };
 
 const startsOn = ({ start, end }: TextRange, { range }: Finding): boolean => start <= range.start && range.start < end;
 

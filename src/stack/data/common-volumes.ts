@@ -1,9 +1,9 @@
 // Finds the local volumes through which several services exchange files. That works only on one node.
 import type { ContainerSpec, Mount } from '../../api';
 import type { VolumeSummary } from '../../client/engine-client';
-import { dataPlaceOf } from '../../diagnosis/data/mounts';
-import { isDatabase, runsDatabaseServer } from '../../diagnosis/data/servers';
 import { groupBy } from '../../formats/collections';
+import { dataPlaceOf } from '../../observation/data/mounts';
+import { isDatabase, runsDatabaseServer } from '../../observation/data/servers';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 
 export interface VolumeUse {

@@ -1,7 +1,7 @@
 // Finds the changed settings that a server ignores, because it reads them only while it creates its data.
 import type { ContainerSpec } from '../../api';
-import { holdsServerData } from '../../diagnosis/data/mounts';
 import { isAtOrBelow } from '../../formats/paths';
+import { holdsServerData } from '../../observation/data/mounts';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { mayHoldDatabase, storedDataOf } from './stored-data';
 

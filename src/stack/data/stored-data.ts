@@ -2,15 +2,15 @@
 
 import type { ContainerSpec, Mount } from '../../api';
 import type { VolumeSummary } from '../../client/engine-client';
-import type { DataPlace } from '../../diagnosis/data/mounts';
-import { chosenDataFolder, dataPlaceOf } from '../../diagnosis/data/mounts';
+import { isAtOrBelow } from '../../formats/paths';
+import type { DataPlace } from '../../observation/data/mounts';
+import { chosenDataFolder, dataPlaceOf } from '../../observation/data/mounts';
 import {
   commandLineOf,
   isAppendOnlyRedis,
   runsDatabaseServer,
   runsStandaloneDatabase,
-} from '../../diagnosis/data/servers';
-import { isAtOrBelow } from '../../formats/paths';
+} from '../../observation/data/servers';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 
 export interface StoredData {

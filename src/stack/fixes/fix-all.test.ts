@@ -139,10 +139,10 @@ it('no fix changes the spec of another service, unless its title names that', ()
 
   const property = fc.property(stacks, (text) => {
     const before = specsOf(text);
-    for (const { subject, fixes } of checkTexts(text)) {
+    for (const { entry, fixes } of checkTexts(text)) {
       for (const { title, edits } of fixes) {
         const after = specsOf(applyEdits(text, edits));
-        const others = [...before.keys()].filter((name) => name !== subject && !english(title).includes(name));
+        const others = [...before.keys()].filter((name) => name !== entry && !english(title).includes(name));
         for (const name of others) expect(after.get(name), english(title)).toEqual(before.get(name));
       }
     }

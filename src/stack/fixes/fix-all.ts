@@ -1,19 +1,19 @@
 // Applies the fixes of findings to texts in memory, and checks again until none is left.
 import { groupBy, partitionPoint } from '../../formats/collections';
-import type { Diagnostic, Fix } from '../checks/diagnostic';
+import type { FileProblem, Fix } from '../checks/diagnostic';
 import { SourceDocument } from '../yaml/source';
 import { applyEdits } from './text-edits';
 import type { Slot } from './yaml/outline';
 import { readOutline, slotsWithin } from './yaml/outline';
 
 export interface Checked {
-  readonly found: readonly Diagnostic[];
+  readonly found: readonly FileProblem[];
   /** The files that may be edited, by their names in the findings. */
   readonly editable: ReadonlyMap<string, SourceDocument>;
 }
 
 export interface ChosenFix {
-  readonly finding: Diagnostic;
+  readonly finding: FileProblem;
   readonly fix: Fix;
   readonly file: string;
 }
@@ -37,7 +37,7 @@ export function chooseFixes({ found, editable }: Checked): ChosenFix[] {
 }
 
 const identify = ({ finding, fix, file }: ChosenFix): string =>
-  JSON.stringify([file, finding.code, finding.subject, finding.message, fix.title]);
+  JSON.stringify([file, finding.code, finding.entry, finding.message, fix.title]);
 
 /** `check` reads the given texts in place of their files. */
 export async function fixAll(

@@ -3,7 +3,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { checkStacks } from '../checks/check';
-import type { Diagnostic } from '../checks/diagnostic';
+import type { FileProblem } from '../checks/diagnostic';
 import { redactedFix } from '../checks/redacted-fix';
 import { readContents } from '../checks/rules/files';
 import { folderOf } from '../compose/paths';
@@ -37,7 +37,7 @@ export interface Conversion {
   readonly changes: readonly Message[];
   readonly losses: readonly Message[];
   /** The errors and warnings of the result that no step settles. */
-  readonly problems: readonly Diagnostic[];
+  readonly problems: readonly FileProblem[];
   readonly steps: readonly Step[];
 }
 
@@ -109,11 +109,11 @@ async function prepareTop(draft: Draft, file: string): Promise<void> {
 }
 
 /** Applies the safe fixes of `check`, and returns what it still finds. */
-async function fixRest(draft: Draft): Promise<Diagnostic[]> {
+async function fixRest(draft: Draft): Promise<FileProblem[]> {
   const { stack: name, disk } = draft.around;
   const contents = await readContents(draft.view().loaded, disk.read);
 
-  let found: Diagnostic[] = [];
+  let found: FileProblem[] = [];
   const check = async (texts: ReadonlyMap<string, string>) => {
     draft.commit(texts.get(name));
     found = checkStacks([{ stack: draft.view().loaded, name }], { contents, showsNote: () => false });
@@ -124,7 +124,7 @@ async function fixRest(draft: Draft): Promise<Diagnostic[]> {
   const [fixed] = await fixAll(check, (one) => isSafeFix(one) || one.finding.code === 'needs-manager');
   for (const { finding, fix } of fixed?.applied ?? []) {
     const { title } = redactedFix(draft.yaml.document, { ...fix, edits: [] });
-    draft.changes.add(finding.subject ? ['services', finding.subject] : [], say('Fixed: {0}.', [title]));
+    draft.changes.add(finding.entry ? ['services', finding.entry] : [], say('Fixed: {0}.', [title]));
   }
   return found;
 }

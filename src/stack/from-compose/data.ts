@@ -1,7 +1,8 @@
 // Keeps each service on the node that has its data, and services that share data on the same one.
-import { dataPlaceOf, isSystemPath } from '../../diagnosis/data/mounts';
+
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
+import { dataPlaceOf, isSystemPath } from '../../observation/data/mounts';
 import { freeVolumeName } from '../checks/rules/volumes';
 import type { StackView } from '../checks/stack-view';
 import { unsetText } from '../compose/interpolate';

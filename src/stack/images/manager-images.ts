@@ -3,9 +3,9 @@ import type { ImageSummary, Service } from '../../api';
 import { attempt } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import { recordedConfig } from '../../client/registry/recorded-config';
-import { forEachConcurrently, withTimeout } from '../../diagnosis/requests';
 import { credentialContextOf } from '../../formats/credentials';
 import { familiarName, isImageReference, parseReference } from '../../formats/reference';
+import { forEachConcurrently, withTimeout } from '../../observation/requests';
 import { readConfiguration, stringsInArray } from '../../simulation/daemon/images/image-configuration';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 

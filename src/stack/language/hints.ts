@@ -1,5 +1,5 @@
-import { isNearlyFull } from '../../diagnosis/subnets';
 import { groupBy } from '../../formats/collections';
+import { isNearlyFull } from '../../observation/subnets';
 import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';

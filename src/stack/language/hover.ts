@@ -1,4 +1,4 @@
-import { dataPlaceOf } from '../../diagnosis/data/mounts';
+import { dataPlaceOf } from '../../observation/data/mounts';
 import type { Message, TextRange } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import { scopedName } from '../convert/namespace';

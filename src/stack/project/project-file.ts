@@ -1,6 +1,6 @@
 // Reads `swarmscope.yml`. It may come from a stranger, so it can't name an engine or a file outside its repository.
 import { closestSpelling } from '../../formats/spelling';
-import { ignorableCodes } from '../checks/ignorable-codes';
+import { allCodes } from '../../rules/codes';
 import { strayProblem } from '../checks/stray-characters';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import type { Place, ReadProblem } from '../yaml/reader';
@@ -131,10 +131,9 @@ function relativePathIn(value: ValueReader): string {
 
 function readCode(value: ValueReader): string {
   const code = value.text().trim();
-  const known = ignorableCodes();
-  if (known.includes(code)) return code;
+  if (allCodes.includes(code)) return code;
 
-  const meant = closestSpelling(code, known);
+  const meant = closestSpelling(code, allCodes);
   const advice = meant ? `Did you mean "${meant}"?` : 'Each message ends with its code in brackets';
   throw new Unreadable(value.path, `"${code}" isn't a code. ${advice}`);
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { gateOf, isBlocking } from '../../problems/gate';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
 import type { OpenRequest } from '../../stack/project/open';
@@ -6,7 +7,6 @@ import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { silenceConnections } from '../doctor/silences';
-import { gateOf, isBlocking } from '../problems/gate';
 import { problemsOfPlan } from '../problems/of-plan';
 import { analyse } from './analyse';
 import type { Analysis, AnalysisRequest } from './analysis';
@@ -329,8 +329,8 @@ describe('a missing config', () => {
       (await analysed({ ...texts, ...more }, { trial: undefined }, asked)).stacks[0]?.diagnostics[0]?.severity;
     const ignored = { '.gitignore': 'c.txt' };
 
-    expect(await severityOf(ignored)).toBe('information');
-    expect([await severityOf({}), await severityOf(ignored, named)]).not.toContain('information');
+    expect(await severityOf(ignored)).toBe('note');
+    expect([await severityOf({}), await severityOf(ignored, named)]).not.toContain('note');
   });
 });
 

@@ -1,7 +1,7 @@
 // What a command or view asks of the analysis, and what it gets.
 
 import type { Message } from '../../formats/message';
-import type { ClusterView, Diagnostic } from '../../stack/checks';
+import type { ClusterView, FileProblem } from '../../stack/checks';
 import type { LoadedStack } from '../../stack/compose/load';
 import type { ProjectDisk } from '../../stack/project/disk';
 import type { OpenedStack } from '../../stack/project/open';
@@ -73,8 +73,8 @@ export interface AnalysedStack {
   /** The files as they are written, with unset variables left open. */
   readonly written: LoadedStack;
   /** The findings of the rules, without the silenced ones. */
-  readonly diagnostics: readonly Diagnostic[];
-  readonly silenced: readonly Diagnostic[];
+  readonly diagnostics: readonly FileProblem[];
+  readonly silenced: readonly FileProblem[];
   /** The result of the trial, with the findings of the rules. */
   readonly plan?: Plan;
 }

@@ -94,7 +94,7 @@ function placeAndFixOfFinding(connection: TriedConnection, { stack, diagnostics,
 
   const broken = { ...connection, codes: connectionCodes(connection) };
   const [finding, another] = diagnostics.filter(
-    (one) => scopedName(stack, one.subject ?? '') === connection.service && reportsConnection(one, broken),
+    (one) => scopedName(stack, one.entry ?? '') === connection.service && reportsConnection(one, broken),
   );
   const source = written.sources.find(({ name }) => name === finding?.file);
   if (!finding || another || !source) return undefined;

@@ -2,12 +2,11 @@ import { groupBy } from '../../formats/collections';
 import { fileLineText } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { commentLine } from '../../formats/words';
-import type { ClusterView, Diagnostic } from '../../stack/checks';
+import { causeOf } from '../../rules/codes';
+import type { ClusterView, FileProblem } from '../../stack/checks';
 import { checkStacks, english, groupDiagnostics } from '../../stack/checks';
 import { say } from '../../stack/checks/diagnostic';
 import { bareName } from '../../stack/checks/discovery/names';
-import { pages } from '../../stack/checks/pages';
-import type { Page } from '../../stack/checks/pages/page';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { scopedName } from '../../stack/convert/namespace';
@@ -17,25 +16,23 @@ import { withFileValues } from '../plan/credentials';
 import type { Plan, PlanFlaw, PlanOptions } from '../plan/plan';
 import { hasChanges, planSucceeds } from '../plan/verdict';
 
-const pageOf = (code: string) => (pages as Readonly<Record<string, Page | undefined>>)[code];
-
-const placeOf = ({ file, range, code }: Diagnostic) => `${file} ${range.start} ${code}`;
+const placeOf = ({ file, range, code }: FileProblem) => `${file} ${range.start} ${code}`;
 
 /**
  * Returns the errors and harmful warnings of `check` that a deployment introduces: the running stack has fewer with the
- * same code and subject.
+ * same code and entry.
  */
 export function newErrors(
-  found: readonly Diagnostic[],
+  found: readonly FileProblem[],
   files: Pick<PlanOptions, 'loaded' | 'stack'>,
   cluster: ClusterView | undefined,
-): Set<Diagnostic> {
-  const errors = (all: readonly Diagnostic[]) =>
+): Set<FileProblem> {
+  const errors = (all: readonly FileProblem[]) =>
     groupBy(
-      all.filter(({ severity, code }) => severity === 'error' || pageOf(code)?.isHarmful),
+      all.filter(({ severity, code }) => severity === 'error' || causeOf({ code })?.level === 'harm'),
       // Treat `ignored-name` as `unknown-name`, which is what the running stack gets, because its specs have no
       // `container_name`.
-      ({ code, subject }) => `${code === 'ignored-name' ? 'unknown-name' : code} ${subject}`,
+      ({ code, entry }) => `${code === 'ignored-name' ? 'unknown-name' : code} ${entry}`,
     );
   const now = errors(found);
   if (!cluster || now.size === 0) return new Set([...now.values()].flat());
@@ -57,18 +54,18 @@ export function newErrors(
 export function withFlaws(
   tried: Plan,
   stack: LoadedStack,
-  found: readonly Diagnostic[],
+  found: readonly FileProblem[],
   words = english,
-  brought: ReadonlySet<Diagnostic> = new Set(),
+  brought: ReadonlySet<FileProblem> = new Set(),
 ): Plan {
   const documents = new Map(stack.sources.map((source) => [source.name, source.document]));
-  const lineOf = ({ file, range }: Diagnostic) => documents.get(file)!.position(range.start).line;
-  const positionOf = (flaw: Diagnostic) => ({ file: flaw.file, line: lineOf(flaw) });
-  const serviceOf = ({ subject = '' }: Diagnostic) => scopedName(tried.stack, subject);
+  const lineOf = ({ file, range }: FileProblem) => documents.get(file)!.position(range.start).line;
+  const positionOf = (flaw: FileProblem) => ({ file: flaw.file, line: lineOf(flaw) });
+  const serviceOf = ({ entry = '' }: FileProblem) => scopedName(tried.stack, entry);
   const byService = groupBy(found, serviceOf);
 
   /** The findings that a failure, a connection or left data already reports. */
-  const repeated = new Set<Diagnostic>();
+  const repeated = new Set<FileProblem>();
 
   const failures = new Map(tried.failures?.map((failure) => [failure.service, failure]));
   for (const flaw of tried.refusal === undefined ? found.filter(isStartError) : []) {
@@ -83,9 +80,9 @@ export function withFlaws(
     repeated.add(flaw);
   }
 
-  const withPlace = <Entry>(entry: Entry, same: readonly Diagnostic[]): Entry => {
+  const withPlace = <Entry>(listed: Entry, same: readonly FileProblem[]): Entry => {
     for (const flaw of same) repeated.add(flaw);
-    return same[0] ? { ...entry, place: positionOf(same[0]) } : entry;
+    return same[0] ? { ...listed, place: positionOf(same[0]) } : listed;
   };
   const about = (service: string) => byService.get(service) ?? [];
 
@@ -122,8 +119,8 @@ export function withFlaws(
   };
 
   const broughtAt = new Set(hasChanges(plan) ? [...brought].map(placeOf) : []);
-  const isAboutService = ({ subject = '' }: Diagnostic) => Object.hasOwn(stack.config.services, subject);
-  const shown = found.filter(({ severity }) => severity !== 'information');
+  const isAboutService = ({ entry = '' }: FileProblem) => Object.hasOwn(stack.config.services, entry);
+  const shown = found.filter(({ severity }) => severity !== 'note');
   const flawsOf = (isRepeated: boolean) =>
     groupDiagnostics(shown.filter((flaw) => repeated.has(flaw) === isRepeated)).map((flaw): PlanFlaw => {
       const { file, code, fixes } = flaw;
@@ -145,34 +142,37 @@ export function withFlaws(
 }
 
 /** Words a finding's fix for a report, so that every command names the edit that the underline offers. */
-export function describeFix(finding: Diagnostic | undefined): Message | undefined {
+export function describeFix(finding: FileProblem | undefined): Message | undefined {
   const [fix] = finding?.fixes ?? [];
   // The advice for a port already names the same edit, and its alternative too.
   return finding?.code === 'port-not-served' ? undefined : fix && say('{0}.', [fix.title]);
 }
 
-const isStartError = ({ severity, code }: Pick<Diagnostic, 'severity' | 'code'>): boolean =>
-  severity === 'error' && pageOf(code)?.stopsTasks !== undefined;
+const isStartError = ({ severity, code }: Pick<FileProblem, 'severity' | 'code'>): boolean =>
+  severity === 'error' && causeOf({ code })?.stopsTasks !== undefined;
 
-const isAboutHost = (flaw: Diagnostic, host: string): boolean =>
+const isAboutHost = (flaw: FileProblem, host: string): boolean =>
   flaw.host !== undefined && bareName(flaw.host.toLowerCase()) === bareName(host.toLowerCase());
 
 /** True if a finding of `check` reports the same problem as a broken connection. */
 export const reportsConnection = (
-  flaw: Diagnostic,
+  flaw: FileProblem,
   { codes, kind, host }: Pick<BrokenConnection, 'codes' | 'kind' | 'host'>,
 ): boolean => codes.includes(flaw.code) && (kind === 'port' || kind === 'route' || isAboutHost(flaw, host));
 
 /** True if the deployment brings in an error that stops a real task, although the simulated task runs. */
-function stopsTask({ code }: Diagnostic, name: string, { services = [], rollouts }: Plan): boolean {
-  const keys = pageOf(code)?.stopsTasks?.keys;
+function stopsTask({ code }: FileProblem, name: string, { services = [], rollouts }: Plan): boolean {
+  const keys = causeOf({ code })?.stopsTasks?.keys;
   const { change, fields = [] } = services.find(({ service }) => service === name) ?? {};
   if (!keys || !rollouts.some(({ service }) => service === name)) return false;
   return change === 'create' || fields.some(({ path }) => keys.includes(String(path[0])));
 }
 
 /** Downgrades uncertain errors of `check`, and errors that the trial disproves, to warnings with an explanation. */
-function adjustSeverity({ code, severity, message }: Diagnostic, plan: Plan): Pick<Diagnostic, 'severity' | 'message'> {
+function adjustSeverity(
+  { code, severity, message }: FileProblem,
+  plan: Plan,
+): Pick<FileProblem, 'severity' | 'message'> {
   if (code === 'unknown-name')
     return {
       severity: 'warning',
@@ -199,8 +199,8 @@ export function assumedHosts(stack: LoadedStack, { stack: name, refusal, assumed
   const faults = new Set(unknown().map(placeOf));
   // Checking against an empty swarm reveals every name expected from other stacks.
   const lines = unknown({ services: [] }).flatMap((diagnostic) => {
-    const { subject = '', host } = diagnostic;
-    const joined = Object.keys(services[subject]?.networks ?? {}).filter((key) => networks[key]?.external);
+    const { entry = '', host } = diagnostic;
+    const joined = Object.keys(services[entry]?.networks ?? {}).filter((key) => networks[key]?.external);
     if (faults.has(placeOf(diagnostic)) || assumed.some((line) => line.includes(`alias=${host} `))) return [];
     return [
       commentLine(`another stack has "${host}" on ${joined.map((key) => networks[key]?.name ?? key).join(' or ')}`),

@@ -1,6 +1,6 @@
 // Keeps the results of earlier trials, so that an edit tries only the stacks that it can affect.
 
-import { stackOf } from '../../diagnosis/observation';
+import { stackOf } from '../../observation/observation';
 import { stackLabel } from '../../stack/convert/namespace';
 import { fingerprint } from '../../stack/snapshot/fingerprint';
 import type { SourceDocument } from '../../stack/yaml/source';

@@ -1,9 +1,10 @@
 // Names the stacks that neither the user nor the repository names: by the running swarm, their contents, or their paths.
-import { stackOf } from '../../diagnosis/observation';
+
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isImageReference, parseReference } from '../../formats/reference';
+import { stackOf } from '../../observation/observation';
 import type { Files } from '../../simulation/unix/files';
 import type { ClusterView } from '../../stack/checks';
 import type { LoadedStack } from '../../stack/compose/load';

@@ -4,7 +4,7 @@ import { messageOf } from '../../api/errors';
 import { groupBy } from '../../formats/collections';
 import { runToCompletion } from '../../formats/steps';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
-import type { Diagnostic, StackToCheck } from '../../stack/checks';
+import type { FileProblem, StackToCheck } from '../../stack/checks';
 import { readContents } from '../../stack/checks';
 import type { CheckOptions } from '../../stack/checks/check';
 import { checkEachStack } from '../../stack/checks/check';
@@ -89,7 +89,7 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   return { stacks: [], unread };
 }
 
-const asWarning = (finding: Diagnostic): Diagnostic =>
+const asWarning = (finding: FileProblem): FileProblem =>
   finding.severity === 'error' ? { ...finding, severity: 'warning' } : finding;
 
 /** Returns the message of an error in the steps. An error of their runner, such as a cancellation, passes. */
@@ -101,9 +101,13 @@ function* catching<Result>(steps: Generator<void, Result>): Generator<void, Resu
   }
 }
 
-const toCheck = ({ written, knownName, dotEnv, isBaseAssumed }: ReadStack, isNeighbour: boolean): StackToCheck => ({
+const toCheck = (
+  { stack, written, knownName, dotEnv, isBaseAssumed }: ReadStack,
+  isNeighbour: boolean,
+): StackToCheck => ({
   stack: written,
   name: knownName,
+  shownName: stack,
   dotEnv,
   isBaseAssumed,
   isNeighbour,

@@ -1,7 +1,9 @@
 // Applies `ignore` and the comments in stack files to a trial's result. They never hide harm to what works today.
 import type { FileLine } from '../../formats/file-line';
 import { runToCompletion } from '../../formats/steps';
-import type { Diagnostic } from '../../stack/checks';
+import type { Problem } from '../../problems/problem';
+import { codesOf, identityOf } from '../../problems/problem';
+import type { FileProblem } from '../../stack/checks';
 import { silencedCodes, silencerOf } from '../../stack/checks/silencing';
 import { scopedName } from '../../stack/convert/namespace';
 import { causeKey } from '../connections/causes';
@@ -10,8 +12,6 @@ import { connectionCodes } from '../connections/words';
 import { plannedConnections } from '../plan/connections';
 import type { Plan } from '../plan/plan';
 import { problemsOfPlan } from '../problems/of-plan';
-import type { Problem } from '../problems/problem';
-import { codesOf, identityOf } from '../problems/problem';
 import { wordsFor } from '../run/change/result';
 import type { AnalysedStack, AnalysisRequest } from './analysis';
 import { reportsConnection } from './flaws';
@@ -26,7 +26,7 @@ export class Silencer {
   readonly #texts = new Map<string, string>();
   readonly #tests = new Map<string, LineTest>();
   /** The silenced findings of the rules, with the full names of their services. */
-  readonly #findings: readonly { readonly service: string; readonly finding: Diagnostic }[];
+  readonly #findings: readonly { readonly service: string; readonly finding: FileProblem }[];
 
   constructor(
     stacks: readonly AnalysedStack[],
@@ -35,20 +35,20 @@ export class Silencer {
   ) {
     this.#ignored = new Set(request.ignore?.flatMap(silencedCodes));
     this.#findings = stacks.flatMap(({ stack, silenced }) =>
-      silenced.map((finding) => ({ service: scopedName(stack, finding.subject ?? ''), finding })),
+      silenced.map((finding) => ({ service: scopedName(stack, finding.entry ?? ''), finding })),
     );
     for (const { name, document } of stacks.flatMap(({ written }) => written.sources))
       this.#texts.set(name, document.text);
   }
 
   /** Takes the silenced connections out of a plan, and counts them with the silenced `findings` of its files. */
-  async dropConnections(plan: Plan, findings: readonly Diagnostic[]): Promise<Plan> {
+  async dropConnections(plan: Plan, findings: readonly FileProblem[]): Promise<Plan> {
     const { compared } = plan;
     const dropped: TriedConnection[] = [];
     for (const connection of compared?.connections ?? []) if (await this.silences(connection)) dropped.push(connection);
 
     const repeated = new Set(dropped.flatMap((connection) => this.#findingsAbout(connection)));
-    const others = findings.filter((finding) => finding.severity !== 'information' && !repeated.has(finding));
+    const others = findings.filter((finding) => finding.severity !== 'note' && !repeated.has(finding));
     const silencedCount = new Set(dropped.map(causeKey)).size + others.length || undefined;
     if (!compared || dropped.length === 0) return { ...plan, silencedCount };
 
@@ -88,7 +88,7 @@ export class Silencer {
     return isFound || this.#isMarked(codes, [...this.finder.serviceLines([service]).values()]);
   }
 
-  #findingsAbout(connection: TriedConnection): Diagnostic[] {
+  #findingsAbout(connection: TriedConnection): FileProblem[] {
     const broken = { ...connection, codes: connectionCodes(connection) };
     return this.#findings
       .filter(({ service }) => service === connection.service || service === connection.fault?.service)

@@ -2,7 +2,7 @@
 
 import type { ProfileName } from '../../api';
 import { defaultProfile, profileFor } from '../../api';
-import { stackOf } from '../../diagnosis/observation';
+import { stackOf } from '../../observation/observation';
 import { isGuess } from '../../stack/project/open';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { UnreadStack } from '../complete/repository/complete-stacks';

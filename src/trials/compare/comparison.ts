@@ -1,8 +1,9 @@
 // What a comparison with an earlier state of the files needs, and what it gives.
+
+import type { Entry } from '../../problems/problem';
 import type { Files } from '../../simulation/unix/files';
 import type { Analysis, AnalysisFiles } from '../analysis/analysis';
 import type { Assumption } from '../complete/fitting/assumption';
-import type { Entry } from '../problems/problem';
 
 /** The project before the change. Its files have the same paths as now. */
 export interface Base {

@@ -1,14 +1,15 @@
 // Compares the findings of the rules.
-import type { Diagnostic } from '../../stack/checks';
+
+import type { Problem } from '../../problems/problem';
+import { identityOf } from '../../problems/problem';
+import type { FileProblem } from '../../stack/checks';
 import type { AnalysedStack } from '../analysis/analysis';
 import { problemsOfRules } from '../problems/of-rules';
-import type { Problem } from '../problems/problem';
-import { identityOf } from '../problems/problem';
 import type { Matched } from './match';
 import { matchItems } from './match';
 
 export interface Finding extends Problem {
-  readonly source: Diagnostic;
+  readonly source: FileProblem;
   /** The text of the marked line. */
   readonly line: string;
 }
@@ -26,7 +27,7 @@ function listFindings(stack: AnalysedStack): Finding[] {
 
   return problemsOfRules(stack).map((problem) => {
     const { file = '', line = 0 } = problem.places?.[0] ?? {};
-    return { ...problem, source: problem.source as Diagnostic, line: lines.get(file)?.[line - 1] ?? '' };
+    return { ...problem, source: problem.source as FileProblem, line: lines.get(file)?.[line - 1] ?? '' };
   });
 }
 

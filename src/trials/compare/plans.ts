@@ -3,11 +3,11 @@
 import { fileLineText } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import { identityOf } from '../../problems/problem';
 import type { LeftData } from '../plan/data/left-data';
 import type { Plan, PlanFlaw } from '../plan/plan';
 import { problemsOfPlan } from '../problems/of-plan';
-import type { Problem } from '../problems/problem';
-import { identityOf } from '../problems/problem';
 import { doubtLists } from '../run/change/result';
 import type { Finding } from './findings';
 import type { Matched } from './match';
@@ -71,7 +71,7 @@ const wasUnusable = ({ service }: LeftData<string>, { gone }: Matched<Finding>):
 /** A whole project has too many notes for a plan, but the few that an edit brings in deserve a look. */
 function listNewNotes({ added }: Matched<Finding>, words: (message: Message) => string): PlanFlaw[] {
   return added.flatMap(({ source: { severity, code, message }, places: [place] = [] }) =>
-    severity === 'information' && place ? { ...place, severity, code, message: words(message) } : [],
+    severity === 'note' && place ? { ...place, severity, code, message: words(message) } : [],
   );
 }
 

@@ -1,8 +1,9 @@
 // Says which connections share one cause, so that a report can show one problem with one fix.
-import { shortList } from '../../diagnosis/finding';
+
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, orInEditor, say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
 import { hashText } from '../../simulation/runtime/hash';
 import type { Fault, NextStep, Subject, TriedConnection } from './connection';
 import { generalReason, openReason } from './words';

@@ -1,9 +1,9 @@
 // Judges what a change of a server's accounts and databases means for a client that reaches it.
 import type { ContainerSpec } from '../../api';
-import { commandLineOf } from '../../diagnosis/data/servers';
-import { shortList } from '../../diagnosis/finding';
 import { hiddenValue } from '../../formats/credentials';
 import { say } from '../../formats/message';
+import { commandLineOf } from '../../observation/data/servers';
+import { shortList } from '../../observation/finding';
 import type { ImageFacts } from '../../simulation/daemon/images/facts';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { envToMap } from '../../simulation/daemon/images/words';

@@ -1,12 +1,12 @@
 // Compares the connections before and after a change, and says how serious each difference is.
 
-import { shortList } from '../../diagnosis/finding';
-import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeName } from '../../formats/place';
+import { shortList } from '../../observation/finding';
+import { stackOf } from '../../observation/observation';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { bareName } from '../../stack/checks/discovery/names';
 import type { Connection, ConnectionQuestion, TriedConnection } from './connection';
@@ -185,7 +185,7 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
   if (tried.result === 'not checked' && hasMovedToContainers(earlier, old, now)) return misplacedRoute(tried);
 
   if (hasLostServer(earlier, tried, now)) {
-    return changeOf('lost', tried, say('{0} no longer reaches {1}. {2}', title, former, causeOf(tried)));
+    return changeOf('lost', tried, say('{0} no longer reaches {1}. {2}', title, former, reasonFor(tried)));
   }
 
   if (tried.result === 'not checked') return uncheckedChange(tried);
@@ -205,7 +205,7 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
   const message = say(
     '{0} worked before the change. With the change, it can be only partly checked. {1}',
     title,
-    causeOf(tried),
+    reasonFor(tried),
   );
   return { ...changeOf('unchecked', tried, message), level: undefined };
 }
@@ -250,7 +250,7 @@ function unservedHosts(earlier: TriedConnection, tried: TriedConnection, old: Co
 }
 
 const serversOf = ({ leadsTo, host }: TriedConnection): string => leadsTo?.join(', ') || host;
-const causeOf = (connection: TriedConnection) => [openReason(connection)];
+const reasonFor = (connection: TriedConnection) => [openReason(connection)];
 
 /** Returns the service of another stack that answers under a name or route that led only to the stack's own. */
 function strangerIn(earlier: TriedConnection, tried: TriedConnection, old: CopyView, now: CopyView) {
@@ -277,7 +277,7 @@ function uncheckedChange(tried: TriedConnection): Change {
   const message = say(
     '{0} worked before the change, but can no longer be checked. {1}',
     [connectionTitle(tried)],
-    causeOf(tried),
+    reasonFor(tried),
   );
   const change = changeOf('unchecked', tried, message);
 

@@ -1,7 +1,5 @@
 // The connections that a swarm's services declare, and their results, as plain data.
 
-import type { Trouble } from '../../api';
-import type { ConnectionCode } from '../../diagnosis/connection-codes';
 import type { Message } from '../../formats/message';
 import type { Place } from '../../formats/place';
 
@@ -58,9 +56,6 @@ export interface Fault {
 /** A step that would decide an open result. */
 export type NextStep = 'read-images';
 
-/** `unsettled` and `untried` mark results that the editor still waits for. No report prints them. */
-export type OutcomeCode = ConnectionCode | Trouble['kind'] | 'unsettled' | 'untried';
-
 /** What a failure is about. Failures with the same code and the same subject have one cause. */
 export interface Subject {
   readonly service?: string | undefined;
@@ -73,8 +68,8 @@ export interface Subject {
 
 export interface Outcome {
   readonly result: Result;
-  /** The cause's code: a code of `lab trace` or `check`, or one of those in docs/reference/connections.md. */
-  readonly code?: OutcomeCode | undefined;
+  /** The cause's code. `unsettled` and `untried` mark results that the editor still waits for, and no report prints them. */
+  readonly code?: string | undefined;
   /** The cause of a failure, the reason for "not checked", or a note about a working connection. */
   readonly cause?: Message;
   readonly fix?: Message | undefined;

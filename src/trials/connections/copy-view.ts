@@ -1,6 +1,6 @@
 import type { Service, ServiceSpec } from '../../api';
-import { attachmentsOf, isRunning } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
+import { attachmentsOf, isRunning } from '../../observation/observation';
 import type { Container } from '../../simulation/daemon';
 import { isStockNginx } from '../../simulation/daemon/containers/network/listening';
 import type { Server } from '../../simulation/daemon/guest';

@@ -1,8 +1,9 @@
 // Explains why a proxy doesn't serve a route. A cause that several routes can share names none of them.
-import { shortList } from '../../diagnosis/finding';
+
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
 import type { DroppedRoute } from '../../simulation/daemon/proxy-routes';
 import type { Fault, Outcome, Subject } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';

@@ -1,7 +1,8 @@
 // Judges a server's port by what its image and its settings say, where the simulation doesn't know the program.
-import { shortList } from '../../diagnosis/finding';
+
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
 import { standIn } from '../../simulation/daemon/agent/stand-in';
 import { usualArgv } from '../../simulation/daemon/containers/configuration';
 import type { Container } from '../../simulation/daemon/containers/container';

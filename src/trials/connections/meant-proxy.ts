@@ -1,7 +1,7 @@
 // Decides which Traefik a service's labels are meant for, and who has to change if the two share no network.
 import type { Service } from '../../api';
-import { stackOf } from '../../diagnosis/observation';
 import { say } from '../../formats/message';
+import { stackOf } from '../../observation/observation';
 import type { LabelReading } from '../../simulation/daemon/proxy-routes';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { stackLabel } from '../../stack/convert/namespace';

@@ -1,6 +1,7 @@
 // The failures of a name that the specs alone explain. The DNS panel also needs them for names that no service declares.
-import { shortList } from '../../diagnosis/finding';
+
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
 import type { Outcome } from './connection';
 import { fails } from './outcomes';
 

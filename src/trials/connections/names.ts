@@ -1,5 +1,5 @@
 import type { Service } from '../../api';
-import { attachmentsOf, stackOf } from '../../diagnosis/observation';
+import { attachmentsOf, stackOf } from '../../observation/observation';
 import { bareName } from '../../stack/checks/discovery/names';
 import { shortName } from '../../stack/convert/namespace';
 

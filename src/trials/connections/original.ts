@@ -1,12 +1,12 @@
 // Chooses the services of a running swarm that a small copy needs, and verifies the copy's results against that swarm.
 import type { Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { imagesLabel } from '../../api';
-import type { Observation } from '../../diagnosis/observation';
-import { attachmentsOf, isRunning, isUpdating } from '../../diagnosis/observation';
-import { hasSpec, replicasOf } from '../../diagnosis/slots';
 import { stateOf } from '../../diagnosis/state';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
+import type { Observation } from '../../observation/observation';
+import { attachmentsOf, isRunning, isUpdating } from '../../observation/observation';
+import { hasSpec, replicasOf } from '../../observation/slots';
 import type { ClusterView } from '../../stack/checks';
 import type { Declared } from './collect';
 import type { Outcome, TriedConnection } from './connection';

@@ -1,13 +1,13 @@
 import type { Trouble } from '../../api';
-import { describeTrouble } from '../../diagnosis/causes';
-import { shortList } from '../../diagnosis/finding';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Outcome, OutcomeCode, Subject } from './connection';
+import { shortList } from '../../observation/finding';
+import { describeTrouble } from '../../rules/codes';
+import type { Outcome, Subject } from './connection';
 
 export const works: Outcome = { result: 'works' };
 export const worksInPart: Outcome = { result: 'works', isPartial: true };
-export const partly = (code: OutcomeCode, cause: Message): Outcome => ({
+export const partly = (code: string, cause: Message): Outcome => ({
   ...worksInPart,
   code,
   cause,
@@ -25,7 +25,7 @@ export function unknownSettings(proxy: string, settings: readonly string[] = [])
   return { ...partly('unknown-setting', cause), unknownSettings: names };
 }
 
-export const fails = (code: OutcomeCode, cause: Message, fix: Message, subject?: Subject): Outcome => ({
+export const fails = (code: string, cause: Message, fix: Message, subject?: Subject): Outcome => ({
   result: 'fails',
   code,
   cause,
@@ -40,7 +40,7 @@ export const failsBy = (trouble: Trouble, subject: Subject): Outcome => ({
 });
 
 /** Returns an open result. Spread over another outcome, it withdraws all that explained that one. */
-export const notChecked = (cause: Message, code?: OutcomeCode): Outcome => ({
+export const notChecked = (cause: Message, code?: string): Outcome => ({
   result: 'not checked',
   cause,
   code,

@@ -24,7 +24,7 @@ it.each([
 
 describe('a connection that fails with the settings before a paused update', () => {
   /** The update of `paused` has left tasks of these versions. */
-  async function causeOf(
+  async function explainedCause(
     paused: string,
     versions: readonly number[],
     earlier: TriedConnection,
@@ -39,21 +39,21 @@ describe('a connection that fails with the settings before a paused update', () 
   const failed = broken('web', 'db', { code: 'no-shared-network' });
 
   it('fails for a client with one old task, or a server with only old ones', async () => {
-    expect(await causeOf('web', [1, 2], failed)).toMatch(
+    expect(await explainedCause('web', [1, 2], failed)).toMatch(
       /^The update of web has stopped, and 1 of its 2 .* db is deaf\.$/,
     );
-    expect(await causeOf('db', [1, 1], failed)).toMatch(/^The update of db has stopped, and 2 of its 2/);
+    expect(await explainedCause('db', [1, 1], failed)).toMatch(/^The update of db has stopped, and 2 of its 2/);
   });
 
   it("fails beside a server's new tasks only if the old ones get requests too", async () => {
-    expect(await causeOf('db', [1, 2], failed)).toBeUndefined();
-    expect(await causeOf('web', [1, 2], { ...failed, kind: 'port' })).toBeUndefined();
-    expect(await causeOf('db', [1, 2], { ...failed, code: 'port-not-served' })).toContain('1 of its 2');
+    expect(await explainedCause('db', [1, 2], failed)).toBeUndefined();
+    expect(await explainedCause('web', [1, 2], { ...failed, kind: 'port' })).toBeUndefined();
+    expect(await explainedCause('db', [1, 2], { ...failed, code: 'port-not-served' })).toContain('1 of its 2');
   });
 
   it("doesn't replace a failure of the present settings, and isn't an open result", async () => {
-    expect(await causeOf('web', [1], failed, failed)).toBe('db is deaf.');
-    expect(await causeOf('web', [1], { ...failed, result: 'not checked' })).toBeUndefined();
+    expect(await explainedCause('web', [1], failed, failed)).toBe('db is deaf.');
+    expect(await explainedCause('web', [1], { ...failed, result: 'not checked' })).toBeUndefined();
   });
 });
 

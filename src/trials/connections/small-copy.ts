@@ -1,8 +1,8 @@
 // Builds a copy of some services on a few nodes, with only the settings that decide their connections.
 import type { Config, Secret, Service, ServiceSpec } from '../../api';
-import { attachmentsOf, isJob } from '../../diagnosis/observation';
-import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
+import { attachmentsOf, isJob } from '../../observation/observation';
+import { replicasOf } from '../../observation/slots';
 import { copyCluster } from '../copy/copy-cluster';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { OriginalSwarm } from './original';

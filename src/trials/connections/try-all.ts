@@ -1,8 +1,8 @@
 // Tries all connections of a copy: once for the doctor, or before and after a change.
 import type { Service } from '../../api';
-import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
+import { stackOf } from '../../observation/observation';
 import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Declared } from './collect';

@@ -1,7 +1,7 @@
 // Judges the password with which a client logs in to the server that it reaches.
 import type { ServiceSpec } from '../../api';
-import { stackOf } from '../../diagnosis/observation';
 import { say } from '../../formats/message';
+import { stackOf } from '../../observation/observation';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { envToMap } from '../../simulation/daemon/images/words';
 import type { Login } from '../../stack/checks/discovery/logins';

@@ -1,12 +1,12 @@
 // Traces a host name from a task in a swarm's copy to the services that it reaches, with the same code as `lab trace`.
 
 import type { LabHttpResponse, Service, ServiceSpec } from '../../api';
-import { shortList } from '../../diagnosis/finding';
-import { attachmentsOf, stackOf } from '../../diagnosis/observation';
-import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import { attachmentsOf, stackOf } from '../../observation/observation';
+import { replicasOf } from '../../observation/slots';
 import type { Container } from '../../simulation/daemon';
 import { isAddress } from '../../simulation/daemon';
 import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';

@@ -1,10 +1,10 @@
 // Sends the requests of a proxy's route, follows their redirects, and sees which service answers.
 
-import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { stackOf } from '../../observation/observation';
 import type { Backend, ProxyRoute, ProxyVisit, RouteRequest } from '../../simulation/daemon/proxy-routes';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import { memoizeByObject } from '../../simulation/runtime/once';

@@ -1,9 +1,9 @@
 // Tries the routes of proxies: those from a service's labels, and those in a proxy's own files.
 
-import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
+import { stackOf } from '../../observation/observation';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';

@@ -1,11 +1,11 @@
 // Sorts and formats the results of connection tests, for plans, the doctor and the editor's confirmation dialogs.
 
-import { causeCodesFor } from '../../diagnosis/causes';
-import { checksOfConnections } from '../../diagnosis/connection-codes';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeText } from '../../formats/place';
+import { codesMeantBy } from '../../rules/codes';
+import { causes } from '../../rules/list';
 import { isOwnHost } from './collect';
 import type { Connection, TriedConnection } from './connection';
 import { unknownSettings } from './outcomes';
@@ -144,7 +144,8 @@ export const connectionCodes = ({
   fault,
 }: Pick<TriedConnection, 'fault'> & { code?: string }): readonly string[] => [
   ...(fault?.kind === 'old-client' ? [fault.kind] : []),
-  ...new Set([...(checksOfConnections[code] ?? []), ...causeCodesFor('check', code), ...causeCodesFor('doctor', code)]),
+  ...causes.filter(({ leadsTo }) => leadsTo?.code === code).map((cause) => cause.code),
+  ...codesMeantBy(code),
 ];
 
 /** Converts a connection for JSON output. `words` formats its messages. */

@@ -2,7 +2,7 @@
 
 import type { Endpoint, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { compareTaskStates, isTerminal } from '../../api';
-import { isJob, stateSince } from '../../diagnosis/observation';
+import { isJob, stateSince } from '../../observation/observation';
 import { attachmentsOf } from '../../simulation/swarm/allocator/attachments';
 import type { StoredService, StoredTask } from '../../simulation/swarm/objects';
 import { isInvalidNode, meetsConstraints } from '../../simulation/swarm/orchestrator/node-validity';

@@ -2,13 +2,13 @@
 
 import type { Endpoint, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
-import { minute } from '../../diagnosis/ends';
-import { hasFailed, historyOf } from '../../diagnosis/history';
-import type { Observation } from '../../diagnosis/observation';
-import { isJob, isRolledBack, stateSince, timeInState } from '../../diagnosis/observation';
-import { pullErrorForm } from '../../diagnosis/pull-errors';
 import { latestChange } from '../../diagnosis/read';
-import { isUnclear } from '../../diagnosis/slots';
+import { minute } from '../../observation/ends';
+import { hasFailed, historyOf } from '../../observation/history';
+import type { Observation } from '../../observation/observation';
+import { isJob, isRolledBack, stateSince, timeInState } from '../../observation/observation';
+import { pullErrorForm } from '../../observation/pull-errors';
+import { isUnclear } from '../../observation/slots';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { Outcome, Precedent, Trait } from '../../simulation/swarm/precedent';
 import { precedentFor, precedentOf } from '../../simulation/swarm/precedent';

@@ -1,6 +1,6 @@
 import type { Node } from '../../api';
 import { architectureOf } from '../../api';
-import { byID } from '../../diagnosis/observation';
+import { byID } from '../../observation/observation';
 import type { NodeConfig } from '../../simulation/engine/config';
 import { normalizePath } from '../../simulation/unix/files/file-system';
 import type { ClusterView } from '../../stack/checks';

@@ -1,7 +1,7 @@
 import type { TaskState, UpdateState } from '../../api';
 import { compareTaskStates } from '../../api';
-import { runsNow } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
+import { runsNow } from '../../observation/observation';
 import type { StoredNode, StoredTask } from '../../simulation/swarm/objects';
 import type { TrialCluster } from './trial-cluster';
 

@@ -1,7 +1,7 @@
 import type { Task } from '../../api';
-import { isUpdating } from '../../diagnosis/observation';
-import { isLive } from '../../diagnosis/slots';
 import { lastingTime } from '../../diagnosis/state';
+import { isUpdating } from '../../observation/observation';
+import { isLive } from '../../observation/slots';
 import { pollInterval, readStates } from './service-states';
 import { isAtRest } from './sick-services';
 import type { TrialCluster } from './trial-cluster';

@@ -1,13 +1,13 @@
 import type { Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
 import type { Observation } from '../../diagnosis';
-import { isGlobal, isJob, nodeNameOf, runsNow } from '../../diagnosis/observation';
-import type { Slot } from '../../diagnosis/slots';
-import { slotsOf } from '../../diagnosis/slots';
 import { isDone, stateOf } from '../../diagnosis/state';
 import { hiddenValue } from '../../formats/credentials';
 import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import { formatSize } from '../../formats/size';
+import { isGlobal, isJob, nodeNameOf, runsNow } from '../../observation/observation';
+import type { Slot } from '../../observation/slots';
+import { slotsOf } from '../../observation/slots';
 import { standIn } from '../../simulation/daemon/agent/stand-in';
 import { nodeMatches, parseConstraints } from '../../simulation/swarm/constraint';
 import type { ServiceNameFilter } from './settled';

@@ -1,14 +1,14 @@
 // Turns the results of connection tests into the doctor's findings.
 import type { Service } from '../../api';
 import type { Finding, Observation } from '../../diagnosis';
-import { causeOf } from '../../diagnosis/causes';
-import { aboutService, theSwarm } from '../../diagnosis/finding';
-import { editFix, joinSentences } from '../../diagnosis/fixes';
-import { stackOf } from '../../diagnosis/observation';
-import { replicasOf } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { aboutService, theSwarm } from '../../observation/finding';
+import { editFix, joinSentences } from '../../observation/fixes';
+import { stackOf } from '../../observation/observation';
+import { replicasOf } from '../../observation/slots';
+import { describeBrokenConnection } from '../../rules/connections/broken-connection';
 import type { CauseGroup } from '../connections/causes';
 import { groupByCause } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
@@ -84,7 +84,7 @@ function findingOf(
   const name = (isShared && fault?.service) || first.service;
   const service = byName.get(name);
 
-  const cause = causeOf('broken-connection', connectionTitle(first), group.cause);
+  const cause = describeBrokenConnection(connectionTitle(first), group.cause);
   const affects = foldPortRanges(connections).map((connection) => ({
     title: connectionTitle(connection),
     service: connection.service,

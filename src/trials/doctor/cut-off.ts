@@ -1,8 +1,8 @@
 // Gives the faults of the real nodes to the results of a small copy, which has other nodes.
 import type { Observation } from '../../diagnosis';
-import { describeTrouble } from '../../diagnosis/causes';
-import { isRunning, nodeNameOf, tasksByService } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
+import { isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
+import { describeTrouble } from '../../rules/codes';
 import type { TriedConnection } from '../connections/connection';
 import { failsBy, partly } from '../connections/outcomes';
 

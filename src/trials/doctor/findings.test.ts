@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ServiceSpec } from '../../api';
 import type { Finding } from '../../diagnosis';
-import { aboutService } from '../../diagnosis/finding';
 import { english, say } from '../../formats/message';
+import { aboutService } from '../../observation/finding';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import { managerWith, serviceOf } from '../connections/manager/testing/facts';

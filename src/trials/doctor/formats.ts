@@ -1,6 +1,4 @@
 import type { Finding } from '../../diagnosis';
-import { manualPageOfCode } from '../../diagnosis/causes';
-import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { escapeMarkdown, markdownCode } from '../../formats/markdown';
 import type { Message } from '../../formats/message';
@@ -9,6 +7,8 @@ import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
 import { alignTabs } from '../../formats/tabs';
+import { shortList } from '../../observation/finding';
+import { causeOf } from '../../rules/codes';
 import type { Report } from './report';
 import type { Table } from './sections';
 import { headlineOf, tablesOf } from './sections';
@@ -128,7 +128,7 @@ export function reportData({ findings, unchecked, examined, requests, whatIf, pr
       message: english(message),
       evidence: evidence.map(english),
       fix: line(fix) + (command ? `\n${oneLine(command)}` : ''),
-      page: manualPageOfCode(code),
+      page: causeOf({ code })?.page.manual,
       affects: affects?.map(({ title }) => english(title)),
     })),
     unchecked: unchecked.map(english),

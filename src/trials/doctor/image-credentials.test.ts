@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
-import { taskCredentialContext } from '../../diagnosis/known';
 import { shownOutput } from '../../formats/credentials';
+import { taskCredentialContext } from '../../observation/known';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readForReport } from './read-for-report';
 

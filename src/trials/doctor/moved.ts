@@ -1,12 +1,14 @@
 // Finds tasks that have moved to another node, away from the data in their volumes and folders.
 import type { Node, Service, Task } from '../../api';
 import type { Finding, Observation } from '../../diagnosis';
-import { causeOf } from '../../diagnosis/causes';
-import { isPerSlot } from '../../diagnosis/data/mounts';
-import { minute } from '../../diagnosis/ends';
-import { aboutService, hostnameOf, shortList } from '../../diagnosis/finding';
-import type { Advice } from '../../diagnosis/fixes';
-import { changeFix, joinSentences } from '../../diagnosis/fixes';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { quoteIfNeeded } from '../../formats/words';
+import { isPerSlot } from '../../observation/data/mounts';
+import { minute } from '../../observation/ends';
+import { aboutService, hostnameOf, shortList } from '../../observation/finding';
+import type { Advice } from '../../observation/fixes';
+import { changeFix, joinSentences } from '../../observation/fixes';
 import {
   byID,
   isGlobal,
@@ -15,12 +17,10 @@ import {
   nodeNameOf,
   takesTasks,
   tasksByService,
-} from '../../diagnosis/observation';
-import type { ServiceView, Slot } from '../../diagnosis/slots';
-import { isLive, nodeMeetsConstraints, serviceViewOf } from '../../diagnosis/slots';
-import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
-import { quoteIfNeeded } from '../../formats/words';
+} from '../../observation/observation';
+import type { ServiceView, Slot } from '../../observation/slots';
+import { isLive, nodeMeetsConstraints, serviceViewOf } from '../../observation/slots';
+import { describeDataLeftBehind } from '../../rules/data/data-left-behind';
 import { storedDataOf } from '../../stack/data/stored-data';
 import { hasWrittenData } from '../plan/data/holders';
 import type { ExaminedSwarm } from './report';
@@ -53,7 +53,7 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
     const [move] = moves;
     if (!move) return [];
     const nameOf = (task: Task) => nodeNameOf(swarm, task);
-    const cause = causeOf('data-left-behind', view.name, shortList(move.volumes), nameOf(move.from), nameOf(move.to));
+    const cause = describeDataLeftBehind(view.name, shortList(move.volumes), nameOf(move.from), nameOf(move.to));
     const isAccepted = moves.every(({ to }) => millisecondsSince(swarm, to.CreatedAt) > acceptedAfter);
     return [
       {

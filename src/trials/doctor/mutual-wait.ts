@@ -1,14 +1,14 @@
 // Finds services that wait for each other's names. A name resolves only while a task runs and is healthy (DISC-53).
 import type { Service } from '../../api';
 import type { Finding, Observation } from '../../diagnosis';
-import { causeOf } from '../../diagnosis/causes';
-import { healthCheckTimes, minute } from '../../diagnosis/ends';
-import { errorLine } from '../../diagnosis/failures';
-import { aboutService, shortList } from '../../diagnosis/finding';
-import { editFix } from '../../diagnosis/fixes';
-import { runsNow, stackOf, tasksByService, timeInState } from '../../diagnosis/observation';
-import { peersNamedIn } from '../../diagnosis/peers';
 import { say } from '../../formats/message';
+import { healthCheckTimes, minute } from '../../observation/ends';
+import { errorLine } from '../../observation/failures';
+import { aboutService, shortList } from '../../observation/finding';
+import { editFix } from '../../observation/fixes';
+import { runsNow, stackOf, tasksByService, timeInState } from '../../observation/observation';
+import { peersNamedIn } from '../../observation/peers';
+import { describeMutualWait } from '../../rules/tasks/mutual-wait';
 import { StackNames } from '../../stack/checks/discovery/names';
 import { dependenciesOf } from '../../stack/checks/rules/health';
 import { StackView } from '../../stack/checks/stack-view';
@@ -36,7 +36,7 @@ export function withMutualWaits(
     if (members.length < 2) continue;
     members.sort((a, b) => (a.Spec.Name < b.Spec.Name ? -1 : 1));
     for (const { ID } of members) merged.add(failures.get(ID));
-    const cause = causeOf('mutual-wait', namesOf(members));
+    const cause = describeMutualWait(namesOf(members));
     circles.push({
       ...cause,
       severity: 'error',

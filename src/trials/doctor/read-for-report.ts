@@ -1,7 +1,7 @@
 import type { EngineClient } from '../../client/engine-client';
 import { readObservation } from '../../diagnosis';
-import { withTimeout } from '../../diagnosis/requests';
 import { findCutOffNodes } from '../../diagnosis/rules/gossip';
+import { withTimeout } from '../../observation/requests';
 import { readManagerImages } from '../../stack/images/manager-images';
 import { readManagerFacts } from '../connections/manager/read';
 import type { ExaminedSwarm } from './report';

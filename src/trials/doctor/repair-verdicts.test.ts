@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import type { Node } from '../../api';
 import type { Finding, Observation } from '../../diagnosis';
 import { readObservation } from '../../diagnosis';
-import { theSwarm } from '../../diagnosis/finding';
-import type { RepairStep } from '../../diagnosis/repair';
 import type { ServiceOptions } from '../../diagnosis/testing/swarm';
 import { testSwarm } from '../../diagnosis/testing/swarm';
 import { english, say } from '../../formats/message';
+import { theSwarm } from '../../observation/finding';
+import type { RepairStep } from '../../observation/repair';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { leaderProfile, withTriedRepairs } from './try-repairs';
 

@@ -1,22 +1,24 @@
 import type { Service } from '../../api';
 import type { Diagnosis, Finding, Observation } from '../../diagnosis';
-import { causeCodesFor, causeOf } from '../../diagnosis/causes';
 import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
-import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../diagnosis/finding';
-import { attachmentsOf, byID, stackOf } from '../../diagnosis/observation';
 import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
 import { latestChange } from '../../diagnosis/read';
 import { probeLabel } from '../../diagnosis/rules/leftovers';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
+import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../observation/finding';
+import { attachmentsOf, byID, stackOf } from '../../observation/observation';
+import type { Gate } from '../../problems/gate';
+import { idleAcceptances, isBlocking } from '../../problems/gate';
+import { codesMeantBy } from '../../rules/codes';
+import { describeProbeFailed } from '../../rules/unchecked/probe-failed';
+import { describeWhatIfFailed } from '../../rules/unchecked/what-if-failed';
 import type { ClusterView } from '../../stack/checks';
 import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-users';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
-import type { Gate } from '../problems/gate';
-import { idleAcceptances, isBlocking } from '../problems/gate';
 import { problemOfFinding } from '../problems/of-findings';
 import { uncheckedConnections, withBrokenConnections, withoutConnectionRisks } from './broken';
 import { movedFromData } from './moved';
@@ -169,9 +171,7 @@ function asNoteIfUnused(finding: Finding, swarm: ExaminedSwarm, tried: readonly 
 
 /** Leaves out the findings with these codes, in any tool's spelling, and says how many they were. */
 export function withoutIgnored(report: Report, spellings: readonly string[], { keepsErrors = false } = {}): Report {
-  const codes = new Set(
-    spellings.flatMap((code) => [...causeCodesFor('doctor', code), ...causeCodesFor('check', code)]),
-  );
+  const codes = new Set(spellings.flatMap(codesMeantBy));
   const isIgnored = ({ code, otherCodes = [], severity }: Finding) =>
     [code, ...otherCodes].some((own) => codes.has(own)) && !(keepsErrors && severity === 'error');
 
@@ -276,7 +276,7 @@ export const withProbe = (report: Report, { matrix, findings, unchecked }: Probe
 /** Adds an error for a requested test that didn't run, so that scripts don't mistake it for a pass. */
 export function withFailure(report: Report, test: 'probe' | 'what-if', error: unknown): Report {
   const failure = {
-    ...causeOf(`${test}-failed`),
+    ...(test === 'probe' ? describeProbeFailed() : describeWhatIfFailed()),
     severity: 'error',
     subject: theSwarm,
     evidence: [verbatim(shownText((error as Error).message))],

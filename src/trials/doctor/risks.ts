@@ -1,18 +1,16 @@
 import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
-import type { FindingCode } from '../../diagnosis/causes';
-import { aboutService, shortList, theSwarm } from '../../diagnosis/finding';
-import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { quoteIfNeeded } from '../../formats/words';
+import { aboutService, shortList, theSwarm } from '../../observation/finding';
+import { stackOf } from '../../observation/observation';
+import { causeOf } from '../../rules/codes';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ClusterView } from '../../stack/checks';
 import { checkStacks } from '../../stack/checks';
-import type { PageCode } from '../../stack/checks/pages';
-import { proxyPages } from '../../stack/checks/pages/proxies';
 import type { FileContents } from '../../stack/checks/rules/files';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
@@ -21,76 +19,17 @@ import { exportConfig, stackText } from '../../stack/export/export-stack';
 import { withStandIns } from '../connections/manager/stand-ins';
 import type { ReportedFinding } from './report';
 
-/**
- * The codes of `check` that the doctor skips, because they concern a file's syntax or deployment, or because the
- * running tasks already show whether the problem is real.
- */
-const settled = new Set(
-  `yaml-syntax bad-version refused-key compose-only-key newer-key unknown-key bad-value bad-name bad-variable unset-variable old-form
-  ignored-key undeclared no-image bad-image refused-service port-conflict missing-object fixed-contents local-network subnet-overlap
-  bad-subnet no-suitable-node impossible-constraint too-many-replicas shared-name localhost-ipv6`.split(/\s+/),
-);
-
-/** The codes of `check` whose notes matter in a running swarm, where there is data to lose. */
-const aboutData: ReadonlySet<string> = new Set<PageCode>(['local-data', 'no-volume']);
-
-/**
- * The codes of `check` whose warnings stay warnings, because requests suffer now while all tasks run. The other rules
- * predict what the tasks and the copy show better, or what only a later change would cause.
- */
-const aboutRequests: ReadonlySet<string> = new Set([
-  ...Object.keys(proxyPages),
-  ...(['hidden-client', 'needs-all-tasks'] satisfies PageCode[]),
-]);
-
-/** The codes of `check` for mistakes that can stop a task. */
-const fatal: ReadonlySet<string> = new Set<PageCode>([
-  'bad-health-check',
-  'bad-name-server',
-  'engine-side-name',
-  'health-check-cycle',
-  'hidden-address',
-  'ignored-name',
-  'kept-quotes',
-  'missing-secret',
-  'moved-data',
-  'needs-manager',
-  'no-shared-network',
-  'no-socket',
-  'old-client',
-  'other-password',
-  'own-localhost',
-  'poor-host-name',
-  'port-not-served',
-  'search-domain',
-  'shared-data',
-  'unknown-name',
-  'unreadable-secret',
-]);
-
-/** The codes of findings about tasks that end or don't become ready. */
-const failing: ReadonlySet<string> = new Set<FindingCode>([
-  'crash-loop',
-  'task-failed',
-  'exit-loop',
-  'unhealthy',
-  'start-failed',
-  'start-stalled',
-  'update-paused',
-  'mutual-wait',
-]);
-
 /** Maps a finding's code to the code of `check` that predicts the same problem, and would only repeat the finding. */
-const repeats: Readonly<Record<string, PageCode | undefined>> = {
+const repeats: Readonly<Record<string, string | undefined>> = {
   'mutual-wait': 'health-check-cycle',
   'data-left-behind': 'local-data',
   'split-data': 'split-data',
   'split-volume': 'split-volume',
-} satisfies Partial<Record<FindingCode, PageCode>>;
+};
 
 /** Returns the findings about failing tasks, by the ID of their service. */
 export function failuresByService(findings: readonly Finding[]): Map<string, Finding> {
-  const failures = findings.filter(({ code, severity }) => failing.has(code) && severity !== 'note');
+  const failures = findings.filter(({ code, severity }) => causeOf({ code })?.isTaskFailure && severity !== 'note');
   // A service's worst finding comes first in the list, and must be the one that the map keeps.
   return new Map(
     failures.toReversed().flatMap((finding) => (finding.services ?? []).map((id) => [id, finding] as const)),
@@ -153,14 +92,19 @@ export function runningSpecRisks(swarm: ClusterView, stacks: readonly RunningSta
   const { nodes, services, networks, volumes, configs, minApiVersion } = swarm;
   const cluster = { nodes, services, networks, volumes, configs, minApiVersion };
   const images = withImageRecords(undefined, swarm.images);
-  const options = { cluster, images, ignore: ['shared-name'], showsNote: (code: string) => aboutData.has(code) };
+  const options = {
+    cluster,
+    images,
+    ignore: ['shared-name'],
+    showsNote: (code: string) => causeOf({ code })?.whileRunning === 'risks-data',
+  };
 
   const risks = stacks.flatMap(({ stack, loaded, contents, byKey }) =>
     checkStacks([{ stack: loaded, name: stack || undefined }], { ...options, contents })
-      .filter(({ code }) => !settled.has(code))
-      .map(({ code, message, subject = '', host }): Risk => {
-        const service = byKey.get(subject);
-        const severity = aboutRequests.has(code) ? 'warning' : 'note';
+      .filter(({ code }) => causeOf({ code })?.whileRunning !== 'settled')
+      .map(({ code, message, entry = '', host }): Risk => {
+        const service = byKey.get(entry);
+        const severity = causeOf({ code })?.whileRunning === 'harms-requests' ? 'warning' : 'note';
         return { code, severity, message, host, stack, service, name: service?.Spec.Name ?? stack };
       }),
   );
@@ -178,14 +122,14 @@ export function withRisks(findings: readonly Finding[], risks: readonly Risk[]):
     );
   const explained = groupBy(
     risks.filter((risk) => !isReported(risk)),
-    ({ code, service }) => (fatal.has(code) && service ? failures.get(service.ID) : undefined),
+    ({ code, service }) => (causeOf({ code })?.mayExplainFailure && service ? failures.get(service.ID) : undefined),
   );
-  const causeOf = ({ name, code, message }: Risk) =>
+  const hintOf = ({ name, code, message }: Risk) =>
     say('Possible cause in the spec of {0} ({1}): {2}', name, code, [message]);
   return [
     ...findings.map((finding) => ({
       ...finding,
-      evidence: [...finding.evidence, ...(explained.get(finding) ?? []).slice(0, 3).map(causeOf)],
+      evidence: [...finding.evidence, ...(explained.get(finding) ?? []).slice(0, 3).map(hintOf)],
     })),
     ...groupRisks(explained.get(undefined) ?? []),
   ];

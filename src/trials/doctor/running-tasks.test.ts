@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Task } from '../../api';
 import { diagnose, readObservation } from '../../diagnosis';
-import { errorLine } from '../../diagnosis/failures';
 import { deploy, swarmWithShell, take } from '../../diagnosis/testing/fixes';
 import type { TestSwarm } from '../../diagnosis/testing/swarm';
 import { testSwarm, troubles } from '../../diagnosis/testing/swarm';
 import { colourPalette } from '../../formats/palette';
+import { errorLine } from '../../observation/failures';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { fullReport, readForReport } from './examine';
 import { reportText } from './formats';

@@ -1,10 +1,11 @@
 // The parts of a report that the terminal, Markdown and the editor show alike.
-import { verbatim } from '../../diagnosis/finding';
+
 import type { Cell } from '../../diagnosis/probe/findings';
 import type { Matrix } from '../../diagnosis/probe/probe';
 import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { verbatim } from '../../observation/finding';
 import { unlessShared } from '../plan/data/words';
 import { isHarm } from '../problems/of-findings';
 import type { Report } from './report';

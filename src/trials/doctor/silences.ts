@@ -1,8 +1,8 @@
 // Applies a project's `ignore` and the comments in its stack files to the doctor's findings.
 
-import { theSwarm } from '../../diagnosis/finding';
 import { say } from '../../formats/message';
 import { decodeTextFile } from '../../formats/text';
+import { theSwarm } from '../../observation/finding';
 import { silencedCodes } from '../../stack/checks/silencing';
 import type { OpenedProject } from '../../stack/project/open';
 import { analyse } from '../analysis/analyse';

@@ -1,9 +1,9 @@
 // Judges the answers that the sites of `doctor --wait --url` gave.
 import type { Finding } from '../../diagnosis';
-import { causeOf } from '../../diagnosis/causes';
-import { theSwarm } from '../../diagnosis/finding';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { theSwarm } from '../../observation/finding';
+import { describeSiteFailed } from '../../rules/routes/site-failed';
 import { countAnswers } from '../connections/logs/answers';
 import { startTime } from '../connections/logs/logged-swarm';
 
@@ -52,7 +52,7 @@ function stillFails({ answers }: Site): boolean {
 
 export const findFailingSites = (sites: readonly Site[]): Finding[] =>
   sites.filter(stillFails).map(({ name, answers }) => ({
-    ...causeOf('site-failed', name, String(answers.findLast(isFailure))),
+    ...describeSiteFailed(name, String(answers.findLast(isFailure))),
     severity: 'error',
     subject: { ...theSwarm, name },
     evidence: [],

@@ -2,12 +2,13 @@
 
 import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
-import { causeOf } from '../../diagnosis/causes';
-import { isPerSlot } from '../../diagnosis/data/mounts';
-import { aboutService, shortList } from '../../diagnosis/finding';
-import { isGlobal, isJob, isRunning, nodeNameOf, tasksByService } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
+import { isPerSlot } from '../../observation/data/mounts';
+import { aboutService, shortList } from '../../observation/finding';
+import { isGlobal, isJob, isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
+import { describeSplitData } from '../../rules/data/split-data';
+import { describeSplitVolume } from '../../rules/data/split-volume';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { findCommonVolumes } from '../../stack/data/common-volumes';
 import { unreplicatedDataOf } from '../../stack/data/stored-data';
@@ -37,7 +38,7 @@ export function splitDatabases(swarm: ExaminedSwarm, services: readonly Service[
         say('If the nodes share {0}, the database servers write to the same files, which corrupts them.', data.name),
       );
 
-    const cause = causeOf('split-data', service.Spec.Name, shortList(nodes));
+    const cause = describeSplitData(service.Spec.Name, shortList(nodes));
     return [{ ...cause, severity: 'warning', subject: aboutService(service), evidence, services: [service.ID] }];
   });
 }
@@ -61,7 +62,7 @@ export function findSplitVolumes(swarm: ExaminedSwarm, services: readonly Servic
 
     const listServices = (some: typeof same) => shortList(some.map(({ service }) => service).sort());
     const evidence = [...byNode].slice(0, 3).map(([node, there]) => say('{0} on {1}', listServices(there), node));
-    const cause = causeOf('split-volume', listServices(same), volume);
+    const cause = describeSplitVolume(listServices(same), volume);
     return [
       { ...cause, severity: 'warning', subject: aboutService(subject), evidence, services: owners.map(({ ID }) => ID) },
     ];

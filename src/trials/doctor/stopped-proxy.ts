@@ -1,11 +1,11 @@
 // Finds a proxy in a plain container that has stopped. The swarm doesn't know it, so no task shows the outage.
 import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
-import { causeOf } from '../../diagnosis/causes';
-import { theSwarm } from '../../diagnosis/finding';
-import { attachmentsOf, runsNow, tasksByService } from '../../diagnosis/observation';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
+import { theSwarm } from '../../observation/finding';
+import { attachmentsOf, runsNow, tasksByService } from '../../observation/observation';
+import { describeProxyStopped } from '../../rules/routes/proxy-stopped';
 import type { PlainContainer } from '../../stack/checks/cluster/manager-facts';
 import { hasMountedSettings } from '../connections/manager/proxy-files';
 import { proxyFamilyOf, readsLabels } from '../connections/manager/proxy-settings';
@@ -31,7 +31,7 @@ export function stoppedProxies(swarm: ExaminedSwarm, services: readonly Service[
 
     return [
       {
-        ...causeOf('proxy-stopped', name),
+        ...describeProxyStopped(name),
         severity: 'error',
         subject: { ...theSwarm, name },
         evidence: [say('It is a standalone container on the manager, with this status: {0}', status)],

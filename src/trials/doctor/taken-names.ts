@@ -1,8 +1,8 @@
 // Finds a name that a client's own stack has, but for which a service of another stack answers.
 import type { Service } from '../../api';
-import { stackOf } from '../../diagnosis/observation';
-import { replicasOf } from '../../diagnosis/slots';
 import { say } from '../../formats/message';
+import { stackOf } from '../../observation/observation';
+import { replicasOf } from '../../observation/slots';
 import type { TriedConnection } from '../connections/connection';
 import { SwarmNames } from '../connections/names';
 import { fails } from '../connections/outcomes';

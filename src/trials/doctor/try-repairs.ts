@@ -2,13 +2,13 @@
 import type { Config, ProfileName, Secret, Service } from '../../api';
 import { profileFor } from '../../api';
 import type { Finding, Observation } from '../../diagnosis';
-import { minute } from '../../diagnosis/ends';
-import { joinSentences } from '../../diagnosis/fixes';
-import { isJob } from '../../diagnosis/observation';
-import type { Repair } from '../../diagnosis/repair';
-import { editedSpec } from '../../diagnosis/repair';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { minute } from '../../observation/ends';
+import { joinSentences } from '../../observation/fixes';
+import { isJob } from '../../observation/observation';
+import type { Repair } from '../../observation/repair';
+import { editedSpec } from '../../observation/repair';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
 import { copyCluster } from '../copy/copy-cluster';

@@ -1,18 +1,18 @@
 // Builds the report on the outcome of a deployment wait.
 
 import type { Finding, Observation, ServiceFinding } from '../../diagnosis';
-import { causeOf } from '../../diagnosis/causes';
 import { mergeByCause } from '../../diagnosis/diagnose';
-import { hasHealthCheck, oneShotLabel } from '../../diagnosis/ends';
-import { aboutService, shortList, verbatim } from '../../diagnosis/finding';
-import { isRunning, tasksByService, timeInState } from '../../diagnosis/observation';
-import { dependenciesFirst } from '../../diagnosis/order';
-import { peersUsedBy } from '../../diagnosis/peers';
 import type { Failure, Verdict, WatchedService } from '../../diagnosis/wait';
 import { formatDuration } from '../../formats/duration';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
+import { hasHealthCheck, oneShotLabel } from '../../observation/ends';
+import { aboutService, shortList, verbatim } from '../../observation/finding';
+import { isRunning, tasksByService, timeInState } from '../../observation/observation';
+import { dependenciesFirst } from '../../observation/order';
+import { peersUsedBy } from '../../observation/peers';
+import { describeWaitTimeout } from '../../rules/updates/wait-timeout';
 import type { KnownFaults } from './known-faults';
 import type { Report } from './report';
 
@@ -169,7 +169,7 @@ export function progressOf({ kind, running, completed, wanted, reason, findings 
 
 function unfinished({ service, state }: WatchedService, troubles: readonly Finding[]): Finding {
   return {
-    ...causeOf('wait-timeout', service.Spec.Name, progressOf(state)),
+    ...describeWaitTimeout(service.Spec.Name, progressOf(state)),
     severity: 'error',
     subject: aboutService(service),
     evidence: [

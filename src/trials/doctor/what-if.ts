@@ -1,13 +1,13 @@
 import type { Node, Service, Task } from '../../api';
-import { hostnameOf, shortList } from '../../diagnosis/finding';
-import { byID, isDown, isGlobal, isJob, isRunning } from '../../diagnosis/observation';
-import { quorumOf } from '../../diagnosis/quorum';
-import { isLive } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
+import { hostnameOf, shortList } from '../../observation/finding';
+import { byID, isDown, isGlobal, isJob, isRunning } from '../../observation/observation';
+import { quorumOf } from '../../observation/quorum';
+import { isLive } from '../../observation/slots';
 import type { ClusterView } from '../../stack/checks';
 import { tryAll, whenListening } from '../connections/try-all';
 import type { SwarmCopyOptions } from '../copy/copy-swarm';

@@ -1,10 +1,10 @@
 // Tries a stack's connections before and after its deployment, and formats the results for the plan.
 
-import { stackOf } from '../../diagnosis/observation';
 import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
+import { stackOf } from '../../observation/observation';
 import type { ClusterView } from '../../stack/checks';
 import { causeKey } from '../connections/causes';
 import type { ComparedConnections, ConnectionChange } from '../connections/compare';

@@ -2,9 +2,9 @@
 
 import type { ContainerSpec, Mount, PortConfig, Service, ServiceSpec, TaskSpec } from '../../api';
 import { incremented } from '../../api/exact-integers';
-import { isJob } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { isJob } from '../../observation/observation';
 import { imageFacts, onlySoundsMissing } from '../../simulation/daemon/images/facts';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { namesByID } from '../../stack/compare/compare-stack';

@@ -1,19 +1,18 @@
 // Lists the assumptions behind a plan's verdict, shown under "Not checked".
 
 import type { Node } from '../../api';
-import { hostnameOf, shortList, verbatim } from '../../diagnosis/finding';
-import { isJob } from '../../diagnosis/observation';
-import { replicasOf } from '../../diagnosis/slots';
 import { withoutCredentials } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { hostnameOf, shortList, verbatim } from '../../observation/finding';
+import { isJob } from '../../observation/observation';
+import { replicasOf } from '../../observation/slots';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { isFailure } from '../../simulation/swarm/precedent';
 import { scopedName } from '../../stack/convert/namespace';
 import { taggedImage } from '../../stack/deploy/image';
 import { hasUnclearExits, mayComplete } from '../copy/failures';
-import type { PlanCode } from './codes';
 import { firstStartDoubts, writerDoubts } from './data/doubts';
 import { healthCheckMount, imageOf, queriesRegistry } from './deployment';
 import type { ChangeContext, ChangedService, Evidence, TrialService } from './evidence';
@@ -29,19 +28,19 @@ import { mentions } from './risky-changes';
  */
 export interface Doubt<Text = Message> {
   readonly kind: 'specific' | 'standing';
-  readonly code: PlanCode;
+  readonly code: string;
   readonly services: readonly string[];
   readonly message: Text;
 }
 
-export const specificDoubt = (code: PlanCode, service: string, message: Message): Doubt => ({
+export const specificDoubt = (code: string, service: string, message: Message): Doubt => ({
   kind: 'specific',
   code,
   services: [service],
   message,
 });
 
-const standing = (code: PlanCode, services: readonly Pick<TrialService, 'name'>[], message: Message): Doubt => ({
+const standing = (code: string, services: readonly Pick<TrialService, 'name'>[], message: Message): Doubt => ({
   kind: 'standing',
   code,
   services: services.map(({ name }) => name),

@@ -1,7 +1,7 @@
 // Collects what the real swarm's tasks prove about each service in the stack files.
 import type { Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
-import { isRunning, takesTasks } from '../../diagnosis/observation';
-import { nodeMeetsConstraints } from '../../diagnosis/slots';
+import { isRunning, takesTasks } from '../../observation/observation';
+import { nodeMeetsConstraints } from '../../observation/slots';
 import type { StoredService } from '../../simulation/swarm/objects';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../stack/checks';

@@ -1,5 +1,5 @@
-import { shortList } from '../../diagnosis/finding';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
 import type { StoredTask } from '../../simulation/swarm/objects';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Doubt } from './doubts';

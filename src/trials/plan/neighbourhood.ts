@@ -1,8 +1,8 @@
 // Speeds up trials on large swarms, by leaving out the services that neither affect a change nor are affected by it.
 import type { LabFiles, Service, ServiceSpec } from '../../api';
 import { isTerminal } from '../../api';
-import { attachmentsOf } from '../../diagnosis/observation';
 import { decodeUtf8File } from '../../formats/text';
+import { attachmentsOf } from '../../observation/observation';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import type { ClusterView } from '../../stack/checks';
 import type { ComposeConfig, ComposeService } from '../../stack/compose/types';

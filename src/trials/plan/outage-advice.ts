@@ -1,12 +1,12 @@
 // Names the next step towards an update in which no request to a route fails.
 import type { Service, ServiceSpec } from '../../api';
-import { isDatabase } from '../../diagnosis/data/servers';
-import { isGlobal } from '../../diagnosis/observation';
-import { candidatesFor } from '../../diagnosis/room';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { pinsClients, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import { isDatabase } from '../../observation/data/servers';
+import { isGlobal } from '../../observation/observation';
+import { candidatesFor } from '../../observation/room';
 import { storedDataOf } from '../../stack/data/stored-data';
 import type { TriedConnection } from '../connections/connection';
 import { imageOf } from './deployment';

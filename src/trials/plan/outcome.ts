@@ -2,10 +2,10 @@
 
 import type { Service } from '../../api';
 import type { ServiceFinding, ServiceState } from '../../diagnosis';
-import { verbatim } from '../../diagnosis/finding';
-import { isJob } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { verbatim } from '../../observation/finding';
+import { isJob } from '../../observation/observation';
 import { isFailure, precedentFor } from '../../simulation/swarm/precedent';
 import type { Rollout } from '../copy/rollout';
 import type { ServiceNameFilter } from '../copy/settled';

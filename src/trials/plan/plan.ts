@@ -1,12 +1,12 @@
 import type { DnsHop, ProfileName } from '../../api';
-import type { Quorum } from '../../diagnosis/quorum';
 import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import type { FileLine } from '../../formats/file-line';
+import type { Quorum } from '../../observation/quorum';
+import type { Severity } from '../../problems/problem';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Files } from '../../simulation/unix/files';
 import type { ClusterView } from '../../stack/checks';
-import type { Severity } from '../../stack/checks/diagnostic';
 import type { LoadedStack } from '../../stack/compose/load';
 import type { ResolveImage, StackHost } from '../../stack/deploy/deploy';
 import type { Assumption } from '../complete/fitting/assumption';
@@ -15,7 +15,6 @@ import type { Rollout } from '../copy/rollout';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { WaitingTask } from '../copy/waiting-tasks';
 import type { ObjectChange } from './changes';
-import type { PlanCode } from './codes';
 import type { PlannedConnections } from './connections';
 import type { LeftData } from './data/left-data';
 import type { Doubt } from './doubts';
@@ -102,7 +101,7 @@ export interface PlannedLookup {
 }
 
 export interface PlanWarning {
-  readonly code: PlanCode;
+  readonly code: string;
   readonly message: string;
   readonly fix?: string | undefined;
   readonly services?: readonly string[];
@@ -111,7 +110,7 @@ export interface PlanWarning {
 export interface PlanFailure {
   readonly service: string;
   /** The code that `swarmscope doctor` uses for this failure. */
-  readonly code: PlanCode;
+  readonly code: string;
   readonly message: string;
   readonly evidence: readonly string[];
   /** The suggested fix; empty if the evidence is enough. */
@@ -126,7 +125,7 @@ export interface PlanFlaw {
   readonly line: number;
   readonly severity: Severity;
   /** The code that `swarmscope check` uses for this problem. */
-  readonly code: PlanCode;
+  readonly code: string;
   readonly message: string;
   readonly fix?: string;
   /** True if a failure, a broken connection or a left-behind volume already reports this problem. */

@@ -1,9 +1,9 @@
 // Finds the changes to running services that a deployment would undo, such as a hotfix that the files lack.
 import type { Service } from '../../api';
-import { shortList } from '../../diagnosis/finding';
-import { isRolledBack, stackOf } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import { isRolledBack, stackOf } from '../../observation/observation';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../stack/checks';
 import type { FieldChange } from '../../stack/compare/compare-stack';

@@ -1,7 +1,5 @@
 // Sums up the recorded rollouts of a trial, and adds the delays that the copy's tasks don't show.
 import type { Service, ServiceSpec } from '../../api';
-import { commandLineOf } from '../../diagnosis/data/servers';
-import { isJob } from '../../diagnosis/observation';
 import { tryParseDuration } from '../../formats/duration';
 import {
   choosesVirtualIP,
@@ -11,6 +9,8 @@ import {
   isServerUrlLabel,
   readTraefikLabels,
 } from '../../formats/proxies/traefik/labels';
+import { commandLineOf } from '../../observation/data/servers';
+import { isJob } from '../../observation/observation';
 import { healthPlan } from '../../simulation/daemon/containers/health';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { millisecond } from '../../simulation/runtime';

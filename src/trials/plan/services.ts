@@ -1,7 +1,7 @@
 import type { ServiceSpec } from '../../api';
-import { isJob } from '../../diagnosis/observation';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { isJob } from '../../observation/observation';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
 import type { ObjectChange } from './changes';
 import type { PlannedConnections } from './connections';

@@ -15,7 +15,6 @@ import { beforeDeploy } from '../../stack/deploy/read';
 import type { Path } from '../../stack/yaml/values';
 import type { OpenVariable } from '../complete/fitting/variables';
 import { openVariables } from '../complete/fitting/variables';
-import type { PlanCode } from './codes';
 import { defaultedCode, emptiedCode } from './verdict';
 
 type Environment = Readonly<Record<string, string>>;
@@ -126,7 +125,7 @@ function placesOf<Use extends UnsetUse>(
 
 /** An unset variable that changes values of running services. */
 export interface LostValue {
-  readonly code: PlanCode;
+  readonly code: string;
   readonly variable: string;
   readonly services: readonly string[];
   readonly message: Message;

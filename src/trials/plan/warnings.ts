@@ -1,20 +1,19 @@
 // A surprising effect of a deployment that doesn't make it fail.
 
 import type { Labels, NetworkResource } from '../../api';
-import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
 import { withWantedValues } from '../../stack/compare/hidden-values';
 import { scopedName, stackLabel } from '../../stack/convert/namespace';
 import { convertNetwork, joinedNetworks } from '../../stack/convert/objects';
 import { taggedImage } from '../../stack/deploy/image';
-import type { PlanCode } from './codes';
 import { portHolder } from './deployment';
 import type { ChangeContext, TrialService } from './evidence';
 
 export interface Warning {
-  readonly code: PlanCode;
+  readonly code: string;
   readonly message: Message;
   readonly services?: readonly string[];
   readonly fix?: Message;

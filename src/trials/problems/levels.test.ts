@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Finding } from '../../diagnosis';
 import { say } from '../../formats/message';
+import { acceptanceOf } from '../../problems/gate';
 import { checkTexts, loadTexts } from '../../stack/fixes/testing/stacks';
 import type { Plan } from '../plan/plan';
 import { failing, failure, flaw, leftData, line, linesOf, planWith } from '../report/testing/plans';
-import { acceptanceOf } from './gate';
 import { problemOfFinding } from './of-findings';
 import { problemsOfPlan } from './of-plan';
 import { problemsOfRules } from './of-rules';

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
+import { gateMessages, gateOf } from '../../problems/gate';
+import type { Level } from '../../problems/problem';
+import { levels } from '../../problems/problem';
 import { checkStacks, english } from '../../stack/checks';
 import { newErrors, withFlaws } from '../analysis/flaws';
-import type { Level } from '../plan/codes';
-import { levels } from '../plan/codes';
 import type { Plan } from '../plan/plan';
 import { planReport } from '../report/plan-json';
 import { planText } from '../report/plan-text';
 import { headlineOf, planMarkdown } from '../report/testing/drawn';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
 import { planStack } from '../run/stacks/plan-stacks';
-import { gateMessages, gateOf } from './gate';
 import { objectionsTo } from './objections';
 import { problemsOfPlan } from './of-plan';
 

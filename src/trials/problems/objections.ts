@@ -1,7 +1,7 @@
+import type { Gate } from '../../problems/gate';
+import { defaultGate, isAccepted, isBlocking } from '../../problems/gate';
 import { lineOfService } from '../plan/places';
 import type { Plan } from '../plan/plan';
-import type { Gate } from './gate';
-import { defaultGate, isAccepted, isBlocking } from './gate';
 import { problemsOfPlan } from './of-plan';
 
 /** Returns the problems that have a level, in the form of a plan's JSON. */

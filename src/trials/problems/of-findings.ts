@@ -1,21 +1,12 @@
 // Gives the doctor's findings the form that the gate judges.
 import type { Finding } from '../../diagnosis';
-import type { FindingCode } from '../../diagnosis/causes';
 import { english } from '../../formats/message';
-import type { Level, PlanCode } from '../plan/codes';
-import type { Problem } from './problem';
-
-const harmCodes: ReadonlySet<string> = new Set<FindingCode>([
-  'broken-connection',
-  'ambiguous-name',
-  'proxy-stopped',
-  'data-left-behind',
-  'split-data',
-  'old-task',
-]);
+import type { Level, Problem } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
 
 /** True for a finding that makes steady tasks useless: requests that fail or go astray, or data that is out of reach. */
-export const isHarm = ({ code, severity }: Finding): boolean => severity !== 'note' && harmCodes.has(code);
+export const isHarm = ({ code, severity }: Finding): boolean =>
+  severity !== 'note' && causeOf({ code })?.level === 'harm';
 
 const levelOfSeverity = { error: 'failure', warning: 'doubt', note: undefined } as const;
 
@@ -26,7 +17,7 @@ export function problemOfFinding(source: Finding, stack: string | undefined): Pr
   return {
     source,
     stack,
-    code: code as PlanCode,
+    code,
     otherCodes,
     level,
     kind: level ?? 'doubt',

@@ -1,12 +1,13 @@
 // Lists the problems of a trial's result.
+
+import type { Problem } from '../../problems/problem';
+import { identityOf, levels, refusedCode } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
 import type { ConnectionChange } from '../connections/compare';
-import { levels, objectionPageOf } from '../plan/codes';
 import type { BrokenConnection } from '../plan/connections';
 import { lineOfService } from '../plan/places';
 import type { Plan } from '../plan/plan';
 import { brokenConnectionsOf, isLostValue, otherConnectionChanges } from '../plan/verdict';
-import type { Problem } from './problem';
-import { identityOf, refusedCode } from './problem';
 
 /** Returns the problems that aren't silenced, worst first. Those without a level come last, and stop nothing. */
 export function problemsOfPlan(plan: Plan): Problem[] {
@@ -96,11 +97,11 @@ function* ofSettings(plan: Plan): Generator<Problem> {
 
   for (const warning of warnings) {
     const { code } = warning;
-    const page = objectionPageOf(code);
+    const cause = causeOf(warning);
     if (code === 'reverted-change') yield { ...factsOf(warning, plan), kind: 'revert', code };
-    if (!page) continue;
+    if (!cause?.level) continue;
 
-    const { level, clause = page.title.toLowerCase() } = page;
+    const { level, clause = cause.page.title.toLowerCase() } = cause;
     yield { ...factsOf(warning, plan), kind: isLostValue(warning) ? 'value' : level, level, code, clause };
   }
 

@@ -1,9 +1,9 @@
 // Proposes the steps that may repair a connection, the most natural one first. Only a trial says whether one does.
 
 import type { Service } from '../../api';
-import { attachmentsOf, stackOf } from '../../diagnosis/observation';
 import { inLabel } from '../../formats/place';
 import { isNetworkLabel, isPortLabel, parseTraefikKey, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import { attachmentsOf, stackOf } from '../../observation/observation';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { bareName } from '../../stack/checks/discovery/names';
 import { scopedName, shortName } from '../../stack/convert/namespace';

@@ -1,10 +1,10 @@
 // Proposes the steps for a route that Traefik drops or can't serve because of its labels.
 
 import type { Service } from '../../api';
-import { stackOf } from '../../diagnosis/observation';
 import { inLabel } from '../../formats/place';
 import type { TraefikLabel, TraefikReference } from '../../formats/proxies/traefik/labels';
 import { findTraefikReferences, isEnableLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import { stackOf } from '../../observation/observation';
 import { shortName } from '../../stack/convert/namespace';
 import type { RouterOwner } from '../../stack/fixes/routers';
 import { findMeantName, isRenamed, listRouterNames, otherEntryPoints, rankOwners } from '../../stack/fixes/routers';

@@ -1,6 +1,6 @@
 // What the search for a repair needs to know of a swarm: its services' specs, and the names of their networks.
 import type { Labels, Service } from '../../api';
-import { attachmentsOf } from '../../diagnosis/observation';
+import { attachmentsOf } from '../../observation/observation';
 import { stackLabel } from '../../stack/convert/namespace';
 import { SwarmNames } from '../connections/names';
 

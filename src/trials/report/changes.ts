@@ -1,14 +1,15 @@
 // Words the changed settings of a plan, and the course of its tasks.
-import { shortList } from '../../diagnosis/finding';
+
 import { groupBy } from '../../formats/collections';
 import { formatDuration } from '../../formats/duration';
 import { english, say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Entry } from '../../problems/problem';
 import type { RolloutTask } from '../copy/rollout';
 import type { ObjectChange } from '../plan/changes';
 import { fieldText } from '../plan/field-text';
 import type { Plan, PlannedRollout } from '../plan/plan';
 import type { ServicePlan } from '../plan/services';
-import type { Entry } from '../problems/problem';
 import type { ChangeRow, Report, Words } from './report';
 
 const maxSlots = 20;

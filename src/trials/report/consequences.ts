@@ -1,14 +1,14 @@
 // Ranks what a change does, for a dialog that has room for only a few lines.
 
-import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import { defaultGate } from '../../problems/gate';
+import { isOldFault } from '../../problems/problem';
 import { outagesOf } from '../plan/outages';
 import type { Plan } from '../plan/plan';
 import { isPartial, losesQuorum, otherConnectionChanges } from '../plan/verdict';
-import { defaultGate } from '../problems/gate';
-import { isOldFault } from '../problems/problem';
 import { briefOutages, quorumTexts, taskCountText } from './effects';
 import type { PlanReport } from './of-plan';
 import { specificDoubts, standingDoubts } from './open-questions';

@@ -56,6 +56,6 @@ it('general limits, the changes and many assumptions need --verbose', () => {
 });
 
 it('the command and the editor both show a new note', () => {
-  const plan = { flaws: [flaw('restart-gives-up', { severity: 'information' })] };
+  const plan = { flaws: [flaw('restart-gives-up', { severity: 'note' })] };
   expect([report([plan]), reportOfPlan(planWith(plan))].map(titlesOf)).toEqual([['Notes'], ['Notes']]);
 });

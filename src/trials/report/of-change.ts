@@ -1,12 +1,12 @@
 // Builds the report of a comparison with a commit. It is about the change, and only counts the rest.
 
-import { shortList } from '../../diagnosis/finding';
 import { english } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import { defaultGate } from '../../problems/gate';
 import type { Difference } from '../compare/comparison';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { Plan } from '../plan/plan';
 import { hasChanges, planFails } from '../plan/verdict';
-import { defaultGate } from '../problems/gate';
 import { sumOfSilenced } from '../problems/of-plan';
 import { changesOf } from './changes';
 import { assumptionSentences, counted, olderSentence, silencedSentence } from './counts';

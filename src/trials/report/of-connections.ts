@@ -1,6 +1,7 @@
 // Builds the report of `swarmscope connections`: one line for each connection, and each reason once.
 import type { FileLine } from '../../formats/file-line';
 import { english } from '../../formats/message';
+import type { Entry } from '../../problems/problem';
 import type { DeclaredConnection, StackConnections } from '../analysis/connections';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { CauseGroup } from '../connections/causes';
@@ -8,7 +9,6 @@ import { groupByCause, nextStepText } from '../connections/causes';
 import { addressText, statusOf } from '../connections/map/connection-map';
 import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
-import type { Entry } from '../problems/problem';
 import { assumptionSentences, connectionCount, silencedSentence, withFirstStacks } from './counts';
 import type { SkippedFiles } from './of-folder';
 import { foldedSentence, skippedSection } from './of-folder';

@@ -2,11 +2,11 @@
 
 import { groupBy } from '../../formats/collections';
 import { english } from '../../formats/message';
+import type { Gate } from '../../problems/gate';
+import { defaultGate } from '../../problems/gate';
 import { distinctAssumptions } from '../complete/fitting/assumption';
 import type { Plan } from '../plan/plan';
 import { planFails } from '../plan/verdict';
-import type { Gate } from '../problems/gate';
-import { defaultGate } from '../problems/gate';
 import { sumOfSilenced } from '../problems/of-plan';
 import { rolloutLines } from './changes';
 import { assumptionSentences, connectionCount, counted, silencedSentence, withFirstStacks } from './counts';

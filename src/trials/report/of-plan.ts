@@ -1,10 +1,13 @@
 // Builds the report of one stack's plan, or of a forecast.
 
-import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { english, say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Gate } from '../../problems/gate';
+import { defaultGate } from '../../problems/gate';
+import type { Entry } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
 import { connectionLine, sharedNameConnections } from '../connections/words';
-import { objectionPageOf } from '../plan/codes';
 import type { Plan } from '../plan/plan';
 import {
   flawsOf,
@@ -14,10 +17,7 @@ import {
   unexplainedNames,
   unexplainedTasks,
 } from '../plan/verdict';
-import type { Gate } from '../problems/gate';
-import { defaultGate } from '../problems/gate';
 import { problemsOfPlan } from '../problems/of-plan';
-import type { Entry } from '../problems/problem';
 import { changesOf, rolloutLines, seconds, waitingEntries } from './changes';
 import { connectionCount, silencedSentence } from './counts';
 import { briefOutages, quorumTexts } from './effects';
@@ -115,7 +115,7 @@ export function effectSections(plans: readonly Plan[], words: Words): Section[] 
 
 /** Only a comparison with a commit gives a plan notes. */
 export function noteSection(plans: readonly Plan[], words: Words, isVerbose = false): Section {
-  const notes = plans.flatMap((plan) => flawsOf(plan, 'information')).map(flawEntry);
+  const notes = plans.flatMap((plan) => flawsOf(plan, 'note')).map(flawEntry);
   return { title: words(say('Notes')), entries: isVerbose ? notes : foldWarnings(notes, words) };
 }
 
@@ -130,7 +130,7 @@ export function warningEntries(plan: Plan, words: Words): Entry[] {
   const besideOutages = new Set(briefOutages(plan).map(({ advice }) => advice));
   const remarks = (plan.warnings ?? [])
     .filter((warning) => !besideOutages.has(warning))
-    .filter(({ code }) => !objectionPageOf(code) && code !== 'reverted-change');
+    .filter(({ code }) => !causeOf({ code })?.level && code !== 'reverted-change');
   const flaws = flawsOf(plan, 'warning').filter((flaw) => !objected.has(flaw));
   const texts = [
     ...sharedNameConnections(plan.compared?.connections ?? []).map(connectionLine),

@@ -1,26 +1,17 @@
 // Lists what plans couldn't check.
 
 import { english } from '../../formats/message';
+import type { Gate } from '../../problems/gate';
+import type { Entry } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
 import { nextStepText } from '../connections/causes';
 import type { NextStep } from '../connections/connection';
 import { reasonLines } from '../connections/words';
 import type { Plan } from '../plan/plan';
-import type { Gate } from '../problems/gate';
 import { problemsOfPlan } from '../problems/of-plan';
-import type { Entry } from '../problems/problem';
 import { counted } from './counts';
 import { isOpenQuestion } from './problems';
 import type { Words } from './report';
-
-/** These doubts hold for nearly every plan, so a summary leaves them out. */
-const usualDoubts: readonly Entry['code'][] = [
-  'programs',
-  'program-settings',
-  'new-images',
-  'moved-tags',
-  'contents',
-  'no-digest',
-];
 
 /** Returns the doubts about this change that the gate neither stops nor accepts. Those are problems. */
 export function specificDoubts(plan: Plan, gate: Gate): Entry[] {
@@ -68,7 +59,7 @@ export function openQuestionSummary(plans: readonly Plan[], gate: Gate): string[
     ...openConnections(plans, english),
     ...plans.flatMap(standingDoubts),
   ];
-  const unusual = questions.filter(({ code }) => !usualDoubts.includes(code));
+  const unusual = questions.filter(({ code }) => !causeOf({ code })?.isUsualDoubt);
   const [first, ...others] = new Set(unusual.map(({ message }) => message));
   if (first === undefined) return [];
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { accepts } from '../../problems/gate';
 import { losesQuorum } from '../plan/verdict';
-import { accepts } from '../problems/gate';
 import { stackOptions } from '../run/change/testing/swarm';
 import { planStack, planStacks } from '../run/stacks/plan-stacks';
 import { planData } from './plan-json';

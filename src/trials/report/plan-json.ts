@@ -1,10 +1,11 @@
 import type { FileLine } from '../../formats/file-line';
 import { fileLineText } from '../../formats/file-line';
+import type { Gate } from '../../problems/gate';
+import { defaultGate } from '../../problems/gate';
+import { releasedSeverity } from '../../problems/problem';
 import { outagesOf } from '../plan/outages';
 import type { Plan } from '../plan/plan';
 import { planFails, planSucceeds } from '../plan/verdict';
-import type { Gate } from '../problems/gate';
-import { defaultGate } from '../problems/gate';
 import { objectionsTo } from '../problems/objections';
 
 /** Formats an entry's place as `file:line`. */
@@ -22,6 +23,7 @@ export function planData(plan: Plan) {
     ...rest,
     ...examples,
     failures: plan.failures?.map(withPlaceText),
+    flaws: plan.flaws?.map((flaw) => ({ ...flaw, severity: releasedSeverity(flaw.severity) })),
     leftData: plan.leftData?.map(withPlaceText),
     brokenConnections: plan.brokenConnections?.map(withPlaceText),
     connectionChanges: plan.connectionChanges?.map(withPlaceText),

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
+import { defaultGate } from '../../problems/gate';
 import type { TriedConnection } from '../connections/connection';
 import type { Plan } from '../plan/plan';
-import { defaultGate } from '../problems/gate';
 import { problemsOf } from './problems';
 import {
   broken,

@@ -1,20 +1,20 @@
 // Words the problems of plans, gives each cause one entry, and ranks them.
 
-import { shortList } from '../../diagnosis/finding';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
-import { filePages } from '../../stack/checks/pages/file';
+import { shortList } from '../../observation/finding';
+import type { Gate } from '../../problems/gate';
+import { acceptanceOf, isAccepted, isBlocking } from '../../problems/gate';
+import type { Entry, Problem, ProblemKind } from '../../problems/problem';
+import { problemKinds } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
 import { causeKey, groupByCause } from '../connections/causes';
 import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
 import { lineOfConnection, lineOfService } from '../plan/places';
 import type { Plan, PlanFlaw } from '../plan/plan';
 import { flawsOf, losesQuorum } from '../plan/verdict';
-import type { Gate } from '../problems/gate';
-import { acceptanceOf, isAccepted, isBlocking } from '../problems/gate';
 import { problemsOfPlan } from '../problems/of-plan';
-import type { Entry, Problem, ProblemKind } from '../problems/problem';
-import { problemKinds } from '../problems/problem';
 import { lastingOutages, quorumTexts } from './effects';
 import type { ReportedProblem, Words } from './report';
 
@@ -98,7 +98,7 @@ export const flawEntry = ({ file, line, code, message, fix }: PlanFlaw): Entry =
 /** Returns the errors of `check` that explain a refusal: those in the files themselves, or the only one. */
 function refusingErrors(plan: Plan): PlanFlaw[] {
   const errors = plan.refusal === undefined ? [] : flawsOf(plan, 'error');
-  return errors.filter(({ code }) => errors.length === 1 || Object.hasOwn(filePages, code));
+  return errors.filter(({ code }) => errors.length === 1 || causeOf({ code })?.isAboutFile);
 }
 
 function refusalFacts(plan: Plan, words: Words) {

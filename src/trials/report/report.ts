@@ -1,7 +1,7 @@
 // What people read about a trial. A report decides the order and what is folded, and a presenter only draws it.
 
 import type { Message } from '../../formats/message';
-import type { Entry, Problem } from '../problems/problem';
+import type { Entry, Problem } from '../../problems/problem';
 
 export type Mood = 'good' | 'warn' | 'bad';
 

@@ -1,14 +1,14 @@
 // The one answer to "would it work?", for the first line, the page and the dialog.
 
-import { shortList } from '../../diagnosis/finding';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Gate } from '../../problems/gate';
+import { isBlocking } from '../../problems/gate';
+import { isOldFault } from '../../problems/problem';
 import type { Plan } from '../plan/plan';
 import { brokenConnectionsOf, flawsOf, hasChanges, isPartial, isRefusedByChance, planFails } from '../plan/verdict';
-import type { Gate } from '../problems/gate';
-import { isBlocking } from '../problems/gate';
 import { problemsOfPlan } from '../problems/of-plan';
-import { isOldFault } from '../problems/problem';
 import { seconds } from './changes';
 import type { Mood, ReportedProblem, Verdict } from './report';
 

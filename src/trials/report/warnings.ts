@@ -1,10 +1,11 @@
 // Shortens a report's warnings without hiding a kind of them.
-import { shortList } from '../../diagnosis/finding';
+
 import { groupBy } from '../../formats/collections';
 import { fileLineText } from '../../formats/file-line';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Entry } from '../../problems/problem';
 import { isAboutNodeData, nodeDataMessage, oneNodeAdvice } from '../../stack/checks/node-data';
-import type { Entry } from '../problems/problem';
 import type { Words } from './report';
 
 /** A report shows this many warnings with one code in full. */

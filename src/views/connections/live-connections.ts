@@ -1,8 +1,8 @@
 import type { LabFault } from '../../api';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
-import { withTimeout } from '../../diagnosis/requests';
 import { formatMessage } from '../../formats/message';
+import { withTimeout } from '../../observation/requests';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';
 import { age } from '../model/age';

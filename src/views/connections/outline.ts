@@ -1,6 +1,7 @@
 // Outlines a large swarm's map from its specs, so that the user sees it while its first trial runs.
-import { attachmentsOf } from '../../diagnosis/observation';
+
 import { say } from '../../formats/message';
+import { attachmentsOf } from '../../observation/observation';
 import type { Declared } from '../../trials/connections/collect';
 import type { TriedConnection } from '../../trials/connections/connection';
 import type { SwarmNames } from '../../trials/connections/names';

@@ -1,5 +1,5 @@
 import type { EngineClient } from '../../client/engine-client';
-import { attachmentsOf } from '../../diagnosis/observation';
+import { attachmentsOf } from '../../observation/observation';
 import { specWithStep } from '../../trials/repair/spec-steps';
 import type { RepairStep } from '../../trials/repair/steps';
 import { networkRequest } from '../model/forms/spec';

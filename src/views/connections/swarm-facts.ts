@@ -1,6 +1,6 @@
 // Keeps the facts of a swarm that decide its connections, and tells a change of them from a task's mere restart.
 import type { Service, Task } from '../../api';
-import { isJob, isRunning } from '../../diagnosis/observation';
+import { isJob, isRunning } from '../../observation/observation';
 import type { ClusterModel } from '../model/cluster-model';
 
 export interface ServiceFacts {

@@ -2,7 +2,7 @@
 // its plain containers and its proxies' files.
 import type { Config, LabFault, NetworkResource, Node, Service, Task } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { withTimeout } from '../../diagnosis/requests';
+import { withTimeout } from '../../observation/requests';
 import type { ClusterView } from '../../stack/checks';
 import type { ManagerFacts } from '../../stack/checks/cluster/manager-facts';
 import type { ClusterModel } from '../model/cluster-model';

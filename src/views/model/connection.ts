@@ -1,6 +1,6 @@
 import { messageOf } from '../../api/errors';
 import { isRefusal } from '../../client/transport';
-import { NoAnswer, withTimeout } from '../../diagnosis/requests';
+import { NoAnswer, withTimeout } from '../../observation/requests';
 import { t } from './l10n';
 
 /** The reason why the manager doesn't answer, so that the displayed data may be old. */

@@ -1,9 +1,9 @@
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { isRolledBack } from '../../diagnosis/observation';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { DeploymentWatch } from '../../diagnosis/wait';
 import { formatMessage } from '../../formats/message';
+import { isRolledBack } from '../../observation/observation';
 import type { ClusterModel } from './cluster-model';
 import { observationOf, quickStateOf } from './health';
 import { t } from './l10n';

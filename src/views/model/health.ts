@@ -1,11 +1,11 @@
 import type { Service, Task } from '../../api';
 import type { Observation, ServiceFinding, ServiceState } from '../../diagnosis';
 import { stateOf } from '../../diagnosis';
-import { runsNow } from '../../diagnosis/observation';
-import { shortfallOf } from '../../diagnosis/room';
-import { isLive } from '../../diagnosis/slots';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
+import { runsNow } from '../../observation/observation';
+import { shortfallOf } from '../../observation/room';
+import { isLive } from '../../observation/slots';
 import type { TriedConnection } from '../../trials/connections/connection';
 import type { ClusterState } from './cluster-state';
 import type { Connection } from './connection';

@@ -1,7 +1,7 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { pageTexts } from '../../stack/checks';
+import { pageTexts } from '../../rules/page';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const read = (file: string): Record<string, string> => JSON.parse(fs.readFileSync(path.join(root, file), 'utf8'));
@@ -19,7 +19,7 @@ function messages(): Set<string> {
     ...['plan', 'doctor', 'connections', 'run', 'analysis', 'compare', 'report'].flatMap((folder) =>
       literals(`src/trials/${folder}`, 'say'),
     ),
-    ...literals('src/diagnosis', 'say'),
+    ...['problems', 'observation', 'rules', 'diagnosis'].flatMap((folder) => literals(`src/${folder}`, 'say')),
     ...pageTexts,
   ]);
 }

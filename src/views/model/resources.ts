@@ -1,6 +1,6 @@
 import type { Node } from '../../api';
-import type { Shortfall } from '../../diagnosis/room';
 import { formatCpus, formatSize } from '../../formats/size';
+import type { Shortfall } from '../../observation/room';
 import type { ClusterState } from './cluster-state';
 import { t } from './l10n';
 

@@ -1,9 +1,9 @@
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import type { Finding } from '../../diagnosis';
-import { errorLine, showsError } from '../../diagnosis/failures';
-import { logOf, withTimeout } from '../../diagnosis/requests';
 import type { Message } from '../../formats/message';
+import { errorLine, showsError } from '../../observation/failures';
+import { logOf, withTimeout } from '../../observation/requests';
 import type { ClusterModel } from './cluster-model';
 import { editorText } from './editor-text';
 import { t } from './l10n';

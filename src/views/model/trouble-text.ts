@@ -1,6 +1,6 @@
 import type { Trouble } from '../../api';
-import { describeTrouble } from '../../diagnosis/causes';
 import { formatMessage } from '../../formats/message';
+import { describeTrouble } from '../../rules/codes';
 import type { Translate } from './l10n';
 
 /** Returns true if a network problem also occurs in a healthy swarm, and harms only some applications. */

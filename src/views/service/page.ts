@@ -2,9 +2,9 @@
 
 import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
-import { shortList } from '../../diagnosis/finding';
-import { attachmentsOf, stateSince } from '../../diagnosis/observation';
 import { credentialContextOf, shownText, withoutCredentials } from '../../formats/credentials';
+import { shortList } from '../../observation/finding';
+import { attachmentsOf, stateSince } from '../../observation/observation';
 import { stripPrefixLength } from '../../simulation/network/address';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';

@@ -1,8 +1,8 @@
 import type { Task } from '../../api';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
-import { withTimeout } from '../../diagnosis/requests';
 import { credentialContextOf, shownOutput } from '../../formats/credentials';
+import { withTimeout } from '../../observation/requests';
 import type { ClusterModel } from '../model/cluster-model';
 import { t } from '../model/l10n';
 import { formatLogLine, logLines, splitLine, whyNoLog } from '../model/logs';

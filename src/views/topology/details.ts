@@ -1,7 +1,7 @@
 import type { ContainerSummary, Node, Service, Task } from '../../api';
 import { isTerminal } from '../../api';
-import { stateSince } from '../../diagnosis/observation';
 import { capitalized } from '../../formats/words';
+import { stateSince } from '../../observation/observation';
 import { formatDateTime } from '../model/age';
 import { assumedImageAdvice } from '../model/assumed-images';
 import type { ClusterModel } from '../model/cluster-model';

@@ -1,5 +1,5 @@
 import { EngineApiError } from '../../client/transport';
-import { stackOf } from '../../diagnosis/observation';
+import { stackOf } from '../../observation/observation';
 import type { TriedConnection } from '../../trials/connections/connection';
 import type { RepairOffers } from '../connections/repair-offers';
 import { outageTexts } from '../model/connection';

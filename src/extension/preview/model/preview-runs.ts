@@ -1,8 +1,8 @@
 // Decides when the preview runs a trial, and what its map shows meanwhile.
 
 import { messageOf } from '../../../api/errors';
-import { shortList } from '../../../diagnosis/finding';
 import { formatMessage } from '../../../formats/message';
+import { shortList } from '../../../observation/finding';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
 import { previewMap } from './preview-map';

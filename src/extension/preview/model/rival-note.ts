@@ -1,4 +1,4 @@
-import { shortList } from '../../../diagnosis/finding';
+import { shortList } from '../../../observation/finding';
 import type { Rivalry } from '../../../trials/complete/repository/rival-stacks';
 import { t } from '../../../views/model/l10n';
 

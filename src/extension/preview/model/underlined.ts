@@ -1,6 +1,6 @@
 // Chooses the broken connections that the preview underlines.
 import { groupBy } from '../../../formats/collections';
-import type { Diagnostic } from '../../../stack/checks';
+import type { FileProblem } from '../../../stack/checks';
 import type { DeclaredConnection } from '../../../trials/analysis/connections';
 import type { Declaration } from '../../../trials/analysis/declaration';
 import { reportsConnection } from '../../../trials/analysis/flaws';
@@ -8,7 +8,7 @@ import { connectionCodes } from '../../../trials/connections/words';
 
 /** A finding of `check` that the editor underlines. `service` is the full name of its subject. */
 export interface CheckUnderline {
-  readonly finding: Diagnostic;
+  readonly finding: FileProblem;
   readonly service: string;
   readonly place: Declaration;
 }
@@ -37,7 +37,7 @@ export function underlinesFor(
 }
 
 /** A warning about something else in the same text, such as its password, doesn't stand for a broken connection. */
-const mayExplain = ({ severity, host }: Diagnostic): boolean => severity === 'error' || host !== undefined;
+const mayExplain = ({ severity, host }: FileProblem): boolean => severity === 'error' || host !== undefined;
 
 const overlaps = (a: Declaration, b: Declaration): boolean =>
   a.file === b.file && a.line === b.line && a.start < b.end && b.start < a.end;

@@ -1,6 +1,6 @@
 import type { Service, Task, UpdateStatus } from '../../../api';
 import { compareTaskStates } from '../../../api';
-import { isRolledBack, stateSince } from '../../../diagnosis/observation';
+import { isRolledBack, stateSince } from '../../../observation/observation';
 import { parseTimestamp } from '../../../simulation/runtime';
 import type { TaskHistory, UpdateHistory } from './rollout-chart';
 

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../stack/checks';
+import type { FileProblem } from '../../../stack/checks';
 
 /** The diagnostic codes for conflicts with running objects, which would make the deployment fail. */
 const refused = new Set(['port-conflict', 'fixed-contents']);
@@ -9,9 +9,9 @@ const refused = new Set(['port-conflict', 'fixed-contents']);
  * the deployment would fail.
  */
 export function severityOf(
-  { isAboutCluster, severity, code }: Diagnostic,
+  { isAboutCluster, severity, code }: FileProblem,
   isSimulated: boolean,
-): Diagnostic['severity'] | 'hint' {
-  if (severity === 'information') return 'hint';
+): 'error' | 'warning' | 'information' | 'hint' {
+  if (severity === 'note') return 'hint';
   return isAboutCluster && isSimulated && !refused.has(code) ? 'information' : severity;
 }

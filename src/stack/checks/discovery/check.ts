@@ -1,8 +1,9 @@
-import { shortList } from '../../../diagnosis/finding';
+import { shortList } from '../../../observation/finding';
+import type { Severity } from '../../../problems/problem';
 import type { ComposeService } from '../../compose/types';
 import { aliasFixes } from '../../fixes/container-names';
 import { changePartTo } from '../change-to';
-import type { Fix, Severity } from '../diagnostic';
+import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
 import { joinFixes } from '../join-network';

@@ -31,5 +31,5 @@ export function checkIdle(
     'A connection to this database through its virtual IP is dropped after 900 s without traffic. Use "endpoint_mode: dnsrr" or "tasks.{0}", or keep connections alive.',
     target.service,
   );
-  report.add(view, ['services', target.service], 'information', 'idle-connection', message, { key: true });
+  report.add(view, ['services', target.service], 'note', 'idle-connection', message, { key: true });
 }

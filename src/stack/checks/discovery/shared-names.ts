@@ -37,14 +37,7 @@ export function* checkSharedNames(
 
       const isUsed = ({ host }: SharedName) => used.has(host);
       const add = (shared: SharedName) =>
-        report.add(
-          view,
-          shared.path,
-          isUsed(shared) ? 'warning' : 'information',
-          'shared-name',
-          shared.message,
-          shared,
-        );
+        report.add(view, shared.path, isUsed(shared) ? 'warning' : 'note', 'shared-name', shared.message, shared);
 
       for (const shared of inside) add(shared);
       const worst = outside.find(isUsed) ?? outside[0];

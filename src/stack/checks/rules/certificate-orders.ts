@@ -46,6 +46,6 @@ export function checkCertificateOrders(
           traefik.name,
         );
     const path = ['services', traefik.name, 'deploy', view.replicasOf(service) === undefined ? 'mode' : 'replicas'];
-    report.add(view, path, count === undefined ? 'information' : 'warning', 'several-orderers', message);
+    report.add(view, path, count === undefined ? 'note' : 'warning', 'several-orderers', message);
   }
 }

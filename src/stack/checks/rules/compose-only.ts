@@ -1,6 +1,5 @@
 import type { Path } from '../../yaml/values';
-import type { Diagnostic } from '../diagnostic';
-import type { PageCode } from '../pages';
+import type { FileProblem } from '../diagnostic';
 import type { StackView } from '../stack-view';
 
 /** The keys that `docker compose` accepts and `docker stack deploy` refuses, by their parent's path. */
@@ -75,9 +74,9 @@ export function isComposeOnlyForm(path: Path): boolean {
 }
 
 /** The codes for something that a stack lacks, but that an included file may provide. */
-const lackedByStack: ReadonlySet<string> = new Set<PageCode>(['undeclared', 'unknown-name']);
+const lackedByStack: ReadonlySet<string> = new Set<string>(['undeclared', 'unknown-name']);
 /** The codes for something that a service lacks, but may inherit through `extends`. */
-const lackedByService: ReadonlySet<string> = new Set<PageCode>([
+const lackedByService: ReadonlySet<string> = new Set<string>([
   'no-image',
   'no-shared-network',
   'no-socket',
@@ -90,8 +89,8 @@ const lackedByService: ReadonlySet<string> = new Set<PageCode>([
 ]);
 
 /** Returns true if a finding may be wrong because `include` or `extends` adds entries that the checks don't read. */
-export function dependsOnUnreadEntries(view: StackView, { code, subject = '', related }: Diagnostic): boolean {
+export function dependsOnUnreadEntries(view: StackView, { code, entry = '', related }: FileProblem): boolean {
   if (lackedByStack.has(code)) return view.has(['include']);
   const isExtending = (service = '') => view.has(['services', service, 'extends']);
-  return lackedByService.has(code) && (isExtending(subject) || related.some((place) => isExtending(place.subject)));
+  return lackedByService.has(code) && (isExtending(entry) || related.some((place) => isExtending(place.entry)));
 }

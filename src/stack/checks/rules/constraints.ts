@@ -57,7 +57,7 @@ export function checkPreferences(view: StackView, report: Report): void {
         isHarmless ? 'node.labels.zone' : label,
       );
       const fixes = isHarmless ? [] : [changeTo(view, path, label)];
-      report.add(view, path, isHarmless ? 'information' : 'warning', 'ignored-preference', message, { fixes });
+      report.add(view, path, isHarmless ? 'note' : 'warning', 'ignored-preference', message, { fixes });
     }
   }
 }

@@ -21,14 +21,14 @@ export function checkEngine(view: StackView, report: Report, engine: ProfileName
     if (report.refused.has(name)) continue;
     const problem = problemOf(view, name, service, engine);
     if (!problem) continue;
-    const path = causeOf(view, name, service, engine);
+    const path = findRefusedPath(view, name, service, engine);
     const value = valueIn(view.at(path), english(problem), path);
     report.add(view, value?.path ?? path, 'error', 'refused-service', problem, { key: !value });
   }
 }
 
 /** Returns the path of the single entry whose removal makes the service valid, or else the service's path. */
-function causeOf(view: StackView, name: string, service: ComposeService, engine: ProfileName): Path {
+function findRefusedPath(view: StackView, name: string, service: ComposeService, engine: ProfileName): Path {
   const isFine = (changed: ComposeService) => problemOf(view, name, changed, engine) === undefined;
   const { deploy = {} } = service;
   const causes = [

@@ -33,7 +33,7 @@ it.each([
 
 it.each([
   [[], ['warning']],
-  [['node.role==manager'], ['information']],
+  [['node.role==manager'], ['note']],
   [['node.hostname==a'], []],
   [['node.hostname!=$NODE'], []],
 ])('a shared volume with the constraints %j gets %j', (constraints, wanted) => {

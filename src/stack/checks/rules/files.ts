@@ -104,7 +104,7 @@ export function checkFiles(
     if (data === null) {
       const message = say('The file "{0}" doesn’t exist here. Create it before you deploy the stack.', name);
       // A file that git ignores is meant to be absent from a checkout.
-      const severity = gitIgnored?.has(referenced.file) ? 'information' : 'warning';
+      const severity = gitIgnored?.has(referenced.file) ? 'note' : 'warning';
       report.add(view, path, severity, 'missing-file', message, { group: { key: '', name, sum: missingFiles } });
     } else if (data === '' && !isEnvironment) {
       const message = say('The file "{0}" is empty, and the engine refuses empty secrets and configs.', name);

@@ -1,4 +1,5 @@
 import { portWarning } from '../../../formats/ports';
+import type { Severity } from '../../../problems/problem';
 import { deprecated, unsupported } from '../../compose/properties';
 import type { ComposeService } from '../../compose/types';
 import { aliasFixes, wordsInSettings } from '../../fixes/container-names';
@@ -6,7 +7,7 @@ import { removalFix } from '../../fixes/fix';
 import { translationFixes } from '../../fixes/translations';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
-import type { Fix, Message, Severity } from '../diagnostic';
+import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -127,7 +128,7 @@ function restartMessage({ restart = '', deploy }: ComposeService): Message | und
 }
 
 function severityOf(key: string, restart: string | undefined): Severity {
-  return significantKeys.has(key) || (key === 'restart' && restart === 'no') ? 'warning' : 'information';
+  return significantKeys.has(key) || (key === 'restart' && restart === 'no') ? 'warning' : 'note';
 }
 
 function checkAddresses(view: StackView, report: Report, name: string): void {

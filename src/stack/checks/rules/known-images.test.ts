@@ -39,9 +39,9 @@ it('only another service’s lasting connection to a silent database can be drop
 it.each<[object, string[]]>([
   [{}, []],
   [{ image: 'caddy:2-alpine', user: '1000' }, []],
-  [{ image: 'nginx:1.17-alpine' }, ['information']],
-  [{ user: '101' }, ['information']],
-  [{ read_only: true }, ['information']],
+  [{ image: 'nginx:1.17-alpine' }, ['note']],
+  [{ user: '101' }, ['note']],
+  [{ read_only: true }, ['note']],
   [{ volumes: ['./sites:/etc/nginx/conf.d'] }, ['warning']],
 ])('a check of localhost in nginx for Alpine, changed by %j, gives %j', (change, expected) => {
   const web = { image: 'nginx:1.27-alpine', healthcheck: { test: 'wget -q http://localhost' }, ...change };

@@ -53,7 +53,7 @@ export function checkLabelPlaces(view: StackView, report: Report, setups: readon
     if (!own || Object.keys(deploy?.labels ?? {}).some((key) => key.startsWith(own.split('.')[0]!))) continue;
     // Allow container labels if a Traefik outside swarm mode may read them, which works even for swarm tasks.
     if (!own.startsWith('com.df.') && (readsContainers || (!follows && !deploy))) continue;
-    const severity = own.startsWith('com.df.') || follows ? 'warning' : 'information';
+    const severity = own.startsWith('com.df.') || follows ? 'warning' : 'note';
     const message = say(
       'The label "{0}" is on the containers of "{1}", but in a swarm, proxies read the labels of services. Move it to "deploy.labels".',
       own,

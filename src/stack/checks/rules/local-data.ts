@@ -1,8 +1,8 @@
 import type { ContainerSpec, Mount, Node } from '../../../api';
-import type { DataPlace } from '../../../diagnosis/data/mounts';
-import { dataPlaceOf, isPerSlot, isPerTask } from '../../../diagnosis/data/mounts';
-import { isAppendOnlyRedis, isDatabase } from '../../../diagnosis/data/servers';
-import { shortList } from '../../../diagnosis/finding';
+import type { DataPlace } from '../../../observation/data/mounts';
+import { dataPlaceOf, isPerSlot, isPerTask } from '../../../observation/data/mounts';
+import { isAppendOnlyRedis, isDatabase } from '../../../observation/data/servers';
+import { shortList } from '../../../observation/finding';
 import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
 import { unsetText } from '../../compose/interpolate';
 import { splitMount } from '../../compose/mounts';
@@ -84,7 +84,7 @@ function checkCommonVolumes(view: StackView, report: Report, cluster: ClusterVie
       shortList(same.map(({ service }) => `"${service}"`)),
       last.source,
     );
-    report.add(last.view, last.path, nodes === 'perhaps' ? 'information' : 'warning', 'split-volume', message);
+    report.add(last.view, last.path, nodes === 'perhaps' ? 'note' : 'warning', 'split-volume', message);
   }
 }
 
@@ -115,7 +115,7 @@ function reportPaths(report: Report, name: string, mounts: readonly LocatedMount
       source,
       name,
     );
-    report.add(view, path, nodes === 'perhaps' ? 'information' : 'warning', 'local-path', message);
+    report.add(view, path, nodes === 'perhaps' ? 'note' : 'warning', 'local-path', message);
   }
 }
 
@@ -134,7 +134,7 @@ function checkUnmountedData(view: StackView, report: Report, name: string, conta
   }
 
   // A database without any volume may be meant for tests. A volume at the wrong path shows that the data should last.
-  const severity = container.Mounts?.some(mayHoldDatabase) ? 'warning' : 'information';
+  const severity = container.Mounts?.some(mayHoldDatabase) ? 'warning' : 'note';
   const message = say(
     '"{0}" keeps its data in {1}, but has no named volume at that path, so each new task starts empty. Mount one there.',
     name,
@@ -152,7 +152,7 @@ function reportUnknownStorage(report: Report, name: string, mounts: readonly Loc
     mounts.map(({ source }) => `"${source}"`).join(', '),
     name,
   );
-  report.add(first.view, first.path, 'information', 'local-data', message, { group: { key: 'unknown' } });
+  report.add(first.view, first.path, 'note', 'local-data', message, { group: { key: 'unknown' } });
 }
 
 function reportSplit(view: StackView, report: Report, name: string, replicas: number): void {
@@ -176,7 +176,7 @@ function checkGlobal(report: Report, name: string, mounts: readonly LocatedMount
       name,
       source,
     );
-    report.add(view, path, nodes === 'perhaps' ? 'information' : 'warning', 'local-data', message);
+    report.add(view, path, nodes === 'perhaps' ? 'note' : 'warning', 'local-data', message);
     return;
   }
 }
@@ -247,7 +247,7 @@ function reportMove(report: Report, service: string, mounts: readonly LocatedMou
   const [{ view, mount, path }] = mounts as [LocatedMount];
   const group = { key: 'moves' };
   const [source] = sources as [string];
-  const severity = nodes === 'perhaps' ? 'information' : 'warning';
+  const severity = nodes === 'perhaps' ? 'note' : 'warning';
   if (sources.length > 1) {
     const all = sources.map((mountSource) => `"${mountSource}"`).join(', ');
     const message =

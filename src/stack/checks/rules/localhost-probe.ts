@@ -1,5 +1,5 @@
 import type { Profile } from '../../../api';
-import { wgetOfLocalhost } from '../../../diagnosis/localhost';
+import { wgetOfLocalhost } from '../../../observation/localhost';
 import { hasTrait } from '../../../simulation/daemon/images/facts';
 import { isOlderVersion } from '../../../simulation/daemon/images/releases';
 import type { ComposeService } from '../../compose/types';
@@ -46,7 +46,7 @@ export function checkLocalhostProbes(view: StackView, report: Report, engine: Pr
     const fixes = changePartTo(view, text.path, part, '127.0.0.1');
     // An application that is merely built on Alpine chooses its own addresses, so it gets only a hint.
     const isLikely = namesAlpine(service) && !hasIPv6(service);
-    report.add(view, text.path, isLikely ? 'warning' : 'information', 'localhost-ipv6', message, { part, fixes });
+    report.add(view, text.path, isLikely ? 'warning' : 'note', 'localhost-ipv6', message, { part, fixes });
   }
 }
 

@@ -31,10 +31,10 @@ export function checkNames(view: StackView, report: Report): void {
       report.add(view, path, 'warning', 'poor-host-name', message, { key: true });
     } else if (name.includes('_') && isUsed(view, name)) {
       const message = say('Some applications refuse the host "{0}" because of its underscore. Use dashes.', name);
-      report.add(view, path, 'information', 'poor-host-name', message, { key: true });
+      report.add(view, path, 'note', 'poor-host-name', message, { key: true });
     } else if (/[A-Z]/.test(name)) {
       const message = say('Host names are in lower case. Use "{1}", not "{0}".', name, name.toLowerCase());
-      report.add(view, path, 'information', 'poor-host-name', message, { key: true });
+      report.add(view, path, 'note', 'poor-host-name', message, { key: true });
     }
   }
 }

@@ -92,5 +92,5 @@ function checkChange(
     'The secret or config "{0}" exists already. If its file has changed, the deployment fails unless you use a new name.',
     existing.Name,
   );
-  report.add(view, [kind, key], 'information', 'fixed-contents', message, { key: true, isAboutCluster: true });
+  report.add(view, [kind, key], 'note', 'fixed-contents', message, { key: true, isAboutCluster: true });
 }

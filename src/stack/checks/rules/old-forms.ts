@@ -21,7 +21,7 @@ export function checkOldForms(view: StackView, report: Report): void {
         yaml.set(path, true);
       });
       const fixes = view.has([section, key, 'name']) ? [] : [markSafe(move)];
-      report.add(view, path, 'information', 'old-form', say('"external.name" is deprecated in favour of "name".'), {
+      report.add(view, path, 'note', 'old-form', say('"external.name" is deprecated in favour of "name".'), {
         key: true,
         fixes,
       });

@@ -65,7 +65,7 @@ export function checkProxyNetworks(
       view.networkName(near) ?? `STACK_${near}`,
     );
     // Only a hint if the Traefik is unknown or configured by a file, because it may have a default network.
-    const severity = reader ? 'warning' : 'information';
+    const severity = reader ? 'warning' : 'note';
     report.add(view, ['services', name, 'networks'], severity, 'proxy-network', message, { key: true });
   }
 }

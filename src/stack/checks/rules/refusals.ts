@@ -16,7 +16,6 @@ import { flowYaml } from '../../yaml/flow';
 import type { Path } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import type { PageCode } from '../pages';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { isComposeOnlyEntry, isComposeOnlyForm } from './compose-only';
@@ -104,7 +103,7 @@ function reportForbidden(view: StackView, report: Report, { path }: LoadProblem)
  * Reports `extends`, `include` or `profiles`. These keys decide which services a stack has, so the fix that removes
  * them isn't the preferred one.
  */
-function reportComposed(view: StackView, report: Report, path: Path, code: PageCode): void {
+function reportComposed(view: StackView, report: Report, path: Path, code: string): void {
   const key = String(path.at(-1));
   const { name } = view.sourceOf(path);
   const command = `swarmscope convert ${name === '-' ? 'compose.yaml' : quoteIfNeeded(name)}`;

@@ -23,13 +23,13 @@ export function checkRestartPolicies(view: StackView, report: Report): void {
       const title = say('Restart the tasks after any exit');
       const word = { offset: 0, length: policy.condition.length };
       const fixes = changePartTo(view, path, word, 'any').map((fix) => ({ ...fix, title }));
-      report.add(view, path, 'information', 'restart-gives-up', message, { fixes });
+      report.add(view, path, 'note', 'restart-gives-up', message, { fixes });
     } else if (policy.max_attempts) {
       const message = say(
         '"{0}" stays down once it has used up its restarts, even after the cause is gone. Remove "max_attempts".',
         name,
       );
-      report.add(view, [...parent, 'max_attempts'], 'information', 'restart-gives-up', message);
+      report.add(view, [...parent, 'max_attempts'], 'note', 'restart-gives-up', message);
     }
   }
 }

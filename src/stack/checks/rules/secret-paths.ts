@@ -36,7 +36,7 @@ export function checkSecretPaths(view: StackView, report: Report): void {
             name,
             setting,
           );
-      report.add(text.layer ?? view, text.path, isSure ? 'warning' : 'information', 'secret-as-password', message);
+      report.add(text.layer ?? view, text.path, isSure ? 'warning' : 'note', 'secret-as-password', message);
     }
   }
 }

@@ -12,13 +12,13 @@ import {
 } from '../../../formats/proxies/traefik/sources';
 import { traefikSettings } from '../../../formats/proxies/traefik/table';
 import { closestSpelling } from '../../../formats/spelling';
+import type { Severity } from '../../../problems/problem';
 import { unsetText } from '../../compose/interpolate';
 import type { Pair } from '../../proxies/pairs';
 import { changeWord, keyRangeOf, labelSetsOf, pairsAt } from '../../proxies/pairs';
 import { settingMessage } from '../../proxies/traefik-messages';
 import type { Readers, TraefikSetup } from '../../proxies/traefik-setup';
 import { isRead, readersOf } from '../../proxies/traefik-setup';
-import type { Severity } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';

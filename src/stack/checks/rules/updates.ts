@@ -1,9 +1,9 @@
+import type { Severity } from '../../../problems/problem';
 import type { ComposeService } from '../../compose/types';
 import { replacementFix } from '../../fixes/fix';
 import { changeTo } from '../change-to';
 import { capacityFor, demandOf, isPinned } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
-import type { Severity } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';

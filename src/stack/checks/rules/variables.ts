@@ -29,7 +29,7 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
     if (findPlaceholder(view.loaded, name)) {
       reported.add(name);
       const group = { key: 'placeholder', name, sum: describePlaceholders };
-      report.add(view, path, 'information', 'unset-variable', describePlaceholders([name]), { group });
+      report.add(view, path, 'note', 'unset-variable', describePlaceholders([name]), { group });
       continue;
     }
     if (refusal && reported.size === 0) {
@@ -50,7 +50,7 @@ export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv =
             name,
           )
         : say('"{0}" has no default. Set it in the environment of docker stack deploy, or the value is empty.', name);
-    report.add(view, path, 'information', 'unset-variable', message, { group: { key: '', name, sum } });
+    report.add(view, path, 'note', 'unset-variable', message, { group: { key: '', name, sum } });
   }
   for (const { text, path } of view.loaded.sources.flatMap(({ templates }) => templates)) {
     checkHashes(view, report, text, path);

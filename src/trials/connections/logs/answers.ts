@@ -1,8 +1,9 @@
 // Judges routes by the answers that their visitors got.
-import { findErrorLine } from '../../../diagnosis/failures';
+
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
+import { findErrorLine } from '../../../observation/failures';
 import type { TriedConnection } from '../connection';
 import { fails, notChecked } from '../outcomes';
 import { parseAccessLine } from './access-log';

@@ -1,8 +1,8 @@
 // Judges a client's connections by the errors that it keeps logging about their servers.
 import type { Task } from '../../../api';
-import { minute } from '../../../diagnosis/ends';
 import { groupBy } from '../../../formats/collections';
 import { say } from '../../../formats/message';
+import { minute } from '../../../observation/ends';
 import type { Outcome, TriedConnection } from '../connection';
 import { fails, notChecked } from '../outcomes';
 import { parseAccessLine } from './access-log';

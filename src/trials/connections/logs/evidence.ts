@@ -1,9 +1,9 @@
 // Corrects the results of a copy with what the running tasks have logged.
 import type { Service } from '../../../api';
-import { shortList } from '../../../diagnosis/finding';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
+import { shortList } from '../../../observation/finding';
 import type { TriedConnection } from '../connection';
 import { connectionKey } from '../connection';
 import type { RouteAnswers } from './answers';

@@ -1,9 +1,9 @@
 import type { Service, Task } from '../../../api';
 import type { Observation } from '../../../diagnosis';
-import { minute } from '../../../diagnosis/ends';
-import { taskCredentialContext } from '../../../diagnosis/known';
-import { isRunning, runsNow, stateSince, tasksByService } from '../../../diagnosis/observation';
 import type { Message } from '../../../formats/message';
+import { minute } from '../../../observation/ends';
+import { taskCredentialContext } from '../../../observation/known';
+import { isRunning, runsNow, stateSince, tasksByService } from '../../../observation/observation';
 import type { ImageFacts } from '../../../simulation/daemon/images/facts';
 import { imageFacts } from '../../../simulation/daemon/images/facts';
 import { withImageRecords } from '../../../simulation/daemon/images/images-text';

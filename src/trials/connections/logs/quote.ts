@@ -1,8 +1,9 @@
 // Takes out of a running task's log line what a report must not show.
-import { shortLogLine } from '../../../diagnosis/failures';
+
 import { isRecord } from '../../../formats/collections';
 import type { CredentialContext } from '../../../formats/credentials';
 import { hiddenValue, shownOutput } from '../../../formats/credentials';
+import { shortLogLine } from '../../../observation/failures';
 import { parseJsonLine } from './access-log';
 
 const query = /(?<=\S)\?[^\s"]+/g;

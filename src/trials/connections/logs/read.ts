@@ -1,7 +1,7 @@
 // Reads the ends and the starts of running tasks' logs, within limits.
 import type { EngineClient } from '../../../client/engine-client';
 import { logLines } from '../../../client/log-lines';
-import { forEachConcurrently } from '../../../diagnosis/requests';
+import { forEachConcurrently } from '../../../observation/requests';
 import { budgetOf } from '../manager/budget';
 
 export interface LogRequest {

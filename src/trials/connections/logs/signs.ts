@@ -1,6 +1,6 @@
 // Recognizes what a line of a log says about a connection or a port.
 
-import { findRefusedLogin } from '../../../diagnosis/refused-login';
+import { findRefusedLogin } from '../../../observation/refused-login';
 import { parseAccessLine } from './access-log';
 
 export interface Address {

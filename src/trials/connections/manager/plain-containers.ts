@@ -1,10 +1,10 @@
 // Reads the manager's containers that belong to no service.
 import type { ContainerInspect, ContainerSummary, Mount, NetworkResource, PortConfig } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
-import { shortList } from '../../../diagnosis/finding';
-import { forEachConcurrently } from '../../../diagnosis/requests';
 import { groupBy, isRecord } from '../../../formats/collections';
 import { say } from '../../../formats/message';
+import { shortList } from '../../../observation/finding';
+import { forEachConcurrently } from '../../../observation/requests';
 import type { ManagerFacts, PlainContainer } from '../../../stack/checks/cluster/manager-facts';
 import type { Budget } from './budget';
 import { reasonOf } from './budget';

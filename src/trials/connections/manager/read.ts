@@ -2,13 +2,13 @@
 
 import type { Config, Service } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
-import { shortList } from '../../../diagnosis/finding';
-import { isRunning } from '../../../diagnosis/observation';
-import { forEachConcurrently } from '../../../diagnosis/requests';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { decodeUtf8File } from '../../../formats/text';
+import { shortList } from '../../../observation/finding';
+import { isRunning } from '../../../observation/observation';
+import { forEachConcurrently } from '../../../observation/requests';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ClusterView } from '../../../stack/checks';
 import type { ManagerFacts, PlainContainer, ProxyFiles } from '../../../stack/checks/cluster/manager-facts';

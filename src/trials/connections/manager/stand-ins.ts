@@ -1,7 +1,7 @@
 // Describes the manager's facts in a swarm's own terms, so that every copy treats them like anything else: a running
 // plain container becomes a service with one task, and a proxy's mounted files become configs.
 import type { Config, ContainerSpec, LabFiles, Service, Task } from '../../../api';
-import { stackOf } from '../../../diagnosis/observation';
+import { stackOf } from '../../../observation/observation';
 import { toBase64 } from '../../../simulation/runtime/base64';
 import type { ClusterView } from '../../../stack/checks';
 import type { ManagerFacts, PlainContainer, ProxyFiles } from '../../../stack/checks/cluster/manager-facts';

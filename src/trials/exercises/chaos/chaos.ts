@@ -1,7 +1,7 @@
 import type { LabContainer, LabFaultRequest, ServiceSpec } from '../../../api';
 import { incremented } from '../../../api/exact-integers';
-import { isUpdating } from '../../../diagnosis/observation';
 import { english } from '../../../formats/message';
+import { isUpdating } from '../../../observation/observation';
 import { Random } from '../../../simulation/runtime';
 import type { RolloutRecorder } from '../../copy/rollout';
 import { settle } from '../../copy/settled';

@@ -2,10 +2,10 @@ import type { Service, Task, Trouble } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
 import { isRefusal } from '../../../client/transport';
 import { stateOf } from '../../../diagnosis';
-import { causeCodesFor } from '../../../diagnosis/causes';
-import { runsNow } from '../../../diagnosis/observation';
-import { slotsOf } from '../../../diagnosis/slots';
 import { english } from '../../../formats/message';
+import { runsNow } from '../../../observation/observation';
+import { slotsOf } from '../../../observation/slots';
+import { causeOf, codesMeantBy } from '../../../rules/codes';
 import { stackLabel } from '../../../stack/convert/namespace';
 import type { Amount } from '../../../stack/yaml/reader';
 import type { Expectation } from './scenario';
@@ -162,7 +162,7 @@ const kindsOf = (troubles: readonly Trouble[] = []): string[] => [...new Set(tro
 /** Returns undefined if a trace shows the expected cause, or else a description of the causes that it shows. */
 function otherCause(cause: string, troubles: readonly Trouble[] | undefined): string | undefined {
   const kinds = troubles?.length ? kindsOf(troubles) : ['none'];
-  return causeCodesFor('lab', cause).some((code) => kinds.includes(code))
+  return labCodesOf(cause).some((code) => kinds.includes(code))
     ? undefined
     : `has the cause ${kinds.join(', ')}, expected ${cause}`;
 }
@@ -251,3 +251,7 @@ function compare(actual: number, { relation, number }: Amount, told: string): st
   }[relation];
   return holds ? undefined : `${told}, expected ${relation === '=' ? '' : `${relation} `}${number}`;
 }
+
+/** A trace's own code stands for itself, although `doctor` may use the same word for another cause. */
+const labCodesOf = (code: string): string[] =>
+  causeOf({ code })?.onTrace ? [causeOf({ code })?.code ?? code] : codesMeantBy(code);

@@ -1,8 +1,8 @@
 import type { Service, Task } from '../../../api';
-import { restartsAfterSuccess } from '../../../diagnosis/ends';
-import { historyOf } from '../../../diagnosis/history';
-import { isJob } from '../../../diagnosis/observation';
 import { lastingTime } from '../../../diagnosis/state';
+import { restartsAfterSuccess } from '../../../observation/ends';
+import { historyOf } from '../../../observation/history';
+import { isJob } from '../../../observation/observation';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import { findService, needsTasks, steadyTasks } from './judge';
 import type { Expectation } from './scenario';

@@ -11,7 +11,7 @@ const states = [
   'rollback_completed',
 ] as const;
 
-const causeOf = (item: ValueReader) => item.at('cause').isPresent && { cause: item.at('cause').text() };
+const readCause = (item: ValueReader) => item.at('cause').isPresent && { cause: item.at('cause').text() };
 
 /** The parser for each kind of expectation, by its key. */
 const kinds: Readonly<Record<string, (value: ValueReader) => Expectation[]>> = {
@@ -44,7 +44,7 @@ const kinds: Readonly<Record<string, (value: ValueReader) => Expectation[]>> = {
         name: item.at('name').text(),
         ...(to.isPresent ? { to: to.text() } : {}),
         ...(addresses.isPresent ? { addresses: addresses.amount() } : {}),
-        ...causeOf(item),
+        ...readCause(item),
         place: item.place,
       };
     }),
@@ -61,7 +61,7 @@ const kinds: Readonly<Record<string, (value: ValueReader) => Expectation[]>> = {
         ...(status.isPresent ? { status: status.whole(100) } : {}),
         ...(item.at('fails').flag() && { fails: true }),
         ...(item.at('idle').isPresent && { idle: item.at('idle').duration() }),
-        ...causeOf(item),
+        ...readCause(item),
         place: item.place,
       };
     }),

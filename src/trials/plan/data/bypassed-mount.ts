@@ -1,14 +1,14 @@
 // Finds a mount that a service keeps, although its server no longer finds the data in it.
 import type { ContainerSpec, Mount } from '../../../api';
+import { isAtOrBelow, pathsOverlap } from '../../../formats/paths';
 import {
   chosenDataFolder,
   findDeclaredDataFolders,
   findNamedDataFolders,
   holdsServerData,
   trimFolder,
-} from '../../../diagnosis/data/mounts';
-import { isDatabase } from '../../../diagnosis/data/servers';
-import { isAtOrBelow, pathsOverlap } from '../../../formats/paths';
+} from '../../../observation/data/mounts';
+import { isDatabase } from '../../../observation/data/servers';
 import { mayHoldDatabase, namesFolder, unmountedDataFolder } from '../../../stack/data/stored-data';
 import { taggedImage } from '../../../stack/deploy/image';
 import { withoutDigest } from '../deployment';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { DataPlace } from '../../../diagnosis/data/mounts';
 import { english } from '../../../formats/message';
+import type { DataPlace } from '../../../observation/data/mounts';
 import { nodeTimers as host } from '../../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../../stack/checks';
 import { checkStacks, readCluster as describedCluster } from '../../../stack/checks';
@@ -95,14 +95,14 @@ describe('all tools agree on where a mount keeps its data', () => {
       whatIf: ['stays'],
     },
     unmounted: {
-      check: ['information no-volume'],
+      check: ['note no-volume'],
       plan: ['harm'],
       forecast: ['harm'],
       doctor: ['note no-volume'],
       whatIf: ['lost'],
     },
     unknown: {
-      check: ['information local-data'],
+      check: ['note local-data'],
       plan: ['doubt'],
       forecast: ['doubt'],
       doctor: ['note data-left-behind'],
@@ -134,7 +134,7 @@ describe('all tools agree on where a mount keeps its data', () => {
     answersFor = (name) => ({
       check: checked
         .filter(isOwn)
-        .filter(({ subject }) => subject === name)
+        .filter(({ entry }) => entry === name)
         .map(codeOf),
       plan: levelsOf(planned, name),
       forecast: levelsOf(forecast, name),

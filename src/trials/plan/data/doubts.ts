@@ -1,10 +1,10 @@
 // Doubts about the data that a service's new tasks open.
 
-import { isPerSlot } from '../../../diagnosis/data/mounts';
-import { isDatabase } from '../../../diagnosis/data/servers';
-import { shortList } from '../../../diagnosis/finding';
-import { replicasOf } from '../../../diagnosis/slots';
 import { say } from '../../../formats/message';
+import { isPerSlot } from '../../../observation/data/mounts';
+import { isDatabase } from '../../../observation/data/servers';
+import { shortList } from '../../../observation/finding';
+import { replicasOf } from '../../../observation/slots';
 import { withImageRecords } from '../../../simulation/daemon/images/images-text';
 import { findIgnoredSettings } from '../../../stack/data/first-start';
 import { mayHoldDatabase, storedDataOf } from '../../../stack/data/stored-data';

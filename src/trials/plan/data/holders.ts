@@ -1,10 +1,10 @@
 // Finds the nodes that have a service's data.
 import type { Service, Task, TaskSpec } from '../../../api';
-import { restartDelayOf, taskLifetime } from '../../../diagnosis/ends';
-import { hostnameOf } from '../../../diagnosis/finding';
-import { byID, isRunning } from '../../../diagnosis/observation';
-import { nodeMeetsConstraints } from '../../../diagnosis/slots';
 import { groupBy } from '../../../formats/collections';
+import { restartDelayOf, taskLifetime } from '../../../observation/ends';
+import { hostnameOf } from '../../../observation/finding';
+import { byID, isRunning } from '../../../observation/observation';
+import { nodeMeetsConstraints } from '../../../observation/slots';
 import type { ClusterView } from '../../../stack/checks';
 
 /** A node on which a task with `spec` has written. It is known by its name, because a node that rejoins keeps its disk. */

@@ -1,14 +1,14 @@
 // Finds the data that a change leaves behind. Plans, forecasts and `--what-if` all ask here.
 
 import type { Mount, Service, ServiceSpec, Task } from '../../../api';
-import { isPerSlot } from '../../../diagnosis/data/mounts';
-import { runsDatabaseServer } from '../../../diagnosis/data/servers';
-import { hostnameOf } from '../../../diagnosis/finding';
-import { isJob, isRunning, stackOf } from '../../../diagnosis/observation';
-import { isLive } from '../../../diagnosis/slots';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { pathsOverlap } from '../../../formats/paths';
+import { isPerSlot } from '../../../observation/data/mounts';
+import { runsDatabaseServer } from '../../../observation/data/servers';
+import { hostnameOf } from '../../../observation/finding';
+import { isJob, isRunning, stackOf } from '../../../observation/observation';
+import { isLive } from '../../../observation/slots';
 import { withImageRecords } from '../../../simulation/daemon/images/images-text';
 import type { ClusterView } from '../../../stack/checks';
 import type { StoredData } from '../../../stack/data/stored-data';

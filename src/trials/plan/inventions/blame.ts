@@ -1,10 +1,10 @@
 // Decides whether a task's failure in a copy may rest on something that we invented.
 
 import type { ContainerSpec } from '../../../api';
-import { commandLineOf } from '../../../diagnosis/data/servers';
 import { isAtOrBelow } from '../../../formats/paths';
 import { hasTraefikSettingError } from '../../../formats/proxies/traefik/faults';
 import { closestSpelling } from '../../../formats/spelling';
+import { commandLineOf } from '../../../observation/data/servers';
 import type { ImageDefinition } from '../../../simulation/daemon/images/definition';
 import { unknownHost } from '../../complete/fitting/neighbours';
 import { pathsIn } from '../../copy/unseen-files';

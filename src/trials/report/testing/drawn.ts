@@ -1,5 +1,5 @@
+import type { Gate } from '../../../problems/gate';
 import type { Plan } from '../../plan/plan';
-import type { Gate } from '../../problems/gate';
 import { reportMarkdown } from '../markdown';
 import { reportOfPlan } from '../of-plan';
 import { planText } from '../plan-text';

@@ -2,17 +2,16 @@
 import type { FileLine } from '../../../formats/file-line';
 import { english, say } from '../../../formats/message';
 import { inVariable } from '../../../formats/place';
+import type { Gate } from '../../../problems/gate';
 import { causeKey } from '../../connections/causes';
 import type { TriedConnection } from '../../connections/connection';
 import { connectionKey } from '../../connections/connection';
 import { connectionData, connectionLine, isNewlyBroken } from '../../connections/words';
 import type { RolloutTask } from '../../copy/rollout';
-import type { PlanCode } from '../../plan/codes';
 import type { LeftData } from '../../plan/data/left-data';
 import type { Doubt } from '../../plan/doubts';
 import type { Plan, PlanFailure, PlanFlaw, PlannedRollout } from '../../plan/plan';
 import type { ServicePlan } from '../../plan/services';
-import type { Gate } from '../../problems/gate';
 
 export const service = (name: string, change: ServicePlan['change'] = 'create'): ServicePlan => ({
   service: name,
@@ -57,7 +56,7 @@ export const failure = (name: string, ...evidence: string[]): PlanFailure => ({
 
 export const failing = (...failures: PlanFailure[]): Partial<Plan> => ({ failures, settledAt: undefined });
 
-export const flaw = (code: PlanCode, more: Partial<PlanFlaw> = {}): PlanFlaw => ({
+export const flaw = (code: string, more: Partial<PlanFlaw> = {}): PlanFlaw => ({
   ...line(7),
   severity: 'error',
   code,
@@ -65,7 +64,7 @@ export const flaw = (code: PlanCode, more: Partial<PlanFlaw> = {}): PlanFlaw => 
   ...more,
 });
 
-export const doubt = (code: PlanCode, message: string, kind: Doubt['kind'] = 'specific'): Doubt<string> => ({
+export const doubt = (code: string, message: string, kind: Doubt['kind'] = 'specific'): Doubt<string> => ({
   kind,
   code,
   services: ['web'],

@@ -1,7 +1,7 @@
 // Handles the failures that example values cause before any task starts, where no second trial can get past them.
 
-import { shortList } from '../../../diagnosis/finding';
 import { say } from '../../../formats/message';
+import { shortList } from '../../../observation/finding';
 import type { Doubt } from '../../plan/doubts';
 import { inventionsOf } from '../../plan/inventions/inventions';
 import type { Plan, PlanOptions } from '../../plan/plan';

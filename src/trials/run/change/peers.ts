@@ -1,6 +1,6 @@
 // Finds the services that a failing service may be waiting for.
 import type { Service } from '../../../api';
-import { attachmentsOf, stackOf } from '../../../diagnosis/observation';
+import { attachmentsOf, stackOf } from '../../../observation/observation';
 import { unknownHost } from '../../complete/fitting/neighbours';
 import { failedContainer } from '../../connections/crashes';
 import { textFilesOf } from '../../connections/files';

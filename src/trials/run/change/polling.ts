@@ -1,7 +1,7 @@
 // Recognizes the moment from which a trial would only follow containers that poll in a loop.
 import type { Service } from '../../../api';
-import { isJob, isUpdating } from '../../../diagnosis/observation';
-import { isLive } from '../../../diagnosis/slots';
+import { isJob, isUpdating } from '../../../observation/observation';
+import { isLive } from '../../../observation/slots';
 import type { Container } from '../../../simulation/daemon';
 import { mainProcessOf } from '../../../simulation/daemon/containers/processes/main-process';
 import { isStarting } from '../../../simulation/daemon/containers/processes/unknown-work';

@@ -1,11 +1,11 @@
 // Builds the result of a change from what the trial saw.
 
 import type { Node, Task } from '../../../api';
-import { shortList } from '../../../diagnosis/finding';
-import { byID } from '../../../diagnosis/observation';
-import { quorumOf } from '../../../diagnosis/quorum';
 import type { Message } from '../../../formats/message';
 import { english, formatMessage, say } from '../../../formats/message';
+import { shortList } from '../../../observation/finding';
+import { byID } from '../../../observation/observation';
+import { quorumOf } from '../../../observation/quorum';
 import type { StoredService } from '../../../simulation/swarm/objects';
 import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../../stack/checks';

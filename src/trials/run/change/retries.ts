@@ -1,7 +1,7 @@
 // Tries guesses within a running trial: it creates the failed services anew, and leaves the others alone.
 import type { Service, ServiceSpec } from '../../../api';
 import { isTerminal } from '../../../api';
-import { isJob } from '../../../diagnosis/observation';
+import { isJob } from '../../../observation/observation';
 import { shortName } from '../../../stack/convert/namespace';
 import { missedNeighbours } from '../../complete/fitting/neighbours';
 import { isFileProxy } from '../../connections/roles';

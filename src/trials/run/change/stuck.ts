@@ -2,8 +2,8 @@
 
 import type { Service } from '../../../api';
 import type { ServiceState } from '../../../diagnosis';
-import { isJob, isUpdating } from '../../../diagnosis/observation';
-import { isLive } from '../../../diagnosis/slots';
+import { isJob, isUpdating } from '../../../observation/observation';
+import { isLive } from '../../../observation/slots';
 import { isAboutToExit, isStarting, servesForEver } from '../../../simulation/daemon/containers/processes/unknown-work';
 import { second } from '../../../simulation/runtime';
 import type { RolloutRecorder } from '../../copy/rollout';

@@ -1,7 +1,7 @@
 // Finds the services and nodes that a change has touched in the copy, and the services that the copy can't speak for.
 import type { Node, Task } from '../../../api';
-import { byID, isDown, isJob, isRunning } from '../../../diagnosis/observation';
-import { isLive } from '../../../diagnosis/slots';
+import { byID, isDown, isJob, isRunning } from '../../../observation/observation';
+import { isLive } from '../../../observation/slots';
 import type { StoredService, StoredTask } from '../../../simulation/swarm/objects';
 import { isFailure } from '../../../simulation/swarm/precedent';
 import type { ClusterView } from '../../../stack/checks';

@@ -1,7 +1,7 @@
 // Compares each service of a change with its original.
 import type { Service, Task, TaskSpec } from '../../../api';
-import { isRolledBack, isRunning } from '../../../diagnosis/observation';
-import { isLive } from '../../../diagnosis/slots';
+import { isRolledBack, isRunning } from '../../../observation/observation';
+import { isLive } from '../../../observation/slots';
 import type { StoredService } from '../../../simulation/swarm/objects';
 import { isFailure, precedentFor } from '../../../simulation/swarm/precedent';
 import { changedFields } from '../../../stack/compare/compare-stack';

@@ -1,7 +1,7 @@
 // The one trial behind a plan, a forecast and a power loss: it makes a change in a copy, and reports what happened.
 import type { Service } from '../../../api';
-import { isRunning } from '../../../diagnosis/observation';
 import { groupBy } from '../../../formats/collections';
+import { isRunning } from '../../../observation/observation';
 import { RolloutRecorder } from '../../copy/rollout';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import { waitingTasks } from '../../copy/waiting-tasks';

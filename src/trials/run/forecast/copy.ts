@@ -1,6 +1,6 @@
 // Chooses the services and machines for the swarm copy on which a change is tried.
 import type { Service, ServiceSpec } from '../../../api';
-import { attachmentsOf, isGlobal } from '../../../diagnosis/observation';
+import { attachmentsOf, isGlobal } from '../../../observation/observation';
 import type { ClusterView } from '../../../stack/checks';
 import { machinesOf } from '../../copy/machines';
 import { servicesNear } from '../../plan/neighbourhood';

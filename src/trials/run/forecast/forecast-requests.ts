@@ -1,4 +1,4 @@
-import { byID } from '../../../diagnosis/observation';
+import { byID } from '../../../observation/observation';
 import type { ClusterView } from '../../../stack/checks';
 import { copyCluster } from '../../copy/copy-cluster';
 import { TrialCluster } from '../../copy/trial-cluster';

@@ -1,8 +1,8 @@
 // Turns the proposals of `trials/repair` into the button for a name that lacks a shared network.
 
 import type { Service } from '../../../api';
-import { attachmentsOf } from '../../../diagnosis/observation';
 import { inCommand } from '../../../formats/place';
+import { attachmentsOf } from '../../../observation/observation';
 import { buildAttachment } from '../../../stack/convert/attachment';
 import type { Outcome } from '../../../trials/connections/connection';
 import { proposeSteps } from '../../../trials/repair/propose';

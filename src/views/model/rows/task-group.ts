@@ -1,6 +1,6 @@
 import type { Task } from '../../../api';
 import { compareTaskStates, isTerminal } from '../../../api';
-import { holdsRoom } from '../../../diagnosis/room';
+import { holdsRoom } from '../../../observation/room';
 
 /** Returns true if a task has ended, or its desired state is past running. */
 export function isEndedOrStopping(task: Task): boolean {

@@ -1,7 +1,7 @@
 import type { Service, Task, TaskState } from '../../../api';
 import { isTerminal } from '../../../api';
-import { stateSince } from '../../../diagnosis/observation';
 import { capitalized } from '../../../formats/words';
+import { stateSince } from '../../../observation/observation';
 import { age, formatDateTime } from '../age';
 import { assumedImageAdvice } from '../assumed-images';
 import type { ClusterModel } from '../cluster-model';

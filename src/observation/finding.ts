@@ -1,0 +1,94 @@
+import type { Node, Service } from '../api';
+import type { Message } from '../formats/message';
+import { say } from '../formats/message';
+import type { Severity } from '../problems/problem';
+import type { Repair } from './repair';
+
+export interface Subject {
+  readonly kind: 'swarm' | 'node' | 'service' | 'network';
+  readonly id: string;
+  readonly name: string;
+}
+
+export interface Finding<Code extends string = string> {
+  /** The finding's stable identifier. A code never changes its meaning. */
+  readonly code: Code;
+  /** For a broken connection: the codes of its cause in all tools. */
+  readonly otherCodes?: readonly string[];
+  readonly severity: Severity;
+  readonly subject: Subject;
+  /** The cause, as a sentence. */
+  readonly message: Message;
+  readonly evidence: readonly Message[];
+  /** The step that the user should take next. */
+  readonly fix: Message;
+  /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */
+  readonly command?: string | undefined;
+  /** The change that the fix makes, if it moves or replaces tasks. A copy has to try it before a report prints it. */
+  readonly repair?: Repair | undefined;
+  /** True if a rollback may help, but only the user knows whether the previous version worked. */
+  readonly mayRollBack?: boolean;
+  /** The image that the fix suggests in place of a mistyped one. */
+  readonly suggestedImage?: string | undefined;
+  /** The IDs of the affected services. Absent when the whole swarm is affected. */
+  readonly services?: readonly string[] | undefined;
+  /** The connections that share this cause, each with the service that declares it. */
+  readonly affects?: readonly { readonly title: Message; readonly service: string }[];
+  /** The DNS name that the finding is about. */
+  readonly host?: string;
+  /** ID of the task whose log shows the cause. */
+  readonly task?: string | undefined;
+  /**
+   * The request with which the editor's DNS panel demonstrates a broken connection. `from` is the client service's
+   * name.
+   */
+  readonly question?: { readonly from: string; readonly name: string; readonly port?: number | undefined } | undefined;
+  /** The key by which findings with the same cause are merged, such as the ID of a node or network. */
+  readonly cause?: string | undefined;
+}
+
+export interface ServiceFinding extends Finding<string> {
+  /** The cause in a few words, for a table row, such as "no such image". */
+  readonly reason: Message;
+  /** True if the task could run once other tasks make room. */
+  readonly needsRoom?: boolean;
+}
+
+/** Says what wasn't checked. */
+export interface Unchecked extends Message {
+  /** A few words for a limit that most reports have. The command prints all of these in one line. */
+  readonly topic?: Message;
+}
+
+export const standingLimit = (topic: Message, line: Message): Unchecked => ({ ...line, topic });
+
+export interface Diagnosis {
+  /** The findings, with errors first and notes last. */
+  readonly findings: readonly Finding[];
+  /** The checks that couldn't be made, each with a way for the user to make it. */
+  readonly unchecked: readonly Unchecked[];
+}
+
+const ranks: Readonly<Record<Severity, number>> = { error: 0, warning: 1, note: 2 };
+export const bySeverity = (a: Pick<Finding, 'severity'>, b: Pick<Finding, 'severity'>): number =>
+  ranks[a.severity] - ranks[b.severity];
+
+export const hostnameOf = (node: Node): string => node.Description?.Hostname || node.ID;
+
+export const theSwarm: Subject = { kind: 'swarm', id: '', name: 'swarm' };
+export const aboutNode = (node: Node): Subject => ({ kind: 'node', id: node.ID, name: hostnameOf(node) });
+export const aboutService = ({ ID, Spec }: Service): Subject => ({ kind: 'service', id: ID, name: Spec.Name });
+export const aboutNetwork = ({ Id, Name }: { readonly Id: string; readonly Name: string }): Subject => ({
+  kind: 'network',
+  id: Id,
+  name: Name,
+});
+
+/** Wraps a text from Docker as a message that isn't translated. */
+export const verbatim = (text: string): Message => say('{0}', text);
+
+/** Joins the first few distinct names, and appends the number of the others. */
+export function shortList(names: Iterable<string>, most = 5): string {
+  const all = [...new Set(names)];
+  return all.slice(0, most).join(', ') + (all.length > most ? ` (+${all.length - most})` : '');
+}

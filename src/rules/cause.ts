@@ -1,0 +1,90 @@
+// Everything that Swarmscope knows about one thing that can be wrong.
+import type { Trouble } from '../api';
+import type { Message } from '../formats/message';
+import type { Level } from '../problems/problem';
+import type { FileRules } from './in-files';
+import type { SwarmRules } from './in-swarm';
+
+/** The text of `swarmscope explain`, of the manual's reference, and of the editor's help. All but `manual` is Markdown. */
+export interface Page {
+  readonly title: string;
+  /** The symptom, and why it matters. */
+  readonly what: string;
+  /** The rule that Docker follows. The editor translates a page that has one, and leaves out its details. */
+  readonly rule?: string;
+  /** Further paragraphs, about special cases and the evidence that decides. */
+  readonly details?: readonly string[];
+  /** A message that Swarmscope prints for this cause. */
+  readonly sample?: string;
+  readonly fix: string;
+  /** An excerpt of a stack file in its corrected form. */
+  readonly example?: string;
+  /** A shell script that works around the problem, with its explanation. */
+  readonly script?: { readonly about: string; readonly text: string };
+  /** The page of the manual that has more. */
+  readonly manual?: string;
+}
+
+export type TroubleOf<Kind extends Trouble['kind']> = Extract<Trouble, { kind: Kind }>;
+
+/** A cause's usual words. A rule overrides them only if its evidence is more specific. */
+export interface Description {
+  readonly code: string;
+  readonly message: Message;
+  readonly fix: Message;
+}
+
+export interface Cause extends FileRules, SwarmRules {
+  /** A code never changes its meaning, because users filter by it. */
+  readonly code: string;
+  /** The other codes that commands were released with. Outputs keep them, and inputs take all. */
+  readonly codeIn?: { readonly check?: string; readonly doctor?: string };
+  readonly page: Page;
+
+  /** The level of a problem that is new and sure. Without one, an error is a failure, and a warning at most a doubt. */
+  readonly level?: Level;
+  /** The end of a plan's first line, after "but". The default is the title in lower case. */
+  readonly clause?: string;
+  /** True if it never changes the exit status of a plan. */
+  readonly isRemark?: true;
+  /** True for a doubt that nearly every plan has, so that a summary leaves it out. */
+  readonly isUsualDoubt?: true;
+  /** The usual result of a connection with this code. */
+  readonly connectionResult?: 'works' | 'fails' | 'partly checked' | 'not checked';
+
+  /** The wider cause, whose codes silence and accept this one too. */
+  readonly isCaseOf?: Cause;
+  /** The cause that a copy or a running swarm shows for this mistake in the files. The two are then one problem. */
+  readonly leadsTo?: Cause;
+
+  /** True for a mistake in the form of a file, for which Docker may refuse it. */
+  readonly isAboutFile?: true;
+  /** True if two findings are repeats only if they quote the same value, as for unknown keys. */
+  readonly differsByValue?: true;
+  /** True if the data of a mount stays on one node. People decide that once for a whole project. */
+  readonly isAboutNodeData?: true;
+  /**
+   * Set if the error can keep a task from starting. A trial decides that, unless the simulation can't show the fault.
+   * Then `keys` lists the service's keys whose change brings it in.
+   */
+  readonly stopsTasks?: { readonly keys?: readonly string[] };
+  /** True for a mistake in a spec that may be why a running service fails. */
+  readonly mayExplainFailure?: true;
+  /** True if tasks end, or don't become ready. */
+  readonly isTaskFailure?: true;
+  /**
+   * What the mistake means in the spec of a running service. By default, its errors and warnings become notes.
+   * - `settled`: it is left out, because the deployment or the tasks have already shown whether it is real.
+   * - `risks-data`: its notes count too, because there is data to lose.
+   * - `harms-requests`: it stays a warning, because requests suffer although all tasks run.
+   */
+  readonly whileRunning?: 'settled' | 'risks-data' | 'harms-requests';
+
+  /** Words the trouble of a simulated network whose kind is this cause's code. */
+  readonly onTrace?: { readonly explain: (trouble: never) => Message; readonly fix: (trouble: never) => Message };
+}
+
+/** Returns the code under which a command reports a cause. */
+export const codeIn = (command: 'check' | 'doctor', cause: Cause): string => cause.codeIn?.[command] ?? cause.code;
+
+export const releasedCodes = ({ code, codeIn = {} }: Cause): string[] => [code, ...Object.values(codeIn)];

@@ -1,0 +1,39 @@
+// Finds the causes behind a code.
+import type { Trouble } from '../api';
+import { groupBy } from '../formats/collections';
+import type { Message } from '../formats/message';
+import type { Cause } from './cause';
+import { releasedCodes } from './cause';
+import { causes } from './list';
+
+const byCode = new Map([
+  ...causes.flatMap((cause) => releasedCodes(cause).map((code) => [code, cause] as const)),
+  // A cause's own code wins over the same word among another cause's released codes.
+  ...causes.map((cause) => [cause.code, cause] as const),
+]);
+
+const byWidestCause = groupBy(causes, (cause) => cause.isCaseOf ?? cause);
+
+export const allCodes: readonly string[] = [...byCode.keys()].sort();
+
+export const causeOf = ({ code = '' }: { readonly code?: string | undefined }): Cause | undefined => byCode.get(code);
+
+/** Returns every cause that a command reports under this code. */
+export const causesWithCode = (code: string): Cause[] => causes.filter((cause) => releasedCodes(cause).includes(code));
+
+/**
+ * Returns the codes that a user means by one code: those of its cause in all commands, of its wider cause, and of its
+ * own special cases.
+ */
+export function codesMeantBy(code: string): string[] {
+  const meant = causesWithCode(code).flatMap((cause) => byWidestCause.get(cause) ?? [cause, cause.isCaseOf ?? cause]);
+  return [...new Set([code, ...meant.flatMap(releasedCodes)])];
+}
+
+/** Returns the explanation and the fix for a problem that a network trace found. */
+export function describeTrouble(trouble: Trouble): { readonly cause: Message; readonly fix: Message } {
+  const words = byCode.get(trouble.kind)?.onTrace;
+  if (!words) throw new Error(`no cause explains the trouble ${trouble.kind}`);
+
+  return { cause: words.explain(trouble as never), fix: words.fix(trouble as never) };
+}

@@ -1,0 +1,11 @@
+import type { Cause } from '../cause';
+
+export const uncheckedConnection: Cause = {
+  code: 'unchecked-connection',
+  level: 'doubt',
+  page: {
+    title: 'A connection can no longer be checked',
+    what: 'A connection worked before the change, and Swarmscope can’t test it afterwards. The plan doesn’t object if the connection is still partly checked, or if one end has no task.',
+    fix: 'Test the connection yourself after the deployment.',
+  },
+};

@@ -1,0 +1,33 @@
+import { say } from '../../formats/message';
+import type { Cause, Description } from '../cause';
+
+export const splitData: Cause = {
+  code: 'split-data',
+  level: 'harm',
+  page: {
+    title: 'Each replica of the database has its own data',
+    what: 'Clients reach a different database server with each connection, so records seem to come and go.',
+    rule: 'A swarm starts replicas and balances connections among them. It never copies their data.',
+    details: [
+      'If the replicas already run, first back up the data of each task, and merge it. Then constrain the one replica to the node that has the merged data.',
+    ],
+    sample:
+      'The service shop_db runs several database servers under one name, on node-1, node-2, and each has its own data. Clients get different answers, because nothing in its spec sets up replication.',
+    fix: 'Run one replica. If you need several database servers, create a service for each one, and set up replication between them.',
+    manual: 'doctor.md#findings',
+  },
+};
+
+export function describeSplitData(service: string, nodes: string): Description {
+  return {
+    code: splitData.code,
+    message: say(
+      'The service {0} runs several database servers under one name, on {1}, and each has its own data. Clients get different answers, because nothing in its spec sets up replication.',
+      service,
+      nodes,
+    ),
+    fix: say(
+      'Back up the data of each task, and merge it. Then run one replica, constrained to the node with the merged data.',
+    ),
+  };
+}

@@ -1,0 +1,2 @@
+/** How stack files show a cause. */
+export type FileRules = object;

@@ -1,0 +1,2 @@
+/** How a running swarm shows a cause. */
+export type SwarmRules = object;

@@ -1,0 +1,30 @@
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Cause, TroubleOf } from '../cause';
+
+export const dataPortClosed: Cause = {
+  code: 'data-port-closed',
+  codeIn: { doctor: 'vxlan-blocked' },
+  page: {
+    title: 'The port for overlay traffic is closed',
+    what: 'Overlay networks carry the traffic between nodes in VXLAN packets, by default on port 4789/udp. A firewall drops these packets, so a task reaches only the tasks on its own node. `doctor` finds this only with `--probe`.',
+    sample:
+      'Port 4789/udp (VXLAN) is closed between node-1 and node-2. Names resolve, but requests hang. A ping to a virtual IP still works, because node-1 answers the ping locally.',
+    fix: 'Open the port between all nodes, for example with `ufw allow 4789/udp`. A firewall rule for established connections isn’t enough.',
+    manual: 'network-troubles.md#between-nodes',
+  },
+  onTrace: {
+    explain: ({ from, to, port }: TroubleOf<'data-port-closed'>) =>
+      say(
+        'Port {2}/udp (VXLAN) is closed between {0} and {1}. Names resolve, but requests hang. A ping to a virtual IP still works, because {0} answers the ping locally.',
+        from,
+        to,
+        port,
+      ),
+    fix: fixDataPortClosed,
+  },
+};
+
+export function fixDataPortClosed({ port }: { port: number }): Message {
+  return say('Open {0}/udp between all nodes, for example: ufw allow {0}/udp', port);
+}

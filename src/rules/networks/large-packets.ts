@@ -1,0 +1,30 @@
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Cause, TroubleOf } from '../cause';
+
+export const largePackets: Cause = {
+  code: 'large-packets',
+  codeIn: { doctor: 'mtu-too-large' },
+  page: {
+    title: 'Large packets get lost between nodes',
+    what: 'The path between two nodes has a smaller maximum packet size (MTU) than the overlay network assumes. Small responses arrive, but large responses and TLS handshakes hang. `doctor` finds this only with `--probe`.',
+    sample:
+      'The path from node-1 to node-2 drops packets above 1350 bytes. Small responses arrive, but large ones hang.',
+    fix: 'Create the network again with a smaller MTU, for example with the option `com.docker.network.driver.mtu=1350`.',
+    manual: 'network-troubles.md#between-nodes',
+  },
+  onTrace: {
+    explain: ({ from, to, largest }: TroubleOf<'large-packets'>) =>
+      say(
+        'The path from {0} to {1} drops packets above {2} bytes. Small responses arrive, but large ones hang.',
+        from,
+        to,
+        largest,
+      ),
+    fix: fixLargePackets,
+  },
+};
+
+export function fixLargePackets({ network, largest }: { network: string; largest: number }): Message {
+  return say('Recreate the network {0} with the option com.docker.network.driver.mtu={1}', network, largest);
+}

@@ -1,0 +1,23 @@
+import { say } from '../../formats/message';
+import type { Cause, Description } from '../cause';
+
+export const meshFailed: Cause = {
+  code: 'mesh-failed',
+  page: {
+    title: 'The probe’s requests to a published port fail',
+    what: 'The port that `--probe-port` published doesn’t work on some nodes, although virtual IPs work there.',
+    sample: 'The routing mesh fails on node-2.',
+    fix: 'On the named nodes, check that the firewall still has Docker’s rule for the port. Before Docker 29.8, it is in the chain `DOCKER-INGRESS`; later it is among those of the containers’ ports. Check that `net.ipv4.ip_forward` is on in the network namespace `ingress_sbox`. Also check that the subnet of `ingress` doesn’t overlap your LAN.',
+    manual: 'doctor.md#findings',
+  },
+};
+
+export function describeMeshFailed(nodes: string): Description {
+  return {
+    code: meshFailed.code,
+    message: say('The routing mesh fails on {0}.', nodes),
+    fix: say(
+      'There are three likely causes: a firewall removed Docker’s rules for published ports, your LAN overlaps the ingress subnet, or net.ipv4.ip_forward is off in the network namespace ingress_sbox.',
+    ),
+  };
+}

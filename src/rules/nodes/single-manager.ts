@@ -1,0 +1,23 @@
+import { say } from '../../formats/message';
+import type { Cause, Description } from '../cause';
+
+export const singleManager: Cause = {
+  code: 'single-manager',
+  page: {
+    title: 'The swarm depends on one manager',
+    what: 'If the only manager fails, the tasks on other nodes keep running, but you can’t change the swarm. This finding is only a note.',
+    sample: 'The swarm has a single manager. While it is down, no task is replaced.',
+    fix: 'Promote two workers with `docker node promote`. A promoted node can control the swarm and holds all its secrets, and tasks that are constrained to workers leave it.',
+    manual: 'doctor.md#findings',
+  },
+};
+
+export function describeSingleManager(): Description {
+  return {
+    code: singleManager.code,
+    message: say('The swarm has a single manager. While it is down, no task is replaced.'),
+    fix: say(
+      'Run three managers. Promote only nodes that you trust, because a manager controls the swarm and holds all its secrets. Tasks that are constrained to workers leave a promoted node.',
+    ),
+  };
+}

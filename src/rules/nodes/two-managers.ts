@@ -1,0 +1,23 @@
+import { say } from '../../formats/message';
+import type { Cause, Description } from '../cause';
+
+export const twoManagers: Cause = {
+  code: 'two-managers',
+  page: {
+    title: 'Two managers tolerate no failure',
+    what: 'A swarm needs more than half of its managers. With two managers it needs both, so it fails more often than a swarm with one.',
+    sample: 'The swarm has two managers, so it loses its quorum when either one fails.',
+    fix: 'Promote a third node with `docker node promote`. A promoted node can control the swarm and holds all its secrets, and tasks that are constrained to workers leave it.',
+    manual: 'doctor.md#findings',
+  },
+};
+
+export function describeTwoManagers(): Description {
+  return {
+    code: twoManagers.code,
+    message: say('The swarm has two managers, so it loses its quorum when either one fails.'),
+    fix: say(
+      'Run three managers. Promote only nodes that you trust, because a manager controls the swarm and holds all its secrets. Tasks that are constrained to workers leave a promoted node.',
+    ),
+  };
+}

@@ -1,0 +1,74 @@
+// Writes a cause's page as Markdown.
+import type { Cause, Page } from './cause';
+import { releasedCodes } from './cause';
+import { causeOf } from './codes';
+import { causes } from './list';
+
+const frame = { rule: 'The rule', fix: 'Solution', code: 'Code: {0}' };
+
+/** The texts that the editor translates. */
+export const pageTexts: readonly string[] = [
+  ...Object.values(frame),
+  ...causes.flatMap(({ page: { title, what, rule, fix, script } }) =>
+    rule === undefined ? [] : [title, what, rule, fix, ...(script ? [script.about] : [])],
+  ),
+];
+
+const asWritten = (text: string) => text;
+
+/** Returns the paragraphs that follow the fix. */
+export function exampleBlocks({ example, script }: Page, translate = asWritten): string[] {
+  return [
+    ...(example ? [`\`\`\`yaml\n${example}\n\`\`\``] : []),
+    ...(script ? [translate(script.about), `\`\`\`sh\n${script.text}\n\`\`\``] : []),
+  ];
+}
+
+export const detailBlocks = ({ sample, details = [] }: Page): string[] => [
+  ...(sample ? [`Example: ${sample}`] : []),
+  ...details,
+];
+
+function pageBlocks(page: Page, details: readonly string[], translate = asWritten): string[] {
+  const { title, what, rule, fix } = page;
+  const section = (heading: string, text: string) => [`## ${translate(heading)}`, translate(text)];
+
+  return [
+    `# ${translate(title)}`,
+    translate(what),
+    ...(rule ? section(frame.rule, rule) : []),
+    ...details,
+    ...section(frame.fix, fix),
+    ...exampleBlocks(page, translate),
+  ];
+}
+
+/** Returns the short page beside a finding in a file, or undefined for an unknown code. */
+export function pageText(code: string, translate = asWritten): string | undefined {
+  const cause = causeOf({ code });
+  if (!cause) return undefined;
+
+  const note = translate(frame.code).replace('{0}', `\`${code}\``);
+  return `${[...pageBlocks(cause.page, [], translate), `*${note}*`].join('\n\n')}\n`;
+}
+
+/** Returns the sentences that say what a cause does to a plan and to a connection. */
+export function effectSentences({ level, isRemark, connectionResult }: Cause): string[] {
+  return [
+    ...(level ? [`In a plan, it has the level ${level}.`] : []),
+    ...(isRemark ? ['It never changes the exit status of a plan.'] : []),
+    ...(connectionResult ? [`The usual result of such a connection is "${connectionResult}".`] : []),
+  ];
+}
+
+export function fullPageText(cause: Cause): string {
+  const { page, isCaseOf } = cause;
+  const codes = releasedCodes(cause).map((code) => `\`${code}\``);
+  const note = [
+    `${codes.length > 1 ? 'Codes of this cause' : 'Code'}: ${codes.join(', ')}.`,
+    ...(isCaseOf ? [`It is a case of \`${isCaseOf.code}\`.`] : []),
+    ...effectSentences(cause),
+    ...(page.manual ? [`The manual has more in docs/${page.manual}`] : []),
+  ];
+  return [...pageBlocks(page, detailBlocks(page)), `*${note.join(' ')}*`].join('\n\n');
+}

@@ -1,0 +1,15 @@
+import type { Cause } from '../cause';
+
+export const otherPort: Cause = {
+  code: 'other-port',
+  level: 'harm',
+  connectionResult: 'partly checked',
+  page: {
+    title: 'A port no longer matches its server',
+    what: 'A connection used a port on which its server listens. After the change, the server’s image or its `PORT` variable names another port.',
+    details: [
+      'Without an earlier state, the connection is only partly checked if the server’s `EXPOSE`, `PORT` variable or health check names another port.',
+    ],
+    fix: 'Use the port that the message names. If the image’s `EXPOSE` is outdated, correct it, or add `--accept other-port:SERVICE`.',
+  },
+};

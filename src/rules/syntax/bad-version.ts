@@ -1,0 +1,13 @@
+import type { Cause } from '../cause';
+
+export const badVersion: Cause = {
+  code: 'bad-version',
+  isAboutFile: true,
+  whileRunning: 'settled',
+  page: {
+    title: 'docker stack deploy does not support this file format version',
+    what: 'Docker refuses the whole file. Versions 1 and 2 of the format are for docker compose only.',
+    rule: 'The version is a string from "3.0" to "3.13". Without a version, or with "3", Docker uses the newest one. All files of a stack need the same version.',
+    fix: 'Remove the `version` line, or write `version: "3.8"`.',
+  },
+};

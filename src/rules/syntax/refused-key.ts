@@ -1,0 +1,20 @@
+import type { Cause } from '../cause';
+
+export const refusedKey: Cause = {
+  code: 'refused-key',
+  isAboutFile: true,
+  differsByValue: true,
+  whileRunning: 'settled',
+  page: {
+    title: 'docker stack deploy refuses the file because of this key',
+    what: 'The key comes from an older version of the file format. Docker stops with an error instead of ignoring it.',
+    rule: 'Docker refuses `extends`, `volume_driver`, `volumes_from`, `cpu_quota`, `cpu_shares`, `cpuset`, `mem_limit` and `memswap_limit`.',
+    fix: 'Move limits to `deploy.resources`. Instead of `extends`, use YAML anchors, or several files with `-c`.',
+    example: 'deploy:\n  resources:\n    limits: {cpus: "0.5", memory: 256M}',
+    script: {
+      about:
+        'To make a stack file from a Compose file, convert it. The command resolves `extends`, `include` and `profiles`, translates the other keys, and lists what a swarm can’t do.',
+      text: 'swarmscope convert compose.yaml -o stack.yml',
+    },
+  },
+};

@@ -1,0 +1,14 @@
+import type { Cause } from '../cause';
+
+export const refusedService: Cause = {
+  code: 'refused-service',
+  isAboutFile: true,
+  differsByValue: true,
+  whileRunning: 'settled',
+  page: {
+    title: 'Docker refuses this service',
+    what: 'The deployment stops at this service. Docker doesn’t remove the networks, services and other objects that were already created.',
+    rule: 'The error message comes directly from docker stack deploy or the engine.',
+    fix: 'Correct the setting that the error message names.',
+  },
+};

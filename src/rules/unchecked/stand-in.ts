@@ -1,0 +1,16 @@
+import type { Cause } from '../cause';
+
+export const restsOnExample: Cause = {
+  code: 'stand-in',
+  level: 'doubt',
+  connectionResult: 'not checked',
+  page: {
+    title: 'A failure depends on an example value',
+    what: 'The plan made up a file, a folder or a value that it didn’t have. A task fails with this example, or Docker refuses it. The deployment may work with the real one.',
+    details: [
+      'A failure rests on an example if its error mentions the example, or if the failing process reads it. If Docker refuses an example value, the whole deployment is "not checked".',
+      'A connection that fails with the example value of an unset variable is "not checked". `--variables` reads values from a file.',
+    ],
+    fix: 'Provide the real file or variable, or plan against the running swarm with `--context`.',
+  },
+};
