@@ -4,6 +4,7 @@ import { groupBy } from '../../formats/collections';
 import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { editFix, markSafe } from '../fixes/fix';
+import { findNetworkSlip, isDeclaredNetwork } from '../fixes/misspelt-networks';
 import type { Join, Topology } from '../fixes/networks';
 import { findJoinSource, indexPartners, joinNetwork, rankJoins } from '../fixes/networks';
 import type { Fix } from './diagnostic';
@@ -65,18 +66,34 @@ export function joinFixes(names: StackNames, client: string, host: string, isSur
   // Without an image, a service is only an override's part, and its base file may have the network.
   const isWhole = [client, server].every((service) => view.config.services[service]?.image);
   const hasOneServer = owners.every(({ service }) => service === server);
-  return joins.map((join) => {
+  return toFixes(view, joins, client, server, (join) => {
     const { external, attachable, name, internal } = view.config.networks[join.network] ?? {};
     const wasIsolated = topology.networksOf(join.service).every((own) => view.config.networks[own]?.internal);
     const meetsProxy = findProxies(view).some((proxy) => topology.networksOf(proxy).includes(join.network));
     const changesReach = meetsProxy || external || attachable || name || internal || wasIsolated;
-    return markSafe(toFix(view, join, client, server), isSure && isWhole && hasOneServer && !changesReach);
+    return isSure && isWhole && hasOneServer && !changesReach;
   });
 }
 
 /** Returns the fixes that let a proxy reach a service. They are unsafe, because the outside then reaches it too. */
 export const proxyJoinFixes = (names: StackNames, proxy: string, server: string): Fix[] =>
-  rankJoins(readTopology(names), proxy, server, true).map((join) => toFix(names.view, join, proxy, server));
+  toFixes(names.view, rankJoins(readTopology(names), proxy, server, true), proxy, server, () => false);
+
+/** A misspelt network is corrected first, and no other service joins it or an undeclared one. */
+function toFixes(
+  view: StackView,
+  joins: Join[],
+  client: string,
+  server: string,
+  isSafe: (join: Join) => boolean,
+): Fix[] {
+  const slip = findNetworkSlip(view, server, client) ?? findNetworkSlip(view, client, server);
+  const fixes = joins
+    .filter(({ network }) => network !== slip?.network && isDeclaredNetwork(view, network))
+    .map((join) => markSafe(toFix(view, join, client, server), !slip && isSafe(join)));
+
+  return slip ? [slip.fix, ...fixes] : fixes;
+}
 
 function toFix(view: StackView, join: Join, client: string, server: string): Fix {
   const { service, network } = join;

@@ -7,6 +7,7 @@ import type { AddressUse, LiveCluster } from './facts';
 import { addressUse, capacityOf, deployedNetwork, deployedService, subnetsOf, taskCountsByNode } from './facts';
 import { aboutImage, imageKey, imageNotes } from './image-notes';
 import { keyNote } from './key-notes';
+import { explainKey } from './key-summaries';
 import type { Occurrence, StackSymbols } from './symbols';
 import { hoverTraefikLabel } from './traefik-labels';
 
@@ -46,8 +47,11 @@ function hoverKey({ view }: StackSymbols, offset: number): Hover | undefined {
   const start = lineStart + found[1]!.length;
   const end = start + found[2]!.length;
   if (offset < start || offset > end) return undefined;
-  const [section, , ...keys] = cursorAt(text, end + 1)?.keys ?? [];
-  const note = section === 'services' ? (imageNote(keys) ?? keyNote(keys)) : undefined;
+  const path = cursorAt(text, end + 1)?.keys ?? [];
+  const [section, , ...keys] = path;
+  if (section !== 'services') return undefined;
+
+  const note = keys[0] === 'deploy' ? explainKey(path) : (imageNote(keys) ?? keyNote(keys));
   return note && { range: { start, end }, lines: [note] };
 }
 

@@ -318,6 +318,25 @@ describe('hovers in a stack file', () => {
     expect(said(at('image: nginx'))).toBeUndefined();
   });
 
+  it.each(['deploy', 'update_config', 'rollback_config', 'resources', 'limits', 'memory', 'placement', 'replicas'])(
+    'the key "%s" of a deployment has a hover',
+    (key) => {
+      const file = `services:
+  web:
+    image: nginx
+    deploy:
+      replicas: 2
+      update_config: {}
+      rollback_config: {}
+      placement: {}
+      resources:
+        limits:
+          memory: 1G
+`;
+      expect(hover(symbolsOf(file), file.indexOf(`${key}:`))?.lines).toHaveLength(1);
+    },
+  );
+
   it('the hover of a network shows how many addresses it needs (ALLOC-30, ALLOC-40, ALLOC-42)', () => {
     // Needed: 5 tasks, 3 virtual IPs and 3 nodes. The network, broadcast and gateway addresses take 3 of the 16.
     expect(said(at('back:\n    ipam'))?.text).toContain('These services need 11 of the network’s 13 addresses');

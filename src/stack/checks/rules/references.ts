@@ -1,9 +1,11 @@
 import { closestSpelling } from '../../../formats/spelling';
 import { imageProblem } from '../../deploy/image';
 import { editFix, replacementFix } from '../../fixes/fix';
+import { undeclaredNetworkFixes } from '../../fixes/misspelt-networks';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import { changePartTo } from '../change-to';
+import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Report } from '../report';
 import type { StackView } from '../stack-view';
@@ -75,7 +77,6 @@ function checkImage(view: StackView, report: Report, name: string, image: string
 function checkDeclared(view: StackView, report: Report, section: Section, name: string, path: Path): void {
   const declared = view.config[section];
   if (name in declared || name === '') return;
-  const meant = closestSpelling(name, Object.keys(declared));
   const value = view.at(path) ?? '';
   const text = typeof value === 'object' ? '' : String(value);
 
@@ -84,15 +85,23 @@ function checkDeclared(view: StackView, report: Report, section: Section, name: 
   const declare = editFix(view.sourceOf(path), title, (yaml) =>
     yaml.set([section, name], isExternal ? { external: true } : null),
   );
-  const respell =
-    meant &&
-    text.includes(name) &&
-    replacementFix(view, path, say('Change to "{0}"', meant), text.replace(name, meant));
-  const fixes = respell ? [respell, declare] : [declare];
+  const corrections =
+    section === 'networks'
+      ? undeclaredNetworkFixes(view, String(path[1]), name)
+      : respellFixes(view, section, name, path);
+  const fixes = [...corrections, declare];
 
   const at = text.indexOf(name);
   const part = at < 0 ? undefined : { offset: at, length: name.length };
   report.add(view, path, 'error', 'undeclared', messageOf(section, name), { part, fixes, key: part === undefined });
+}
+
+function respellFixes(view: StackView, section: Section, name: string, path: Path): Fix[] {
+  const meant = closestSpelling(name, Object.keys(view.config[section]));
+  const text = String(view.at(path));
+  if (!meant || !text.includes(name)) return [];
+
+  return [replacementFix(view, path, say('Change to "{0}"', meant), text.replace(name, meant))];
 }
 
 function messageOf(section: Section, name: string) {

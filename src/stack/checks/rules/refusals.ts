@@ -7,6 +7,7 @@ import type { LoadProblem } from '../../compose/load';
 import { versionOf } from '../../compose/load';
 import { forbidden } from '../../compose/properties';
 import { correctionFix, markSafe, removalFix, replacementFix } from '../../fixes/fix';
+import { findRightPlaces, moveFix, parentName } from '../../fixes/misplaced-keys';
 import { retypeValue } from '../../fixes/retype';
 import { translationFixes } from '../../fixes/translations';
 import { knownEntries, versionWith } from '../../schema/lookup';
@@ -185,6 +186,19 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
     correctionFix(view.sourceOf(path), path, say('Change to "{0}"', meant), (yaml, at) =>
       yaml.move(at, at.with(-1, meant)),
     );
+
+  const places = findRightPlaces(view, path, meant === undefined);
+  if (places.length > 0) {
+    const moves = places.map((place) => moveFix(view, path, place)).filter(({ edits }) => edits.length > 0);
+    const fixes = [...(moves.length > 0 ? moves : [remove]), ...(rename ? [rename] : [])];
+    report.add(view, path, 'error', 'unknown-key', misplacedMessage(entry, places), {
+      key: true,
+      fixes,
+      isGeneral: true,
+    });
+    return;
+  }
+
   const message = meant
     ? say('docker stack deploy doesn’t recognize the key "{0}" here. Did you mean "{1}"?', entry, meant)
     : say('docker stack deploy doesn’t recognize the key "{0}" here.', entry);
@@ -193,6 +207,19 @@ function reportUnknown(view: StackView, report: Report, parent: Path, entry: str
     fixes: rename ? [rename, remove] : [remove],
     isGeneral: true,
   });
+}
+
+function misplacedMessage(key: string, places: readonly Path[]): Message {
+  const meant = String(places[0]?.at(-1));
+  const where = places
+    .map((place) => say('"{0}"', parentName(place)))
+    .reduce((all, one) => say('{0} or {1}', [all], [one]));
+
+  return meant === key
+    ? say('docker stack deploy doesn’t recognize the key "{0}" here. It belongs under {1}.', key, [where])
+    : say('docker stack deploy doesn’t recognize the key "{0}" here. Did you mean "{1}" under {2}?', key, meant, [
+        where,
+      ]);
 }
 
 /**
