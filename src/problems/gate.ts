@@ -1,68 +1,55 @@
 // Decides which problems stop a deployment, for every command.
-
-import { codesMeantBy } from '../rules/codes';
-import { scopedName } from '../stack/convert/namespace';
 import type { Level, Problem } from './problem';
-import { codesOf, levels, refusedCode } from './problem';
+import { codesOf, levels } from './problem';
 
 /** The user's choice of the problems that stop a deployment. */
 export interface Gate {
-  /** The mildest level that stops it. */
-  readonly failOn: Level;
+  /** The mildest level that stops it. `warning` takes every level, and the new warnings without one. */
+  readonly failOn: Level | 'warning';
   /** The accepted problems, each as `CODE` or `CODE:SERVICE`. */
   readonly accept: readonly string[];
-  /** True if the user wrote `--strict`, so that messages name that option. */
-  readonly isStrict?: boolean | undefined;
+  /** Returns the codes that the user means by one. The default is that code alone. */
+  readonly codesMeantBy?: (code: string) => readonly string[];
+  /** The option as the user wrote it, for messages. */
+  readonly option?: string | undefined;
 }
 
 export const defaultGate: Gate = { failOn: 'failure', accept: [] };
 
-const acceptance = /^[a-z][a-z\d-]*(:[^\s:]+)?$/;
+export const isAccepted = (problem: Problem, gate: Gate): boolean =>
+  subjectsOf(problem).every((subject) => gate.accept.some((text) => accepts(text, problem, subject, gate)));
 
-/** Reads the options `--fail-on`, `--strict` and `--accept`. Throws an Error if they are wrong. */
-export function gateOf(options: { failOn?: string; strict?: boolean; accept?: readonly string[] }): Gate {
-  const { strict, failOn = strict ? 'doubt' : 'failure' } = options;
-  const level = levels.find((name) => name === failOn);
-  if (!level) throw new Error(`--fail-on takes failure, harm or doubt, not "${failOn}"`);
-  if (strict && level !== 'doubt')
-    throw new Error(`--strict means --fail-on doubt, and contradicts --fail-on ${level}`);
-
-  const accept = (options.accept ?? []).flatMap((list) => list.split(',')).map((text) => text.trim());
-  for (const text of accept) {
-    if (!acceptance.test(text))
-      throw new Error(`--accept takes CODE or CODE:SERVICE, such as data-left-behind:shop_db, not "${text}"`);
-    if (text.split(':')[0] === refusedCode) throw new Error("--accept can't accept a deployment that Docker refuses");
-  }
-
-  return { failOn: level, accept, isStrict: strict };
-}
-
-export const isAccepted = (problem: Problem, { accept }: Gate): boolean =>
-  subjectsOf(problem).every((subject) => accept.some((text) => acceptsFor(text, problem, subject)));
+/** True if some gate would stop a deployment for this problem. */
+const isObjection = ({ level, severity, isOld, isMerged }: Problem): boolean =>
+  !isMerged && (level !== undefined || (severity !== 'note' && !isOld));
 
 /** True for a problem that gives the exit status 1. */
 export function isBlocking(problem: Problem, gate: Gate): boolean {
   const { level } = problem;
-  return level !== undefined && levels.indexOf(level) <= levels.indexOf(gate.failOn) && !isAccepted(problem, gate);
+  const { failOn } = gate;
+  const isSevere = failOn === 'warning' || (level !== undefined && levels.indexOf(level) <= levels.indexOf(failOn));
+  return isSevere && isObjection(problem) && !isAccepted(problem, gate);
 }
 
 /** Returns the values of `--accept` that match no problem. */
-export const idleAcceptances = (problems: readonly Problem[], { accept }: Gate): string[] =>
-  [...new Set(accept)].filter(
-    (text) => !problems.some((problem) => subjectsOf(problem).some((subject) => acceptsFor(text, problem, subject))),
+export const idleAcceptances = (problems: readonly Problem[], gate: Gate): string[] =>
+  [...new Set(gate.accept)].filter(
+    (text) => !problems.some((problem) => subjectsOf(problem).some((subject) => accepts(text, problem, subject, gate))),
   );
 
 /** Returns the lines for standard error: why the gate stops deployments that Docker would make, and idle acceptances. */
 export function gateMessages(problems: readonly Problem[], gate: Gate): string[] {
   const blocking = problems.filter((problem) => isBlocking(problem, gate));
   const failing = new Set(blocking.filter(({ level }) => level === 'failure').map(({ stack }) => stack));
-  const reasons = new Set(blocking.flatMap(({ stack, clause = [] }) => (failing.has(stack) ? [] : clause)));
+  const reasons = new Set(blocking.filter(({ stack }) => !failing.has(stack)).map(clauseOf));
 
-  const option = gate.isStrict ? '--strict' : `--fail-on ${gate.failOn}`;
+  const { option = `--fail-on ${gate.failOn}` } = gate;
   const messages = idleAcceptances(problems, gate).map((text) => `--accept ${text} matches no problem`);
   if (reasons.size > 0) messages.unshift(`${option}: ${[...reasons].join('; ')}`);
   return messages;
 }
+
+export const clauseOf = ({ clause = 'the plan has a warning' }: Pick<Problem, 'clause'>): string => clause;
 
 /** A problem of more services than this is accepted under the name of the one that causes it. */
 const maxServices = 3;
@@ -77,18 +64,15 @@ export function acceptanceOf(problems: readonly Problem[]): string {
   return [...new Set(values)].join(',');
 }
 
-/** A problem without services goes by the name of its stack. */
-const subjectsOf = ({ services, stack = '' }: Problem) => (services.length > 0 ? services : [stack]);
+/** A problem without services goes by the name of its culprit, or else of its stack. */
+const subjectsOf = ({ services = [], culprit, stack = '' }: Problem) =>
+  services.length > 0 ? services : [culprit ?? stack];
 
-const acceptsFor = (text: string, problem: Problem, subject: string): boolean =>
-  problem.level !== undefined &&
-  [subject, problem.culprit ?? subject].some((name) => accepts(text, codesOf(problem), name, problem.stack));
+/** True if `CODE[:SERVICE]` accepts a problem for one of its subjects. The stack's prefix may be left out. */
+function accepts(text: string, problem: Problem, subject: string, { codesMeantBy }: Gate): boolean {
+  const [code = '', name = subject] = text.split(':');
+  const isNamed = [subject, problem.culprit].some((own) => own === name || own === `${problem.stack}_${name}`);
+  if (!isNamed || !isObjection(problem) || problem.kind === 'refusal') return false;
 
-/** True if `CODE[:SERVICE]` accepts a problem with these codes for one service. The stack's prefix may be left out. */
-export function accepts(text: string, codes: readonly string[], service: string, stack: string | undefined): boolean {
-  const [code = '', name = service] = text.split(':');
-  if (name !== service && (stack === undefined || scopedName(stack, name) !== service)) return false;
-
-  const spellings = codesMeantBy(code);
-  return spellings.some((spelling) => codes.includes(spelling));
+  return (codesMeantBy?.(code) ?? [code]).some((spelling) => codesOf(problem).includes(spelling));
 }

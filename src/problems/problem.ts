@@ -1,7 +1,6 @@
-// The one form in which every command and view compares, gates and reports what is wrong.
+// The one form in which rules report what is wrong, and in which every command and view merges, compares and gates it.
 import type { FileLine } from '../formats/file-line';
-import type { ConnectionQuestion } from '../trials/connections/connection';
-import type { ArrowStatus } from '../trials/connections/map/connection-map';
+import type { Message } from '../formats/message';
 
 /** `error`: something doesn't work. `warning`: it works in part, or not as written. `note`: a risk or a hint. */
 export type Severity = 'error' | 'warning' | 'note';
@@ -13,74 +12,62 @@ export const releasedSeverity = (severity: Severity) => (severity === 'note' ? '
 export const levels = ['failure', 'harm', 'doubt'] as const;
 export type Level = (typeof levels)[number];
 
-/** One fact. Its texts contain the user's words unescaped. */
-export interface Entry {
-  readonly message: string;
-  /** The line to look at comes first. */
-  readonly places?: readonly FileLine[];
-  readonly evidence?: readonly string[] | undefined;
-  /** The connections, services or lines that share this entry's cause. */
-  readonly affects?: readonly Entry[];
-  readonly fix?: string | undefined;
-  readonly code?: string | undefined;
-  /** The result, if the entry is a connection in a list of results. */
-  readonly status?: ArrowStatus;
-  readonly isCommand?: boolean;
-  /** The service in whose containers the paths in the texts are. */
-  readonly service?: string | undefined;
-  readonly question?: ConnectionQuestion | undefined;
-}
+/**
+ * What shows a problem. A problem of a running swarm has no kind.
+ * - `file`: the stack files.
+ * - `refusal`, `task`, `data` and `connection`: a copy refuses a change, fails a task, leaves data or fails a request.
+ * - `effect`: a change does something else that its author may not expect.
+ * - `doubt`: the copy can't decide a part of this change.
+ * - `limit`: the copy can't decide that for most changes.
+ */
+export type ProblemKind = 'file' | 'refusal' | 'task' | 'data' | 'connection' | 'effect' | 'doubt' | 'limit';
 
-/** The kinds of problem, the worst first. `harm` and `doubt` take every problem that has no kind of its own. */
-export const problemKinds = [
-  'refusal',
-  'quorum',
-  'failure',
-  'deletion',
-  'data',
-  'outage',
-  'value',
-  'connection',
-  'harm',
-  'revert',
-  'doubt',
-  'error',
-  'old-connection',
-] as const;
-export type ProblemKind = (typeof problemKinds)[number];
-
-/** True for the problems that the swarm has without the change too. */
-export const isOldFault = (kind: ProblemKind): boolean => kind === 'error' || kind === 'old-connection';
-
-/** One cause, with one fix. */
-export interface Problem extends Entry {
-  readonly kind: ProblemKind;
-  /** A problem without a level stops no deployment. */
-  readonly level?: Level | undefined;
-  /** The codes that other commands use for the same problem. */
+/** One cause, at one subject. It is plain data, because it crosses threads. */
+export interface Problem {
+  readonly kind?: ProblemKind;
+  readonly code: string;
+  /** The codes of the more precise causes that are known for this problem. */
   readonly otherCodes?: readonly string[] | undefined;
+  readonly severity: Severity;
+  /** A problem without a level stops a deployment only with `--fail-on warning`. */
+  readonly level?: Level | undefined;
+
   readonly stack?: string | undefined;
   /** The full names of the affected services. */
-  readonly services: readonly string[];
+  readonly services?: readonly string[] | undefined;
   /** The service that has to change, if it may be another one. */
   readonly culprit?: string | undefined;
-  /** The host name or the object that tells this problem from others of its services. */
-  readonly subject?: string | undefined;
+  /** The host name that it concerns. */
+  readonly host?: string | undefined;
+  /** The line to look at comes first. */
+  readonly places?: readonly FileLine[];
+
+  /** Its texts contain the user's words unescaped. */
+  readonly message: Message;
+  readonly evidence?: readonly Message[];
+  /** The step that the user should take next. */
+  readonly fix?: Message | undefined;
+  /** The kind of problem, as a clause for a headline. */
+  readonly clause?: string | undefined;
+
   /** Equal for the problems that a report joins, because they share a cause. */
   readonly cause?: string | undefined;
-  readonly isConnection?: boolean;
-  /** A shorter form of the message, for a dialog. */
-  readonly summary?: string;
-  /** The kind of problem, as a clause for a headline. */
-  readonly clause?: string;
-  /** The finding that the problem was made from, which the released formats print. */
-  readonly source?: object;
+  /** True if the earlier side has it too. */
+  readonly isOld?: boolean | undefined;
+  /** True if another problem reports it, with deeper evidence. Only underlines and the released JSON still show it. */
+  readonly isMerged?: boolean | undefined;
 }
 
-export const refusedCode = 'refused';
+export const codesOf = ({ code, otherCodes = [] }: Problem): string[] => [code, ...otherCodes];
 
-export const codesOf = ({ code, otherCodes = [] }: Problem): string[] => [...(code ? [code] : []), ...otherCodes];
+export const firstService = ({ services = [] }: Problem): string | undefined => services[0];
 
 /** Returns a key that stays the same when a problem's line or wording changes. */
-export const identityOf = (problem: Problem): string =>
-  JSON.stringify([problem.stack, codesOf(problem), problem.services.toSorted(), problem.subject]);
+export const identityOf = ({ stack, code, services = [], host }: Problem): string =>
+  JSON.stringify([stack, code, services.toSorted(), host]);
+
+/** Sorts by level, and keeps the order within one. The problems without a level come last. */
+export function worstLevelFirst<One extends Problem>(problems: readonly One[]): One[] {
+  const rankOf = ({ level }: Problem) => (level ? levels.indexOf(level) : levels.length);
+  return problems.toSorted((a, b) => rankOf(a) - rankOf(b));
+}

@@ -30,7 +30,7 @@ function annotate(level: 'error' | 'warning', { places = [], code, message, evid
 /** Marks a report's problems, and its other entries that have a line. */
 export function annotateReport({ problems, sections }: Report): void {
   for (const problem of problems) {
-    const [first, ...others] = problem.kind === 'refusal' ? (problem.affects ?? []) : [];
+    const [first, ...others] = problem.rank === 'refusal' ? (problem.affects ?? []) : [];
     for (const entry of [first ?? problem, ...others]) annotate(problem.mood === 'bad' ? 'error' : 'warning', entry);
   }
   for (const entry of sections.flatMap(({ entries }) => entries)) if (entry.places?.length) annotate('warning', entry);

@@ -67,15 +67,7 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
   return printTrial(values, attempt, unreadableStatus(values));
 }
 
-function readGate({ 'fail-on': failOn, strict, accept }: Values): Gate {
-  try {
-    return gateOf({ failOn, strict, accept });
-  } catch (error) {
-    throw new UsageError((error as Error).message);
-  }
-}
-
-function reportOne(found: Plan, call: Call): Outcome {
+function reportOne(found: JudgedPlan, call: Call): Outcome {
   const { gate, plans, basis } = call;
   return {
     report: planReport(found, gate),
@@ -85,7 +77,7 @@ function reportOne(found: Plan, call: Call): Outcome {
 }
 
 /** A comment has the unfolded report in its details, since its reader can't add --verbose. */
-function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly Plan[], { values }: Call) {
+function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly JudgedPlan[], { values }: Call) {
   const report = reportWith(values.verbose === true);
   if (values.annotate) annotateReport(report);
   if (values.format !== 'markdown') return { text: reportText(report, paletteOf()) };
@@ -108,6 +100,7 @@ function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outco
       ? reportOfChange(all, { gate, basis, difference, skipped: base.skipped, isVerbose })
       : reportOfFolder(all, { ...options, isVerbose });
 
+  const repaired = difference?.repaired.map(({ code, message }) => ({ code, message: english(message) }));
   const status = passGate(plans, call);
   return {
     report: {
@@ -122,23 +115,23 @@ function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outco
         })),
       runningWithoutFile,
       assumed: assumedIn(all),
-      base: base && { name: base.name, commit: base.commit, ...difference, assumptions: undefined },
+      base: base && { name: base.name, commit: base.commit, ...difference, repaired, assumptions: undefined },
     },
     ...drawn(reportWith, plans, call),
     status: unread.length > 0 ? unreadableStatus(values) : status,
   };
 }
 
-function refusedPlan({ stack, error }: UnreadStack, file: string | undefined): Plan {
+function refusedPlan({ stack, error }: UnreadStack, file: string | undefined): JudgedPlan {
   const places = { stack: file ? { file, line: 1 } : undefined, services: new Map(), connections: new Map() };
-  return { stack, refusal: error, places, objects: [], rollouts: [], pending: [], lostNames: [], doubts: [] };
+  return { ...emptyPlan(stack), refusal: error, places, problems: [{ ...refusalProblem(error), stack }] };
 }
 
 const unreadableStatus = (values: Values): number => (values['detailed-exitcode'] ? 1 : 2);
 
 /** Prints why the gate stops the plans, and returns the exit status. */
-function passGate(plans: readonly Plan[], { values, gate }: Call): number {
-  const problems = plans.flatMap(problemsOfPlan);
+function passGate(plans: readonly JudgedPlan[], { values, gate }: Call): number {
+  const problems = plans.flatMap((plan) => worstLevelFirst(plan.problems));
   for (const message of gateMessages(problems, gate)) printError(message);
 
   if (problems.some((problem) => isBlocking(problem, gate))) return 1;

@@ -34,7 +34,7 @@ export interface Description {
   readonly fix: Message;
 }
 
-export interface Cause extends FileRules, SwarmRules {
+export interface Cause extends FileRules, CopyRules, SwarmRules {
   /** A code never changes its meaning, because users filter by it. */
   readonly code: string;
   /** The other codes that commands were released with. Outputs keep them, and inputs take all. */

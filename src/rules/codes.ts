@@ -37,3 +37,11 @@ export function describeTrouble(trouble: Trouble): { readonly cause: Message; re
 
   return { cause: words.explain(trouble as never), fix: words.fix(trouble as never) };
 }
+
+/** Returns the level of a problem that no change is compared for: an error is a failure, and a warning may be harm. */
+export function levelOf(problem: Problem): Level | undefined {
+  if (problem.severity === 'error') return 'failure';
+  return problem.severity === 'warning' && causeOf(problem)?.level === 'harm' ? 'harm' : undefined;
+}
+
+export const withLevel = <One extends Problem>(problem: One): One => ({ ...problem, level: levelOf(problem) });

@@ -1,6 +1,6 @@
 // Opens the page behind *Show Details*, and keeps the prepared changes that pages offer to apply.
 import * as vscode from 'vscode';
-import type { Plan } from '../../trials/plan/plan';
+import type { Plan  } from '../../trials/plan/plan';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { PlanLayout } from '../stacks/model/plan-layout';
@@ -18,7 +18,7 @@ export const linkToLine = (file: vscode.Uri, line: number): string =>
   linkTo('openPlace', { file: file.toString(), line });
 
 /** Lays out the map of a plan's page. If that fails, the page still lists all connections. */
-export async function mapOfPlan({ log }: App, { compared }: Plan): Promise<PlanLayout> {
+export async function mapOfPlan({ log }: App, { compared }: JudgedPlan): Promise<PlanLayout> {
   if (!compared || compared.connections.length + compared.changes.length === 0) return undefined;
 
   return trials.run('layOutPlan', { compared }).catch((error: unknown) => void log.error(String(error)));

@@ -5,8 +5,8 @@ import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import type { Plan, PlanOptions } from '../../trials/plan/plan';
-import type { RegistryAnswers } from '../../trials/plan/registry';
+import type { Plan , PlanOptions } from '../../trials/plan/plan';
+import type { RegistryAnswers } from '../../stack/change/registry';
 import type { Change } from '../../trials/run/prepared/changes';
 import { changesOf } from '../../trials/run/prepared/changes';
 import type { PreparedChange } from '../../trials/run/prepared/prepare';
@@ -31,7 +31,7 @@ export interface Proposal<T> {
   /** Lists the changed settings. `cluster` supplies the names of networks and configs. */
   readonly changes: (cluster: ClusterView) => readonly Change[];
   /** Tries the change on a copy. A text in its place says why the change can have no forecast. */
-  readonly forecast: ((copy: CopyOptions) => Promise<Plan>) | string;
+  readonly forecast: ((copy: CopyOptions) => Promise<JudgedPlan>) | string;
   /** A warning that depends on the prepared steps. It replaces that of the confirmation. */
   readonly warning?: string;
   /** Lines that name the change's files. */

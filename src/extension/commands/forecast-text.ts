@@ -2,8 +2,8 @@
 import { shownText } from '../../formats/credentials';
 import { oneLine } from '../../formats/one-line';
 import type { FieldChange } from '../../stack/compare/compare-stack';
-import { fieldText } from '../../trials/plan/field-text';
-import type { Plan } from '../../trials/plan/plan';
+import { fieldText } from '../../stack/change/field-text';
+import type { Plan  } from '../../trials/plan/plan';
 import type { Consequence } from '../../trials/report/consequences';
 import { consequencesOf } from '../../trials/report/consequences';
 import type { PlanReport } from '../../trials/report/of-plan';
@@ -17,7 +17,7 @@ export interface Findings {
   readonly swarm: string;
   readonly changes: readonly Change[];
   /** The change's effects on a simulated copy, or the reason why they couldn't be checked. */
-  readonly forecast: Plan | string;
+  readonly forecast: JudgedPlan | string;
   /** Lines that name the change's files. */
   readonly notes?: readonly string[];
   readonly warning?: string;
@@ -34,7 +34,7 @@ const openEnd = /[\w)]$/;
 
 const signs: Readonly<Record<Consequence['mood'], string>> = { bad: '✗', warn: '⚠', good: '✓', neutral: '•' };
 
-export function forecastReport(plan: Plan, { warning, deletesData }: Findings, isVerbose = false): PlanReport {
+export function forecastReport(plan: JudgedPlan, { warning, deletesData }: Findings, isVerbose = false): PlanReport {
   return reportOfPlan(plan, { words: editorText, deletion: deletesData ? warning : undefined, isVerbose });
 }
 

@@ -106,7 +106,7 @@ export async function settleVariables(
   store: StackVariables,
   stack: StackSource,
   swarm: SwarmIdentity,
-  defaultedIn: (loaded: LoadedStack, env: Variables['env']) => Promise<ReturnType<typeof defaultedValues>>,
+  defaultedIn: (loaded: LoadedStack, env: Variables['env']) => Promise<ReturnType<typeof findDefaultedValues>>,
 ): Promise<Variables | undefined> {
   for (;;) {
     const variables = await store.of(stack, swarm);
@@ -133,7 +133,7 @@ export async function settleVariables(
       ...(unset.length > 0
         ? [t('An unset variable becomes empty on the real swarm. docker stack deploy doesn’t read .env.')]
         : []),
-      ...defaulted.map(({ message }) => formatMessage(message, t)),
+      ...defaulted.map(({ variable, places }) => formatMessage(describeDefaultedValue(variable, places), t)),
       title,
     ].join('\n\n');
     const [text, more] = problem ? [problem, title] : [question, detail];

@@ -4,7 +4,7 @@ import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy, deployStack } from '../../stack';
 import type { DeployedService } from '../../stack/deploy/deploy';
 import { readingOnce } from '../../trials/analysis/read-stacks';
-import { imagesOf } from '../../trials/plan/registry';
+import { imagesOf } from '../../stack/change/registry';
 import { defaultedValues, unsetVariables } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -136,7 +136,7 @@ function defaultsFinder(app: App, client: EngineClient, stack: string) {
   return async (loaded: LoadedStack, env: Variables['env']) => {
     if (!usesVariables(loaded)) return [];
     const cluster = { ...(await snapshotStack(client, stack)), networks: app.model.objects.networks.values() };
-    return defaultedValues(cluster, loaded, stack, env);
+    return findDefaultedValues(cluster, loaded, stack, env);
   };
 }
 

@@ -6,9 +6,9 @@ import type { EngineClient } from '../../client/engine-client';
 import type { LoadedStack, StackHost } from '../../stack';
 import { shortName, stackLabel } from '../../stack';
 import type { DeployedService } from '../../stack/deploy/deploy';
-import type { Plan } from '../../trials/plan/plan';
-import type { RegistryAnswers } from '../../trials/plan/registry';
-import { imagesOf, resolveImages } from '../../trials/plan/registry';
+import type { Plan  } from '../../trials/plan/plan';
+import type { RegistryAnswers } from '../../stack/change/registry';
+import { imagesOf, resolveImages } from '../../stack/change/registry';
 import type { AppliedChange } from '../../trials/run/prepared/apply';
 import { deploymentChanges } from '../../trials/run/prepared/changes';
 import { prepareDeployment } from '../../trials/run/prepared/deployment';
@@ -68,7 +68,7 @@ export function planDeployment(
   inputs: StackInputs,
   registry: RegistryAnswers | undefined,
   copy: CopyOptions,
-): Promise<Plan> {
+): Promise<JudgedPlan> {
   const { file, variables, read, prune } = inputs;
   // A deployment sends the files as they are, also their placeholders.
   const evidence = { level: 'stated', source: 'argument', isVerbatim: true } as const;

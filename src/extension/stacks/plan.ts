@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { beforeDeploy, stackLabel } from '../../stack';
 import { readingOnce } from '../../trials/analysis/read-stacks';
-import type { Plan } from '../../trials/plan/plan';
-import { imagesOf, resolveImages } from '../../trials/plan/registry';
+import type { Plan  } from '../../trials/plan/plan';
+import { imagesOf, resolveImages } from '../../stack/change/registry';
 import { defaultedValues } from '../../trials/plan/unset-variables';
 import { defaultedCode } from '../../trials/plan/verdict';
 import { planData } from '../../trials/report/plan-json';
@@ -36,7 +36,7 @@ import { PlanInputs } from './plan-inputs';
 const keyOf = ({ file, stack }: Pick<ChosenStack, 'file' | 'stack'>): string => `${stack} ${file.toString()}`;
 
 interface Planned {
-  readonly plan: Plan;
+  readonly plan: JudgedPlan;
   readonly compared?: ComparedCommit;
   readonly map?: PlanLayout;
   /** The change that *Deploy* sends. Absent if the editor couldn't deploy when it made the plan. */
@@ -81,15 +81,15 @@ export class StackPlans implements vscode.Disposable {
 
       return call.isProgram ? found : { ...found, map: await mapOfPlan(this.app, found.plan) };
     });
-    if (!planned || call.isProgram) return planned && planData(planned.plan);
+    if (!planned || call.isProgram) return planned && planData(planned.plan, editorText);
 
     const { plan } = planned;
-    if (plan.warnings?.some(({ code }) => code === defaultedCode)) {
-      const defaulted = defaultedValues(target.cluster, loaded, stack, variables.env).map(({ variable }) => variable);
+    if (plan.problems.some(({ code }) => code === defaultedValue.code)) {
+      const defaulted = findDefaultedValues(target.cluster, loaded, stack, variables.env).map(({ variable }) => variable);
       this.#last.set(keyOf(chosen), { swarm: target.swarm, defaulted });
     }
     this.#show(file, planned, inputs, usesVariables(loaded) ? variables.title : undefined);
-    return planData(plan);
+    return planData(plan, editorText);
   }
 
   /** Prompts for the variables of a file's last plan, and plans again. */

@@ -100,8 +100,8 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
     (isTTY ? process.stdout : process.stderr).write(countFixes(await findFixable(analysis, files)));
   if (hasFailed) return 2;
 
-  const gate = gateOf({ failOn: values['fail-on'] === 'warning' ? 'doubt' : 'failure' });
-  return Number(stacks.flatMap(problemsOfRules).some((problem) => isBlocking(problem, gate)));
+  const gate = readGate(values);
+  return Number(stacks.some(({ problems }) => problems.some((problem) => isBlocking(problem, gate))));
 }
 
 /** Opens what it can. A folder without a stack, or a project file with a mistake, gives an error. */

@@ -36,7 +36,7 @@ export function connectionsData(found: FoundConnections): object {
     boxes,
     arrows: arrows.map((arrow) => ({ ...arrow, connections: arrow.connections.map((one) => positions.get(one)) })),
     refused,
-    failures,
+    failures: failures.map((failure) => failureData(failure)),
     assumed,
     leftOut,
   };

@@ -3,7 +3,7 @@ import type { LoginLookup } from '../../client/registry-login';
 import type { ClusterView } from '../../stack/checks';
 import type { NamedStack } from '../../stack/project/together';
 import { combinedConfig } from '../../stack/project/together';
-import { imagesOf, queryRegistries } from '../../trials/plan/registry';
+import { imagesOf, queryRegistries } from '../../stack/change/registry';
 import type { SwarmLocation } from '../real-swarm';
 import { withSwarm } from '../real-swarm';
 

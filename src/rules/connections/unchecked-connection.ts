@@ -3,6 +3,7 @@ import type { Cause } from '../cause';
 export const uncheckedConnection: Cause = {
   code: 'unchecked-connection',
   level: 'doubt',
+  clause: 'a connection is no longer checked',
   page: {
     title: 'A connection can no longer be checked',
     what: 'A connection worked before the change, and Swarmscope can’t test it afterwards. The plan doesn’t object if the connection is still partly checked, or if one end has no task.',

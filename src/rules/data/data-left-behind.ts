@@ -15,6 +15,7 @@ export const dataLeftBehind: Cause = {
     fix: 'Keep the mount, and constrain the service to the node that has the data. Or copy the data before you deploy. If you don’t need the data, add `--accept data-left-behind:SERVICE`.',
     manual: 'doctor.md#findings',
   },
+  onCopy: findDataOfChange,
 };
 
 export function describeDataLeftBehind(service: string, volumes: string, home: string, node: string): Description {
@@ -33,4 +34,8 @@ export function describeDataLeftBehind(service: string, volumes: string, home: s
       node,
     ),
   };
+}
+
+function findDataOfChange(facts: ChangeFacts): DataProblem[] {
+  return findLeftData(facts, facts.services, facts.removed).map((left) => ({ ...left, code: dataLeftBehind.code }));
 }

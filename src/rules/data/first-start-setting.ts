@@ -3,6 +3,7 @@ import type { Cause } from '../cause';
 export const firstStartSetting: Cause = {
   code: 'first-start-setting',
   level: 'doubt',
+  isAboutExistingData: true,
   connectionResult: 'partly checked',
   page: {
     title: 'A server ignores a setting after its first start',
@@ -10,4 +11,14 @@ export const firstStartSetting: Cause = {
     details: ['The connection of a client that uses such a new database or user is only partly checked.'],
     fix: 'Make the same change in the running server before you deploy, or keep the old value.',
   },
+  onCopy: findLateSettings,
 };
+
+function* findLateSettings(facts: ChangeFacts): Generator<Problem> {
+  for (const { name, settings, storage } of findIgnoredChanges(facts)) {
+    if (settings.length === 0) continue;
+
+    const message = say('{0} reads {1} only at its first start, and already has data in {2}. The change has no effect, unless you also make it in the server by hand.', name, shortList(settings), storage);
+    yield doubtOf(firstStartSetting, [name], message);
+  }
+}

@@ -1,3 +1,4 @@
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { Cause } from '../cause';
 
 export const sharedData: Cause = {
@@ -14,4 +15,45 @@ export const sharedData: Cause = {
     fix: 'Run one task with `order: stop-first`. If you need several servers, give each one its own service or volume, and let the database replicate its data.',
     example: 'services:\n  db:\n    volumes: [{type: volume, source: "db-{{.Task.Slot}}", target: /var/lib/mysql}]',
   },
+  onCopy: findSecondWriters,
 };
+
+/** Matches the targets of mounts that hold settings or a single file, which programs rarely lock. */
+const unlockedTarget = /^\/etc\/|\.\w+$/;
+
+function* findSecondWriters(facts: ChangeFacts): Generator<Problem> {
+  for (const service of startingServices(facts)) yield* doubtSecondWriter(service, facts);
+}
+
+/** Yields a doubt if the change lets two tasks write to the same files, which a database doesn't allow. */
+function* doubtSecondWriter({ name, before, running, wanted, rollout }: TrialService, { cluster, images }: ChangeFacts): Generator<Problem> {
+  const sharesNode = new Set(running.map(({ NodeID }) => NodeID)).size < running.length;
+  if (!before || !cluster || sharesNode) return;
+
+  const { ContainerSpec: container = {}, Placement } = wanted.TaskTemplate;
+  const replicas = wanted.Mode?.Replicated?.Replicas ?? 0;
+  const overlaps = Boolean(rollout?.updates.length) && running.length > 0 && wanted.UpdateConfig?.Order === 'start-first';
+  const grows = replicas > Math.max(1, replicasOf(before));
+  if (!overlaps && !grows) return;
+
+  const meetOnNode = Placement?.MaxReplicas !== 1 && (overlaps || replicas > nodesFor(wanted, cluster).length);
+  const contested = storedDataOf(container, cluster.volumes).filter(({ mount, place }) => {
+    // The old and the new task of an update have the same slot.
+    if (!mount.Source || (isPerSlot(mount) && !overlaps)) return false;
+    if (place !== 'node' && isDatabase(container, withImageRecords(images, cluster.images)))
+      return mayHoldDatabase(mount);
+    if (mount.Type === 'bind' && unlockedTarget.test(mount.Target ?? '')) return false;
+    return place !== 'shared' && meetOnNode;
+  });
+  if (contested.length === 0) return;
+
+  const sources = shortList(contested.map((data) => data.name));
+  const message = overlaps
+    ? say(
+        'With start-first, the old and the new task run at the same time. Swarmscope doesn’t know whether the new task of {0} can use {1} while the old one still does.',
+        name,
+        sources,
+      )
+    : say('Swarmscope doesn’t know whether two tasks of {0} can use {1} at the same time.', name, sources);
+  yield doubtOf(sharedData, [name], message);
+}

@@ -8,4 +8,16 @@ export const misspeltImage: Cause = {
     what: 'The name differs only slightly from that of a popular image.',
     fix: 'Correct the name. If it is right, plan with `--context`, so that the swarm asks the registry.',
   },
+  onCopy: findMisspeltImages,
 };
+
+function* findMisspeltImages({ services, meantImages = {} }: ChangeFacts): Generator<Problem> {
+  const meant = new Map(Object.entries(meantImages));
+  for (const { name, image } of services) {
+    const other = meant.get(image);
+    if (other === undefined) continue;
+
+    const message = say('Swarmscope doesn’t know whether there is an image {0} for {2}. Did you mean {1}?', image, other, name);
+    yield doubtOf(misspeltImage, [name], message);
+  }
+}

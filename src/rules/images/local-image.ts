@@ -14,4 +14,18 @@ export const localImage: Cause = {
     fix: 'Push the image to a registry, and use the image’s full name in that registry. Or load the image on each node, or keep the service on the node that has the image.',
     example: 'image: registry.example.com/agent:1.0',
   },
+  onCopy: findUnpushedImages,
 };
+
+function* findUnpushedImages(facts: ChangeFacts): Generator<Problem> {
+  for (const { service, image, answer } of imageLookupsOf(facts)) {
+    if (!service.starts || answer?.kind !== 'local') continue;
+
+    const message = say(
+      'The registry doesn’t have the image {0} for {1}, and Swarmscope doesn’t know whether each node already has it.',
+      image,
+      service.name,
+    );
+    yield doubtOf(localImage, [service.name], message);
+  }
+}

@@ -8,4 +8,14 @@ export const privateImage: Cause = {
     what: 'The registry requires a login for this image, and the deployment doesn’t pass yours to the nodes.',
     fix: 'Deploy with `--with-registry-auth`.',
   },
+  onCopy: findPrivateImages,
 };
+
+function* findPrivateImages(facts: ChangeFacts): Generator<Problem> {
+  for (const { service, image, answer } of facts.withRegistryAuth ? [] : imageLookupsOf(facts)) {
+    if (!service.starts || answer?.kind !== 'found' || !answer.needsLogin) continue;
+
+    const message = say('Swarmscope doesn’t know whether the nodes have a login to pull {0} for {1}.', image, service.name);
+    yield doubtOf(privateImage, [service.name], message);
+  }
+}

@@ -9,4 +9,23 @@ export const loginNotSent: Cause = {
     details: ['Without the login, the service of a private image also loses its digest, so its tasks are replaced.'],
     fix: 'If the image is private, deploy with `--with-registry-auth`.',
   },
+  onCopy: findUnsentLogins,
 };
+
+function* findUnsentLogins(
+  { logins, withRegistryAuth, registry: answers, services }: ChangeFacts,
+): Generator<Problem> {
+  // Skip images that the registry found: its answer shows whether they are private, which the plan lists under "Not
+  // checked".
+  const isOpen = ({ starts, image }: TrialService) => starts && answers?.get(taggedImage(image))?.kind !== 'found';
+  const pulling = withRegistryAuth ? [] : services.filter(isOpen);
+  for (const [registry, users] of groupBy(pulling, ({ image }) => logins?.get(taggedImage(image)))) {
+    if (registry === undefined) continue;
+    const message = say(
+      'You have a login for {0}, and the nodes get this login only with --with-registry-auth. Without a login they can’t pull {1}, unless the registry allows anonymous pulls.',
+      registry,
+      shortList(users.map(({ image }) => image)),
+    );
+    yield effectOf(loginNotSent, [], message);
+  }
+}

@@ -8,4 +8,17 @@ export const heldPort: Cause = {
     what: 'A standalone container on the manager already uses the port that the service publishes.',
     fix: 'Stop the container, or publish another port.',
   },
+  onCopy: findHeldPorts,
 };
+
+function* findHeldPorts({ cluster, services }: ChangeFacts): Generator<Problem> {
+  for (const { name, after } of services) {
+    for (const port of after.Spec.EndpointSpec?.Ports ?? []) {
+      const held = portHolder(port, cluster);
+      if (!held) continue;
+
+      const message = say('The service {0} publishes the port {1}, which the container {2} already uses on the manager.', name, held.port, held.container);
+      yield effectOf(heldPort, [], message);
+    }
+  }
+}

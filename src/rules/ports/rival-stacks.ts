@@ -9,3 +9,14 @@ export const rivalPorts: Cause = {
     fix: 'If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in `swarmscope.yml`.',
   },
 };
+
+export function describeRivalPorts(stack: string, rival: string, ports: string, services: readonly string[]): Problem {
+  const message = say(
+    'Docker refuses the stack {0} while {1} publishes {2}. Swarmscope doesn’t know whether you deploy both.',
+    stack,
+    rival,
+    ports,
+  );
+  const fix = say('If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in swarmscope.yml.');
+  return effectOf(rivalPorts, services, message, fix);
+}

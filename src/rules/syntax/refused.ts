@@ -8,4 +8,19 @@ export const refusedDeployment: Cause = {
     what: '`docker stack deploy` would stop with an error. Docker doesn’t undo its earlier steps, so a part of the stack may be deployed.',
     fix: 'Correct the mistake that the error names. You can’t accept this problem with `--accept`.',
   },
+  onCopy: findRefusal,
 };
+
+function* findRefusal({ refusal }: ChangeFacts): Generator<Problem> {
+  if (refusal !== undefined) yield refusalProblem(refusal);
+}
+
+export const refusalProblem = (refusal: string): Problem => ({
+  kind: 'refusal',
+  code: refusedDeployment.code,
+  severity: 'error',
+  level: 'failure',
+  clause: 'the deployment would be refused',
+  services: [],
+  message: verbatim(refusal),
+});

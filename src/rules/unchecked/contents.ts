@@ -9,4 +9,29 @@ export const unreadContents: Cause = {
     what: 'The secret or config exists in the swarm, but the plan can’t read its contents. Docker refuses the deployment if your file differs from them.',
     fix: 'Give the secret or config a new name whenever its file changes.',
   },
+  onCopy: findUnreadContents,
 };
+
+const maxNames = 12;
+
+function* findUnreadContents(facts: ChangeFacts): Generator<Problem> {
+  const { stack, loaded } = facts;
+  const cluster = realSwarmOf(facts);
+  if (!loaded || stack === undefined || !cluster) return;
+
+  const unread = (['secrets', 'configs'] as const).flatMap((kind) => {
+    const present = new Map(cluster[kind]?.map(({ Spec }) => [Spec.Name, Spec]));
+    return Object.entries(loaded.config[kind]).flatMap(([key, { external, file, name = scopedName(stack, key) }]) => {
+      if (external || !file || !present.has(name)) return [];
+      if (kind === 'secrets') return `secret ${name}`;
+      return present.get(name)?.Data === undefined && !cluster.fingerprints?.[name] ? `config ${name}` : [];
+    });
+  });
+  if (unread.length === 0) return;
+
+  const message = say(
+    'Swarmscope doesn’t know whether your files still match the contents of the deployed {0}. If they don’t, Docker refuses the deployment.',
+    shortList(unread, maxNames),
+  );
+  yield limitOf(unreadContents, [], message);
+}

@@ -1,3 +1,4 @@
+import { isFailure } from '../../simulation/swarm/precedent';
 import type { Cause } from '../cause';
 
 export const earlierFailure: Cause = {
@@ -12,4 +13,23 @@ export const earlierFailure: Cause = {
     ],
     fix: 'Read the cause with `docker service logs SERVICE`. If the tasks are meant to exit, add the label `swarmscope.one-shot=true`.',
   },
+  onCopy: findEarlierFailures,
 };
+
+function* findEarlierFailures(facts: ChangeFacts): Generator<Problem> {
+  for (const { name, after, rollout, isRevert } of unprovenServices(facts)) {
+    if (isRevert) continue;
+
+    if (after.Precedents?.some(isFailure) && !rollout?.tasks.some(({ error }) => error)) {
+      const message = say('Swarmscope doesn’t know whether the new tasks of {0} fail in the same way as its earlier tasks.', name);
+      yield doubtOf(earlierFailure, [name], message);
+    }
+    if (facts.hasUnclearExits?.(name)) {
+      const message = say(
+        "Swarmscope doesn’t know whether {0} is a periodic job, or a server that is stopped by its image's health check. Set the label swarmscope.one-shot to true for a job, or to false for a server.",
+        name,
+      );
+      yield doubtOf(earlierFailure, [name], message);
+    }
+  }
+}

@@ -8,4 +8,9 @@ export const guessedStart: Cause = {
     what: 'A task failed on the copy of the swarm for a reason that may not apply to your real swarm. The plan assumes that the task starts.',
     fix: 'Check the assumption that the message names.',
   },
+  onCopy: listAssumptions,
 };
+
+function listAssumptions({ assumptions = [] }: ChangeFacts): Problem[] {
+  return assumptions.map((message) => effectOf(guessedStart, [], message));
+}

@@ -8,4 +8,11 @@ export const unfinishedJob: Cause = {
     what: 'The job was still running on the copy of the swarm when the plan ended.',
     fix: 'After you deploy, run `swarmscope doctor --wait STACK` to watch the new tasks.',
   },
+  onCopy: findRunningJobs,
 };
+
+function* findRunningJobs(facts: ChangeFacts): Generator<Problem> {
+  for (const { name, after, rollout } of startingServices(facts))
+    if (isJob(after) && rollout?.capacity.at(-1)?.running)
+      yield doubtOf(unfinishedJob, [name], say('Swarmscope doesn’t know whether the job {0} completes.', name));
+}

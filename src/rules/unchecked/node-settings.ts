@@ -11,4 +11,19 @@ export const nodeSettings: Cause = {
     ],
     fix: 'Check the nodes that the message names, or constrain the service to the nodes that you have prepared.',
   },
+  onCopy: findNodeSettings,
 };
+
+function* findNodeSettings(facts: ChangeFacts): Generator<Problem> {
+  for (const { service, ofNodes, unproven } of findOpenSettings(facts)) {
+    if (ofNodes.length === 0) continue;
+
+    const { name } = service;
+    const settings = ofNodes.join('; ');
+    const message =
+      unproven.length > 0
+        ? say('Swarmscope doesn’t know whether {0} can start on {1} with {2}.', name, listHostnames(unproven), settings)
+        : say('Swarmscope doesn’t know whether the nodes can start {0} with {1}.', name, settings);
+    yield doubtOf(nodeSettings, [name], message);
+  }
+}

@@ -10,4 +10,15 @@ export const programSettings: Cause = {
     details: ['A limit counts if it is lower, and a health check also if it only gives the application less time.'],
     fix: 'After you deploy, run `swarmscope doctor --wait STACK` to watch the new tasks.',
   },
+  onCopy: findNewSettings,
 };
+
+function* findNewSettings(facts: ChangeFacts): Generator<Problem> {
+  for (const { service, ofProgram } of findOpenSettings(facts)) {
+    if (ofProgram.length === 0) continue;
+
+    const { name, image } = service;
+    const message = say('Swarmscope doesn’t know whether {0} (image {1}) works with {2}.', name, image, ofProgram.join('; '));
+    yield doubtOf(programSettings, [name], message);
+  }
+}

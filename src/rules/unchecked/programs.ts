@@ -9,4 +9,21 @@ export const imitatedPrograms: Cause = {
     what: 'A simulated container never runs the real code of its image. The plan assumes that your application starts and keeps running.',
     fix: 'After you deploy, run `swarmscope doctor --wait STACK` to watch the new tasks.',
   },
+  onCopy: findImitatedPrograms,
 };
+
+function* findImitatedPrograms(facts: ChangeFacts): Generator<Problem> {
+  const isImitated = ({ image }: TrialService) => realSwarmOf(facts) || facts.undescribedImages?.includes(image);
+  // Scaling up a spec that already runs needs no assumption about its program.
+  const isNew = ({ before, rollout }: TrialService) => !before || rollout?.updates.length || rollout?.before === 0;
+
+  const services = startingServices(facts).filter(isImitated).filter(isNew);
+  if (services.length === 0) return;
+
+  const message = say(
+    'Swarmscope doesn’t know whether the applications in {0} work, because the simulation only imitates {1}.',
+    shortList(namesOf(services)),
+    listImages(services),
+  );
+  yield limitOf(imitatedPrograms, namesOf(services), message);
+}

@@ -9,4 +9,15 @@ export const removedSettings: Cause = {
     details: ['The plan also reports a secret or a mount that moves to another path.'],
     fix: 'Make sure that the application no longer uses it.',
   },
+  onCopy: findRemovedSettings,
 };
+
+function* findRemovedSettings(facts: ChangeFacts): Generator<Problem> {
+  for (const { service, removed } of findOpenSettings(facts)) {
+    if (removed.length === 0) continue;
+
+    const { name, image } = service;
+    const message = say('Swarmscope doesn’t know whether {0} (image {1}) works without {2}.', name, image, removed.join('; '));
+    yield doubtOf(removedSettings, [name], message);
+  }
+}

@@ -1,3 +1,4 @@
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { Cause } from '../cause';
 
 export const revertedChange: Cause = {
@@ -8,4 +9,103 @@ export const revertedChange: Cause = {
     what: 'A service has a setting that its stack file lacks, such as the image of a hotfix, and the deployment replaces it. Docker doesn’t record who changed a service. So the plan reports an image that no deployment has set, and the settings that the service’s latest update changed, if that update scaled it, bears the marks of `docker service update`, or left the rest of the stack alone.',
     fix: 'To keep that change, write it into the stack file. `swarmscope diff` shows all differences.',
   },
+  onCopy: findRevertedChanges,
 };
+
+const digest = /@.*/;
+const imageNameOf = (image = ''): string => taggedImage(image.replace(digest, ''));
+const deployedImageOf = (spec: Service['Spec'] | undefined) => spec?.Labels?.[imageLabel];
+
+/** Only `docker stack deploy` writes the label, so an image that differs from it was set in another way. */
+function hasImageByHand({ Spec }: Service): boolean {
+  const deployed = deployedImageOf(Spec);
+  return deployed !== undefined && imageNameOf(deployed) !== imageNameOf(Spec.TaskTemplate.ContainerSpec?.Image);
+}
+
+/** True if something suggests that a service's latest update was no deployment. */
+function seemsUpdatedByHand(service: Service, cluster: ClusterView): boolean {
+  const { Spec, PreviousSpec } = service;
+  if (!PreviousSpec || deployedImageOf(Spec) !== deployedImageOf(PreviousSpec) || isRolledBack(service)) return false;
+
+  const isScaled = !sameSpec(Spec.Mode, PreviousSpec.Mode) && sameSpec(Spec.TaskTemplate, PreviousSpec.TaskTemplate);
+  const isRewritten = hasEmptySections(Spec) && !hasEmptySections(PreviousSpec);
+  return isScaled || isRewritten || wasUpdatedAlone(service, cluster);
+}
+
+/** Some flags of `docker service update` leave empty sections in a spec, which a deployment omits. */
+const hasEmptySections = ({ TaskTemplate: { ContainerSpec, Resources } }: Service['Spec']): boolean =>
+  [ContainerSpec?.DNSConfig, Resources?.Limits, Resources?.Reservations].some(
+    (section) => section && Object.keys(section).length === 0,
+  );
+
+/** A deployment writes each service of its stack within this many milliseconds of another, even an unchanged one. */
+const deploymentTime = 30_000;
+
+function wasUpdatedAlone(service: Service, { services = [] }: ClusterView): boolean {
+  const others = services.filter((other) => other !== service && stackOf(other) === stackOf(service));
+  const updated = Date.parse(service.UpdateStatus?.StartedAt ?? service.UpdatedAt);
+  return others.length > 0 && others.every(({ UpdatedAt }) => Date.parse(UpdatedAt) < updated - deploymentTime);
+}
+
+/**
+ * Docker doesn't record who changed a service. Apart from the image, a change counts if the latest update made it,
+ * that update seems to be by hand, and the files still have the value from before.
+ */
+function findRevertedChanges({ edits = [], givenCluster, stack = '', loaded, showValues }: ChangeFacts): Problem[] {
+  if (!givenCluster || !loaded) return [];
+
+  const files = { stack, loaded, showValues };
+  const { cluster } = withFileValues(givenCluster, files);
+  const running = new Map(cluster.services?.map((service) => [service.Spec.Name, service]));
+  const changed = edits.filter(({ service, fields }) => fields.length > 0 && running.has(service));
+  const earlier = changed.length > 0 ? differencesBeforeLatestUpdate(cluster, files) : undefined;
+
+  return changed.flatMap(({ service: name, fields }): Problem[] => {
+    const service = running.get(name);
+    if (!service || !earlier) return [];
+
+    const differedBefore = (field: FieldChange) => earlier.get(name)?.some((other) => isSameEdit(field, other));
+    const image = fields.filter(({ path }) => path[0] === 'image' && hasImageByHand(service));
+    const latest = fields.filter(
+      (field) => field.path[0] !== 'image' && seemsUpdatedByHand(service, cluster) && !differedBefore(field),
+    );
+    if (image.length + latest.length === 0) return [];
+
+    const message = revertMessage(name, [...image, ...latest], image.length > 0);
+    const fix = say('To keep that change, write it into the stack file.');
+    return [effectOf(revertedChange, [name], message, fix)];
+  });
+}
+
+/** A list has one change for each item, and they share a path. */
+function isSameEdit(field: FieldChange, other: FieldChange): boolean {
+  if (field.path.join('.') !== other.path.join('.')) return false;
+
+  const [listed, otherListed] = [field, other].map((edit) => JSON.stringify(edit.new ?? edit.old));
+  return listed === otherListed || (field.new === undefined && other.new === undefined && isKeyed(field));
+}
+
+const isKeyed = ({ path }: FieldChange): boolean => path.length > 1 && path.at(-1) !== 'constraints';
+
+/** Compares the files with the services' previous specs. Returns undefined if Docker would refuse the files. */
+function differencesBeforeLatestUpdate(cluster: ClusterView, { stack, loaded, showValues }: ChangeInputs & { stack: string; loaded: LoadedStack }) {
+  const services = cluster.services?.map((service) => ({ ...service, Spec: service.PreviousSpec ?? service.Spec }));
+  try {
+    const compared = compareStack({ ...cluster, services }, loaded.config, stack, showValues);
+    return new Map(compared.map(({ service, fields }) => [scopedName(stack, service), fields]));
+  } catch {
+    return undefined;
+  }
+}
+
+const maxFields = 3;
+
+function revertMessage(service: string, fields: readonly FieldChange[], isSure: boolean): Message {
+  const edits = fields.slice(0, maxFields).map((field) => say('{0} {1}', service, [fieldText(field)]));
+  const rest = fields.slice(maxFields).map(({ path }) => path.join('.'));
+  if (rest.length > 0) edits.push(say('{0}', shortList(rest)));
+
+  return isSure
+    ? say('The deployment reverts a change that someone made to {0} by hand: {1}', service, edits)
+    : say('The deployment reverts the latest change to {0}, which someone may have made by hand: {1}', service, edits);
+}

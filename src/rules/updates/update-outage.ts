@@ -8,4 +8,10 @@ export const updateOutage: Cause = {
     what: 'The service has a published port or a route. Its old task stops before the application in the new one listens.',
     fix: 'Update with `order: start-first`, and give the service a health check.',
   },
+  onCopy: findAvoidableOutages,
 };
+
+function* findAvoidableOutages(facts: ChangeFacts): Generator<Problem> {
+  for (const { service, proxy, step } of findRoutedUpdates(facts))
+    if (step && !proxy) yield effectOf(updateOutage, [service.name], step);
+}

@@ -9,4 +9,14 @@ export const defaultedValue: Cause = {
     what: 'A variable isn’t set, and its default differs from the value that the running service has.',
     fix: 'Export the variable before you deploy, because `docker stack deploy` doesn’t read `.env`.',
   },
+  onCopy: findLostValues,
 };
+
+function* findLostValues({ givenCluster, loaded, stack = '', env }: ChangeFacts): Generator<Problem> {
+  if (!givenCluster || !loaded || !env) return;
+
+  for (const { variable, services, places } of findDefaultedValues(givenCluster, loaded, stack, env))
+    yield effectOf(defaultedValue, services, describeDefaultedValue(variable, places));
+}
+
+export const describeDefaultedValue = (variable: string, places: string): Message => say('The variable {0} isn’t set, so its default overwrites the current value in the running stack: {1}. docker stack deploy doesn’t read .env.', variable, places);

@@ -31,7 +31,8 @@ export interface Fix {
 }
 
 /** A finding about a stack file, reported before deployment. */
-export interface FileProblem {
+export interface FileProblem extends Problem {
+  readonly kind: 'file';
   readonly stack: string;
   /** The full name of the service that it concerns, if any. */
   readonly services: readonly string[];
@@ -70,3 +71,5 @@ export interface FileProblem {
   /** True if the finding depends on the target cluster. */
   readonly isAboutCluster: boolean;
 }
+
+export const isFileProblem = (problem: Problem): problem is FileProblem => problem.kind === 'file';

@@ -49,6 +49,7 @@ export class Report {
     const range = details.range ?? (details.key ? view.keyRange(path) : view.rangeOf(path, details.part));
     const { name: file, document } = details.source ?? view.sourceOf(path);
     this.found.push({
+      kind: 'file',
       stack: this.stack,
       services: path[0] === 'services' && path.length > 1 ? [scopedName(this.stack, String(path[1]))] : [],
       places: [{ file, line: document.position(range.start).line }],

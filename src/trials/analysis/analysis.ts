@@ -75,8 +75,10 @@ export interface AnalysedStack {
   /** The findings of the rules, without the silenced ones. */
   readonly diagnostics: readonly FileProblem[];
   readonly silenced: readonly FileProblem[];
-  /** The result of the trial, with the findings of the rules. */
-  readonly plan?: Plan;
+  /** Those findings, merged with what the trial shows. */
+  readonly problems: readonly Problem[];
+  /** The result of the trial, with the same problems as a report and a gate need them. */
+  readonly plan?: JudgedPlan;
 }
 
 export interface Analysis {

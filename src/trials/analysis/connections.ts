@@ -22,6 +22,8 @@ import type { Silencer } from './silence';
 
 export interface DeclaredConnection extends TriedConnection {
   readonly declaration?: Declaration | undefined;
+  /** True if a finding of the rules reports this failure, and so underlines it already. */
+  readonly isExplained?: boolean | undefined;
 }
 
 export interface StackConnections {
@@ -30,7 +32,7 @@ export interface StackConnections {
   /** The stacks that Docker would refuse, if only for an example value. Their connections are unknown. */
   readonly refused: readonly UnreadStack[];
   /** The services that wouldn't run. */
-  readonly failures: readonly PlanFailure[];
+  readonly failures: readonly Problem[];
   /** The first lines of the services that wouldn't run, or that make connections fail. */
   readonly serviceLines?: ReadonlyMap<string, FileLine>;
   readonly stackLines?: ReadonlyMap<string, FileLine>;
@@ -66,14 +68,13 @@ export async function listConnections(
     connections.push({ ...connection, ...ofRule, declaration });
   }
 
-  const problems = new Set(plans.flatMap(problemsOfPlan).map(({ source }) => source));
-  const failures = plans.flatMap((plan) => plan.failures ?? []).filter((failure) => problems.has(failure));
-  const culprits = [...failures.map(({ service }) => service), ...tried.map(({ fault }) => fault?.service)];
+  const failures = plans.flatMap(({ problems }) => problems).filter(({ kind }) => kind === 'task');
+  const culprits = [...failures.map(firstService), ...tried.map(({ fault }) => fault?.service)];
   const places = new PlaceFinder(stacks);
 
   return {
     connections,
-    silencedCount: sumOfSilenced(plans),
+    silencedCount: countSilenced(plans),
     unreadInputs: stacks
       .filter(({ isNeighbour }) => !isNeighbour)
       .flatMap(unreadInputDoubts)
@@ -89,17 +90,17 @@ export async function listConnections(
 }
 
 /** Returns the place at which a rule reports the same failure, so that all commands point to one line. */
-function placeAndFixOfFinding(connection: TriedConnection, { stack, diagnostics, written }: AnalysedStack) {
+function placeAndFixOfFinding(connection: TriedConnection, { diagnostics, written }: AnalysedStack) {
   if (connection.result !== 'fails') return undefined;
 
-  const broken = { ...connection, codes: connectionCodes(connection) };
   const [finding, another] = diagnostics.filter(
-    (one) => scopedName(stack, one.entry ?? '') === connection.service && reportsConnection(one, broken),
+    (one) => firstService(one) === connection.service && explainsConnection(one, connection),
   );
   const source = written.sources.find(({ name }) => name === finding?.file);
-  if (!finding || another || !source) return undefined;
+  if (!finding || another || !source) return finding && { isExplained: true };
 
-  return { declaration: declarationAt(source, finding.range), fix: describeFix(finding) ?? connection.fix };
+  const declaration = declarationAt(source, finding.range);
+  return { isExplained: true, declaration, fix: describeFix(finding) ?? connection.fix };
 }
 
 export const joinConnections = (parts: readonly StackConnections[]): StackConnections => ({
@@ -109,13 +110,15 @@ export const joinConnections = (parts: readonly StackConnections[]): StackConnec
   failures: parts.flatMap(({ failures }) => failures),
   serviceLines: new Map(parts.flatMap(({ serviceLines = [] }) => [...serviceLines])),
   stackLines: new Map(parts.flatMap(({ stackLines = [] }) => [...stackLines])),
-  silencedCount: sumOfSilenced(parts),
+  silencedCount: parts.reduce((sum, { silencedCount = 0 }) => sum + silencedCount, 0),
   unreadInputs: parts.flatMap(({ unreadInputs = [] }) => unreadInputs),
   assumed: [...new Set(parts.flatMap(({ assumed }) => assumed))],
   assumptions: distinctAssumptions(parts.flatMap(({ assumptions = [] }) => assumptions)),
 });
 
-function refusalOf({ stack, refusal, isUntried, doubts }: Plan): UnreadStack[] {
+function refusalOf(plan: JudgedPlan): UnreadStack[] {
+  const { stack, refusal, isUntried } = plan;
+  const doubts = doubtsAndLimits(plan).map(({ message }) => english(message));
   const error = isUntried ? `Not checked: ${doubts.join(' ')}` : refusal?.trim();
   return error === undefined ? [] : [{ stack, error, isUntried }];
 }

@@ -21,7 +21,7 @@ export interface CopyContents {
 }
 
 export interface Deployment extends CopyContents {
-  readonly plans: readonly Plan[];
+  readonly plans: readonly JudgedPlan[];
   readonly ofCrashed: readonly TriedConnection[];
   /** Undefined if no stack got as far as the copy. */
   readonly nodeCount: number | undefined;

@@ -80,7 +80,7 @@ export class PlaceFinder {
   }
 
   /** Gives each problem of a plan its line, unless a finding of `check` has done so. */
-  async withPlaces(plan: Plan): Promise<Plan> {
+  async withPlaces(plan: JudgedPlan): Promise<JudgedPlan> {
     const { connections = [], changes = [] } = plan.compared ?? {};
     const failing = connections.filter(({ result }) => result === 'fails');
 
@@ -89,36 +89,30 @@ export class PlaceFinder {
       const line = await this.declarationLine(connection);
       if (line) declared.set(connectionKey(connection), line);
     }
-    const lineOf = (connection: Connection | undefined) => connection && declared.get(connectionKey(connection));
-
-    const brokenConnections = plan.brokenConnections?.map((broken) => {
-      const same = failing.find((one) => one.service === broken.service && causeKey(one) === broken.causeKey);
-      return { ...broken, place: broken.place ?? lineOf(same) };
-    });
-    const connectionChanges = plan.connectionChanges?.map((change) => {
-      const same = changes.find(
-        ({ kind, service, host }) => kind === change.kind && service === change.service && host === change.host,
-      );
-      return { ...change, place: change.place ?? (change.kind === 'vanished' ? undefined : lineOf(same?.connection)) };
-    });
 
     const services = this.serviceLines([
-      ...problemsOfPlan(plan).map(({ service }) => service),
+      ...plan.problems.filter(({ kind, severity }) => kind !== 'file' || severity !== 'note').map(firstService),
       ...outagesOf(plan).map(({ service }) => service),
-      ...(plan.warnings ?? []).map((warning) => warning.services?.[0]),
       ...failing.map(({ fault }) => fault?.service),
     ]);
-    const places = { stack: this.stackLines([plan]).get(plan.stack), services, connections: declared };
+    const lineOf = (problem: Problem) => {
+      const own = isConnectionProblem(problem) ? declared.get(connectionKey(problem.connection)) : undefined;
+      return own ?? (isBrokenConnection(problem) ? undefined : services.get(firstService(problem) ?? ''));
+    };
+    const problems = plan.problems.map((problem) => {
+      const line = lineOf(problem);
+      return problem.places || !line ? problem : { ...problem, places: [line] };
+    });
 
-    return { ...plan, brokenConnections, connectionChanges, places };
+    return { ...plan, problems, places: { stack: this.stackLines([plan]).get(plan.stack), services, connections: declared } };
   }
 
   /** Finds the mounted lines that connections and failures mention. */
-  async mountedLines({ connections = [], failures = [] }: Plan): Promise<MountedLine[]> {
+  async mountedLines(plan: JudgedPlan): Promise<MountedLine[]> {
     const mentioned = [
-      ...connections.map(({ service, declaredIn }) => ({ service, declaredIn })),
-      ...failures.flatMap(({ service, message, evidence }) =>
-        filePlacesIn([message, ...evidence].join('\n')).map(({ place }) => ({ service, declaredIn: place })),
+      ...triedConnections(plan).map(({ service, declaredIn }) => ({ service, declaredIn })),
+      ...allOfKind(plan, 'task').flatMap(({ services: [service = ''] = [], message, evidence = [] }) =>
+        filePlacesIn([message, ...evidence].map(english).join('\n')).map(({ place }) => ({ service, declaredIn: place })),
       ),
     ];
     const stackFiles = new Set(this.stacks.flatMap(({ loaded }) => loaded.sources).map(({ name }) => name));

@@ -64,13 +64,8 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   if (typeof found !== 'string') {
     const results = stacks.map(({ opened, stack, written }, index) => {
       const { diagnostics = [], silenced = [] } = found[index] ?? {};
-      return {
-        opened,
-        stack,
-        written,
-        diagnostics: isGuess(opened) ? diagnostics.map(asWarning) : diagnostics,
-        silenced,
-      };
+      const problems = diagnostics.map(isGuess(opened) ? asDoubt : withLevel);
+      return { opened, stack, written, diagnostics: problems, problems, silenced };
     });
     return { stacks: results, unread: [] };
   }
@@ -89,8 +84,9 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   return { stacks: [], unread };
 }
 
-const asWarning = (finding: FileProblem): FileProblem =>
-  finding.severity === 'error' ? { ...finding, severity: 'warning' } : finding;
+/** The problems of a file that may be no stack are at most doubts. */
+const asDoubt = (finding: FileProblem): FileProblem =>
+  levelOf(finding) ? { ...finding, severity: 'warning', level: 'doubt' } : finding;
 
 /** Returns the message of an error in the steps. An error of their runner, such as a cancellation, passes. */
 function* catching<Result>(steps: Generator<void, Result>): Generator<void, Result | string> {

@@ -25,74 +25,72 @@ export class Silencer {
   readonly #ignored: ReadonlySet<string>;
   readonly #texts = new Map<string, string>();
   readonly #tests = new Map<string, LineTest>();
-  /** The silenced findings of the rules, with the full names of their services. */
-  readonly #findings: readonly { readonly service: string; readonly finding: FileProblem }[];
+  /** The silenced findings of the rules. */
+  readonly #findings: readonly FileProblem[];
 
   constructor(
     stacks: readonly AnalysedStack[],
     private readonly finder: PlaceFinder,
-    private readonly request: AnalysisRequest,
+    request: Pick<AnalysisRequest, 'ignore'>,
   ) {
     this.#ignored = new Set(request.ignore?.flatMap(silencedCodes));
-    this.#findings = stacks.flatMap(({ stack, silenced }) =>
-      silenced.map((finding) => ({ service: scopedName(stack, finding.entry ?? ''), finding })),
-    );
+    this.#findings = stacks.flatMap(({ silenced }) => silenced);
     for (const { name, document } of stacks.flatMap(({ written }) => written.sources))
       this.#texts.set(name, document.text);
   }
 
-  /** Takes the silenced connections out of a plan, and counts them with the silenced `findings` of its files. */
-  async dropConnections(plan: Plan, findings: readonly FileProblem[]): Promise<Plan> {
+  /** Moves a plan's silenced problems to their own list, with the silenced `findings` of its files. */
+  async silencePlan(plan: JudgedPlan, findings: readonly FileProblem[]): Promise<JudgedPlan> {
     const { compared } = plan;
     const dropped: TriedConnection[] = [];
     for (const connection of compared?.connections ?? []) if (await this.silences(connection)) dropped.push(connection);
 
-    const repeated = new Set(dropped.flatMap((connection) => this.#findingsAbout(connection)));
-    const others = findings.filter((finding) => finding.severity !== 'note' && !repeated.has(finding));
-    const silencedCount = new Set(dropped.map(causeKey)).size + others.length || undefined;
-    if (!compared || dropped.length === 0) return { ...plan, silencedCount };
+    const kept =
+      compared && dropped.length > 0
+        ? replaceConnections(plan, {
+            ...compared,
+            connections: compared.connections.filter((connection) => !dropped.includes(connection)),
+            changes: compared.changes.filter(({ connection }) => !dropped.includes(connection)),
+          })
+        : plan;
+    const standing = kept.problems.filter(
+      (problem) => isStanding(problem, plan) && this.#isMarked(codesOf(problem), this.#linesOf([firstService(problem)])),
+    );
 
-    const rest = {
-      ...compared,
-      connections: compared.connections.filter((connection) => !dropped.includes(connection)),
-      changes: compared.changes.filter(({ connection }) => !dropped.includes(connection)),
+    const isCounted = (finding: FileProblem) =>
+      finding.severity !== 'note' && !dropped.some((connection) => explainsConnection(finding, connection));
+    const byCause = new Map(dropped.map((connection) => [causeKey(connection), brokenProblem(connection)]));
+    return {
+      ...kept,
+      problems: kept.problems.filter((problem) => !standing.includes(problem)),
+      silenced: [...byCause.values(), ...findings.filter(isCounted), ...standing],
     };
-    return { ...plan, ...plannedConnections(rest, wordsFor(this.request.trial ?? {})), compared: rest, silencedCount };
-  }
-
-  /** Marks the other silenced problems of a plan, which must have its places. */
-  markProblems(plan: Plan): Plan {
-    const silenced = problemsOfPlan(plan)
-      .filter((problem) => isStanding(problem, plan) && this.#isMarked(codesOf(problem), problem.places ?? []))
-      .map(identityOf);
-
-    return silenced.length > 0
-      ? { ...plan, silenced, silencedCount: (plan.silencedCount ?? 0) + silenced.length }
-      : plan;
   }
 
   /** A connection whose earlier state is unknown may work today, so only a new or failing one can be silenced. */
   async silences(connection: TriedConnection): Promise<boolean> {
-    const { result, before = 'fails', code = '', service, fault } = connection;
+    const { result, before = 'fails', service, fault } = connection;
     if (result !== 'fails' || before !== 'fails') return false;
-    if (this.#findingsAbout(connection).length > 0) return true;
+    if (this.#findings.some((finding) => explainsConnection(finding, connection))) return true;
 
     const declared = await this.finder.declarationLine(connection);
-    const places = [...(declared ? [declared] : []), ...this.finder.serviceLines([service, fault?.service]).values()];
-    return this.#isMarked(['broken-connection', code, ...connectionCodes(connection)], places);
+    const places = [...(declared ? [declared] : []), ...this.#linesOf([service, fault?.service])];
+    return this.#isMarked([brokenConnection.code, ...connectionCodes(connection)], places);
   }
 
-  /** True if one of these codes is silenced for a service: at its first line, or at the line where a rule found it. */
-  silencesAt(service: string, codes: readonly string[]): boolean {
-    const isFound = this.#findings.some((own) => own.service === service && codes.includes(own.finding.code));
-    return isFound || this.#isMarked(codes, [...this.finder.serviceLines([service]).values()]);
+  /** True if a running swarm's problem is silenced for each of its connections, or else for each of its services. */
+  async silencesRunning(problem: Problem & { readonly connections?: readonly TriedConnection[] }): Promise<boolean> {
+    const { connections, services = [problem.culprit] } = problem;
+    if (connections) return (await Promise.all(connections.map((one) => this.silences(one)))).every(Boolean);
+
+    const codes = silencedCodes(problem.code);
+    const isFound = (service: string | undefined) =>
+      this.#findings.some((finding) => firstService(finding) === service && codes.includes(finding.code));
+    return services.every((service) => isFound(service) || this.#isMarked(codes, this.#linesOf([service])));
   }
 
-  #findingsAbout(connection: TriedConnection): FileProblem[] {
-    const broken = { ...connection, codes: connectionCodes(connection) };
-    return this.#findings
-      .filter(({ service }) => service === connection.service || service === connection.fault?.service)
-      .flatMap(({ finding }) => (reportsConnection(finding, broken) ? finding : []));
+  #linesOf(services: readonly (string | undefined)[]): FileLine[] {
+    return [...this.finder.serviceLines(services).values()];
   }
 
   #isMarked(codes: readonly string[], places: readonly FileLine[]): boolean {
@@ -119,8 +117,8 @@ function lineTestOf(text: string): LineTest {
 }
 
 /** True for a problem of services that are new or stay as they are, unless it is about their data or connections. */
-function isStanding({ kind, services, isConnection, subject }: Problem, plan: Plan): boolean {
-  if (kind === 'refusal' || kind === 'data' || isConnection || subject !== undefined) return false;
+function isStanding({ kind, code, level, services = [] }: Problem, plan: Plan): boolean {
+  if (kind === 'data' || kind === 'connection' || (!level && code !== revertedChange.code)) return false;
 
   const isUntouched = (name: string) =>
     plan.services?.some(({ service, change }) => service === name && (change === 'create' || change === 'none'));

@@ -54,12 +54,25 @@ async function tryRound(round: Round, absent: readonly UnreadStack[], request: R
   return tryCompleted(round, { ...completion, assumptions }, request);
 }
 
-/** `chooseFindings` returns the findings of the rules that a stack's plan shows. */
+/** Judges a stack's merged problems against an earlier side. */
+export type Comparer = (stack: AnalysedStack, plan: JudgedPlan, files: CompletedStack) => JudgedPlan;
+
+/** Marks the mistakes in the files that the running stack has too. */
+function compareWithSwarm(cluster: ClusterView | undefined): Comparer {
+  return ({ written, diagnostics }, plan, files) => {
+    const hasMistake = diagnostics.some(({ severity }) => severity !== 'note');
+    const running = cluster && hasMistake ? readRunningSide(files, cluster) : undefined;
+    const { added } = compareSides(running, { written, problems: plan.problems });
+    const problems = plan.problems.map((problem) => (added.includes(problem) ? problem : { ...problem, isOld: true }));
+    return ratePlan({ ...plan, problems });
+  };
+}
+
 export async function tryCompleted(
   round: Round,
   { stacks: completed, unread, rivalries, assumptions: ofNeighbours }: Completion,
   request: RequestWithTrial,
-  chooseFindings = ({ diagnostics }: AnalysedStack) => diagnostics,
+  compare = compareWithSwarm(request.cluster),
 ) {
   const { cluster, files, trial } = request;
   const { plans, options, ofCrashed, nodeCount, ...copy } = await deploy(completed, request);
@@ -79,25 +92,24 @@ export async function tryCompleted(
     const result = checked.stacks.find(({ opened }) => opened === stack.source.opened);
     if (!tried || !result) continue;
 
-    const { written } = result;
-    const diagnostics = chooseFindings(result);
-    const clashes = rivalries.filter((rivalry) => rivalry.stack === stack.stack).map(rivalWarning);
+    const { written, diagnostics } = result;
+    const clashes = rivalries.filter((rivalry) => rivalry.stack === stack.stack).map(rivalProblem);
     const hosts = isAlone && !cluster ? assumedHosts(written, tried) : [];
     const examples = reported.length === 1 && tried.missing && (await completeOne(stack.source, request, allExamples));
     const isRunning = cluster?.services?.some((service) => stackOf(service) === stack.stack);
-    const whole: Plan = {
-      ...failIgnoredNames(tried, diagnostics, wordsFor(trial)),
+    const whole: JudgedPlan = {
+      ...tried,
+      problems: [...clashes.map((clash) => ({ ...clash, stack: stack.stack })), ...tried.problems],
       ...(isGuess(result.opened) && !isRunning && { isGuess: true }),
-      ...(clashes.length > 0 && { warnings: [...clashes, ...(tried.warnings ?? [])] }),
       ...(examples && { withExamples: await planStack({ ...options, ...stack, ...examples }) }),
       assumed: [...(tried.assumed ?? []), ...hosts, ...assumedLines(ofNeighbours)],
       assumptions: [...(tried.assumptions ?? []), ...ofNeighbours],
     };
 
-    // A silenced connection must not take the place of a finding that isn't silenced.
-    const kept = await silencer.dropConnections(whole, result.silenced);
-    const explained = withFlaws(kept, written, diagnostics, wordsFor(trial), newErrors(diagnostics, stack, cluster));
-    stacks.push({ ...result, plan: silencer.markProblems(await finder.withPlaces(explained)) });
+    // Silencing comes first, so that a silenced problem doesn't take the place of one that isn't silenced.
+    const audible = await silencer.silencePlan(decideConnections(whole, diagnostics), result.silenced);
+    const merged = await finder.withPlaces(mergeMistakes(audible, diagnostics));
+    stacks.push({ ...result, problems: merged.problems, plan: compare(result, merged, stack) });
   }
 
   const inputs = completed.map((stack) => ({ ...options, ...stack }));

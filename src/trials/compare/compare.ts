@@ -29,11 +29,11 @@ export async function compareWithBase(
 
   const checked = after.stacks.map((stack) => {
     const old = before.stacks.find(({ opened }) => opened === sides.earlier.get(stack.opened)?.opened);
-    const findings = compareFindings(old, stack);
-    return { ...stack, findings, diagnostics: findings.added.map(({ source }) => source) };
+    const findings = compareSides(old, stack);
+    return { ...stack, findings, problems: findings.added, diagnostics: findings.added.filter(isFileProblem) };
   });
   const list = (part: 'kept' | 'gone') =>
-    checked.flatMap(({ findings }) => findings[part]).filter(({ level }) => level);
+    checked.flatMap(({ findings }) => findings[part]).filter(({ severity }) => severity !== 'note');
   const ofRules = {
     stacks: checked,
     unread: [],
@@ -58,7 +58,7 @@ export async function compareWithBase(
     difference: {
       stackCount: sides.stacks.length + sides.unread.length + sides.stillUnread,
       olderCount: olderCount + sides.stillUnread,
-      repaired: repaired.map(({ code, message }) => ({ code, message })),
+      repaired: repaired.map(({ code, severity, message }) => ({ code, severity, message })),
       removed: sides.removed.map(({ stack }) => stack),
       assumptions,
     },

@@ -17,7 +17,7 @@ export interface Difference {
   readonly stackCount: number;
   /** The number of problems that both sides have. */
   readonly olderCount: number;
-  readonly repaired: readonly Entry[];
+  readonly repaired: readonly Problem[];
   /** The stacks that only the base has. */
   readonly removed: readonly string[];
   /** What a trial assumes only for the change. */

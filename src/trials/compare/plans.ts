@@ -1,100 +1,71 @@
-// Takes the problems that the base has too out of a plan.
-
-import { fileLineText } from '../../formats/file-line';
-import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
-import type { Problem } from '../../problems/problem';
-import { identityOf } from '../../problems/problem';
-import type { LeftData } from '../plan/data/left-data';
-import type { Plan, PlanFlaw } from '../plan/plan';
-import { problemsOfPlan } from '../problems/of-plan';
-import { doubtLists } from '../run/change/result';
-import type { Finding } from './findings';
-import type { Matched } from './match';
-import { matchItems } from './match';
+// Judges the plan of a change against the plan of its base. Only the new problems stay in it.
 
 export interface ComparedPlan {
-  readonly plan: Plan;
+  readonly plan: JudgedPlan;
   readonly olderCount: number;
   readonly repaired: readonly Problem[];
 }
 
-function keyOf(problem: Problem): string {
-  // A connection's code says what a change does to it, and so differs between the sides.
-  if (problem.isConnection) return identityOf({ ...problem, code: undefined });
+export const isError = ({ severity }: Problem): boolean => severity === 'error';
 
-  // One service can raise many doubts with one code, which only their texts tell apart.
-  return identityOf(problem) + (problem.kind === 'doubt' ? problem.message : '');
+/** `before` is the base alone. `after` is the change, on a copy that runs the base. */
+export function compareWithBasePlan(before: Side | undefined, written: LoadedStack, after: JudgedPlan): ComparedPlan {
+  const { added, kept, gone } = compareSides(before, { written, problems: after.problems, plan: after });
+
+  const isNew = (problem: Problem) => isMereEffect(problem) || (added.includes(problem) && !isIndependent(problem, after));
+  const problems = after.problems
+    .filter(isNew)
+    .map((problem): Problem => (wasUnusable(problem, gone) ? { ...problem, level: 'doubt', clause: 'data may stay behind' } : problem));
+  const wereFailing = new Set(after.problems.filter((one) => one.kind === 'task' && !isNew(one)).map(firstService));
+  const fails = [...problems, ...(after.silenced ?? [])].some(({ kind }) => kind === 'task');
+  const rest = { ...excuseServices(after, wereFailing), problems, settledAt: fails ? undefined : (after.settledAt ?? 0) };
+
+  const isUntried = before?.plan && isStillRefused(before.plan, after) && !added.filter(isFileProblem).some(isError);
+  const refused = isUntried ? markUntried(rest) : keepRefusal(rest, after);
+  return { plan: ratePlan(refused, before !== undefined), ...countEarlier(kept, gone, after) };
 }
 
-/** `before` is the plan of the base alone. `after` is that of the change, with only the new findings of the rules. */
-export function comparePlans(
-  before: Plan | undefined,
-  after: Plan,
-  findings: Matched<Finding>,
-  words: (message: Message) => string,
-): ComparedPlan {
-  const earlier = before ? listTriedProblems(before) : [];
-  const later = listTriedProblems(after);
-  const { added, gone } = matchItems(earlier, later, [keyOf, (problem) => problem.taskError ?? keyOf(problem)]);
+/** What a change does is worth a line even if the first deployment did it too. */
+const isMereEffect = ({ kind, severity, code }: Problem): boolean =>
+  kind === 'data' || (kind !== 'file' && severity === 'note' && code !== revertedChange.code);
 
-  const older = later.filter((problem) => !added.includes(problem) || isIndependent(problem, after));
-  const rest = {
-    ...dropProblems(after, older),
-    leftData: after.leftData?.map((data) =>
-      wasUnusable(data, findings) ? { ...data, level: 'doubt' as const } : data,
-    ),
-    flaws: [...(after.flaws ?? []), ...(before ? listNewNotes(findings, words) : [])],
-  };
-  const plan =
-    before && isStillRefused(before, after) && !findings.added.some(isError) ? markUntried(rest, words) : rest;
+function countEarlier(kept: readonly Problem[], gone: readonly Problem[], after: JudgedPlan) {
+  const mistakes = [
+    ...kept.filter(isFileProblem).filter(isError),
+    ...gone.filter(isFileProblem).filter(({ severity }) => severity !== 'note'),
+  ];
 
-  // A finding of the rules stands for the refusal or the failure that it explains.
-  const known = [...findings.kept.filter(isError), ...findings.gone.filter(({ level }) => level)];
-  const lines = new Set(known.flatMap(({ places = [] }) => places.map(fileLineText)));
+  // A mistake in the files stands for the refusal or the failure that it explains.
+  const lines = new Set(mistakes.flatMap(({ places }) => places.map(fileLineText)));
   const isExplained = ({ kind, places = [] }: Problem) =>
-    kind === 'refusal' ? known.length > 0 : places.some((place) => lines.has(fileLineText(place)));
-  const counted = [...known, ...earlier.filter((problem) => problem.kind !== 'doubt' && !isExplained(problem))];
+    kind === 'refusal' ? mistakes.length > 0 : places.some((place) => lines.has(fileLineText(place)));
+  const isCounted = (problem: Problem) =>
+    !isFileProblem(problem) && problem.level !== undefined && problem.level !== 'doubt' && !isExplained(problem);
+  const counted = [...mistakes, ...[...kept, ...gone].filter(isCounted)];
 
   // What doesn't run shows no repair.
-  const runs = ({ service }: Problem) =>
-    after.refusal === undefined && !after.failures?.some((failure) => failure.service === service);
-  const absent = new Set<Problem>([...findings.gone, ...gone.filter(runs)]);
-  const repaired = counted.filter((problem) => absent.has(problem));
-  return { plan, repaired, olderCount: counted.length - repaired.length };
+  const failing = failingServices(after);
+  const isShown = (problem: Problem) =>
+    isFileProblem(problem) || (after.refusal === undefined && !failing.has(firstService(problem)));
+  const repaired = counted.filter((problem) => gone.includes(problem) && isShown(problem));
+  return { repaired, olderCount: counted.length - repaired.length };
 }
 
 /** True if the server refuses to start with the base's mount, so that it can't have stored anything through it. */
-const wasUnusable = ({ service }: LeftData<string>, { gone }: Matched<Finding>): boolean =>
-  gone.some((finding) => finding.code === 'moved-data' && isError(finding) && finding.services.includes(service));
-
-/** A whole project has too many notes for a plan, but the few that an edit brings in deserve a look. */
-function listNewNotes({ added }: Matched<Finding>, words: (message: Message) => string): PlanFlaw[] {
-  return added.flatMap(({ source: { severity, code, message }, places: [place] = [] }) =>
-    severity === 'note' && place ? { ...place, severity, code, message: words(message) } : [],
-  );
-}
-
-/** Lists the problems that don't come from the rules. One fault has another code in an update, but the same error. */
-function listTriedProblems(plan: Plan): (Problem & { readonly taskError?: string })[] {
-  return problemsOfPlan({ ...plan, flaws: [] }).map((problem) => {
-    const isFailure = plan.failures?.some((failure) => failure === problem.source);
-    const task = isFailure ? plan.pending.find(({ service }) => service === problem.service) : undefined;
-    return { ...problem, taskError: task && `${task.service} ${task.message}` };
-  });
-}
+const wasUnusable = (problem: Problem, gone: readonly Problem[]): boolean =>
+  problem.kind === 'data' &&
+  problem.level !== undefined &&
+  gone.some((old) => old.code === movedData.code && isError(old) && firstService(old) === firstService(problem));
 
 /** True if the trial itself shows that a problem doesn't come from the change. */
-function isIndependent({ kind, code, services, source }: Problem, plan: Plan): boolean {
+function isIndependent({ kind, code, services = [], isOld }: Problem, plan: Plan): boolean {
   const stays = (name: string) => plan.services?.some(({ service, change }) => service === name && change === 'none');
-  const isAboutSettings = code === 'program-settings' || code === 'node-settings';
+  const isAboutSettings = code === programSettings.code || code === nodeSettings.code;
   const ran = plan.rollouts.some(({ service, before }) => services.includes(service) && before > 0);
-  const wasDown = !ran && (plan.failures ?? []).some((failure) => failure === source);
+  const wasDown = kind === 'task' && !ran;
 
-  return kind === 'old-connection' || ((isAboutSettings || wasDown) && services.every(stays));
+  return isOld === true || ((isAboutSettings || wasDown) && services.every(stays));
 }
-
-export const isError = ({ level }: Finding): boolean => level === 'failure';
 
 /** Docker names only a file's first mistake. For these refusals, the rules say whether there is a new one. */
 function isStillRefused(before: Plan, after: Plan): boolean {
@@ -102,50 +73,33 @@ function isStillRefused(before: Plan, after: Plan): boolean {
   return before.refusal === after.refusal || before.services === undefined;
 }
 
-function dropProblems(plan: Plan, problems: readonly Problem[]): Plan {
-  const sources = new Set(problems.map(({ source }) => source));
-  const keep = <Item extends object>(items: readonly Item[] = []) => items.filter((item) => !sources.has(item));
-  const failures = keep(plan.failures);
-  const wasFailing = (service: string) => plan.failures?.some((one) => one.service === service && sources.has(one));
-  const wasBroken = (change: { readonly service: string; readonly host: string }) =>
-    problems.some(
-      ({ isConnection, service, subject }) => isConnection && service === change.service && subject === change.host,
-    );
-
-  return {
-    ...plan,
-    ...doubtLists(keep(plan.notChecked)),
-    failures,
-    settledAt: failures.length === 0 ? (plan.settledAt ?? 0) : undefined,
-    warnings: keep(plan.warnings),
-    brokenConnections: keep(plan.brokenConnections),
-    connectionChanges: keep(plan.connectionChanges).filter((change) => !wasBroken(change)),
-    pending: plan.pending.filter(({ service }) => !wasFailing(service)),
-    rollouts: plan.rollouts.filter(({ service }) => !wasFailing(service)),
-  };
+/** All refusals of a stack have one identity, but this one is new. */
+function keepRefusal(plan: JudgedPlan, { problems }: JudgedPlan): JudgedPlan {
+  const isRefusal = ({ kind }: Problem) => kind === 'refusal';
+  return { ...plan, problems: [...problems.filter(isRefusal), ...plan.problems.filter((one) => !isRefusal(one))] };
 }
 
-function markUntried(plan: Plan, words: (message: Message) => string): Plan {
+function markUntried(plan: JudgedPlan): JudgedPlan {
   const { refusal: _, refusalNotes: __, missing: ___, withExamples: ____, ...rest } = plan;
-  const message = words(
-    say('Docker refuses the stack {0} before and after the change, so only its files were checked.', plan.stack),
-  );
-  return { ...rest, isUntried: true, ...doubtLists([{ kind: 'standing', code: 'uncopied', services: [], message }]) };
+  const message = say('Docker refuses the stack {0} before and after the change, so only its files were checked.', plan.stack);
+  const problems = plan.problems.filter(({ kind }) => kind !== 'refusal' && kind !== 'doubt');
+  return { ...rest, isUntried: true, problems, limits: [limitOf(incompleteCopy, [], message)] };
 }
 
 /**
  * An invented swarm's nodes are a guess. If the base could move a task too, that risk to its data is only a doubt. What
  * the nodes must offer is among the assumptions already.
  */
-export function discountInventedNodes(plan: Plan): Plan {
+export function discountInventedNodes(plan: JudgedPlan): JudgedPlan {
   const isPlacedAnew = (name: string) =>
     plan.services?.some(
       ({ service, fields }) =>
         service === name && fields.some(({ path }) => ['placement', 'replicas', 'mode'].includes(String(path[1]))),
     );
-  const weigh = (data: LeftData<string>): LeftData<string> =>
-    data.isCertain || isPlacedAnew(data.service) ? data : { ...data, level: 'doubt' };
+  const weigh = (problem: Problem): Problem =>
+    isDataProblem(problem) && problem.level && !problem.isCertain && !isPlacedAnew(problem.services[0])
+      ? { ...problem, level: 'doubt' }
+      : problem;
 
-  const doubts = (plan.notChecked ?? []).filter(({ code }) => code !== 'node-settings');
-  return { ...plan, ...doubtLists(doubts), leftData: plan.leftData?.map(weigh) };
+  return { ...plan, problems: plan.problems.filter(({ code }) => code !== nodeSettings.code).map(weigh) };
 }

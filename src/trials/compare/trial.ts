@@ -15,14 +15,14 @@ import { wordsFor } from '../run/change/result';
 import { describeInputs, renameVersionedObjects, retagRebuiltImages } from './changes';
 import type { Finding } from './findings';
 import { compareFindings } from './findings';
-import type { Matched } from './match';
+import type { Matched } from '../../problems/compare';
 import { comparePlans, discountInventedNodes, isError } from './plans';
 import type { Sides } from './sides';
 import { findEarlierRound } from './sides';
 
 interface Change {
   readonly sides: Sides;
-  readonly checked: readonly (AnalysedStack & { readonly findings: Matched<Finding> })[];
+  readonly checked: readonly (AnalysedStack & { readonly findings: Matched<Problem> })[];
   readonly now: RequestWithTrial;
   readonly past: RequestWithTrial;
 }
@@ -60,7 +60,7 @@ async function tryRound(round: Round, change: Change) {
 
   const changed = await findChanged(before, after, change);
   const hasNews = (read: ReadStack) =>
-    checked.some(({ opened, findings }) => opened === read.opened && findings.added.some(({ level }) => level));
+    checked.some(({ opened, findings }) => opened === read.opened && findings.added.some(({ severity }) => severity !== 'note'));
   const affected = new Set(round.stacks.filter((read) => changed.has(read.stack) || hasNews(read)).map(nameOf));
   const focus = (whole: Round): Round => ({
     stacks: whole.stacks.filter(({ stack }) => affected.has(stack)),
@@ -86,17 +86,15 @@ async function tryRound(round: Round, change: Change) {
   }
 
   const trial = { ...now.trial, earlier: { stacks: running, changed, disk: past.trial.disk }, isPresumedWorking: true };
-  const keepNew = (stack: AnalysedStack) => compareFindings(oldFormOf(stack), stack).added.map(({ source }) => source);
-  const tried = await tryCompleted(focus(round), narrow(after), { ...now, trial }, keepNew);
-
-  const stacks = tried.stacks.flatMap((stack) => {
-    if (!stack.plan) return [];
-
-    const plan = now.cluster ? stack.plan : discountInventedNodes(stack.plan);
-    const findings = compareFindings(oldFormOf(stack), stack);
-    const compared = comparePlans(oldFormOf(stack)?.plan, plan, findings, wordsFor(trial));
-    return { ...stack, ...compared, diagnostics: findings.added.map(({ source }) => source) };
+  const counts = new Map<string, Omit<ComparedPlan, 'plan'>>();
+  const tried = await tryCompleted(focus(round), narrow(after), { ...now, trial }, (stack, whole) => {
+    const discounted = now.cluster ? whole : discountInventedNodes(whole);
+    const { plan, ...earlier } = compareWithBasePlan(oldFormOf(stack), stack.written, discounted);
+    counts.set(stack.stack, earlier);
+    return plan;
   });
+
+  const stacks = tried.stacks.map((stack) => ({ olderCount: 0, repaired: [], ...stack, ...counts.get(stack.stack) }));
   return { ...tried, stacks, assumptions: findNewAssumptions(old.stacks, stacks) };
 }
 

@@ -17,30 +17,29 @@ import { fails, noTaskOutcome } from './outcomes';
 import { declaresRoutes, hasRouteLabels } from './roles';
 import { connectionLine, connectionTitle, openReason } from './words';
 
-/** The kinds of change, from the worst to the mildest. A change without a level is only listed. */
+/** The kinds of change with their causes, from the worst to the mildest. A change without a level is only listed. */
 const kinds = {
-  taken: { code: 'wrong-service', level: 'failure' },
-  broken: { code: 'broken-connection', level: 'harm' },
-  lost: { code: 'lost-server', level: 'harm' },
-  mismatched: { code: 'other-port', level: 'harm' },
-  shifted: { code: 'changed-port', level: 'doubt' },
-  unserved: { code: 'lost-host', level: 'doubt' },
-  unchecked: { code: 'unchecked-connection', level: 'doubt' },
-  redirected: { code: 'redirected-connection', level: undefined },
-  vanished: { code: 'vanished-connection', level: undefined },
+  taken: wrongService,
+  broken: brokenConnection,
+  lost: lostServer,
+  mismatched: otherPort,
+  shifted: changedPort,
+  unserved: lostHost,
+  unchecked: uncheckedConnection,
+  redirected: redirectedConnection,
+  vanished: vanishedConnection,
 } as const;
 
-export interface ConnectionChange<Text = Message> {
+export interface ConnectionChange {
   readonly kind: keyof typeof kinds;
-  readonly level?: 'failure' | 'harm' | 'doubt' | undefined;
-  readonly code: (typeof kinds)[keyof typeof kinds]['code'];
+  readonly level?: Level | undefined;
+  readonly code: string;
   /** The service that declares the connection. */
   readonly service: string;
   readonly host: string;
-  /** The position of the matching finding of `check`, or else of the declaration. A plan adds it. */
-  readonly place?: FileLine | undefined;
-  readonly message: Text;
-  readonly fix?: Text | undefined;
+  readonly connection: TriedConnection;
+  readonly message: Message;
+  readonly fix?: Message | undefined;
   readonly question?: ConnectionQuestion | undefined;
 }
 
@@ -48,7 +47,7 @@ export interface ComparedConnections {
   /** The connections after the change. */
   readonly connections: readonly TriedConnection[];
   /** The differences, worst first. A problem that breaks several connections of a service is listed once. */
-  readonly changes: readonly (ConnectionChange & { readonly connection: TriedConnection })[];
+  readonly changes: readonly ConnectionChange[];
 }
 
 type Change = ComparedConnections['changes'][number];
@@ -154,7 +153,8 @@ function resultBefore(earlier: TriedConnection | undefined, tried: TriedConnecti
 
 function changeOf(kind: Change['kind'], connection: TriedConnection, message = connectionLine(connection)): Change {
   const { service, host, fix, question } = connection;
-  return { kind, ...kinds[kind], service, host, message, fix, question, connection };
+  const { code, level } = kinds[kind];
+  return { kind, code, level, service, host, message, fix, question, connection };
 }
 
 const newlyBroken = (connection: TriedConnection): Change | undefined =>

@@ -138,15 +138,13 @@ export function connectionNotes(connections: readonly TriedConnection[]): Messag
   ];
 }
 
-/** Returns the codes that `check` and `doctor` use for a broken connection's problem. */
-export const connectionCodes = ({
-  code = '',
-  fault,
-}: Pick<TriedConnection, 'fault'> & { code?: string }): readonly string[] => [
-  ...(fault?.kind === 'old-client' ? [fault.kind] : []),
-  ...causes.filter(({ leadsTo }) => leadsTo?.code === code).map((cause) => cause.code),
-  ...codesMeantBy(code),
-];
+/** Returns the codes of the causes that a broken connection is known to have. */
+export function connectionCodes({ code, fault }: Pick<TriedConnection, 'code' | 'fault'>): readonly string[] {
+  const ofFault = fault && causesOfFaults[fault.kind];
+  return [...new Set([...(ofFault ? [ofFault.code] : []), ...(code ? codesMeantBy(code) : [])])];
+}
+
+const causesOfFaults: Readonly<Partial<Record<string, Cause>>> = { [oldClient.code]: oldClient, networks: noSharedNetwork };
 
 /** Converts a connection for JSON output. `words` formats its messages. */
 export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {

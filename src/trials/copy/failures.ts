@@ -39,9 +39,6 @@ const provenLife = 10_000;
 export const slotOf = ({ Slot, NodeID }: Task): number | string | undefined => Slot || NodeID;
 const changedAt = (task: Task): number => Date.parse(stateSince(task));
 
-/** True if a service's tasks may complete without being restarted. */
-export const mayComplete = (service: Service): boolean =>
-  isJob(service) || (service.Spec.TaskTemplate.RestartPolicy?.Condition ?? 'any') !== 'any';
 
 /**
  * Returns the failures that would happen again, as precedents (known outcomes) for the copy. `tasks` is sorted newest

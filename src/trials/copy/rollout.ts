@@ -5,35 +5,6 @@ import { runsNow } from '../../observation/observation';
 import type { StoredNode, StoredTask } from '../../simulation/swarm/objects';
 import type { TrialCluster } from './trial-cluster';
 
-/** The state history of one task in a rollout. Times are milliseconds since the recording began. */
-export interface RolloutTask {
-  readonly id: string;
-  /** The 1-based slot of a replicated service's task, or the node's hostname for a global service. */
-  readonly slot: number | string;
-  readonly image: string;
-  /**
-   * The version of the spec that the task was created from. A rollback's tasks have the version from before the update.
-   */
-  readonly version?: number;
-  readonly node?: string;
-  readonly states: readonly { readonly at: number; readonly state: TaskState; readonly message: string }[];
-  /** The time at which the managers decided to stop the task. */
-  readonly stopAt?: number;
-  /** The time at which the task's machine lost power. */
-  readonly lostAt?: number;
-  /** The engine's latest reason why the task waits or failed. */
-  readonly error?: string;
-}
-
-/** A recording of one service: its tasks' histories, and the number of running tasks over time. */
-export interface Rollout {
-  readonly service: string;
-  readonly tasks: readonly RolloutTask[];
-  /** The number of running tasks from each point in time on. */
-  readonly capacity: readonly { readonly at: number; readonly running: number }[];
-  readonly updates: readonly { readonly at: number; readonly state: UpdateState; readonly message: string }[];
-}
-
 /** The signs that a service's rollout leads nowhere. */
 export interface Progress {
   /** The largest number of tasks that one slot has had. */

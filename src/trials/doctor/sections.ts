@@ -6,7 +6,7 @@ import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { verbatim } from '../../observation/finding';
-import { unlessShared } from '../plan/data/words';
+import { unlessShared } from '../../rules/data/separation';
 import { isHarm } from '../problems/of-findings';
 import type { Report } from './report';
 import type { PowerLoss } from './what-if';

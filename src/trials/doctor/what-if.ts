@@ -14,8 +14,8 @@ import type { SwarmCopyOptions } from '../copy/copy-swarm';
 import { copySwarm } from '../copy/copy-swarm';
 import { statesOf } from '../copy/sick-services';
 import { TrialCluster } from '../copy/trial-cluster';
-import type { LeftData, Succession } from '../plan/data/left-data';
-import { dataLeftBehind } from '../plan/data/left-data';
+import type { LeftData, Succession } from '../../rules/data/left-data';
+import { dataLeftBehind } from '../../rules/data/left-data';
 import { outagesOf } from '../plan/outages';
 import { tryChange } from '../run/change/try-change';
 import { stackServiceFilter } from './report';
@@ -204,13 +204,13 @@ function localImageOf({ Spec, NodeID }: Task, { tasks = [] }: ClusterView): stri
 
 /** A global service isn't listed, because it is meant to have data on each node. */
 function dataOf(hit: readonly HitService[], cluster: ClusterView): PowerLoss['dataLeft'] {
-  const left = dataLeftBehind(
+  const left = findLeftData(
     { cluster },
     hit.filter(({ before }) => !isGlobal(before)),
   );
 
-  return [...groupBy(left, ({ service }) => service)].map(([service, all]) => {
-    const sourcesIn = (wanted: LeftData['storage']) =>
+  return [...groupBy(left, ({ services }) => services[0])].map(([service, all]) => {
+    const sourcesIn = (wanted: DataProblem['storage']) =>
       all.filter(({ storage }) => storage === wanted).map(({ volume }) => volume);
     const lost = sourcesIn('anonymous');
     const mayBeShared = sourcesIn('unknown');

@@ -1,4 +1,4 @@
-// Tries a stack's connections before and after its deployment, and formats the results for the plan.
+// Tries a stack's connections before and after its deployment.
 
 import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
@@ -23,38 +23,8 @@ import {
 } from '../connections/words';
 import type { TrialCluster } from '../copy/trial-cluster';
 
-export interface BrokenConnection
-  extends Pick<TriedConnection, 'kind' | 'service' | 'host' | 'leadsTo' | 'question' | 'fault'> {
-  /** Equal for the connections that share one cause. */
-  readonly causeKey?: string;
-  /** True if the deployment breaks the connection, or adds it in a broken state. */
-  readonly isNew: boolean;
-  /** The level and code of the matching entry of `connectionChanges`. Set only if `isNew` is true. */
-  readonly level?: ConnectionChange['level'];
-  readonly code?: ConnectionChange['code'] | undefined;
-  /** The message that names the connection and the cause of its failure. */
-  readonly message: string;
-  readonly fix: string;
-  /** The codes that `check` uses for the same problem. */
-  readonly codes: readonly string[];
-  /** The position of the matching finding of `check`, or else of the declaration. */
-  readonly place?: FileLine | undefined;
-}
-
-export interface PlannedConnections {
-  /** The connections of the stack, and those of other stacks that it changes, with their results after and `before`. */
-  readonly connections?: readonly ReturnType<typeof connectionData>[];
-  /** The failing connections, with each problem listed once. Newly broken connections come first. */
-  readonly brokenConnections?: readonly BrokenConnection[];
-  /** What the change does to connections, worst first. `broken` and `taken` are in `brokenConnections` too. */
-  readonly connectionChanges?: readonly ConnectionChange<string>[];
-  /**
-   * Notes for the plan: the host names that resolve to several services, the counts of connections, and the
-   * reasons why some aren't fully checked.
-   */
-  readonly connectionNotes?: readonly string[];
-  /** The same results without words, and the services at their ends, for maps. No output includes this field. */
-  readonly compared?: ComparedConnections & { readonly services: readonly MapService[] };
+export interface PlannedConnections extends ComparedConnections {
+  readonly services: readonly MapService[];
 }
 
 interface WatchOptions {
@@ -71,7 +41,6 @@ interface WatchOptions {
 export async function watchGroups(
   trial: TrialCluster,
   { cluster, scope, examplesOf }: WatchOptions,
-  words: (message: Message) => string,
 ): Promise<(groups: readonly ReadonlySet<string>[]) => Promise<PlannedConnections[]>> {
   const variables = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.TaskTemplate.ContainerSpec?.Env]));
   // If the snapshot hides a variable, the copy uses the stack files' value, so the host that the real service uses now
@@ -101,7 +70,7 @@ export async function watchGroups(
       const own = { connections: connections.get(group) ?? [], changes: changes.get(group) ?? [] };
       const ends = [...own.connections, ...own.changes.map(({ connection }) => connection)].flatMap(servicesOn);
       const services = [...new Set([...group, ...ends])].map((name) => ({ name, stack: stacks.get(name) }));
-      return { ...plannedConnections(own, words), compared: { ...own, services } };
+      return { ...own, services };
     });
   };
 }
@@ -114,42 +83,62 @@ function groupOf(connection: TriedConnection, groups: readonly ReadonlySet<strin
   return group ?? groups[0];
 }
 
-export function plannedConnections(
-  { connections, changes }: ComparedConnections,
-  words: (message: Message) => string,
-): PlannedConnections {
+/** A connection that fails, or that a change affects in another way. */
+export interface ConnectionProblem extends Problem {
+  readonly kind: 'connection';
+  readonly connection: TriedConnection;
+  /** Absent if the connection didn't get worse. */
+  readonly change?: ConnectionChange | undefined;
+}
+
+export const isConnectionProblem = (problem: Problem): problem is ConnectionProblem => problem.kind === 'connection';
+
+export const isBrokenConnection = (problem: Problem): problem is ConnectionProblem =>
+  isConnectionProblem(problem) && problem.connection.result === 'fails';
+
+/** Returns one problem for each service and cause. Those of the change come first. */
+export function findConnectionProblems({ connections = [], changes = [] }: Partial<ComparedConnections> = {}): ConnectionProblem[] {
   const changesByConnection = new Map(changes.map((change) => [change.connection, change]));
-  // The changed connections come first, so that both lists name the same connection for a problem.
   const failing = distinctBrokenConnections([...changesByConnection.keys(), ...connections]);
+  const others = changes.filter(({ connection }) => connection.result !== 'fails');
 
-  const brokenConnections = failing.map((broken): BrokenConnection => {
-    const { kind, service, host, leadsTo, fix, question, fault } = broken;
-    const change = changesByConnection.get(broken);
-    return {
-      kind,
-      service,
-      host,
-      leadsTo,
-      fault,
-      causeKey: causeKey(broken),
-      isNew: isNewlyBroken(broken),
-      level: change?.level,
-      code: change?.code,
-      message: words(connectionLine(broken)),
-      fix: fix ? words(fix) : '',
-      codes: connectionCodes(broken),
-      question,
-    };
-  });
+  return [...failing.map((connection) => brokenProblem(connection, changesByConnection.get(connection))), ...others.map(changeProblem)];
+}
 
+function changeProblem(change: ConnectionChange): ConnectionProblem {
+  const { connection, code, level, message, fix } = change;
   return {
-    connections: connections.map((connection) => connectionData(connection, words)),
-    brokenConnections,
-    connectionChanges: changes.map(({ connection: _, message, fix, ...change }) => ({
-      ...change,
-      message: words(message),
-      fix: fix && words(fix),
-    })),
-    connectionNotes: connectionNotes(connections).map(words),
+    kind: 'connection',
+    code,
+    severity: level ? 'warning' : 'note',
+    level,
+    clause: causeOf(change)?.clause,
+    services: [connection.service],
+    host: connection.host,
+    message,
+    fix,
+    connection,
+    change,
+  };
+}
+
+export function brokenProblem(connection: TriedConnection, change?: ConnectionChange): ConnectionProblem {
+  const isOld = !isNewlyBroken(connection);
+  return {
+    kind: 'connection',
+    code: change?.code ?? brokenConnection.code,
+    otherCodes: connectionCodes(connection),
+    severity: 'warning',
+    level: isOld ? undefined : (change?.level ?? brokenConnection.level),
+    clause: 'a connection would fail',
+    isOld,
+    services: [connection.service],
+    culprit: connection.fault?.service,
+    host: connection.host,
+    cause: causeKey(connection),
+    message: connectionLine(connection),
+    fix: connection.fix,
+    connection,
+    change,
   };
 }

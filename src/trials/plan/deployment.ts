@@ -13,19 +13,9 @@ import { imageLabel } from '../../stack/convert/namespace';
 import { deployStack } from '../../stack/deploy/deploy';
 import { pinImage, taggedImage, withDigest, withTag } from '../../stack/deploy/image';
 import type { TrialCluster } from '../copy/trial-cluster';
-import { movedPorts } from './moved-ports';
+import { movedPorts } from '../../stack/change/moved-ports';
 import type { PlanOptions } from './plan';
 import type { MadeChange } from './services';
-
-export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSpec?.Image ?? '';
-export const withoutDigest = (image: string): string => image.replace(/@.*/, '');
-
-/** True if Docker would query the registry for a service's image. */
-export const queriesRegistry = (
-  { resolveImage = 'always' }: Pick<PlanOptions, 'resolveImage'>,
-  image: string,
-  stored?: ServiceSpec,
-): boolean => resolveImage === 'always' || (resolveImage === 'changed' && image !== stored?.Labels?.[imageLabel]);
 
 /** Deploys the stack in the trial. `staying` names the services whose specs already match the files. */
 export async function deploy(
@@ -199,16 +189,3 @@ function rewrittenPart(
   return Object.keys(storedForm).find((part) => !sameSpec(storedForm[part], other[part]));
 }
 
-/** Returns the mount whose files the health check reads. */
-export function healthCheckMount({ Healthcheck, Mounts = [], Dir = '/' }: ContainerSpec = {}): Mount | undefined {
-  const words = (Healthcheck?.Test ?? []).slice(1).flatMap((text) => text.split(/[\s"'=<>;&|()]+/));
-  const readsFiles = words.some((word) => /^(test|\[|cat|grep|ls|stat|find)$/.test(word));
-  const paths = [...words, ...(readsFiles ? [Dir] : [])];
-  return Mounts.find(
-    ({ Type, Source, Target = '' }) =>
-      Type !== 'tmpfs' && Source && paths.some((path) => `${path}/`.startsWith(Target.replace(/\/*$/, '/'))),
-  );
-}
-
-export const portHolder = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanOptions['cluster']) =>
-  cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ContainerSpec, Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
-import { nodesFor, openRisks, provenSettings } from './evidence';
-import { uncertainSettings } from './fields';
+import { nodesFor, openRisks, provenSettings } from './context';
+import { uncertainSettings } from '../../stack/change/fields';
 
 const specOf = (container: ContainerSpec): TaskSpec => ({ ContainerSpec: { Image: 'api:1', ...container } });
 const taskOf = (Spec: TaskSpec, NodeID = 'a', State = 'running', DesiredState = 'running') =>

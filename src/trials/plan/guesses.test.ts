@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ContainerSpec, NetworkResource, Service, Task, TaskSpec } from '../../api';
 import { english } from '../../formats/message';
 import { loadStack } from '../../stack/compose/load';
-import { provenSettings } from './evidence';
+import { provenSettings } from './context';
 import { guessFor, isSameGuess } from './guesses';
 import type { Failure } from './outcome';
 

@@ -11,8 +11,8 @@ import { unknownHost } from '../complete/fitting/neighbours';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Doubt } from './doubts';
 import { specificDoubt } from './doubts';
-import type { ChangeContext, Evidence, TrialService } from './evidence';
-import { uncertainSettings } from './fields';
+import type { ChangeContext, Evidence, TrialService } from './context';
+import { uncertainSettings } from '../../stack/change/fields';
 import { inventionBehind, unlistedProgram, unseenFileBehind } from './inventions/blame';
 import { inventionsOf } from './inventions/inventions';
 import { unknownRefuser } from './inventions/refused-peer';
@@ -27,7 +27,7 @@ export interface Guess {
   /** The outcome that the copy should force for the service's tasks. */
   readonly kind: 'starts' | 'healthy' | 'runs';
   readonly waives?: NodeSetting;
-  readonly doubt?: Doubt;
+  readonly doubt?: Problem;
   readonly warning?: Message;
 }
 

@@ -73,26 +73,14 @@ export async function lostNames(
   return lost;
 }
 
-/**
- * Returns an unchecked assumption about names that remaining services lose, because a program may use a name that no
- * spec shows.
- */
-export function lostNameDoubts(trial: TrialCluster, before: KnownNames, lost: readonly LostName[]): Doubt[] {
+/** Leaves out the names of the services that the change removes. */
+export function withoutRemovedNames(trial: TrialCluster, before: KnownNames, lost: readonly LostName[]): LostName[] {
   if (lost.length === 0) return [];
+
   const removed = new Set(
     [...before.from].flatMap(([service, { own }]) => (trial.swarm.store.named('service', service) ? [] : [...own])),
   );
-  const open = lost.filter(({ name }) => !removed.has(name));
-  if (open.length === 0) return [];
-  const [services = [], names = []] = (['from', 'name'] as const).map((key) => [
-    ...new Set(open.map((each) => each[key])),
-  ]);
-  const message = say(
-    'Swarmscope doesn’t know whether {0} needs these host names, which no longer resolve after the deployment: {1}.',
-    shortList(services),
-    shortList(names),
-  );
-  return [{ kind: 'specific', code: 'lost-names', services, message }];
+  return lost.filter(({ name }) => !removed.has(name));
 }
 
 function runningTasks(trial: TrialCluster): Map<string, StoredTask> {

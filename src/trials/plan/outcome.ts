@@ -111,3 +111,14 @@ function fixOf({ Spec }: Service, finding: ServiceFinding | undefined, end: Fail
     ? say('If the service’s tasks are meant to exit, set update_config.failure_action to continue, or make it a job.')
     : undefined;
 }
+
+/** The problem of a service whose tasks wouldn't run. */
+export const failureOf = (service: string, code: string, message: Message): Problem => ({
+  kind: 'task',
+  code,
+  severity: 'error',
+  level: 'failure',
+  clause: 'the deployment would fail',
+  services: [service],
+  message,
+});

@@ -16,18 +16,18 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import type { WaitingTask } from '../copy/waiting-tasks';
 import type { ObjectChange } from './changes';
 import type { PlannedConnections } from './connections';
-import type { LeftData } from './data/left-data';
+import type { LeftData } from '../../rules/data/left-data';
 import type { Doubt } from './doubts';
 import type { LostName } from './names';
 import type { PlanPlaces } from './places';
-import type { RegistryAnswers } from './registry';
+import type { RegistryAnswers } from '../../stack/change/registry';
 import type { ServicePlan } from './services';
 
 /**
- * The predicted effects of a deployment, or of any other change, as plain data. Times are milliseconds since the change
- * began.
+ * The facts of a trial: the predicted effects of a deployment, or of any other change, as plain data. Times are
+ * milliseconds since the change began.
  */
-export interface Plan extends PlannedConnections {
+export interface Plan {
   /** The stack's name. It is empty for a change that is no deployment. */
   readonly stack: string;
   /**
@@ -41,13 +41,6 @@ export interface Plan extends PlannedConnections {
   readonly isUntried?: boolean;
   /** True if only the search suspects that these files are a stack, so that its problems are at most doubts. */
   readonly isGuess?: boolean;
-  readonly leftData?: readonly LeftData<string>[];
-  /** Data that stays on a node while no new task needs it, as after a removal. It is no objection. */
-  readonly unusedData?: readonly LeftData<string>[];
-  /** The reasons why an accepted deployment would fail, one per service. */
-  readonly failures?: readonly PlanFailure[];
-  /** Other effects, such as edits that Docker ignores. One whose code has an objection's page is that objection. */
-  readonly warnings?: readonly PlanWarning[];
   /** The managers' quorum before and after the change, if the change affects it. */
   readonly quorum?: { readonly before: Quorum; readonly after: Quorum };
   /** True if the node that the client is connected to stops being a manager, and so can no longer show the swarm. */
@@ -74,21 +67,27 @@ export interface Plan extends PlannedConnections {
   readonly meantImages?: Readonly<Record<string, string>>;
   /** Variables and files that the user must supply. If any are missing, no trial runs. */
   readonly missing?: MissingInputs;
-  /** The plan that results from using examples for the missing inputs. */
-  readonly withExamples?: Plan;
-  readonly flaws?: readonly PlanFlaw[];
-  /** The number of problems that comments or `ignore` have silenced. */
-  readonly silencedCount?: number | undefined;
-  /** The identities of the silenced problems that the plan still lists. No output includes this field. */
-  readonly silenced?: readonly string[];
-  /** The unchecked assumptions behind the verdict, and the parts of the cluster that couldn't be copied. */
-  readonly doubts: readonly string[];
-  /** The unchecked assumptions with their kinds and services. Those specific to this deployment come first. */
-  readonly notChecked?: readonly Doubt<string>[];
+  /** The connections of the stack, and those of other stacks that it changes, with the services at their ends. */
+  readonly compared?: PlannedConnections | undefined;
   /** The answers of *Ask DNS* and the targets of links, for the editor's page. */
   readonly lookups?: readonly PlannedLookup[];
   readonly places?: PlanPlaces;
 }
+
+/** The facts of a trial, with what the rules have made of them. */
+export interface JudgedPlan extends Plan {
+  readonly problems: readonly Problem[];
+  /** The general limits of the simulation that apply to this change. */
+  readonly limits: readonly Problem[];
+  /** The problems that comments or `ignore` have silenced. */
+  readonly silenced?: readonly Problem[];
+  /** The plan that results from using examples for the missing inputs. */
+  readonly withExamples?: JudgedPlan;
+}
+
+export const emptyFacts = (stack: string): Plan => ({ stack, objects: [], rollouts: [], pending: [], lostNames: [] });
+
+export const emptyPlan = (stack: string): JudgedPlan => ({ ...emptyFacts(stack), problems: [], limits: [] });
 
 export interface PlannedLookup {
   /** The client's service. */
@@ -98,65 +97,6 @@ export interface PlannedLookup {
   readonly services: readonly string[];
   /** The search through the client's networks. The other steps have addresses and times that the trial made up. */
   readonly trace: readonly DnsHop[];
-}
-
-export interface PlanWarning {
-  readonly code: string;
-  readonly message: string;
-  readonly fix?: string | undefined;
-  readonly services?: readonly string[];
-}
-
-export interface PlanFailure {
-  readonly service: string;
-  /** The code that `swarmscope doctor` uses for this failure. */
-  readonly code: string;
-  readonly message: string;
-  readonly evidence: readonly string[];
-  /** The suggested fix; empty if the evidence is enough. */
-  readonly fix: string;
-  /** The position of an error of `check` that explains the failure. */
-  readonly place?: FileLine;
-}
-
-/** A problem in a stack file that a trial doesn't reveal, with its location. */
-export interface PlanFlaw {
-  readonly file: string;
-  readonly line: number;
-  readonly severity: Severity;
-  /** The code that `swarmscope check` uses for this problem. */
-  readonly code: string;
-  readonly message: string;
-  readonly fix?: string;
-  /** True if a failure, a broken connection or a left-behind volume already reports this problem. */
-  readonly isRepeated?: boolean;
-  /** True for an error of `check` that the running stack doesn't have. */
-  readonly isNew?: boolean;
-  /** The services in which the error is new. */
-  readonly services?: readonly string[];
-}
-
-export interface PlannedRollout extends Rollout {
-  /** The number of running tasks before the deployment. `lowestCapacity` is the minimum during the deployment. */
-  readonly before: number;
-  readonly lowest: number;
-  /** The time for which a previously running service had no running task. */
-  readonly down?: number;
-  readonly isJob?: true;
-  /** Set if the change stops a running task. */
-  readonly delays?: RolloutDelays | undefined;
-}
-
-/** What keeps requests from a service for longer than the copy's tasks show. Times are milliseconds. */
-export interface RolloutDelays {
-  /** The Traefik that sends requests straight to the tasks, and the time between its readings of their list. */
-  readonly proxy?: { readonly service: string; readonly refresh: number } | undefined;
-  /** The time until a new task's first health check, if the copy can't run that check. */
-  readonly firstHealthCheck: number;
-  /** The time that those checks add to the whole rollout. */
-  readonly allHealthChecks: number;
-  /** True if tasks start, and neither their spec nor the known facts of their image have a health check. */
-  readonly lacksHealthCheck: boolean;
 }
 
 /** What the copy runs before the planned stacks are deployed. A stack that isn't `changed` runs as it is. */

@@ -73,11 +73,6 @@ function findDelays(copy: CopyView, { service: name, tasks, updates }: Rollout):
   };
 }
 
-export function hasTraefikRoute({ Labels }: ServiceSpec): boolean {
-  const labels = readTraefikLabels(Labels);
-  const isRouted = labels.some(isEnableLabel) || labels.some(isRuleLabel);
-  return isRouted && !labels.some(disablesTraefik) && !labels.some(isServerUrlLabel);
-}
 
 function findPollingProxy(copy: CopyView, service: Service): RolloutDelays['proxy'] {
   const usesVirtualIP = readTraefikLabels(service.Spec.Labels).some(choosesVirtualIP);

@@ -5,7 +5,7 @@ import { isJob } from '../../observation/observation';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
 import type { ObjectChange } from './changes';
 import type { PlannedConnections } from './connections';
-import type { TrialService } from './evidence';
+import type { TrialService } from './context';
 
 export interface ServicePlan {
   readonly service: string;
@@ -39,7 +39,7 @@ export interface TriedPart extends MadeChange {
   readonly reachable: ReadonlySet<string>;
   readonly judged: ReadonlySet<string>;
   readonly objects: readonly ObjectChange[];
-  readonly connections: PlannedConnections;
+  readonly connections: PlannedConnections | undefined;
 }
 
 /** Returns a plan for each judged service. After a refusal, only the services that did change are listed. */

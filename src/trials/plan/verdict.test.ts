@@ -12,7 +12,7 @@ import { planMarkdown } from '../report/testing/drawn';
 import { planStack } from '../run/stacks/plan-stacks';
 import { outagesOf } from './outages';
 import type { PlanOptions } from './plan';
-import { queryRegistries } from './registry';
+import { queryRegistries } from '../../stack/change/registry';
 import { hasChanges, planSucceeds } from './verdict';
 
 const read = async () => new TextEncoder().encode('contents');

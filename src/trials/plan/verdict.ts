@@ -1,55 +1,73 @@
-import type { BrokenConnection } from './connections';
-import type { Plan, PlanFlaw, PlanWarning } from './plan';
+// Questions about a plan that several reports ask.
 
 /**
  * True if the engine refuses the deployment, an update doesn't complete, a task doesn't run, or another stack's service
  * answers in place of its own.
  */
-export const planFails = ({ refusal, settledAt, connectionChanges = [] }: Plan): boolean =>
-  refusal !== undefined || settledAt === undefined || connectionChanges.some(({ level }) => level === 'failure');
+export const planFails = ({ refusal, settledAt, compared }: Plan): boolean =>
+  refusal !== undefined || settledAt === undefined || (compared?.changes ?? []).some(({ level }) => level === 'failure');
 
 /** True if the deployment was tried and didn't fail. An untried plan neither succeeds nor fails. */
 export const planSucceeds = (plan: Plan): boolean => !plan.isUntried && !planFails(plan);
 
-/** True if the copy can't show what happens to a service, so that outages and lost data may be missing. */
-export const isPartial = ({ notChecked = [], isUntried = false }: Plan): boolean =>
-  isUntried || notChecked.some(({ code }) => code === 'uncopied' || code === 'event-limit');
-
-/** True if the refusal depends on the random order in which Docker deploys services. */
-export const isRefusedByChance = ({ notChecked = [] }: Plan): boolean =>
-  notChecked.some(({ code }) => code === 'service-order');
-
-/** Returns the stack file problems of one severity that the plan doesn't report elsewhere. */
-export const flawsOf = ({ flaws = [] }: Plan, severity: PlanFlaw['severity']): PlanFlaw[] =>
-  flaws.filter((flaw) => flaw.severity === severity && !flaw.isRepeated);
-
-/** Returns the waiting tasks of services that have no reported failure. */
-export const unexplainedTasks = ({ pending, failures = [] }: Plan): Plan['pending'] =>
-  pending.filter((task) => !failures.some(({ service }) => service === task.service));
-
-/**
- * Returns the connections that the deployment breaks or adds broken if `areNew` is true, and otherwise those that
- * already fail.
- */
-export const brokenConnectionsOf = ({ brokenConnections = [] }: Plan, areNew: boolean): BrokenConnection[] =>
-  brokenConnections.filter(({ isNew }) => isNew === areNew);
-
-/** Returns the changes of connections that aren't among the broken connections. */
-export const otherConnectionChanges = ({ connectionChanges = [] }: Plan) =>
-  connectionChanges.filter(({ kind }) => kind !== 'broken' && kind !== 'taken');
-
-/** Returns the lost names that no broken connection reports. */
-export function unexplainedNames({ lostNames, brokenConnections = [] }: Plan): Plan['lostNames'] {
-  const reported = new Set(brokenConnections.map(({ service, host }) => `${service} ${host}`));
-  return lostNames.filter(({ from, name }) => !reported.has(`${from} ${name}`));
-}
-
 export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
   objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');
 
-export const emptiedCode = 'emptied-value';
-export const defaultedCode = 'defaulted-value';
-
-export const isLostValue = ({ code }: PlanWarning): boolean => code === emptiedCode || code === defaultedCode;
-
 export const losesQuorum = ({ quorum }: Plan): boolean => quorum !== undefined && quorum.after.spare < 0;
+
+export const triedConnections = ({ compared }: Plan): readonly TriedConnection[] => compared?.connections ?? [];
+
+/** Returns the problems of one kind, also the silenced ones. */
+export const allOfKind = ({ problems, silenced = [] }: JudgedPlan, kind: ProblemKind): Problem[] =>
+  [...problems, ...silenced].filter((problem) => problem.kind === kind);
+
+export const failingServices = (plan: JudgedPlan): Set<string | undefined> =>
+  new Set(allOfKind(plan, 'task').map(firstService));
+
+/** Returns the open questions about the change, and then the simulation's general limits. */
+export const doubtsAndLimits = (plan: JudgedPlan): Problem[] => [...allOfKind(plan, 'doubt'), ...plan.limits];
+
+/** True if the copy can't show what happens to a service, so that outages and lost data may be missing. */
+export const isPartial = (plan: JudgedPlan): boolean =>
+  plan.isUntried === true || doubtsAndLimits(plan).some((doubt) => causeOf(doubt)?.hidesEffects);
+
+/** True if the refusal depends on the random order in which Docker deploys services. */
+export const isRefusedByChance = (plan: JudgedPlan): boolean =>
+  doubtsAndLimits(plan).some(({ code }) => code === serviceOrder.code);
+
+/** Returns the problems of the stack files with one severity that no other problem reports. */
+export const fileProblemsOf = ({ problems }: JudgedPlan, severity: Severity): Problem[] =>
+  problems.filter((problem) => problem.kind === 'file' && problem.severity === severity && !problem.isMerged);
+
+/** Returns the waiting tasks of services that have no reported failure. */
+export function unexplainedTasks(plan: JudgedPlan): Plan['pending'] {
+  const failing = failingServices(plan);
+  return plan.pending.filter(({ service }) => !failing.has(service));
+}
+
+/** Returns the connections that the deployment breaks or adds broken, or else those that already fail. */
+export const brokenConnectionsOf = ({ problems }: JudgedPlan, areNew: boolean): ConnectionProblem[] =>
+  problems.filter(isBrokenConnection).filter(({ isOld }) => !isOld === areNew);
+
+/** Returns the changes of connections that do no harm and leave no doubt. */
+export const harmlessConnectionChanges = ({ problems }: JudgedPlan): ConnectionProblem[] =>
+  problems.filter(isConnectionProblem).filter(({ severity }) => severity === 'note');
+
+/** Returns the data that stays on a node while no new task needs it, as after a removal. */
+export const unusedDataOf = ({ problems }: JudgedPlan): DataProblem[] =>
+  problems.filter(isDataProblem).filter(({ level }) => level === undefined);
+
+/** Returns the lost names that no broken connection reports. */
+export function unexplainedNames({ lostNames, problems }: JudgedPlan): Plan['lostNames'] {
+  const reported = new Set(problems.filter(isBrokenConnection).map(({ services, host }) => `${services} ${host}`));
+  return lostNames.filter(({ from, name }) => !reported.has(`${from} ${name}`));
+}
+
+/** Takes the tasks of services out of a plan, because their failure doesn't count against the change. */
+export function excuseServices<Facts extends Plan>(plan: Facts, names: ReadonlySet<string | undefined>): Facts {
+  const counts = ({ service }: { readonly service: string }) => !names.has(service);
+  return { ...plan, pending: plan.pending.filter(counts), rollouts: plan.rollouts.filter(counts) };
+}
+
+export const countSilenced = (plans: readonly JudgedPlan[]): number =>
+  plans.reduce((sum, { silenced = [] }) => sum + silenced.length, 0);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import type { FieldChange } from '../../stack/compare/compare-stack';
-import { fieldText } from '../plan/field-text';
+import { fieldText } from '../../stack/change/field-text';
 import type { Plan } from '../plan/plan';
 import { changesOf, rolloutLines, waitingEntries } from './changes';
 import { newTask, oldTask, planWith, rollout, service } from './testing/plans';

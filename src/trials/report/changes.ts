@@ -7,7 +7,7 @@ import { shortList } from '../../observation/finding';
 import type { Entry } from '../../problems/problem';
 import type { RolloutTask } from '../copy/rollout';
 import type { ObjectChange } from '../plan/changes';
-import { fieldText } from '../plan/field-text';
+import { fieldText } from '../../stack/change/field-text';
 import type { Plan, PlannedRollout } from '../plan/plan';
 import type { ServicePlan } from '../plan/services';
 import type { ChangeRow, Report, Words } from './report';

@@ -29,28 +29,28 @@ interface Fact {
 }
 
 /** Returns one consequence for each kind of effect, the worst first. Many cases of one kind never hide another kind. */
-export function consequencesOf(plan: Plan, { problems, verdict }: PlanReport, words: Words): Consequence[] {
+export function consequencesOf(plan: JudgedPlan, { problems, verdict }: PlanReport, words: Words): Consequence[] {
   const consequence = (mood: Consequence['mood'], [first, ...rest]: readonly Fact[]): Consequence[] =>
     first ? [{ mood, text: first.text, others: othersText(first, rest, words) }] : [];
   const problemsWith = (isOld: boolean) => {
-    const chosen = problems.filter(({ kind }) => isOldFault(kind) === isOld);
-    const kinds = groupBy(chosen, ({ kind, code }) => (kind === 'harm' ? code : kind));
+    const chosen = problems.filter(({ rank }) => isOldFault(rank) === isOld);
+    const kinds = groupBy(chosen, ({ rank, code }) => (rank === 'harm' ? code : rank));
     return [...kinds.values()].flatMap((same) => consequence(same[0]?.mood ?? 'bad', same.flatMap(factsOf)));
   };
 
-  const { services = [], rollouts, unusedData = [] } = plan;
+  const { services = [], rollouts } = plan;
   const down = new Set(outagesOf(plan).map(({ service }) => service));
   const outages = briefOutages(plan).map(({ service, text }) => ({ service, text: words(text) }));
   const reasons = services.flatMap(({ service, reason }) => (reason ? { service, text: `${service}: ${reason}` } : []));
   const managers = losesQuorum(plan) ? [] : quorumTexts(plan).map(words);
-  const unused = unusedData.map(({ service, summary }) => ({
+  const unused = unusedDataOf(plan).map(({ services: [service], summary }) => ({
     service,
-    text: words(say('Data that is no longer used: {0}', summary)),
+    text: words(say('Data that is no longer used: {0}', [summary])),
   }));
-  const changed = otherConnectionChanges(plan).filter(({ level }) => level === undefined);
+  const changed = harmlessConnectionChanges(plan).map((change) => entryOf(change, words));
   // No forecast runs the real applications, so that is no news.
-  const limits = standingDoubts(plan).filter(({ code }) => code !== 'programs');
-  const doubts = [...specificDoubts(plan, defaultGate), ...limits].map(({ message }) => ({
+  const limits = plan.limits.filter(({ code }) => code !== imitatedPrograms.code).map((limit) => entryOf(limit, words));
+  const doubts = [...specificDoubts(plan, defaultGate, words), ...limits].map(({ message }) => ({
     text: words(say('Not checked: {0}', shownText(message))),
   }));
   const counts = rollouts.flatMap((rollout) => {
@@ -76,8 +76,8 @@ export function consequencesOf(plan: Plan, { problems, verdict }: PlanReport, wo
 }
 
 /** The message of a failure names only the first of its services. */
-function factsOf({ kind, code, message, summary = message, services }: ReportedProblem): Fact[] {
-  const isShared = kind === 'failure' && code !== 'wrong-service' && services.length > 1;
+function factsOf({ rank, code, message, summary = message, services }: ReportedProblem): Fact[] {
+  const isShared = rank === 'failure' && code !== 'wrong-service' && services.length > 1;
   return (isShared ? services : [services[0]]).map((service) => ({ text: summary, service }));
 }
 
@@ -91,16 +91,16 @@ function othersText(first: Fact, rest: readonly Fact[], words: Words): string | 
 
 /** Gives a good answer only if the change does no harm, and the copy has shown all of it. */
 function reassurance(
-  plan: Plan,
+  plan: JudgedPlan,
   { problems, verdict }: Pick<PlanReport, 'problems' | 'verdict'>,
   words: Words,
 ): Fact[] {
   const { isSafe } = verdict;
-  const onlyDeletes = problems.length === 1 && problems[0]?.kind === 'deletion' && !isPartial(plan);
+  const onlyDeletes = problems.length === 1 && problems[0]?.rank === 'deletion' && !isPartial(plan);
 
   const sentences = [];
   if ((isSafe || onlyDeletes) && outagesOf(plan).length === 0) sentences.push(say('No service goes down.'));
-  if (isSafe && !plan.unusedData?.length) sentences.push(say('No data stays behind on a node.'));
+  if (isSafe && unusedDataOf(plan).length === 0) sentences.push(say('No data stays behind on a node.'));
 
   return sentences.length > 0 ? [{ text: sentences.map(words).join(' ') }] : [];
 }

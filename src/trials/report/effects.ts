@@ -30,12 +30,12 @@ interface BriefOutage {
   readonly service: string;
   readonly text: Message;
   /** The plan's warning that names the next step towards no outage. */
-  readonly advice: PlanWarning | undefined;
+  readonly advice: Problem | undefined;
 }
 
 /** Returns the outages that end by themselves, the longest first. */
-export function briefOutages(plan: Plan): BriefOutage[] {
-  const steps = plan.warnings?.filter(({ code }) => code === 'stale-proxy' || code === 'update-outage');
+export function briefOutages(plan: JudgedPlan): BriefOutage[] {
+  const steps = plan.problems.filter(({ code }) => code === staleProxy.code || code === updateOutage.code);
 
   return outagesOf(plan)
     .filter(({ milliseconds }) => milliseconds !== undefined)
@@ -43,7 +43,7 @@ export function briefOutages(plan: Plan): BriefOutage[] {
     .map((outage) => ({
       service: outage.service,
       text: describeBriefOutage(outage),
-      advice: steps?.find(({ services }) => services?.includes(outage.service)),
+      advice: steps.find(({ services }) => services?.includes(outage.service)),
     }));
 }
 

@@ -26,32 +26,32 @@ export interface ChangeReportOptions extends ReportOptions {
 /** More new assumptions than these are only counted. */
 const maxAssumptions = 5;
 
-export function reportOfChange(plans: readonly Plan[], options: ChangeReportOptions): Report {
+export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeReportOptions): Report {
   const { gate = defaultGate, basis = noBasis, isVerbose, difference, skipped } = options;
   const { stackCount, removed, repaired, assumptions } = difference;
   const found = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
   // Most updates could move a task away from its data, so that doubt doesn't make the headline.
-  const moves = found.filter((problem) => problem.kind === 'data' && problem.level === 'doubt' && !problem.gate);
+  const moves = found.filter((problem) => problem.rank === 'data' && problem.level === 'doubt' && !problem.gate);
   const problems = found.filter((problem) => !moves.includes(problem));
 
   const doubts = plans.flatMap((plan) => [
-    ...specificDoubts(plan, gate),
-    ...(plan.isUntried ? standingDoubts(plan) : []),
+    ...specificDoubts(plan, gate, english),
+    ...(plan.isUntried ? plan.limits.map((limit) => remarkOf(limit, english)) : []),
   ]);
   const listsAssumptions = isVerbose || assumptions.length <= maxAssumptions;
   const sections = [
     { title: 'Removed', entries: entriesOf(removed.map(removalSentence)) },
     ...effectSections(plans, english),
-    { title: 'Warnings', entries: plans.flatMap((plan) => warningEntries(plan, english)) },
+    { title: 'Warnings', entries: plans.flatMap((plan) => warningEntries(plan, gate, english)) },
     noteSection(plans, english, isVerbose),
     { title: 'Not checked', entries: [...moves, ...(isVerbose ? openQuestions(plans, gate, english) : doubts)] },
     assumedSection(listsAssumptions ? assumedLines(assumptions) : []),
-    { title: 'Repaired', entries: repaired },
+    { title: 'Repaired', entries: repaired.map((problem) => entryOf(problem, english)) },
     { title: 'Skipped', entries: entriesOf(skipped) },
   ];
 
   const isUnchanged = plans.length + removed.length + repaired.length === 0;
-  const counts = [serviceSentence(plans), olderSentence(difference), silencedSentence(sumOfSilenced(plans))];
+  const counts = [serviceSentence(plans), olderSentence(difference), silencedSentence(countSilenced(plans))];
   const rows = isVerbose ? plans.flatMap((plan) => changesOf(plan, english)?.rows ?? []) : [];
   const share = plans.length > 0 && plans.length < stackCount ? `${plans.length} of ` : '';
   return {
@@ -74,9 +74,9 @@ function unchangedVerdict({ olderCount }: Difference): Verdict {
   return { mood: 'good', headline: `nothing changes${older}` };
 }
 
-function changeVerdict(plans: readonly Plan[], problems: readonly ReportedProblem[], { removed }: Difference): Verdict {
+function changeVerdict(plans: readonly JudgedPlan[], problems: readonly ReportedProblem[], { removed }: Difference): Verdict {
   const [worst] = problems;
-  if (worst?.kind === 'refusal') return { mood: 'bad', headline: 'the deployment would be refused' };
+  if (worst?.rank === 'refusal') return { mood: 'bad', headline: 'the deployment would be refused' };
   if (plans.some(planFails)) return { mood: 'bad', headline: 'the deployment would fail' };
   if (worst)
     return { mood: worst.mood, headline: `the tasks would start, but ${worst.clause ?? 'the change needs attention'}` };
@@ -90,7 +90,7 @@ function changeVerdict(plans: readonly Plan[], problems: readonly ReportedProble
   return { mood: 'good', headline };
 }
 
-function serviceSentence(plans: readonly Plan[]): string | undefined {
+function serviceSentence(plans: readonly JudgedPlan[]): string | undefined {
   const names = plans
     .flatMap(({ services = [] }) => services)
     .flatMap(({ service, change }) => (change === 'none' ? [] : service));

@@ -58,8 +58,8 @@ export function reportOfConnections(found: StackConnections, options: Connection
         places: placesOf(stackLines?.get(stack.stack)),
       }),
     ),
-    ...failures.map(({ service, code, message, evidence, fix }) =>
-      asProblem('failure', { code, message, evidence, fix, places: placesOf(serviceLines?.get(service)) }),
+    ...failures.map((failure) =>
+      asProblem('failure', { ...entryOf(failure, english), places: placesOf(serviceLines?.get(firstService(failure) ?? '')) }),
     ),
     ...groupByCause(having('fails')).map((group) => asProblem('connection', causeEntry(group))),
   ];
@@ -90,9 +90,9 @@ export function reportOfConnections(found: StackConnections, options: Connection
   };
 }
 
-const asProblem = (kind: ReportedProblem['kind'], entry: Entry): ReportedProblem => ({
+const asProblem = (rank: Rank, entry: Entry): ReportedProblem => ({
   ...entry,
-  kind,
+  rank,
   mood: 'bad',
   services: [],
 });

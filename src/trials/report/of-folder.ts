@@ -34,12 +34,12 @@ export interface FolderReportOptions extends ReportOptions {
   readonly runningWithoutFile: readonly string[];
 }
 
-export const assumedIn = (plans: readonly Plan[]): string[] => [
+export const assumedIn = (plans: readonly JudgedPlan[]): string[] => [
   ...new Set(plans.flatMap(({ assumed = [] }) => assumed)),
 ];
 
 /** The basis lists the stacks in the order of the plans. */
-export function reportOfFolder(plans: readonly Plan[], options: FolderReportOptions): Report {
+export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderReportOptions): Report {
   const { gate = defaultGate, basis = noBasis, isVerbose, skipped, runningWithoutFile } = options;
   const problems = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
   const troubled = plans.filter((plan) => needsAttention(plan, gate));
@@ -50,12 +50,12 @@ export function reportOfFolder(plans: readonly Plan[], options: FolderReportOpti
     return row ? { ...row, note: noteOn(plan, troubled.includes(plan)) } : [];
   });
 
-  const warnings = plans.flatMap((plan) => warningEntries(plan, english));
+  const warnings = plans.flatMap((plan) => warningEntries(plan, gate, english));
   const counts = [
     [
       serviceCount(plans),
-      connectionCount(plans.flatMap(({ connections = [] }) => connections)),
-      silencedSentence(sumOfSilenced(plans)),
+      connectionCount(plans.flatMap(triedConnections)),
+      silencedSentence(countSilenced(plans)),
     ]
       .filter(Boolean)
       .join(' '),
@@ -113,14 +113,14 @@ export const skippedSection = ({ lines }: SkippedFiles): Section => ({ title: 'S
 export const foldedSentence = ({ stacks }: SkippedFiles): string[] =>
   stacks > 0 ? [`--verbose lists ${counted(stacks, 'skipped stack file')}.`] : [];
 
-function needsAttention(plan: Plan, gate: Gate): boolean {
+function needsAttention(plan: JudgedPlan, gate: Gate): boolean {
   const problems = problemsOf([plan], { gate, words: english, maxAffected: 0 });
-  const isMinor = ({ kind, level, gate }: ReportedProblem) => kind === 'revert' || (level === 'doubt' && !gate);
+  const isMinor = ({ rank, level, gate }: ReportedProblem) => rank === 'revert' || (level === 'doubt' && !gate);
 
   return !problems.every(isMinor) || briefOutages(plan).length > 0;
 }
 
-function folderVerdict(plans: readonly Plan[], troubled: number, problems: readonly ReportedProblem[]): Verdict {
+function folderVerdict(plans: readonly JudgedPlan[], troubled: number, problems: readonly ReportedProblem[]): Verdict {
   if (plans.length === 0) return { mood: 'warn', headline: 'nothing was checked' };
 
   const failing = plans.filter((plan) => planFails(plan) && !plan.isGuess).length;
@@ -141,11 +141,11 @@ function folderVerdict(plans: readonly Plan[], troubled: number, problems: reado
   };
 }
 
-const isUndecided = (plan: Plan): boolean => plan.isUntried === true || (plan.isGuess === true && planFails(plan));
+const isUndecided = (plan: JudgedPlan): boolean => plan.isUntried === true || (plan.isGuess === true && planFails(plan));
 
 const changeWords = { create: 'new', replace: 'replaced', update: 'updated', remove: 'removed', leave: 'obsolete' };
 
-function noteOn(plan: Plan, isTroubled: boolean): string {
+function noteOn(plan: JudgedPlan, isTroubled: boolean): string {
   if (isUndecided(plan)) return 'not checked';
   if (planFails(plan)) return 'would fail';
 
@@ -158,9 +158,9 @@ function noteOn(plan: Plan, isTroubled: boolean): string {
 }
 
 /** Counts the services that get new tasks. Those of a refused stack are unknown. */
-function serviceCount(plans: readonly Plan[]): string | undefined {
+function serviceCount(plans: readonly JudgedPlan[]): string | undefined {
   const tried = plans.filter(({ refusal, isUntried }) => refusal === undefined && !isUntried);
-  const failing = new Set(tried.flatMap(({ failures = [] }) => failures).map(({ service }) => service));
+  const failing = new Set(tried.flatMap((plan) => [...failingServices(plan)]));
   const services = tried
     .flatMap((plan) => plan.services ?? [])
     .filter(({ service, change }) => change === 'create' || change === 'replace' || failing.has(service));

@@ -50,7 +50,7 @@ const maxNames = 20;
 
 export const maxAffectedFor = (isVerbose = false): number => (isVerbose ? Infinity : 5);
 
-export function reportOfPlan(plan: Plan, options: PlanReportOptions = {}): PlanReport {
+export function reportOfPlan(plan: JudgedPlan, options: PlanReportOptions = {}): PlanReport {
   const { gate = defaultGate, basis = noBasis, words = english, isVerbose, deletion } = options;
   const found = problemsOf([plan], { gate, words, maxAffected: maxAffectedFor(isVerbose) });
   const problems = worstFirst(deletion ? [...found, deletionProblem(deletion)] : found);
@@ -58,11 +58,11 @@ export function reportOfPlan(plan: Plan, options: PlanReportOptions = {}): PlanR
   const isReady = planSucceeds(plan) && plan.rollouts.length > 0;
   const counts = [
     isReady && `All services would be ready after ${seconds(plan.settledAt ?? 0)}.`,
-    connectionCount(plan.connections ?? []),
-    silencedSentence(plan.silencedCount),
+    connectionCount(triedConnections(plan)),
+    silencedSentence(plan.silenced?.length),
   ];
 
-  const warnings = warningEntries(plan, words);
+  const warnings = warningEntries(plan, gate, words);
   // Good and bad changes alike give a program new settings.
   const questions = openQuestions([plan], gate, words).filter(({ code }) => isVerbose || code !== 'program-settings');
   const sections = [
@@ -90,20 +90,20 @@ export function reportOfPlan(plan: Plan, options: PlanReportOptions = {}): PlanR
 }
 
 const deletionProblem = (message: string): ReportedProblem => ({
-  kind: 'deletion',
+  rank: 'deletion',
   mood: 'bad',
   services: [],
   message,
 });
 
 /** Returns the effects that are no problems, but that the user may not expect. */
-export function effectSections(plans: readonly Plan[], words: Words): Section[] {
+export function effectSections(plans: readonly JudgedPlan[], words: Words): Section[] {
   const outages = plans
     .flatMap(briefOutages)
-    .map(({ text, advice }) => ({ message: words(text), code: advice?.code, fix: advice?.message }));
+    .map(({ text, advice }) => ({ message: words(text), code: advice?.code, fix: advice && words(advice.message) }));
   const managers = plans.filter((plan) => !losesQuorum(plan)).flatMap(quorumTexts);
-  const changed = plans.flatMap(otherConnectionChanges).filter(({ level }) => level === undefined);
-  const unused = plans.flatMap(({ unusedData = [] }) => unusedData);
+  const changed = plans.flatMap(harmlessConnectionChanges).map((change) => remarkOf(change, words));
+  const unused = plans.flatMap(unusedDataOf).map((data) => ({ ...remarkOf(data, words), code: undefined }));
 
   return [
     { title: words(say('Goes down')), entries: outages },
@@ -114,8 +114,8 @@ export function effectSections(plans: readonly Plan[], words: Words): Section[] 
 }
 
 /** Only a comparison with a commit gives a plan notes. */
-export function noteSection(plans: readonly Plan[], words: Words, isVerbose = false): Section {
-  const notes = plans.flatMap((plan) => flawsOf(plan, 'note')).map(flawEntry);
+export function noteSection(plans: readonly JudgedPlan[], words: Words, isVerbose = false): Section {
+  const notes = plans.flatMap((plan) => fileProblemsOf(plan, 'note')).map((note) => entryOf(note, words));
   return { title: words(say('Notes')), entries: isVerbose ? notes : foldWarnings(notes, words) };
 }
 
@@ -125,13 +125,11 @@ export const assumedSection = (lines: readonly string[]): Section => ({
 });
 
 /** Returns the warnings that are no problems. */
-export function warningEntries(plan: Plan, words: Words): Entry[] {
-  const objected = new Set(problemsOfPlan(plan).map(({ source }) => source));
+export function warningEntries(plan: JudgedPlan, gate: Gate, words: Words): Entry[] {
+  const isListed = (problem: Problem) => rankOf(problem, gate) === undefined;
   const besideOutages = new Set(briefOutages(plan).map(({ advice }) => advice));
-  const remarks = (plan.warnings ?? [])
-    .filter((warning) => !besideOutages.has(warning))
-    .filter(({ code }) => !causeOf({ code })?.level && code !== 'reverted-change');
-  const flaws = flawsOf(plan, 'warning').filter((flaw) => !objected.has(flaw));
+  const remarks = plan.problems.filter((one) => one.kind === 'effect' && isListed(one) && !besideOutages.has(one));
+  const mistakes = fileProblemsOf(plan, 'warning').filter(isListed);
   const texts = [
     ...sharedNameConnections(plan.compared?.connections ?? []).map(connectionLine),
     ...[...groupBy(unexplainedNames(plan), ({ from }) => from)].map(([from, lost]) =>
@@ -146,11 +144,11 @@ export function warningEntries(plan: Plan, words: Words): Entry[] {
     ),
   ];
 
-  return [...remarks, ...flaws.map(flawEntry), ...entriesOf(texts.map(words))];
+  return [...remarks.map((remark) => remarkOf(remark, words)), ...mistakes.map((mistake) => entryOf(mistake, words)), ...entriesOf(texts.map(words))];
 }
 
 /** Describes the deployment's outcome with examples in place of the missing inputs. */
-function exampleSection({ refusal, pending, settledAt, isUntried }: Plan): Section {
+function exampleSection({ refusal, pending, settledAt, isUntried }: JudgedPlan): Section {
   const section = (entries: readonly Entry[]) => ({ title: 'With examples in place of the missing inputs', entries });
 
   if (isUntried) return section([{ message: 'Docker refuses the examples.' }]);
@@ -164,7 +162,7 @@ function exampleSection({ refusal, pending, settledAt, isUntried }: Plan): Secti
 
 /** Says how to accept a problem, unless the deployment fails anyway. */
 export function acceptAdvice(problems: readonly ReportedProblem[]): string[] {
-  const [worst] = problems.filter(({ kind, gate }) => kind === 'refusal' || (gate && !gate.isAccepted));
+  const [worst] = problems.filter(({ rank, gate }) => rank === 'refusal' || (gate && !gate.isAccepted));
   if (!worst?.gate || worst.level === 'failure') return [];
 
   return [`To accept a problem that stops the deployment, pass its code, as in --accept ${worst.gate.acceptance}`];

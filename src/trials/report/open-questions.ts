@@ -14,17 +14,15 @@ import { isOpenQuestion } from './problems';
 import type { Words } from './report';
 
 /** Returns the doubts about this change that the gate neither stops nor accepts. Those are problems. */
-export function specificDoubts(plan: Plan, gate: Gate): Entry[] {
-  return problemsOfPlan(plan)
+export function specificDoubts(plan: JudgedPlan, gate: Gate, words: Words): Entry[] {
+  return plan.problems
     .filter((problem) => isOpenQuestion(problem, gate))
-    .map(({ code, message, fix, service }) => ({ code, message, fix, service }));
+    .map((problem) => ({ ...remarkOf(problem, words), evidence: undefined, question: undefined }));
 }
 
-export const standingDoubts = ({ notChecked = [] }: Plan) => notChecked.filter(({ kind }) => kind === 'standing');
+const connectionsOf = (plans: readonly JudgedPlan[]) => plans.flatMap(({ compared }) => compared?.connections ?? []);
 
-const connectionsOf = (plans: readonly Plan[]) => plans.flatMap(({ compared }) => compared?.connections ?? []);
-
-function openConnections(plans: readonly Plan[], words: Words): Entry[] {
+function openConnections(plans: readonly JudgedPlan[], words: Words): Entry[] {
   const connections = connectionsOf(plans);
   const partial = reasonLines(connections.filter(({ result, isPartial }) => result === 'works' && isPartial));
   const unchecked = reasonLines(connections.filter(({ result }) => result === 'not checked'));
@@ -33,19 +31,19 @@ function openConnections(plans: readonly Plan[], words: Words): Entry[] {
 }
 
 /** Returns the steps that would decide open connections, each once. */
-export const nextStepsOf = (plans: readonly Plan[]): NextStep[] => [
+export const nextStepsOf = (plans: readonly JudgedPlan[]): NextStep[] => [
   ...new Set(connectionsOf(plans).flatMap(({ nextStep }) => nextStep ?? [])),
 ];
 
-const stepEntries = (plans: readonly Plan[], words: Words): Entry[] =>
+const stepEntries = (plans: readonly JudgedPlan[], words: Words): Entry[] =>
   nextStepsOf(plans).map((step) => ({ message: words(nextStepText(step)) }));
 
 /** Lists the open questions about the change first, and then the simulation's general limits. */
-export function openQuestions(plans: readonly Plan[], gate: Gate, words: Words): Entry[] {
-  const standing = new Set(plans.flatMap(standingDoubts).map(({ message }) => message));
+export function openQuestions(plans: readonly JudgedPlan[], gate: Gate, words: Words): Entry[] {
+  const standing = new Set(plans.flatMap(({ limits }) => limits).map(({ message }) => words(message)));
 
   return [
-    ...plans.flatMap((plan) => specificDoubts(plan, gate)),
+    ...plans.flatMap((plan) => specificDoubts(plan, gate, words)),
     ...openConnections(plans, words),
     ...stepEntries(plans, words),
     ...[...standing].map((message) => ({ message })),
@@ -53,11 +51,11 @@ export function openQuestions(plans: readonly Plan[], gate: Gate, words: Words):
 }
 
 /** Returns one line with the first open question and the number of the others, or none. */
-export function openQuestionSummary(plans: readonly Plan[], gate: Gate): string[] {
+export function openQuestionSummary(plans: readonly JudgedPlan[], gate: Gate): string[] {
   const questions: Entry[] = [
-    ...plans.flatMap((plan) => specificDoubts(plan, gate)),
+    ...plans.flatMap((plan) => specificDoubts(plan, gate, english)),
     ...openConnections(plans, english),
-    ...plans.flatMap(standingDoubts),
+    ...plans.flatMap(({ limits }) => limits).map((limit) => entryOf(limit, english)),
   ];
   const unusual = questions.filter(({ code }) => !causeOf({ code })?.isUsualDoubt);
   const [first, ...others] = new Set(unusual.map(({ message }) => message));

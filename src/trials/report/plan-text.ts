@@ -4,7 +4,7 @@ import { reportOfPlan } from './of-plan';
 import { reportText } from './text';
 
 /** Formats the whole report of a plan, with nothing folded. */
-export const planText = (plan: Plan, gate?: Gate): string => reportText(reportOfPlan(plan, { gate, isVerbose: true }));
+export const planText = (plan: JudgedPlan, gate?: Gate): string => reportText(reportOfPlan(plan, { gate, isVerbose: true }));
 
 /** Formats a plan's assumptions for the top of a report. */
 export function assumptionLines({

@@ -25,86 +25,112 @@ export interface ProblemOptions {
   readonly maxAffected: number;
 }
 
-type ProblemInPlan = Problem & { readonly plan: Plan };
+/** A problem of a plan, with the words that only the rest of that plan can give it. */
+interface Found {
+  readonly plan: JudgedPlan;
+  readonly problem: Problem;
+  readonly entry: Omit<ReportedProblem, 'mood'>;
+}
 
-const mildKinds: readonly ProblemKind[] = ['revert', 'doubt', 'error', 'old-connection'];
+const mildRanks: readonly Rank[] = ['revert', 'doubt', 'error', 'old-connection'];
 
 /** Returns the problems, the worst first. A doubt is a problem only if the gate stops it or accepts it. */
-export function problemsOf(plans: readonly Plan[], options: ProblemOptions): ReportedProblem[] {
-  const found = plans.flatMap((plan) => [...foundIn(plan, options)]);
-  const sameCause = groupBy(found, (one) =>
-    one.cause ? `${one.kind} ${isAccepted(one, options.gate)} ${one.cause}` : one,
-  );
+export function problemsOf(plans: readonly JudgedPlan[], options: ProblemOptions): ReportedProblem[] {
+  const { gate, words } = options;
+  const found = plans.flatMap((plan) => findIn(plan, options));
+  const sameCause = groupBy(found, (one) => {
+    const cause = sharedCauseOf(one.problem);
+    return cause ? `${one.entry.rank} ${isAccepted(one.problem, gate)} ${cause}` : one;
+  });
 
-  return worstFirst([...sameCause.values()].flatMap(([first, ...rest]) => (first ? joined(first, rest, options) : [])));
+  const joinedProblems = [...sameCause.values()].flatMap(([first, ...rest]) => (first ? joined(first, rest, options) : []));
+  return worstFirst([...joinedProblems, ...plans.flatMap((plan) => [...lossesOf(plan, words)])]);
 }
 
 export function worstFirst(problems: readonly ReportedProblem[]): ReportedProblem[] {
-  const rankOf = ({ kind, gate }: ReportedProblem) =>
-    problemKinds.indexOf(kind) + (gate?.isAccepted ? problemKinds.length : 0);
-  return problems.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const positionOf = ({ rank, gate }: ReportedProblem) => ranks.indexOf(rank) + (gate?.isAccepted ? ranks.length : 0);
+  return problems.toSorted((a, b) => positionOf(a) - positionOf(b));
 }
 
-function* foundIn(plan: Plan, { gate, words }: ProblemOptions): Generator<ProblemInPlan> {
-  const outages = lastingOutages(plan);
-  const refusing = new Set<object | undefined>(refusingErrors(plan));
+/** Services that fail with the same evidence have one cause. */
+const sharedCauseOf = ({ kind, code, cause, evidence = [], fix }: Problem): string | undefined =>
+  kind === 'task' && evidence.length > 0 ? JSON.stringify([code, evidence, fix]) : cause;
 
-  for (const problem of problemsOfPlan(plan)) {
-    if (isOpenQuestion(problem, gate) || refusing.has(problem.source)) continue;
+/** Returns a problem's rank, or undefined if a report lists it among its warnings, notes or effects. */
+export function rankOf(problem: Problem, gate: Gate): Rank | undefined {
+  const { kind, code, level, severity, isMerged } = problem;
+  if (isMerged) return undefined;
+  if (isBrokenConnection(problem) && !level) return 'old-connection';
+  if (code === revertedChange.code) return 'revert';
+  if (!level && severity === 'error') return 'error';
+  if (!level) return isBlocking(problem, { ...gate, accept: [] }) ? 'doubt' : undefined;
+
+  if (kind === 'refusal' || kind === 'data') return kind;
+  if (kind === 'task' || level === 'failure') return 'failure';
+  if (kind === 'file') return 'harm';
+  if (isBrokenConnection(problem)) return 'connection';
+  return code === emptiedValue.code || code === defaultedValue.code ? 'value' : level;
+}
+
+function findIn(plan: JudgedPlan, { gate, words }: ProblemOptions): Found[] {
+  const outages = lastingOutages(plan);
+  const refusing = refusingErrors(plan);
+
+  return worstLevelFirst(plan.problems).flatMap((problem) => {
+    const rank = rankOf(problem, gate);
+    if (!rank || isOpenQuestion(problem, gate) || refusing.includes(problem)) return [];
 
     // A failing service's outage has the same cause, and so is no problem of its own.
-    const { kind, message, service = '', summary = '', isConnection } = problem;
-    const outage = kind === 'failure' && !isConnection && outages.get(service);
-    yield {
-      ...problem,
-      ...(outage && { message: `${message} ${words(outage)}` }),
+    const { kind, level, services = [], message } = problem;
+    const outage = kind === 'task' && outages.get(firstService(problem) ?? '');
+    const entry = {
+      ...entryOf(problem, words),
+      rank,
+      level,
+      services,
+      clause: level || rank === 'doubt' ? clauseOf(problem) : undefined,
+      ...(outage && { message: `${words(message)} ${words(outage)}` }),
       ...(kind === 'refusal' && refusalFacts(plan, words)),
-      ...(kind === 'data' && { summary: words(say('Data stays behind: {0}', summary)) }),
-      plan,
+      ...(isDataProblem(problem) && { summary: words(say('Data stays behind: {0}', [problem.summary])) }),
     };
-  }
-
-  if (losesQuorum(plan)) {
-    const [counts = '', message = '', ...notes] = quorumTexts(plan).map(words);
-    yield { plan, kind: 'quorum', services: [], message, evidence: [counts, ...notes] };
-  }
-
-  const failing = new Set(plan.failures?.map(({ service }) => service));
-  for (const [service, text] of outages)
-    if (!failing.has(service)) yield { plan, kind: 'outage', message: words(text), ...about([service], plan) };
+    return { plan, problem, entry };
+  });
 }
 
-const dataCodes: readonly Problem['code'][] = ['data-left-behind', 'first-start-setting', 'first-start-password'];
+/** Yields the losses that a user may have asked for, and that no gate stops. */
+function* lossesOf(plan: JudgedPlan, words: Words): Generator<ReportedProblem> {
+  if (losesQuorum(plan)) {
+    const [counts = '', message = '', ...notes] = quorumTexts(plan).map(words);
+    yield { rank: 'quorum', mood: 'bad', services: [], message, evidence: [counts, ...notes] };
+  }
+
+  const failing = failingServices(plan);
+  for (const [service, text] of lastingOutages(plan)) {
+    const line = lineOfService(plan, service);
+    if (!failing.has(service))
+      yield { rank: 'outage', mood: 'bad', message: words(text), services: [service], places: line ? [line] : [] };
+  }
+}
 
 /** True for a doubt that the gate neither stops nor accepts. A doubt about existing data is too serious for that list. */
 export const isOpenQuestion = (problem: Problem, gate: Gate): boolean =>
   problem.level === 'doubt' &&
-  !dataCodes.includes(problem.code) &&
+  !problem.isMerged &&
+  problem.kind !== 'data' &&
+  !causeOf(problem)?.isAboutExistingData &&
   !isBlocking(problem, gate) &&
   !isAccepted(problem, gate);
 
-const about = (services: readonly string[], plan: Plan) => ({
-  services,
-  places: services.slice(0, 1).flatMap((service) => lineOfService(plan, service) ?? []),
-});
-
-export const flawEntry = ({ file, line, code, message, fix }: PlanFlaw): Entry => ({
-  places: [{ file, line }],
-  code,
-  message,
-  fix,
-});
-
 /** Returns the errors of `check` that explain a refusal: those in the files themselves, or the only one. */
-function refusingErrors(plan: Plan): PlanFlaw[] {
-  const errors = plan.refusal === undefined ? [] : flawsOf(plan, 'error');
-  return errors.filter(({ code }) => errors.length === 1 || causeOf({ code })?.isAboutFile);
+function refusingErrors(plan: JudgedPlan): Problem[] {
+  const errors = plan.refusal === undefined ? [] : fileProblemsOf(plan, 'error');
+  return errors.filter((error) => errors.length === 1 || causeOf(error)?.isAboutFile);
 }
 
-function refusalFacts(plan: Plan, words: Words) {
+function refusalFacts(plan: JudgedPlan, words: Words) {
   const { stack, refusal = '', refusalNotes = [] } = plan;
   const lines = refusal.split('\n').filter((line) => line.trim() !== '');
-  const errors = refusingErrors(plan).map(flawEntry);
+  const errors = refusingErrors(plan).map((error) => entryOf(error, words));
   const start = plan.places?.stack;
 
   return {
@@ -122,41 +148,40 @@ const connectionsBehind = (cause: string | undefined, service: string | undefine
     (connection) => connection.result === 'fails' && connection.service === service && causeKey(connection) === cause,
   );
 
-function joined(first: ProblemInPlan, rest: readonly ProblemInPlan[], options: ProblemOptions): ReportedProblem {
-  const { plan: _, source: __, isConnection, ...problem } = first;
+function joined(first: Found, rest: readonly Found[], options: ProblemOptions): ReportedProblem {
+  const { problem, entry: own } = first;
   const all = [first, ...rest];
-  const services = [...new Set(all.flatMap((found) => found.services))];
-  const others = rest.map(({ message, places, service }) => ({ message, places, service }));
+  const services = [...new Set(all.flatMap(({ entry }) => entry.services))];
+  const others = rest.map(({ entry: { message, places, service } }) => ({ message, places, service }));
 
-  const whole = { ...problem, services, affects: [...(problem.affects ?? []), ...others] };
-  const entry = isConnection ? { ...whole, ...sharedCause(first, all, options.words) } : whole;
-  const isPassed = isAccepted(first, options.gate);
-  const isStopped = isBlocking(first, options.gate);
-  const isMild = mildKinds.includes(first.kind) || first.level === 'doubt';
-  const isDecided = (isStopped || isPassed) && first.kind !== 'refusal';
+  const whole = { ...own, services, affects: [...(own.affects ?? []), ...others] };
+  const entry = isBrokenConnection(problem) ? { ...whole, ...sharedCause(first, all, options.words) } : whole;
+  const isStopped = isBlocking(problem, options.gate);
+  const isPassed = !isStopped && (problem.level !== undefined || own.rank === 'doubt') && isAccepted(problem, options.gate);
+  const isMild = mildRanks.includes(own.rank) || problem.level === 'doubt';
+  const isDecided = (isStopped || isPassed) && own.rank !== 'refusal';
 
   return {
     ...entry,
-    message:
-      first.kind === 'old-connection' ? options.words(say('Already failing: {0}', entry.message)) : entry.message,
+    message: own.rank === 'old-connection' ? options.words(say('Already failing: {0}', entry.message)) : entry.message,
     affects: firstEntries(entry.affects ?? [], options),
     mood: isPassed || (isMild && !isStopped) ? 'warn' : 'bad',
-    gate: isDecided ? { isAccepted: isPassed, acceptance: acceptanceOf(all) } : undefined,
+    gate: isDecided ? { isAccepted: isPassed, acceptance: acceptanceOf(all.map((one) => one.problem)) } : undefined,
   };
 }
 
 /** Words a cause for all the connections that it breaks, and points to the service that has to change. */
-function sharedCause(first: ProblemInPlan, all: readonly ProblemInPlan[], words: Words): Partial<Problem> {
+function sharedCause({ plan: firstPlan, entry: first }: Found, all: readonly Found[], words: Words): Partial<Entry> {
   const members = new Map(
-    all.flatMap(({ cause, service, plan }) =>
-      connectionsBehind(cause, service, plan).map((one) => [one, plan] as const),
+    all.flatMap(({ problem, plan }) =>
+      connectionsBehind(problem.cause, firstService(problem), plan).map((one) => [one, plan] as const),
     ),
   );
   const [group] = groupByCause([...members.keys()]);
   if (!group) return {};
 
   const culprit = group.fault?.service;
-  const culpritLine = lineOfService(first.plan, culprit);
+  const culpritLine = lineOfService(firstPlan, culprit);
   const places = culpritLine ? [culpritLine] : [];
   const isElsewhere = culprit !== first.service && group.fault?.kind !== 'networks';
   if (members.size === 1) return isElsewhere ? { places: [...(first.places ?? []), ...places] } : {};

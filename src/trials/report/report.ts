@@ -8,12 +8,67 @@ export type Mood = 'good' | 'warn' | 'bad';
 /** Puts a message into the reader's language. */
 export type Words = (message: Message) => string;
 
-/** A problem, with the gate's decision. */
-export interface ReportedProblem extends Problem {
+/** One fact in the reader's language. Its texts contain the user's words unescaped. */
+export interface Entry {
+  readonly message: string;
+  /** The line to look at comes first. */
+  readonly places?: readonly FileLine[] | undefined;
+  readonly evidence?: readonly string[] | undefined;
+  /** The connections, services or lines that share this entry's cause. */
+  readonly affects?: readonly Entry[];
+  readonly fix?: string | undefined;
+  readonly code?: string | undefined;
+  /** The result, if the entry is a connection in a list of results. */
+  readonly status?: ArrowStatus;
+  readonly isCommand?: boolean;
+  /** The service in whose containers the paths in the texts are. */
+  readonly service?: string | undefined;
+  readonly question?: ConnectionQuestion | undefined;
+}
+
+/** The order of a report's problems, the worst first. `harm` and `doubt` take those that have no rank of their own. */
+export const ranks = [
+  'refusal',
+  'quorum',
+  'failure',
+  'deletion',
+  'data',
+  'outage',
+  'value',
+  'connection',
+  'harm',
+  'revert',
+  'doubt',
+  'error',
+  'old-connection',
+] as const;
+export type Rank = (typeof ranks)[number];
+
+/** True for the problems that the swarm has without the change too. */
+export const isOldFault = (rank: Rank): boolean => rank === 'error' || rank === 'old-connection';
+
+/** The entry for all problems with one cause, with the gate's decision. */
+export interface ReportedProblem extends Entry {
+  readonly rank: Rank;
+  readonly level?: Level | undefined;
+  readonly services: readonly string[];
+  /** A shorter form of the message, for a dialog. */
+  readonly summary?: string;
+  readonly clause?: string | undefined;
   readonly mood: Mood;
   /** Set if the gate stops the deployment for this problem, or accepts it. `acceptance` is the value for `--accept`. */
   readonly gate?: { readonly isAccepted: boolean; readonly acceptance: string } | undefined;
 }
+
+export function entryOf(problem: Problem, words: Words): Entry {
+  const { code, message, places, evidence, fix } = problem;
+  const question = isConnectionProblem(problem) ? (problem.change ?? problem.connection).question : undefined;
+  const service = firstService(problem);
+  return { code, message: words(message), places, evidence: evidence?.map(words), fix: fix && words(fix), service, question };
+}
+
+/** Returns an entry without its line, for a list of remarks or open questions. */
+export const remarkOf = (problem: Problem, words: Words): Entry => ({ ...entryOf(problem, words), places: undefined });
 
 export interface Verdict {
   readonly mood: Mood;
@@ -72,5 +127,5 @@ export const entriesOf = (messages: readonly string[]): Entry[] => messages.map(
 
 /** Returns an entry's code as a report prints it in brackets, with the gate's decision if there is one. */
 export function markOf({ code, level, gate }: Entry & Partial<ReportedProblem>): string | undefined {
-  return gate ? `${gate.isAccepted ? 'accepted' : level}: ${gate.acceptance}` : code;
+  return gate ? `${gate.isAccepted ? 'accepted' : (level ?? 'warning')}: ${gate.acceptance}` : code;
 }

@@ -20,7 +20,7 @@ export interface PlanVerdict extends Verdict {
 }
 
 /** `problems` are the plan's own, the worst first. The headline says "would work" only if nothing harms. */
-export function verdictOf(plan: Plan, problems: readonly ReportedProblem[], gate: Gate): PlanVerdict {
+export function verdictOf(plan: JudgedPlan, problems: readonly ReportedProblem[], gate: Gate): PlanVerdict {
   const unsafe = (mood: Mood, headline: string, sentence: Message) => ({ mood, headline, sentence, isSafe: false });
 
   if (plan.isUntried) {
@@ -45,13 +45,13 @@ export function verdictOf(plan: Plan, problems: readonly ReportedProblem[], gate
   }
 
   const [worst] = problems;
-  if (planFails(plan) && worst?.kind !== 'quorum') {
+  if (planFails(plan) && worst?.rank !== 'quorum') {
     const sentence = plan.stack ? say('The deployment would fail.') : say('The change would fail.');
     return unsafe('bad', 'the deployment would fail', sentence);
   }
 
   const headline = successHeadline(plan, gate);
-  const isSafe = !isPartial(plan) && problems.every(({ kind }) => isOldFault(kind));
+  const isSafe = !isPartial(plan) && problems.every(({ rank }) => isOldFault(rank));
   if (worst) return { mood: worst.mood, headline, sentence: problemSentence(worst, problems, plan), isSafe };
   if (!isSafe)
     return unsafe('warn', headline, say('The simulated copy of the swarm can’t show all effects of this change.'));
@@ -59,22 +59,22 @@ export function verdictOf(plan: Plan, problems: readonly ReportedProblem[], gate
   return { mood: 'good', headline, sentence: successSentence(plan), isSafe };
 }
 
-function successHeadline(plan: Plan, gate: Gate): string {
+function successHeadline(plan: JudgedPlan, gate: Gate): string {
   const drawbacks = drawbacksOf(plan, gate);
   const works = drawbacks.length > 0 ? 'the tasks would start' : 'the deployment would work';
-  const hasOpenConnection = plan.connections?.some(({ result, isPartial }) => result === 'not checked' || isPartial);
+  const hasOpenConnection = triedConnections(plan).some(({ result, isPartial }) => result === 'not checked' || isPartial);
 
   const clauses = [hasChanges(plan) ? works : 'the deployment would change nothing'];
-  if (plan.doubts.length > 0 || plan.assumed?.length || hasOpenConnection) clauses.push('as far as it was checked');
+  if (doubtsAndLimits(plan).length > 0 || plan.assumed?.length || hasOpenConnection) clauses.push('as far as it was checked');
   if (drawbacks.length > 0) clauses.push(`but ${drawbacks.join(' and ')}`);
   return clauses.join(', ');
 }
 
-function drawbacksOf(plan: Plan, gate: Gate): string[] {
+function drawbacksOf(plan: JudgedPlan, gate: Gate): string[] {
   const counted: readonly (readonly [entries: readonly object[], one: string, several: string])[] = [
     [brokenConnectionsOf(plan, true), 'a connection would fail', '# connections would fail'],
     [brokenConnectionsOf(plan, false), 'a connection fails already', '# connections fail already'],
-    [flawsOf(plan, 'error'), 'the files have an error', 'the files have # errors'],
+    [fileProblemsOf(plan, 'error'), 'the files have an error', 'the files have # errors'],
   ];
   const drawbacks = counted
     .filter(([entries]) => entries.length > 0)
@@ -82,23 +82,21 @@ function drawbacksOf(plan: Plan, gate: Gate): string[] {
 
   // An error of check that the plan shows as a warning is a drawback only if it stops the deployment.
   const named = new Set(counted.flatMap(([entries]) => entries));
-  const warnings = new Set<object>(flawsOf(plan, 'warning'));
-  for (const problem of problemsOfPlan(plan)) {
-    const { source = problem, level, clause } = problem;
-    const isHarm = level === 'harm' && !warnings.has(source);
-    if (clause && (isBlocking(problem, gate) || isHarm) && !named.has(source)) drawbacks.push(clause);
+  for (const problem of worstLevelFirst(plan.problems)) {
+    const isHarm = problem.level === 'harm' && problem.kind !== 'file';
+    if ((isBlocking(problem, gate) || isHarm) && !named.has(problem)) drawbacks.push(clauseOf(problem));
   }
   return [...new Set(drawbacks)];
 }
 
-function problemSentence(worst: ReportedProblem, problems: readonly ReportedProblem[], plan: Plan): Message {
-  switch (worst.kind) {
+function problemSentence(worst: ReportedProblem, problems: readonly ReportedProblem[], plan: JudgedPlan): Message {
+  switch (worst.rank) {
     case 'data':
-      return plan.leftData?.some(({ isCertain }) => isCertain)
+      return plan.problems.filter(isDataProblem).some(({ level, isCertain }) => level && isCertain)
         ? say('The tasks would start, but their existing data stays behind in the old storage.')
         : say('The tasks would start, but their existing data may stay behind in the old storage.');
     case 'outage': {
-      const down = problems.filter(({ kind }) => kind === 'outage').flatMap(({ services }) => services);
+      const down = problems.filter(({ rank }) => rank === 'outage').flatMap(({ services }) => services);
       return say('{0} would stay down.', shortList(down));
     }
     case 'value':
@@ -120,7 +118,7 @@ function problemSentence(worst: ReportedProblem, problems: readonly ReportedProb
   }
 }
 
-function successSentence(plan: Plan): Message {
+function successSentence(plan: JudgedPlan): Message {
   if (plan.stack && !hasChanges(plan)) return say('Nothing would change.');
   if (plan.rollouts.length === 0) return say('No task would be replaced.');
 

@@ -12,7 +12,7 @@ import { readSettings } from '../../../trials/analysis/settings';
 import { compareWithBase } from '../../../trials/compare/compare';
 import type { Difference } from '../../../trials/compare/comparison';
 import { assumedLines } from '../../../trials/complete/fitting/assumption';
-import type { Plan } from '../../../trials/plan/plan';
+import type { Plan  } from '../../../trials/plan/plan';
 import { wordsFor } from '../../../trials/run/change/result';
 import { openCommit } from './git';
 import type { EditorInputs, EditorStack } from './request';
@@ -25,7 +25,7 @@ export interface ComparedCommit extends Difference {
 /** Plans the first stack, with the others as its neighbours. Throws if its files or the commit can't be read. */
 export async function planAgainstCommit(
   inputs: EditorInputs & { readonly base: string },
-): Promise<{ readonly plan: Plan; readonly compared: ComparedCommit }> {
+): Promise<{ readonly plan: JudgedPlan; readonly compared: ComparedCommit }> {
   const { sources, base, read } = inputs;
   const own = sources[0]!;
   const { commit, disk } = await openCommit(folderOf(own.files[0] ?? ''), base).catch((error: unknown) => {
@@ -43,15 +43,7 @@ export async function planAgainstCommit(
   const { stacks, unread, difference } = await compareWithBase(opened, request, { files, mounts: disk.mounts });
   if (unread[0]) throw new Error(unread[0].error);
 
-  const unchanged = {
-    stack: own.stack,
-    objects: [],
-    rollouts: [],
-    pending: [],
-    lostNames: [],
-    doubts: [],
-    settledAt: 0,
-  };
+  const unchanged = { ...emptyPlan(own.stack), settledAt: 0 };
   const { assumptions } = difference;
   return {
     plan: { ...(stacks[0]?.plan ?? unchanged), assumptions, assumed: assumedLines(assumptions) },

@@ -1,14 +1,14 @@
 import { english } from '../../../formats/message';
 import { analyse } from '../../../trials/analysis/analyse';
 import { PlaceFinder } from '../../../trials/analysis/places';
-import type { Plan } from '../../../trials/plan/plan';
+import type { Plan  } from '../../../trials/plan/plan';
 import { plannedLookups } from '../../../trials/run/prepared/lookups';
 import type { EditorInputs } from './request';
 import { requestFor } from './request';
 
 /** Plans one stack, and adds what the editor's page links to. Throws if its files can't be read. */
-export async function planForPage(inputs: EditorInputs): Promise<Plan> {
-  let lookups: Plan['lookups'];
+export async function planForPage(inputs: EditorInputs): Promise<JudgedPlan> {
+  let lookups: JudgedPlan['lookups'];
   const afterTrial: EditorInputs['afterTrial'] = async (copy, [tried]) => {
     lookups = tried && (await plannedLookups(copy, tried));
   };

@@ -23,7 +23,8 @@ const pathEnd = /(?:[^/\\]+[/\\])?[^/\\]*$/;
 export const supplyAction = (index: number): string => `supply ${index}`;
 
 export function previewMap(preview: Preview): MapContent {
-  const { connections, services, failures, refused, own, engine, serviceLines, stackLines } = preview;
+  const failures = preview.failures.map((failure) => failureData(failure, editorText));
+  const { connections, services, refused, own, engine, serviceLines, stackLines } = preview;
   const lines = problemLines(preview);
   const linked = (problem: MapProblem, at: FileLine | undefined): MapProblem => ({
     ...problem,
@@ -53,6 +54,8 @@ export function previewMap(preview: Preview): MapContent {
     engine,
   };
 }
+
+type PlanFailure = ReturnType<typeof failureData>;
 
 const reasonOf = ({ evidence, message }: PlanFailure): string => evidence.at(-1) ?? message;
 

@@ -43,4 +43,4 @@ const overlaps = (a: Declaration, b: Declaration): boolean =>
   a.file === b.file && a.line === b.line && a.start < b.end && b.start < a.end;
 
 export const isSameProblem = ({ finding, service }: CheckUnderline, connection: DeclaredConnection): boolean =>
-  service === connection.service && reportsConnection(finding, { ...connection, codes: connectionCodes(connection) });
+  service === connection.service && explainsConnection(finding, connection);

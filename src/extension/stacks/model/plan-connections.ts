@@ -35,12 +35,13 @@ export function dnsAnswers({ lookups = [] }: Plan, ask?: (question: ConnectionQu
 }
 
 /** Renders the connections that don't fail, in a collapsed section. */
-export function otherConnectionsPart({ connections = [] }: Plan, links: PlaceLinks, askDns: AskDns): string {
-  const others = connections.filter(({ result }) => result !== 'fails');
-  const counts = connectionCounts(others.map(({ cause: _, fix: __, ...connection }) => connection));
+export function otherConnectionsPart(plan: Plan, links: PlaceLinks, askDns: AskDns): string {
+  const others = triedConnections(plan).filter(({ result }) => result !== 'fails');
+  const counts = connectionCounts(others);
   if (!counts) return '';
 
-  const items = others.map(({ service, title, result, isPartial, cause, question }) => {
+  const items = others.map((connection) => {
+    const { service, title, result, isPartial, cause, question } = connectionData(connection, editorText);
     const success = isPartial ? t('partly checked') : t('works');
     const state = [result === 'works' ? success : t('not checked'), ...(cause ? [cause] : [])].join(': ');
     return `${links.text(title, service)} <span class="quiet">${htmlText(state)}</span>${askDns(question)}`;

@@ -2,7 +2,7 @@
 import type { FileLine } from '../../../formats/file-line';
 import { fileLineText } from '../../../formats/file-line';
 import { baseName } from '../../../stack/project/disk';
-import type { Plan } from '../../../trials/plan/plan';
+import type { Plan  } from '../../../trials/plan/plan';
 import { htmlText } from './html';
 
 /** Returns the URL that opens a line of a file, which is given by its path. */
@@ -14,14 +14,14 @@ export interface PlaceLinks {
   text(text: string, service: string): string;
 }
 
-export function placeLinks({ flaws = [], places }: Plan, urlOf: LineUrl | undefined): PlaceLinks {
+export function placeLinks({ problems, places }: JudgedPlan, urlOf: LineUrl | undefined): PlaceLinks {
   const link = (place: FileLine, label = baseName(fileLineText(place))) => {
     const url = urlOf?.(place.file, place.line);
     const code = `<code>${htmlText(label)}</code>`;
     return url === undefined ? code : `<a href="${htmlText(url)}">${code}</a>`;
   };
 
-  const stackFiles = [...new Set(flaws.map(({ file }) => file))];
+  const stackFiles = [...new Set(problems.flatMap((problem) => problem.places ?? []).map(({ file }) => file))];
   /** Renders a piece of text that ends with a colon and a number. */
   const linkEnd = (piece: string, service: string) => {
     const mounted = places?.mounted?.find((line) => line.service === service && piece.endsWith(line.mention));

@@ -1,7 +1,7 @@
 import { shownText } from '../../../formats/credentials';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
-import { fieldText } from '../../../trials/plan/field-text';
-import type { Plan, PlannedRollout } from '../../../trials/plan/plan';
+import { fieldText } from '../../../stack/change/field-text';
+import type { Plan , PlannedRollout } from '../../../trials/plan/plan';
 import type { PlanReport } from '../../../trials/report/of-plan';
 import { reportOfPlan } from '../../../trials/report/of-plan';
 import { nextStepsOf } from '../../../trials/report/open-questions';
@@ -52,13 +52,13 @@ export interface PageOptions {
 }
 
 /** Renders a plan as an HTML page without scripts. All text from files and clusters is escaped. */
-export function planPage(plan: Plan, options: PageOptions): string {
+export function planPage(plan: JudgedPlan, options: PageOptions): string {
   const { nonce, changes = [], compared } = options;
   const isOutdated = changes.length > 0;
   const report = reportOfPlan(plan, { words: editorText, isVerbose: true });
   const verdict = { mood: report.verdict.mood, text: editorText(report.verdict.sentence) };
   const origin = describeOrigin(options);
-  const repaired = compared?.repaired.map(({ message }) => htmlText(message)) ?? [];
+  const repaired = compared?.repaired.map(({ message }) => htmlText(editorText(message))) ?? [];
 
   const rows = report.changes?.rows.filter(({ change }) => change !== 'none') ?? [];
   const parts = [
@@ -121,7 +121,7 @@ export function forecastPage(findings: Findings, options: ForecastPageOptions): 
 }
 
 function resultParts(
-  plan: Plan,
+  plan: JudgedPlan,
   { problems, sections }: PlanReport,
   changeRows: readonly string[],
   { ask, lineUrl, map }: Pick<PageOptions, 'ask' | 'lineUrl' | 'map'>,
@@ -172,7 +172,7 @@ ${engineWords(parts.join('\n'))}</main></body>
 }
 
 /** Renders the buttons. The primary one is the likely next step. */
-function navigation(plan: Plan, { verdict }: PlanReport, options: PageOptions): string {
+function navigation(plan: JudgedPlan, { verdict }: PlanReport, options: PageOptions): string {
   const { file, link, variables, deploys = true, changes = [] } = options;
   const next = changes.length > 0 ? 'planStack' : verdict.isSafe ? 'deployStack' : 'openStackFile';
   const action = (command: Parameters<typeof link>[0], text: string | false | undefined) =>
@@ -189,7 +189,7 @@ function navigation(plan: Plan, { verdict }: PlanReport, options: PageOptions): 
 
 const signs: Readonly<Record<ChangeRow['change'], string>> = { create: '+', update: '~', remove: '−', none: '=' };
 
-function preparedRow({ kind, name, change, fields }: Change, plan: Plan | undefined): string[] {
+function preparedRow({ kind, name, change, fields }: Change, plan: JudgedPlan | undefined): string[] {
   const effect = kind === 'services' ? plan?.services?.find(({ service }) => service === name)?.reason : undefined;
   if (change === 'update' && fields.length === 0 && !effect) return [];
 

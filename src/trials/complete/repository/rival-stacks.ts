@@ -117,9 +117,5 @@ export function rivalAssumption(rivalry: Rivalry): Assumption {
   return statedAssumption('rival', stack, `${neverTogether(rivalry)}; here ${stack} gets ${portList(moved.values())}`);
 }
 
-export const rivalWarning = ({ stack, rival, services, moved }: Rivalry) => ({
-  code: 'rival-stacks' as const,
-  services,
-  message: `Docker refuses the stack ${stack} while ${rival} publishes ${portList(moved.keys())}. Swarmscope doesn’t know whether you deploy both.`,
-  fix: 'If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in swarmscope.yml.',
-});
+export const rivalProblem = ({ stack, rival, services, moved }: Rivalry): Problem =>
+  describeRivalPorts(stack, rival, portList(moved.keys()), services);

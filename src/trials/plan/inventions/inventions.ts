@@ -8,8 +8,8 @@ import { scopedName, shortName } from '../../../stack/convert/namespace';
 import type { YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap } from '../../../stack/yaml/values';
 import { mountedFiles } from '../../copy/mounted-files';
-import type { ChangeContext } from '../evidence';
-import { universalPath } from '../fields';
+import type { ChangeContext } from '../context';
+import { universalPath } from '../../../stack/change/fields';
 
 /** `what` names the real thing, as in "the real config main". */
 export type Invention = { readonly what: Message } & (

@@ -8,7 +8,7 @@ import type { TriedConnection } from '../../connections/connection';
 import { connectionKey } from '../../connections/connection';
 import { connectionData, connectionLine, isNewlyBroken } from '../../connections/words';
 import type { RolloutTask } from '../../copy/rollout';
-import type { LeftData } from '../../plan/data/left-data';
+import type { LeftData } from '../../../rules/data/left-data';
 import type { Doubt } from '../../plan/doubts';
 import type { Plan, PlanFailure, PlanFlaw, PlannedRollout } from '../../plan/plan';
 import type { ServicePlan } from '../../plan/services';

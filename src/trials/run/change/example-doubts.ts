@@ -9,9 +9,10 @@ import { refusedExamples } from './refused-examples';
 import { doubtLists, wordsFor } from './result';
 
 /** Turns a refusal of an example value, and a task that finds no node for one, into a doubt. */
-export async function withExampleDoubts(plan: Plan, options: PlanOptions): Promise<Plan> {
+export async function withExampleDoubts(tried: TriedStack): Promise<TriedStack> {
+  const { plan, options, seen } = tried;
   const variables = options.examples?.variables ?? [];
-  if (variables.length === 0 || plan.missing) return plan;
+  if (variables.length === 0 || plan.missing) return tried;
   const words = wordsFor(options);
 
   if (plan.refusal !== undefined) {
@@ -22,10 +23,11 @@ export async function withExampleDoubts(plan: Plan, options: PlanOptions): Promi
       'The plan used example values for {0}. If the error concerns one of them, supply the real value.',
       shortList(variables),
     );
-    return { ...plan, refusalNotes: [...(plan.refusalNotes ?? []), words(note)] };
+    return { ...tried, plan: { ...plan, refusalNotes: [...(plan.refusalNotes ?? []), words(note)] } };
   }
 
-  const doubts = (plan.failures ?? []).flatMap(({ service }): Doubt<string>[] => {
+  const failing = seen.flatMap(({ kind, services = [] }) => (kind === 'task' ? services : []));
+  const doubts = failing.flatMap((service): Problem[] => {
     const waiting = plan.pending.find((task) => task.service === service && task.state === 'pending');
     const terms = waiting?.message.split(constraintSeparator) ?? [];
     const example = inventionsOf(service, {}, options).find(
@@ -39,36 +41,31 @@ export async function withExampleDoubts(plan: Plan, options: PlanOptions): Promi
       service,
       [example.what],
     );
-    return [{ kind: 'specific', code: 'stand-in', services: [service], message: words(message) }];
+    return [doubtOf(restsOnExample, [service], message)];
   });
-  if (doubts.length === 0) return plan;
+  if (doubts.length === 0) return tried;
 
-  const isSure = ({ service }: { readonly service: string }) =>
-    !doubts.some(({ services }) => services.includes(service));
-  const failures = plan.failures?.filter(isSure) ?? [];
+  const unsure = new Set(doubts.map(firstService));
   const lastChange = Math.max(0, ...plan.rollouts.map(({ capacity }) => capacity.at(-1)?.at ?? 0));
+  const settles = failing.every((service) => unsure.has(service)) && !options.signal?.aborted;
   return {
-    ...plan,
-    failures,
-    pending: plan.pending.filter(isSure),
-    rollouts: plan.rollouts.filter(isSure),
-    ...(failures.length === 0 && !options.signal?.aborted && { settledAt: lastChange }),
-    ...doubtLists([...doubts, ...(plan.notChecked ?? [])]),
+    ...tried,
+    plan: { ...excuseServices(plan, unsure), ...(settles && { settledAt: lastChange }) },
+    seen: [...doubts, ...seen.filter((problem) => problem.kind !== 'task' || !unsure.has(firstService(problem)))],
   };
 }
 
 const constraintSeparator = /[\s=!:]+|node\.labels\./;
 
 /** Returns a plan that promises nothing, because the deployment stopped at an example value. */
-function untried(plan: Plan, variables: readonly string[], options: PlanOptions): Plan {
+function untried(plan: Plan, variables: readonly string[], options: PlanOptions): TriedStack {
   const { stack, refusal = '', assumed, assumptions } = plan;
   const message = say(
     'Swarmscope doesn’t know whether Docker accepts the stack with the real value of {0}. The plan used an example value instead, which Docker refuses: {1}',
     shortList(variables),
     refusal.trim().replaceAll('\n', ' '),
   );
-  const doubt = { kind: 'specific', code: 'stand-in', services: [], message: wordsFor(options)(message) } as const;
 
-  const nothing = { objects: [], rollouts: [], pending: [], lostNames: [] };
-  return { stack, ...nothing, isUntried: true, settledAt: 0, assumed, assumptions, ...doubtLists([doubt]) };
+  const nothing = { ...emptyFacts(stack), isUntried: true, settledAt: 0, assumed, assumptions };
+  return { ...untriedStack(options, nothing), seen: [doubtOf(restsOnExample, [], message)] };
 }

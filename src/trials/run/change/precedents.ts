@@ -4,7 +4,7 @@ import { isFailure, precedentOf } from '../../../simulation/swarm/precedent';
 import { taggedImage } from '../../../stack/deploy/image';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import { healthCheckMount, imageOf, portHolder, withoutDigest } from '../../plan/deployment';
-import type { ChangeContext } from '../../plan/evidence';
+import type { ChangeContext } from '../../plan/context';
 
 /** Adds precedents (known outcomes) for a service's new tasks before any of them starts. */
 export function addPrecedents(

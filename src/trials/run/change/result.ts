@@ -13,12 +13,12 @@ import { assumedImages } from '../../complete/fitting/assumed-images';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import type { WaitingTask } from '../../copy/waiting-tasks';
 import { withoutQuotedValues } from '../../plan/credentials';
-import { dataLeftBehind } from '../../plan/data/left-data';
+import { dataLeftBehind } from '../../../rules/data/left-data';
 import { imageOf } from '../../plan/deployment';
 import type { Doubt } from '../../plan/doubts';
 import { doubtsOf, uncopiedDoubts } from '../../plan/doubts';
-import type { ChangeContext, Evidence, TrialService } from '../../plan/evidence';
-import { nodesFor } from '../../plan/evidence';
+import type { ChangeContext, Evidence, TrialService } from '../../plan/context';
+import { nodesFor } from '../../plan/context';
 import type { Guess } from '../../plan/guesses';
 import { findNewGuess } from '../../plan/guesses';
 import type { KnownNames, LostName } from '../../plan/names';
@@ -58,105 +58,83 @@ export interface Course extends Outcome, Pick<TrialEnd, 'undecided' | 'budget'> 
 
 export interface TriedChange {
   readonly plan: Plan;
-  readonly services: readonly TrialService[];
-  readonly failures: readonly Failure[];
+  /** What the rules need besides the plan. */
+  readonly facts: ChangeFacts;
+  /** What the copy's own diagnosis says about its services, and the doubts about the trial's assumptions. */
+  readonly seen: readonly Problem[];
   /** The further assumptions with which another trial would get past the failures. */
   readonly guesses: readonly Guess[];
 }
 
-export const wordsFor =
-  ({ translations }: Pick<ChangeContext, 'translations'>) =>
-  (message: Message): string =>
-    formatMessage(message, (text, ...values) => english({ text: translations?.[text] ?? text, values }));
-
 export function resultOf(course: Course, given: ChangeContext, part: TriedPart): TriedChange {
-  const { nodes, written, evidence } = course;
-  const { judged, refusal, objects } = part;
+  const { nodes, written, evidence, budget } = course;
+  const { judged, refusal, objects, connections: compared } = part;
   const context = nodes ? { ...given, cluster: { ...given.cluster, nodes } } : given;
-  const words = wordsFor(context);
+  const { cluster } = context;
   const isOwn = ({ service }: { readonly service: string }) => judged.has(service);
 
   const rollouts = course.rollouts.filter(isOwn);
   const failures = course.failures.filter(isOwn);
   const guesses = context.guesses?.filter(isOwn) ?? [];
   const lostNames = course.lostNames.filter(({ from }) => part.reachable.has(from));
-  const originals = context.cluster?.services?.filter(({ Spec }) => judged.has(Spec.Name)) ?? [];
+  const originals = cluster?.services?.filter(({ Spec }) => judged.has(Spec.Name)) ?? [];
   const services = triedServices(course, context, part, originals, rollouts);
 
-  const removed = originals.filter(({ Spec }) => !written.has(Spec.Name));
-  const data = [...dataLeftBehind(context, services, removed)].map((entry) => ({
-    ...entry,
-    message: words(entry.message),
-    summary: words(entry.summary),
-    fix: entry.fix && words(entry.fix),
-  }));
-
-  const warnings: Warning[] = [
-    ...guesses.flatMap(({ warning }) => (warning ? { code: 'guess' as const, message: warning } : [])),
-    ...warningsOf(context, services),
-    ...adviseOnOutages(context, services, written, part.connections.compared?.connections),
-    ...course.warnings.filter(isOwn).map(({ code, message }) => ({ code, message })),
-  ];
-
-  const unknown = undescribedImages(context, services);
-  const breaksConnection = part.connections.brokenConnections?.some(({ isNew }) => isNew);
-  const doubts = [
-    ...guesses.flatMap(({ doubt }) => doubt ?? []),
-    ...course.outside.filter((name) => part.reachable.has(name)).map(outsideDoubt),
-    ...budgetDoubts(course, judged),
-    ...uncopiedDoubts(context.uncopied ?? []),
-    ...doubtsOf(context, services, evidence, unknown),
-    ...(breaksConnection ? [] : lostNameDoubts(course.trial, course.oldNames, lostNames)),
-    ...digestDoubts(context, services),
-  ];
-
-  const keepsTasks = (name: string) =>
-    sameSpec(course.old.services.get(name)?.Spec.TaskTemplate, written.get(name)?.Spec.TaskTemplate);
   const works = failures.length === 0 && !context.signal?.aborted;
   const healthCheckTime = Math.max(0, ...rollouts.map(({ delays }) => delays?.allHealthChecks ?? 0));
   const plan: Plan = {
     stack: context.stack ?? '',
     ...(refusal !== undefined && { refusal }),
-    leftData: data.filter(({ level }) => level !== 'note'),
-    unusedData: data.filter(({ level }) => level === 'note'),
-    failures: failures.map(({ service, code, message, evidence, fix }) => ({
-      service,
-      code,
-      message: words(message),
-      evidence: [...evidence, ...(keepsTasks(service) ? noteEarlierFault(service, given.cluster) : [])].map(words),
-      fix: fix ? words(fix) : '',
-    })),
-    warnings: warnings.map(({ code, message, services, fix }) => ({
-      code,
-      message: words(message),
-      services,
-      fix: fix && words(fix),
-    })),
     objects,
-    services: servicePlans(part, services, words),
+    services: servicePlans(part, services, wordsFor(context)),
     rollouts,
     pending: course.pending.filter(isOwn),
     lostNames,
-    ...part.connections,
+    compared,
     ...(nodes && managerChanges(given.cluster ?? {}, nodes)),
     ...(works && { settledAt: (course.settledAt ?? readyTime(rollouts)) + healthCheckTime }),
-    ...doubtLists(doubts.map((doubt) => ({ ...doubt, message: words(doubt.message) }))),
-    assumedImages: unknown,
+    assumedImages: undescribedImages(context, services),
   };
 
-  const specs = [...originals, ...services.map(({ wanted }) => wanted)];
-  return {
-    plan: context.showValues ? plan : withoutQuotedValues(plan, context, specs, course.trial),
+  const connections = compared?.connections ?? [];
+  const facts: ChangeFacts = {
+    ...context,
+    isTried: true,
     services,
-    failures,
+    removed: originals.filter(({ Spec }) => !written.has(Spec.Name)),
+    edits: plan.services,
+    written,
+    routed: new Set(connections.flatMap(({ kind, leadsTo = [] }) => (kind === 'reference' ? [] : leadsTo))),
+    evidence,
+    hasUnclearExits: cluster && ((name) => hasUnclearExits(name, cluster)),
+    undescribedImages: plan.assumedImages,
+    lostNames: connections.some(isNewlyBroken) ? [] : withoutRemovedNames(course.trial, course.oldNames, lostNames),
+    outside: course.outside.filter((name) => part.reachable.has(name)),
+    undecided: { services: [...course.undecided].filter((name) => judged.has(name)), budget },
+    assumptions: guesses.flatMap(({ warning }) => warning ?? []),
+  };
+
+  const failed = failures.map((failure) => taskProblem(failure, course, given));
+  const specs = [...originals, ...services.map(({ wanted }) => wanted)];
+  const shown = context.showValues ? { plan, failures: failed } : withoutQuotedValues(plan, failed, context, specs, course.trial);
+  const remarks = course.warnings
+    .filter(isOwn)
+    .map(({ code, message }): Problem => ({ kind: 'effect', code, severity: 'note', message }));
+
+  return {
+    plan: shown.plan,
+    facts,
+    seen: [...shown.failures, ...guesses.flatMap(({ doubt }) => doubt ?? []), ...remarks],
     guesses: furtherGuesses(course, context, services, failures),
   };
 }
 
-/** Returns a plan's two lists of doubts, with the specific doubts first. */
-export function doubtLists(doubts: readonly Doubt<string>[]): Pick<Plan, 'doubts' | 'notChecked'> {
-  const notChecked = doubts.toSorted((a, b) => Number(a.kind === 'standing') - Number(b.kind === 'standing'));
-  return { doubts: notChecked.map(({ message }) => message), notChecked };
+function taskProblem({ service, code, message, evidence, fix }: Failure, course: Course, { cluster }: ChangeContext): Problem {
+  const taskSpecIn = (services: Course['written']) => services.get(service)?.Spec.TaskTemplate;
+  const keepsTasks = sameSpec(taskSpecIn(course.old.services), taskSpecIn(course.written));
+  const history = keepsTasks ? noteEarlierFault(service, cluster) : [];
+
+  return { ...failureOf(service, code, message), evidence: [...evidence, ...history], fix };
 }
 
 function furtherGuesses(
@@ -182,46 +160,6 @@ function undescribedImages({ loaded, images, cluster }: ChangeContext, services:
 
   const started = new Set(services.filter(({ starts }) => starts).map(({ image }) => image));
   return assumedImages(loaded.config, images).filter((image) => !cluster || started.has(image));
-}
-
-const outsideDoubt = (service: string): Doubt => ({
-  kind: 'specific',
-  code: 'uncopied',
-  services: [service],
-  message: say('Swarmscope doesn’t know what happens to {0}, whose tasks don’t run in the simulated copy.', service),
-});
-
-function budgetDoubts({ undecided, budget }: Course, judged: ReadonlySet<string>): Doubt[] {
-  const services = [...undecided].filter((name) => judged.has(name));
-  if (services.length === 0) return [];
-
-  const message = say(
-    'Swarmscope doesn’t know what happens to {0}, because the simulation reached its limit of {1} events first.',
-    shortList(services),
-    budget,
-  );
-  return [{ kind: 'specific', code: 'event-limit', services, message }];
-}
-
-/** A running image without a digest may exist only on the nodes that have run it. */
-function digestDoubts({ cluster, state, registry }: ChangeContext, services: readonly TrialService[]): Doubt[] {
-  const doubted = services.filter(({ starts, before, after, wanted }) => {
-    const image = imageOf(after.Spec.TaskTemplate);
-    if (state || !starts || image.includes('@') || registry?.has(image)) return false;
-    if (!cluster?.tasks || image !== imageOf(before?.Spec.TaskTemplate)) return false;
-
-    const ran = cluster.tasks.filter(
-      ({ Spec, Status }) => imageOf(Spec) === image && Status.ContainerStatus?.ContainerID,
-    );
-    return nodesFor(wanted, cluster).some(({ ID }) => !ran.some(({ NodeID }) => NodeID === ID));
-  });
-  if (doubted.length === 0) return [];
-
-  const message = say(
-    'Swarmscope doesn’t know whether each node can pull the image {0}, which has no digest.',
-    shortList(doubted.map(({ image }) => image)),
-  );
-  return [{ kind: 'standing', code: 'no-digest', services: doubted.map(({ name }) => name), message }];
 }
 
 function managerChanges(

@@ -8,7 +8,7 @@ import { changedFields } from '../../../stack/compare/compare-stack';
 import { emptyConfig } from '../../../stack/compose/load';
 import { shortName } from '../../../stack/convert/namespace';
 import { imageOf, withoutDigest } from '../../plan/deployment';
-import type { ChangeContext, TrialService } from '../../plan/evidence';
+import type { ChangeContext, TrialService } from '../../plan/context';
 import type { PlannedRollout } from '../../plan/plan';
 import type { TriedPart } from '../../plan/services';
 import type { Course } from './result';

@@ -8,8 +8,8 @@ import { waitingTasks } from '../../copy/waiting-tasks';
 import type { ObjectChange } from '../../plan/changes';
 import { changesBetween, objectsOf } from '../../plan/changes';
 import { watchGroups } from '../../plan/connections';
-import type { ChangeContext } from '../../plan/evidence';
-import { provenSettings } from '../../plan/evidence';
+import type { ChangeContext } from '../../plan/context';
+import { provenSettings } from '../../plan/context';
 import { inventionsOf } from '../../plan/inventions/inventions';
 import { knownNames, lostNames } from '../../plan/names';
 import { outcomeOf } from '../../plan/outcome';
@@ -58,7 +58,7 @@ export async function tryChange(
   };
   const connectionsAfter = context.skipsConnections
     ? undefined
-    : await watchGroups(trial, { cluster: context.snapshot ?? cluster, scope, examplesOf }, wordsFor(context));
+    : await watchGroups(trial, { cluster: context.snapshot ?? cluster, scope, examplesOf });
   const recorder = new RolloutRecorder(trial);
   recorder.begin();
 
@@ -123,7 +123,7 @@ export async function tryChange(
       reachable: part.services,
       judged: isDeployment ? part.services : judged,
       objects: objects.get(part) ?? [],
-      connections: (!isCutShort(made) && connections?.[listed.indexOf(part)]) || {},
+      connections: isCutShort(made) ? undefined : connections?.[listed.indexOf(part)],
     }),
   );
 }

@@ -31,7 +31,7 @@ const faultyDescriptions = ({ config }: LoadedStack) =>
     return fault === undefined ? [] : [{ name, service, fault }];
   });
 
-export function unreadInputDoubts(options: PlanOptions): Doubt[] {
+export function unreadInputDoubts(options: PlanOptions): Problem[] {
   const ofDescriptions = faultyDescriptions(options.loaded).map(({ name, fault }) => {
     const service = scopedName(options.stack, name);
     const message = say('The plan doesn’t use the description of {0}, because it has a mistake: {1}.', service, fault);
@@ -45,7 +45,7 @@ export function unreadInputDoubts(options: PlanOptions): Doubt[] {
   ];
 }
 
-function desktopDoubts({ stack, desktopServices = [] }: PlanOptions): Doubt[] {
+function desktopDoubts({ stack, desktopServices = [] }: PlanOptions): Problem[] {
   return desktopServices.map((key) => {
     const service = scopedName(stack, key);
     const message = say(
@@ -56,7 +56,7 @@ function desktopDoubts({ stack, desktopServices = [] }: PlanOptions): Doubt[] {
   });
 }
 
-function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: PlanOptions): Doubt[] {
+function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: PlanOptions): Problem[] {
   return Object.entries(loaded.config.services).flatMap(([name, { image = '' }]) => {
     if (!oversizedBuilds.includes(image)) return [];
 
@@ -70,7 +70,7 @@ function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: PlanOptio
   });
 }
 
-function oversizedMountDoubts({ stack, loaded: { config }, disk, state }: PlanOptions): Doubt[] {
+function oversizedMountDoubts({ stack, loaded: { config }, disk, state }: PlanOptions): Problem[] {
   // An exact copy has the files of the simulated swarm's own nodes.
   if (state) return [];
 
@@ -84,6 +84,6 @@ function oversizedMountDoubts({ stack, loaded: { config }, disk, state }: PlanOp
       mountLimits.files,
       mountLimits.bytes / 1024 ** 2,
     );
-    return { kind: 'specific', code: 'stand-in', services: users.map(([name]) => scopedName(stack, name)), message };
+    return doubtOf(restsOnExample, users.map(([name]) => scopedName(stack, name)), message);
   });
 }

@@ -20,7 +20,7 @@ export interface ForecastOptions
 }
 
 /** Sends requests to a copy of the swarm, and reports what happened there. Throws if the copy can't answer. */
-export async function forecastRequests(options: ForecastOptions): Promise<Plan> {
+export async function tryRequests(options: ForecastOptions): Promise<TriedChange> {
   const { cluster, requests, host, profile, registry, signal } = options;
   const scope = forecastScope(cluster, requests);
   // A tag can move only if the change has asked a registry about it.
@@ -38,7 +38,7 @@ export async function forecastRequests(options: ForecastOptions): Promise<Plan> 
       const result = (await tryChange(trial, context, [part]))[0]!;
       signal?.throwIfAborted();
 
-      if (result.guesses.length === 0) return result.plan;
+      if (result.guesses.length === 0) return result;
       guesses.push(...result.guesses);
     } finally {
       await trial.close();

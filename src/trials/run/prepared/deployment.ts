@@ -4,8 +4,8 @@ import type { ComposeConfig } from '../../../stack/compose/types';
 import { stackLabel } from '../../../stack/convert/namespace';
 import type { DeployedService, DeployOptions, StackHost } from '../../../stack/deploy/deploy';
 import { deployStack } from '../../../stack/deploy/deploy';
-import type { RegistryAnswers } from '../../plan/registry';
-import { withRegistryAnswer } from '../../plan/registry';
+import type { RegistryAnswers } from '../../../stack/change/registry';
+import { withRegistryAnswer } from '../../../stack/change/registry';
 import type { PreparedChange, Step } from './prepare';
 import { prepareChange } from './prepare';
 

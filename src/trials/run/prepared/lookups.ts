@@ -7,8 +7,8 @@ import type { Plan, PlannedLookup } from '../../plan/plan';
 const maxOtherLookups = 200;
 
 export async function plannedLookups(trial: TrialCluster, plan: Plan): Promise<PlannedLookup[]> {
-  const { brokenConnections = [], connectionChanges = [], connections = [] } = plan;
-  const entries = [...brokenConnections, ...connectionChanges, ...connections.slice(0, maxOtherLookups)];
+  const { connections = [], changes = [] } = plan.compared ?? {};
+  const entries = [...distinctBrokenConnections(connections), ...changes, ...connections.slice(0, maxOtherLookups)];
   const queries = new Map(
     entries.flatMap(({ question }) => question ?? []).map((one) => [`${one.from} ${one.name}`, one]),
   );

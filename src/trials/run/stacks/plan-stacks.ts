@@ -16,27 +16,17 @@ import { refusalAlone, tryStacks } from './try-stacks';
 
 const maxNeighbours = 10;
 
-/** Tries a deployment on a copy of the cluster, without contacting or changing the original. */
-export async function planStack(options: PlanOptions): Promise<Plan> {
-  const [plan] = await planStacks([{ ...options, isNeighbour: false }]);
-  return plan!;
-}
-
 /**
- * Deploys stacks to one copy, in their order, and returns a plan for each stack that isn't a neighbour. The options
- * that describe the cluster are the same for all stacks.
+ * Deploys stacks to one copy, in their order, and returns the facts of each stack that isn't a neighbour. It neither
+ * contacts nor changes the original. The options that describe the cluster are the same for all stacks.
  */
-export async function planStacks(stacks: readonly PlanOptions[]): Promise<Plan[]> {
+export async function tryDeployment(stacks: readonly PlanOptions[]): Promise<TriedStack[]> {
   const results = await tryWithProxy(withOwnImages(stacks), async (all) => (await tryWithAssumptions(all)).results);
 
-  const plans: Plan[] = [];
-  for (const { options, plan } of results) {
-    if (options.isNeighbour) continue;
-
-    const judged = await withExampleDoubts(plan, options);
-    plans.push(await withUnsetVariables(withRevertedChanges(judged, options), options));
-  }
-  return plans;
+  const own: TriedStack[] = [];
+  for (const result of results)
+    if (!result.options.isNeighbour) own.push(await nameRefusedVariables(await withExampleDoubts(result)));
+  return own;
 }
 
 /** Runs a trial to find the other stacks' services that this stack needs on external networks. */
@@ -76,31 +66,14 @@ function unknownNeighbours({ options, plan }: TriedStack, stacks: readonly PlanO
   );
 }
 
-function withRevertedChanges(plan: Plan, options: PlanOptions): Plan {
-  if (!options.cluster) return plan;
+/** Adds the unset variables that cause a refusal to its text. */
+async function nameRefusedVariables(tried: TriedStack): Promise<TriedStack> {
+  const { plan, options } = tried;
+  const { loaded, env } = options;
+  if (!env || !plan.refusal) return tried;
 
-  const words = wordsFor(options);
-  const reverted = revertedChanges(plan, withFileValues(options.cluster, options).cluster, options).map(
-    ({ message, fix, ...warning }) => ({ ...warning, message: words(message), fix: fix && words(fix) }),
-  );
-  return reverted.length > 0 ? { ...plan, warnings: [...reverted, ...(plan.warnings ?? [])] } : plan;
-}
+  const cause = await variablesCausingRefusal(plan.refusal, loaded, env, (other) => refusalAlone(options, other));
+  if (!cause) return tried;
 
-/** Adds the running values that unset variables would change, and names the variables that cause a refusal. */
-async function withUnsetVariables(plan: Plan, options: PlanOptions): Promise<Plan> {
-  const { stack, loaded, cluster, env } = options;
-  if (!env) return plan;
-
-  const words = wordsFor(options);
-  const lost = cluster ? lostValues(cluster, loaded, stack, env) : [];
-  const warnings = lost.map(({ code, services, message }) => ({ code, services, message: words(message) }));
-
-  const refusalOf = (other: LoadedStack) => refusalAlone(options, other);
-  const cause = plan.refusal && (await variablesCausingRefusal(plan.refusal, loaded, env, refusalOf));
-
-  return {
-    ...plan,
-    ...(cause && { refusal: `${plan.refusal?.trimEnd()}\n${words(cause)}` }),
-    ...(warnings.length > 0 && { warnings: [...warnings, ...(plan.warnings ?? [])] }),
-  };
+  return { ...tried, plan: { ...plan, refusal: `${plan.refusal.trimEnd()}\n${wordsFor(options)(cause)}` } };
 }

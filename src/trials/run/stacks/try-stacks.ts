@@ -30,7 +30,7 @@ import { deploy } from '../../plan/deployment';
 import type { Doubt } from '../../plan/doubts';
 import { hiddenValueDoubts, spellingDoubts } from '../../plan/doubts';
 import type { Guess } from '../../plan/guesses';
-import { explainPortRace } from '../../plan/moved-ports';
+import { explainPortRace } from '../../../stack/change/moved-ports';
 import { neighbourhood, networksNear } from '../../plan/neighbourhood';
 import type { Plan, PlanOptions } from '../../plan/plan';
 import type { RequestedChange } from '../../plan/services';
@@ -42,7 +42,7 @@ import type { ChangePart } from '../change/try-change';
 import { tryChange } from '../change/try-change';
 import { unreadInputDoubts, withUsableDescriptions } from '../change/unread-inputs';
 
-export interface TriedStack extends Pick<TriedChange, 'plan' | 'guesses'> {
+export interface TriedStack extends TriedChange {
   readonly options: PlanOptions;
 }
 
@@ -55,7 +55,7 @@ export async function tryStacks(
   const results = new Map<PlanOptions, TriedStack>();
   for (const options of stacks) {
     const plan = refusedBeforeTrial(options);
-    if (plan) results.set(options, { options, plan, guesses: [] });
+    if (plan) results.set(options, untriedStack(options, plan));
   }
 
   const readable = stacks.filter((options) => !results.has(options));
@@ -64,11 +64,19 @@ export async function tryStacks(
   return stacks.flatMap((options) => results.get(options) ?? []);
 }
 
-function withUnreadInputs({ plan, guesses }: TriedStack, options: PlanOptions): TriedStack {
-  const words = wordsFor(options);
-  const doubts = unreadInputDoubts(options).map((doubt) => ({ ...doubt, message: words(doubt.message) }));
-  return { options, guesses, plan: { ...plan, ...doubtLists([...doubts, ...(plan.notChecked ?? [])]) } };
+function withUnreadInputs(tried: TriedStack, options: PlanOptions): TriedStack {
+  const facts = { ...tried.facts, loaded: options.loaded, givenCluster: options.cluster };
+  return { ...tried, options, facts, seen: [...unreadInputDoubts(options), ...tried.seen] };
 }
+
+/** Returns the result of a stack that never reached the copy. */
+export const untriedStack = (options: PlanOptions, plan: Plan): TriedStack => ({
+  options,
+  plan,
+  facts: { ...options, givenCluster: options.cluster, isTried: false, services: [] },
+  seen: [],
+  guesses: [],
+});
 
 /** Tries another reading of a stack's files without the other stacks, and returns Docker's refusal. */
 export async function refusalAlone(options: PlanOptions, loaded: PlanOptions['loaded']): Promise<string | undefined> {
@@ -76,17 +84,8 @@ export async function refusalAlone(options: PlanOptions, loaded: PlanOptions['lo
   return tried?.plan.refusal;
 }
 
-const emptyPlan = (stack: string): Plan => ({
-  stack,
-  objects: [],
-  rollouts: [],
-  pending: [],
-  lostNames: [],
-  doubts: [],
-});
-
 function refusedBeforeTrial({ stack, loaded, missing, showValues }: PlanOptions): Plan | undefined {
-  const empty = emptyPlan(stack);
+  const empty = emptyFacts(stack);
 
   // Report an invalid stack file before reporting missing variables and files.
   const isReadable = ['variable', 'value', undefined].includes(loaded.problems[0]?.kind);
@@ -163,10 +162,7 @@ async function deployTogether(
         results.map(({ plan }) => plan),
       );
 
-    const tried = inputs.map(({ options, hidden }, index): TriedStack => {
-      const result = results[index]!;
-      return { options, plan: withFileFacts(result, options, hidden, assumed), guesses: result.guesses };
-    });
+    const tried = inputs.map(({ options, hidden }, index) => withFileFacts(results[index]!, options, hidden, assumed));
     return stacks.map((options) => tried.find((one) => one.options === options) ?? skipStack(options, assumed));
   } finally {
     await trial.close();
@@ -175,11 +171,7 @@ async function deployTogether(
 
 function skipStack(options: PlanOptions, assumed: readonly Assumption[]): TriedStack {
   const assumptions = [...(options.assumptions ?? []), ...assumed];
-  return {
-    options,
-    guesses: [],
-    plan: { ...emptyPlan(options.stack), assumptions, assumed: assumedLines(assumptions) },
-  };
+  return untriedStack(options, { ...emptyFacts(options.stack), assumptions, assumed: assumedLines(assumptions) });
 }
 
 /** Returns the part of a swarm that any of the stacks can affect. */
@@ -216,37 +208,38 @@ function requestedChanges(cluster: ClusterView, { stack, loaded, prune, showValu
 
 /** Adds what only a deployment from files has: misspelled images, Docker's random order and the assumptions. */
 function withFileFacts(
-  { plan, services }: TriedChange,
+  tried: TriedChange,
   options: PlanOptions,
-  hidden: ReadonlyMap<string, string>,
+  hiddenValues: ReadonlyMap<string, string>,
   assumed: readonly Assumption[],
-): Plan {
-  const { refusal, assumedImages = [], notChecked = [] } = plan;
-  const words = wordsFor(options);
-  const worded = (doubt: Doubt) => ({ ...doubt, message: words(doubt.message) });
-
+): TriedStack {
+  const { refusal, assumedImages = [] } = tried.plan;
   const unseen = [...assumedImages, ...missingImages(options.loaded.config, options.images)].filter(
     (image) => options.registry?.get(taggedImage(image))?.kind !== 'found',
   );
   const meantImages = suggestImages(unseen);
-  const doubts = spellingDoubts(services, meantImages);
-
-  const notes = [say('Docker stops at this error and undoes nothing, so a part of the stack may already be deployed.')];
-  const race = refusal && explainPortRace(refusal, options);
-  if (race) {
-    doubts.unshift(race.doubt);
-    notes.unshift(race.advice);
-  }
 
   const assumptions = [...(options.assumptions ?? []), ...assumed];
-  return {
-    ...plan,
-    ...(refusal !== undefined && { refusalNotes: notes.map(words) }),
-    ...doubtLists([...doubts.map(worded), ...notChecked, ...hiddenValueDoubts(hidden).map(worded)]),
+  const plan = {
+    ...tried.plan,
+    ...(refusal !== undefined && { refusalNotes: adviseOnRefusal(refusal, options).map(wordsFor(options)) }),
     assumptions,
     assumed: assumedLines(assumptions),
     meantImages,
   };
+  return { ...tried, options, plan, facts: { ...tried.facts, meantImages, hiddenValues } };
+}
+
+function adviseOnRefusal(refusal: string, options: PlanOptions): Message[] {
+  const partly = say('Docker stops at this error and undoes nothing, so a part of the stack may already be deployed.');
+  const race = findPortRace(refusal, options);
+  if (!race) return [partly];
+
+  const advice = say(
+    'Docker updates the services in random order. Deploy in two steps: first remove the port from {0}, then publish it on the other service.',
+    race.from,
+  );
+  return [advice, partly];
 }
 
 const secretsIn = (contents: ReadonlyMap<string, string>): string[] =>

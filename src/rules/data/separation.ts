@@ -1,10 +1,10 @@
 // The ways in which a change separates a service from its data, and the texts for them.
 
-import type { Message } from '../../../formats/message';
-import { say } from '../../../formats/message';
-import { quoteIfNeeded } from '../../../formats/words';
-import { shortList } from '../../../observation/finding';
-import type { StoredData } from '../../../stack/data/stored-data';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { quoteIfNeeded } from '../../formats/words';
+import { shortList } from '../../observation/finding';
+import type { StoredData } from '../../stack/data/stored-data';
 
 /** `nodes` are the nodes on which the data stays. */
 export type Separation = { readonly nodes: readonly string[] } & (

@@ -1,17 +1,17 @@
 // Finds a mount that a service keeps, although its server no longer finds the data in it.
-import type { ContainerSpec, Mount } from '../../../api';
-import { isAtOrBelow, pathsOverlap } from '../../../formats/paths';
+import type { ContainerSpec, Mount } from '../../api';
+import { isAtOrBelow, pathsOverlap } from '../../formats/paths';
 import {
   chosenDataFolder,
   findDeclaredDataFolders,
   findNamedDataFolders,
   holdsServerData,
   trimFolder,
-} from '../../../observation/data/mounts';
-import { isDatabase } from '../../../observation/data/servers';
-import { mayHoldDatabase, namesFolder, unmountedDataFolder } from '../../../stack/data/stored-data';
-import { taggedImage } from '../../../stack/deploy/image';
-import { withoutDigest } from '../deployment';
+} from '../../observation/data/mounts';
+import { isDatabase } from '../../observation/data/servers';
+import { mayHoldDatabase, namesFolder, unmountedDataFolder } from '../../stack/data/stored-data';
+import { taggedImage } from '../../stack/deploy/image';
+import { withoutDigest } from '../../trials/plan/deployment';
 
 /** The paths at which a server looks for the same data before and after a change. */
 interface DataFolder {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ContainerSpec } from '../../../api';
-import { dataPlaceOf } from '../../../observation/data/mounts';
+import type { ContainerSpec } from '../../api';
+import { dataPlaceOf } from '../../observation/data/mounts';
 import { findBypassingFolder } from './bypassed-mount';
 
 const folder = '/var/lib/postgresql/data';

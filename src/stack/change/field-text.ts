@@ -1,8 +1,8 @@
 // Words the changed settings of a service.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { FieldChange } from '../../stack/compare/compare-stack';
-import { formatValue } from '../../stack/compare/format-value';
+import type { FieldChange } from '../compare/compare-stack';
+import { formatValue } from '../compare/format-value';
 
 /** Words a changed field, such as `deploy.replicas: 2 → 3` or "joins the network back". `shorten` gets each value. */
 export function fieldText(

@@ -1,4 +1,5 @@
-import { groupBy } from '../../formats/collections';
+// Tells the new problems from the old and the repaired ones.
+import { groupBy } from '../formats/collections';
 
 export interface Matched<Item> {
   /** The items that only the later side has. */

@@ -4,7 +4,7 @@
 import type { ContainerSpec, Limit, ResourceRequirements, ServiceSpec, TaskSpec } from '../../api';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
-import { formatFileSize } from '../../stack/compare/format-value';
+import { formatFileSize } from '../compare/format-value';
 import type { Change, RiskyChange } from './risky-changes';
 import {
   droppedEntries,

@@ -5,9 +5,9 @@ import type { LoginLookup } from '../../client/registry-login';
 import { registryKeyOf } from '../../client/registry-login';
 import { isRefusal, refusalOf } from '../../client/transport';
 import { isImageReference } from '../../formats/reference';
-import type { ClusterView } from '../../stack/checks';
-import type { ComposeConfig } from '../../stack/compose/types';
-import { taggedImage, withDigest, withTag, withTask } from '../../stack/deploy/image';
+import type { ClusterView } from '../checks';
+import type { ComposeConfig } from '../compose/types';
+import { taggedImage, withDigest, withTag, withTask } from '../deploy/image';
 
 export type RegistryAnswer =
   /** `needsLogin` is true if the registry refuses the request without the user's login. */

@@ -1,45 +1,46 @@
 // Finds the data that a change leaves behind. Plans, forecasts and `--what-if` all ask here.
 
-import type { Mount, Service, ServiceSpec, Task } from '../../../api';
-import { groupBy } from '../../../formats/collections';
-import type { Message } from '../../../formats/message';
-import { pathsOverlap } from '../../../formats/paths';
-import { isPerSlot } from '../../../observation/data/mounts';
-import { runsDatabaseServer } from '../../../observation/data/servers';
-import { hostnameOf } from '../../../observation/finding';
-import { isJob, isRunning, stackOf } from '../../../observation/observation';
-import { isLive } from '../../../observation/slots';
-import { withImageRecords } from '../../../simulation/daemon/images/images-text';
-import type { ClusterView } from '../../../stack/checks';
-import type { StoredData } from '../../../stack/data/stored-data';
-import { storedDataOf, unreplicatedDataOf } from '../../../stack/data/stored-data';
-import type { ChangeContext, TrialService } from '../evidence';
-import { nodesFor } from '../evidence';
+import type { Mount, Service, ServiceSpec, Task } from '../../api';
+import { groupBy } from '../../formats/collections';
+import type { Message } from '../../formats/message';
+import { pathsOverlap } from '../../formats/paths';
+import { isPerSlot } from '../../observation/data/mounts';
+import { runsDatabaseServer } from '../../observation/data/servers';
+import { hostnameOf } from '../../observation/finding';
+import { isJob, isRunning, stackOf } from '../../observation/observation';
+import { isLive } from '../../observation/slots';
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
+import type { ClusterView } from '../../stack/checks';
+import type { StoredData } from '../../stack/data/stored-data';
+import { storedDataOf, unreplicatedDataOf } from '../../stack/data/stored-data';
+import type { ChangeContext, TrialService } from '../../trials/plan/context';
+import { nodesFor } from '../../trials/plan/context';
 import { findBypassingFolder } from './bypassed-mount';
 import type { Holder } from './holders';
 import { holdersOf, isScaledToZero, lastHoldersOf, lastTaskOfEachSlot } from './holders';
-import type { Separation } from './words';
-import { dependsOnPlace, separationFix, separationMessage, separationSummary } from './words';
+import type { Separation } from './separation';
+import { dependsOnPlace, separationFix, separationMessage, separationSummary } from './separation';
 
-export interface LeftData<Text = Message> {
-  readonly service: string;
+/**
+ * Its level is `harm` if a new task starts, or may start, without the data, and `doubt` if the swarm doesn't show where
+ * the data is. Without a level, no new task needs the data.
+ */
+export interface DataProblem extends Problem {
+  readonly kind: 'data';
+  readonly services: readonly [string];
   /** The name of the volume, or the path of the folder. */
   readonly volume: string;
   /** The place of the data. An anonymous volume is deleted with its task. */
   readonly storage: StoredData['place'] | 'anonymous';
   /** False if the outcome depends on the scheduler's choice, or on something that the swarm doesn't show. */
   readonly isCertain: boolean;
-  /**
-   * - `harm`: a new task starts, or may start, without the data.
-   * - `doubt`: the swarm doesn't show where the data is.
-   * - `note`: no new task needs the data. That is no objection to the change.
-   */
-  readonly level: 'harm' | 'doubt' | 'note';
-  readonly message: Text;
   /** The data and its nodes in a few words, for a list. */
-  readonly summary: Text;
-  readonly fix?: Text | undefined;
+  readonly summary: Message;
 }
+
+export const isDataProblem = (problem: Problem): problem is DataProblem => problem.kind === 'data';
+
+type LeftData = Omit<DataProblem, 'code'>;
 
 /** The tasks that a change ends, keeps and starts in one service. */
 export type Succession = Pick<
@@ -59,8 +60,8 @@ interface KnownSwarm extends ClusterView {
 }
 
 /** Returns the data that the `services` and the `removed` services leave behind. */
-export function dataLeftBehind(
-  { cluster: given, stack, images, isPresumedWorking }: ChangeContext,
+export function findLeftData(
+  { cluster: given, stack, images, isPresumedWorking }: ChangeInputs,
   services: readonly Succession[],
   removed: readonly Service[] = [],
 ): LeftData[] {
@@ -98,7 +99,7 @@ export function dataLeftBehind(
       const isInherited = services.some(({ wanted }) => mountsSource(wanted, data.mount));
       if (isInherited || data.place === 'shared') continue;
       const kind = data.mount.Source ? 'unused' : 'lost';
-      found.push(leftData(service.Spec.Name, data, { kind, nodes: data.nodes }, 'note'));
+      found.push(leftData(service.Spec.Name, data, { kind, nodes: data.nodes }, undefined));
     }
   }
   return found;
@@ -210,7 +211,7 @@ function splitData({ name, wanted, stopped, kept, started }: Succession, cluster
 }
 
 function levelOf({ before }: Succession, data: HeldData, separation: Separation): LeftData['level'] {
-  if (separation.kind === 'unused') return 'note';
+  if (separation.kind === 'unused') return undefined;
   if (data.place === 'unknown' && dependsOnPlace(separation)) return 'doubt';
 
   // Nothing shows whether a failing service has ever run.
@@ -220,11 +221,15 @@ function levelOf({ before }: Succession, data: HeldData, separation: Separation)
 }
 
 function leftData(service: string, data: StoredData, separation: Separation, level: LeftData['level']): LeftData {
+  const isCertain = level !== 'doubt' && !['may-move', 'forgotten', 'split'].includes(separation.kind);
   return {
-    service,
+    kind: 'data',
+    severity: level ? 'warning' : 'note',
+    clause: isCertain ? 'data stays behind' : 'data may stay behind',
+    services: [service],
     volume: data.name,
     storage: data.mount.Source ? data.place : 'anonymous',
-    isCertain: level !== 'doubt' && !['may-move', 'forgotten', 'split'].includes(separation.kind),
+    isCertain,
     level,
     message: separationMessage(service, data, separation),
     summary: separationSummary(service, data, separation),

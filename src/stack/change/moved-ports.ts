@@ -2,9 +2,9 @@
 import type { PortConfig } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { scopedName } from '../../stack/convert/namespace';
-import type { Doubt } from './doubts';
-import type { PlanOptions } from './plan';
+import { scopedName } from '../convert/namespace';
+import type { Doubt } from '../../trials/plan/doubts';
+import type { PlanOptions } from '../../trials/plan/plan';
 
 export interface MovedPort {
   readonly port: number;
@@ -13,7 +13,13 @@ export interface MovedPort {
   readonly to: string;
 }
 
-export function movedPorts({ stack, loaded: { config }, cluster }: PlanOptions): MovedPort[] {
+interface Deployment {
+  readonly stack: string;
+  readonly loaded: LoadedStack;
+  readonly cluster?: ClusterView | undefined;
+}
+
+export function movedPorts({ stack, loaded: { config }, cluster }: Deployment): MovedPort[] {
   const present = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.EndpointSpec?.Ports]));
   const wanted = Object.entries(config.services).flatMap(([key, { ports = [] }]) =>
     ports.map((port) => ({ key, ...port })),
@@ -40,23 +46,11 @@ function hasWorkingOrder(moves: readonly MovedPort[]): boolean {
   return blocked.length === 0 || (blocked.length < moves.length && hasWorkingOrder(blocked));
 }
 
-/** Explains a port conflict that another order of the services would avoid. */
-export function explainPortRace(refusal: string, options: PlanOptions): { doubt: Doubt; advice: Message } | undefined {
-  const moves = movedPorts(options);
+/** Finds the port conflict behind a refusal, if another order of the services would avoid it. It has their full names. */
+export function findPortRace(refusal: string, deployment: Deployment): MovedPort | undefined {
+  const moves = movedPorts(deployment);
   const move = moves.find(({ port }) => refusal.includes(`port '${port}' is already in use`));
   if (!move || !hasWorkingOrder(moves)) return undefined;
-  const [from, to] = [scopedName(options.stack, move.from), scopedName(options.stack, move.to)];
-  const message = say(
-    'Swarmscope doesn’t know whether {0} frees the port {1} before {2} asks for it.',
-    from,
-    move.port,
-    to,
-  );
-  return {
-    doubt: { kind: 'specific', code: 'service-order', services: [from, to], message },
-    advice: say(
-      'Docker updates the services in random order. Deploy in two steps: first remove the port from {0}, then publish it on the other service.',
-      from,
-    ),
-  };
+
+  return { port: move.port, from: scopedName(deployment.stack, move.from), to: scopedName(deployment.stack, move.to) };
 }

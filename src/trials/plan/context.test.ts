@@ -13,7 +13,7 @@ import { planText } from '../report/plan-text';
 import { headlineOf, planMarkdown } from '../report/testing/drawn';
 import { planStack } from '../run/stacks/plan-stacks';
 import type { Plan, PlanOptions } from './plan';
-import { queryRegistries } from './registry';
+import { queryRegistries } from '../../stack/change/registry';
 import { hasChanges, planSucceeds } from './verdict';
 
 const isCertain = (plan: Plan) => objectionsTo(plan).length === 0;

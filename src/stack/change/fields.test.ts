@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { ContainerSpec, Node, Service, Task } from '../../api';
 import { english } from '../../formats/message';
-import { loadStack } from '../../stack/compose/load';
-import { wantedSpec } from '../../stack/convert/wanted-spec';
-import { writerDoubts } from './data/doubts';
-import { settingDoubts, targetPortDoubts } from './doubts';
-import { provenSettings } from './evidence';
+import { loadStack } from '../compose/load';
+import { wantedSpec } from '../convert/wanted-spec';
+import { writerDoubts } from '../../trials/plan/data/doubts';
+import { settingDoubts, targetPortDoubts } from '../../trials/plan/doubts';
+import { provenSettings } from '../../trials/plan/context';
 import { riskyChangesBetween, uncertainSettings } from './fields';
 
 const objects = `

@@ -1,0 +1,35 @@
+// Reads the options that decide the exit status of `check`, `plan` and `doctor`.
+
+/** Every command takes the words that any of them was released with. */
+const thresholds = {
+  failure: 'failure',
+  error: 'failure',
+  harm: 'harm',
+  doubt: 'doubt',
+  warning: 'warning',
+} as const;
+
+interface GateOptions {
+  readonly 'fail-on'?: keyof typeof thresholds | undefined;
+  readonly strict?: boolean | undefined;
+  readonly accept?: readonly string[] | undefined;
+}
+
+const acceptance = /^[a-z][a-z\d-]*(:[^\s:]+)?$/;
+
+/** Throws UsageError if the options are wrong. */
+export function readGate(options: GateOptions): Gate {
+  const { strict, 'fail-on': word = strict ? 'doubt' : 'failure' } = options;
+  if (strict && word !== 'doubt')
+    throw new UsageError(`--strict means --fail-on doubt, and contradicts --fail-on ${word}`);
+
+  const accept = (options.accept ?? []).flatMap((list) => list.split(',')).map((text) => text.trim());
+  for (const text of accept) {
+    if (!acceptance.test(text))
+      throw new UsageError(`--accept takes CODE or CODE:SERVICE, such as ${dataLeftBehind.code}:shop_db, not "${text}"`);
+    if (text.split(':')[0] === refusedDeployment.code)
+      throw new UsageError("--accept can't accept a deployment that Docker refuses");
+  }
+
+  return { failOn: thresholds[word], accept, codesMeantBy, option: strict ? '--strict' : `--fail-on ${word}` };
+}

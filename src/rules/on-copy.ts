@@ -1,0 +1,114 @@
+// What a trial hands to the rules, and the problems that they make of it.
+import type { Service } from '../api';
+import type { StoredService } from '../simulation/swarm/objects';
+
+/** How a change to a copy of the swarm shows a cause. */
+export interface CopyRules {
+  readonly onCopy?: (facts: ChangeFacts) => Iterable<Problem>;
+  /** True for a doubt behind which outages and lost data may be missing from the plan. */
+  readonly hidesEffects?: true;
+  /** True for a doubt about existing data, which is too serious for the list "Not checked". */
+  readonly isAboutExistingData?: true;
+}
+
+/** The inputs of a change. Only a deployment has `stack`, `loaded` and `env`. */
+export interface ChangeInputs {
+  readonly stack?: string;
+  readonly loaded?: LoadedStack;
+  readonly env?: Readonly<Record<string, string>>;
+  /** The services and tasks before the change, and the nodes as the change leaves them. An invented swarm has none. */
+  readonly cluster?: ClusterView | undefined;
+  /** Set if the original is simulated too, so that the copy is exact. */
+  readonly state?: readonly string[] | undefined;
+  /** True if `cluster` only simulates an earlier version, whose services are presumed to work even if they fail there. */
+  readonly isPresumedWorking?: boolean;
+  /** Extra entries for the image catalogue, as YAML. */
+  readonly images?: string;
+  readonly registry?: RegistryAnswers;
+  /** Maps an image to its registry if the user is logged in there. */
+  readonly logins?: ReadonlyMap<string, string>;
+  readonly withRegistryAuth?: boolean;
+  readonly resolveImage?: ResolveImage;
+  readonly showValues?: boolean;
+}
+
+export interface ChangeFacts extends ChangeInputs {
+  /** False if Docker refuses the files before it contacts the swarm. */
+  readonly isTried: boolean;
+  readonly refusal?: string | undefined;
+  /** The swarm as the user gave it, with the values that a snapshot hides still hidden. */
+  readonly givenCluster?: ClusterView | undefined;
+  /** The names of those values, by service. */
+  readonly hiddenValues?: ReadonlyMap<string, string>;
+
+  readonly services: readonly TrialService[];
+  readonly removed?: readonly Service[];
+  /** The changed fields of each service. */
+  readonly edits?: readonly { readonly service: string; readonly fields: readonly FieldChange[] }[];
+  /** All services of the copy right after the change, by name. */
+  readonly written?: ReadonlyMap<string, StoredService>;
+  /** The services that a route or a published port leads to. */
+  readonly routed?: ReadonlySet<string>;
+  readonly evidence?: Evidence;
+  /** True if a service's ended tasks don't show whether they finished or were stopped. */
+  readonly hasUnclearExits?: (service: string) => boolean;
+
+  /** The images without a description, and the popular images that some may be misspellings of. */
+  readonly undescribedImages?: readonly string[];
+  readonly meantImages?: Readonly<Record<string, string>>;
+  /** The names that running services no longer resolve, unless their owner is removed or a connection shows the loss. */
+  readonly lostNames?: readonly { readonly from: string; readonly name: string }[];
+
+  /** The engine's errors for the objects that couldn't be copied. */
+  readonly uncopied?: readonly string[];
+  /** The services that run in the original, but not in the copy. */
+  readonly outside?: readonly string[];
+  /** The services that hadn't settled when the trial had used its budget of events. */
+  readonly undecided?: { readonly services: readonly string[]; readonly budget: number };
+  /** What the trial assumed to get past failures. */
+  readonly assumptions?: readonly Message[];
+}
+
+export const startingServices = ({ services }: ChangeFacts): TrialService[] => services.filter(({ starts }) => starts);
+
+/** Returns the starting services, unless the copy is exact and so decides everything about them. */
+export const unprovenServices = (facts: ChangeFacts): TrialService[] => (facts.state ? [] : startingServices(facts));
+
+/** Returns the swarm, if it is a real one. */
+export const realSwarmOf = ({ cluster, state, isTried }: ChangeFacts): ClusterView | undefined =>
+  isTried && !state ? cluster : undefined;
+
+/** An open question about this change. */
+export const doubtOf = ({ code }: Pick<Cause, 'code'>, services: readonly string[], message: Message): Problem => ({
+  kind: 'doubt',
+  code,
+  severity: 'warning',
+  level: 'doubt',
+  clause: 'the plan has a specific doubt',
+  services,
+  message,
+});
+
+/** An open question that most changes leave. A plan has one for each cause. */
+export const limitOf = ({ code }: Cause, services: readonly string[], message: Message): Problem => ({
+  kind: 'limit',
+  code,
+  severity: 'note',
+  services,
+  message,
+});
+
+export function effectOf(cause: Cause, services: readonly string[], message: Message, fix?: Message): Problem {
+  const { code, level, clause = cause.page.title.toLowerCase() } = cause;
+  return { kind: 'effect', code, severity: level ? 'warning' : 'note', level, clause, services, message, fix };
+}
+
+const maxImages = 12;
+
+export const listImages = (services: readonly TrialService[]): string =>
+  shortList(
+    services.map(({ image }) => taggedImage(image)),
+    maxImages,
+  );
+
+export const namesOf = (services: readonly TrialService[]): string[] => services.map(({ name }) => name);

@@ -1,0 +1,84 @@
+// Compares a stack's problems with those of its earlier side, which is a commit or the running stack.
+
+/** One state of a stack. Only a commit's side has a plan. */
+export interface Side {
+  readonly written: LoadedStack;
+  readonly problems: readonly Problem[];
+  readonly plan?: Plan | undefined;
+}
+
+/** Checks the running stack as if it were a file. Returns undefined if none of its services runs. */
+export function readRunningSide(files: Pick<PlanOptions, 'loaded' | 'stack'>, cluster: ClusterView): Side | undefined {
+  const { stack, loaded } = files;
+  const { config } = exportStack(withFileValues(cluster, files).cluster, stack);
+  if (Object.keys(config.services).length === 0) return undefined;
+
+  // Docker drops these keys, so the specs can't show them. What we can't know counts as unchanged.
+  const services = Object.entries(config.services).map(([key, service]) => {
+    const { container_name, links } = loaded.config.services[key] ?? {};
+    return [key, { ...service, container_name, links }];
+  });
+  const text = stackText({ ...config, services: Object.fromEntries(services) });
+  const written = loadStack({ files: [{ name: 'running.yml', text }], folder: loaded.folder, env: {}, keepUnset: true });
+  return { written, problems: checkStacks([{ stack: written, name: stack }], { cluster }) };
+}
+
+const lineBreak = /\r\n?|\n/;
+const afterKey = /:.*/;
+
+const readLines = ({ written }: Side) =>
+  new Map(
+    written.sources.map(({ name, document }) => [name, document.text.split(lineBreak).map((line) => line.trim())]),
+  );
+
+/** Returns a side's problems with what recognizes them on the other side, closely and roughly. */
+function keyProblems(side: Side | undefined) {
+  const lines = side && readLines(side);
+
+  return (side?.problems ?? []).map((problem) => {
+    if (!isFileProblem(problem)) return { problem, line: undefined, ...keysOfTried(problem, side?.plan) };
+
+    const { places, entry, group, severity, isRefusal } = problem;
+    const line = lines?.get(places[0].file)?.[places[0].line - 1] ?? '';
+    const subject = problem.host ?? group?.name ?? entry;
+    // Docker refuses many keys with one code, so the key tells these problems apart.
+    const rough = `file ${identityOf(problem)} ${subject} ${severity} ${isRefusal ? line.replace(afterKey, '') : ''}`;
+    return { problem, line, rough, close: `${rough} ${line}` };
+  });
+}
+
+function keysOfTried(problem: Problem, plan: Plan | undefined): { close: string; rough: string } {
+  // A connection's code says what a change does to it, and so differs between the sides.
+  const code = isBrokenConnection(problem) ? String(problem.connection.code) : problem.code;
+  // One service can raise many doubts with one code, which only their texts tell apart.
+  const close = identityOf({ ...problem, code }) + (problem.level === 'doubt' ? english(problem.message) : '');
+
+  // One fault has another code in an update, but the same error.
+  const task = problem.kind === 'task' ? plan?.pending.find(({ service }) => service === firstService(problem)) : undefined;
+  return { close, rough: task ? `${task.service} ${task.message}` : close };
+}
+
+export function compareSides(before: Side | undefined, after: Side): Matched<Problem> {
+  const keys = [({ close }: Keyed) => close, ({ rough }: Keyed) => rough];
+  const { added, kept, gone } = matchItems(keyProblems(before), keyProblems(after), keys);
+
+  const uncovered = before && isUnreadable(before) ? findOnLinesOf(before, added) : [];
+  const covered = after.written.problems.length > 0 ? findOnLinesOf(after, gone) : [];
+  const problemsIn = (all: readonly Keyed[]) => all.map(({ problem }) => problem);
+  return {
+    added: problemsIn(added.filter((one) => !uncovered.includes(one))),
+    kept: problemsIn([...kept, ...uncovered, ...covered]),
+    gone: problemsIn(gone.filter((one) => !covered.includes(one))),
+  };
+}
+
+type Keyed = ReturnType<typeof keyProblems>[number];
+
+/** True if a mistake keeps the rules from the services, and so hides their problems. */
+const isUnreadable = ({ written: { problems, config } }: Side): boolean =>
+  problems.some(({ kind }) => kind === 'syntax' || Object.keys(config.services).length === 0);
+
+function findOnLinesOf(side: Side, problems: readonly Keyed[]): Keyed[] {
+  const lines = new Set([...readLines(side).values()].flat());
+  return problems.filter(({ line }) => line !== undefined && lines.has(line));
+}

@@ -1,0 +1,29 @@
+// Hands the facts of a trial to the rules.
+
+export function judgeTrial({ plan, facts, seen }: TriedChange): JudgedPlan {
+  const withRefusal = { ...facts, refusal: plan.refusal };
+  const ofRules = causes.flatMap(({ onCopy }) => (onCopy ? [...onCopy(withRefusal)] : []));
+  const found = [...seen, ...findConnectionProblems(plan.compared), ...ofRules].map((problem) => ({
+    ...problem,
+    stack: plan.stack,
+  }));
+
+  return {
+    ...plan,
+    problems: found.filter(({ kind }) => kind !== 'limit'),
+    limits: found.filter(({ kind }) => kind === 'limit'),
+  };
+}
+
+/** Returns a plan for each stack that isn't a neighbour. It has only the problems that the copy shows. */
+export const planStacks = async (stacks: readonly PlanOptions[]): Promise<JudgedPlan[]> =>
+  (await tryDeployment(stacks)).map(judgeTrial);
+
+export async function planStack(options: PlanOptions): Promise<JudgedPlan> {
+  const [plan] = await planStacks([{ ...options, isNeighbour: false }]);
+  return plan!;
+}
+
+/** Says what requests would do to a swarm. Throws if its copy can't answer. */
+export const forecastRequests = async (options: ForecastOptions): Promise<JudgedPlan> =>
+  judgeTrial(await tryRequests(options));
