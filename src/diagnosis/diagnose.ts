@@ -2,7 +2,7 @@ import type { Service } from '../api';
 import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
 import { compareNatural } from '../formats/natural';
-import type { Diagnosis, Finding } from '../observation/finding';
+import type { Diagnosis, SwarmProblem } from '../observation/finding';
 import { bySeverity, shortList } from '../observation/finding';
 import type { Observation } from '../observation/observation';
 import { tasksByService } from '../observation/observation';
@@ -24,7 +24,7 @@ import { diagnoseService } from './state';
 import { uncheckedMessages } from './unchecked';
 
 /** The diagnosis rules for the swarm as a whole. Rules for causes come before rules for their effects. */
-const rules: readonly ((swarm: Observation) => Finding[])[] = [
+const rules: readonly ((swarm: Observation) => SwarmProblem[])[] = [
   quorum,
   noManager,
   nodeDown,
@@ -57,15 +57,15 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
   const findings = mergeByCause([
     ...rules.flatMap((rule) => rule(swarm)),
     ...dependenciesFirst(ofServices, swarm),
-  ]).filter((finding) => !counts || (finding.services?.some((id) => ids.has(id)) ?? true));
+  ]).filter((finding) => !counts || (finding.serviceIDs?.some((id) => ids.has(id)) ?? true));
   return { findings, unchecked: [...uncheckedMessages(swarm, services), ...uncheckedEngines(swarm)] };
 }
 
 /** Merges findings with the same cause: later findings become evidence of the first. Sorts the worst first. */
-export function mergeByCause(findings: readonly Finding[]): Finding[] {
+export function mergeByCause(findings: readonly SwarmProblem[]): SwarmProblem[] {
   return [...groupBy(findings, (finding) => finding.cause || finding).values()]
-    .map((group): Finding => {
-      const [first, ...effects] = group as [Finding, ...Finding[]];
+    .map((group): SwarmProblem => {
+      const [first, ...effects] = group as [SwarmProblem, ...SwarmProblem[]];
       if (effects.length === 0) return first;
       const more = effects.slice(3).map(({ subject }) => subject.name);
       const shown = effects
@@ -81,7 +81,7 @@ export function mergeByCause(findings: readonly Finding[]): Finding[] {
           ...shown,
           ...(more.length > 0 ? [say('Also affected: {0}', shortList(more, 20))] : []),
         ],
-        services: first.services && [...new Set(group.flatMap(({ services = [] }) => services))],
+        serviceIDs: first.serviceIDs && [...new Set(group.flatMap(({ serviceIDs = [] }) => serviceIDs))],
       };
     })
     .sort(bySeverity);

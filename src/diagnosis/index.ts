@@ -1,6 +1,6 @@
 /** Diagnoses real and simulated swarms from the data of the Engine API. */
 
-export type { Diagnosis, Finding, ServiceFinding, Subject } from '../observation/finding';
+export type { Diagnosis, ServiceProblem, Subject, SwarmProblem } from '../observation/finding';
 export type { Observation } from '../observation/observation';
 export { diagnose } from './diagnose';
 export { readObservation } from './read';

@@ -3,7 +3,7 @@ import type { Service, Task } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { hasHealthCheck, minute, restartDelayOf, taskLifetime } from '../observation/ends';
-import type { ServiceFinding } from '../observation/finding';
+import type { ServiceProblem } from '../observation/finding';
 import { verbatim } from '../observation/finding';
 import { lastingTime } from '../observation/history/tasks';
 import type { Observation } from '../observation/observation';
@@ -36,7 +36,7 @@ export interface ServiceState {
   readonly completed: number;
   readonly wanted: number;
   /** The findings, worst first. A service that isn't sick may have warnings, such as a rollback. */
-  readonly findings: readonly ServiceFinding[];
+  readonly findings: readonly ServiceProblem[];
   /** In a few words, the reason why the service isn't well. */
   readonly reason?: Message;
   /** True if all tasks run, but haven't run long enough yet. */
@@ -76,7 +76,7 @@ export function stateOf(
   if (!tasks || service.Spec.TaskTemplate.PluginSpec)
     return { ...counts, kind: 'unknown', findings: [], reason: say("the service's tasks couldn't be read") };
   const findings = findingsOf(view);
-  const sick = (all: readonly ServiceFinding[]): ServiceState => ({
+  const sick = (all: readonly ServiceProblem[]): ServiceState => ({
     ...counts,
     kind: 'sick',
     findings: all,
@@ -196,4 +196,4 @@ export const diagnoseService = (
   service: Service,
   tasks: readonly Task[],
   swarm: Observation,
-): readonly ServiceFinding[] => stateOf(service, tasks, swarm).findings;
+): readonly ServiceProblem[] => stateOf(service, tasks, swarm).findings;

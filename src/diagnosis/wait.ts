@@ -4,7 +4,7 @@ import type { Service, Task } from '../api';
 import { groupBy } from '../formats/collections';
 import { say } from '../formats/message';
 import { minute } from '../observation/ends';
-import type { ServiceFinding } from '../observation/finding';
+import type { ServiceProblem } from '../observation/finding';
 import type { Observation } from '../observation/observation';
 import { isRolledBack } from '../observation/observation';
 import { isLive } from '../observation/slots';
@@ -24,7 +24,7 @@ export interface WatchedService {
    * The finding about an update of this deployment that has paused. With `followsPause`, `state` then reflects only the
    * tasks.
    */
-  readonly pause?: ServiceFinding | undefined;
+  readonly pause?: ServiceProblem | undefined;
 }
 
 export interface WaitOptions {
@@ -49,7 +49,7 @@ export interface WaitOptions {
 }
 
 export interface Failure extends WatchedService {
-  readonly finding: ServiceFinding;
+  readonly finding: ServiceProblem;
   /** The grace period that the service was given, in milliseconds. Set if it may have been waiting for a dependency. */
   readonly grace?: number | undefined;
 }
@@ -67,7 +67,7 @@ export interface Verdict {
  * ready, and a pending task may get another task's room. Other causes only have to outlast a retry.
  */
 const gracePeriods = { dependency: 2 * minute, room: 45_000, other: 10_000 };
-export const isCrash = ({ code }: ServiceFinding): boolean =>
+export const isCrash = ({ code }: ServiceProblem): boolean =>
   ['crash-loop', 'task-failed', 'exit-loop', 'unhealthy'].includes(code);
 
 const isPaused = ({ UpdateStatus }: Service): boolean => Boolean(UpdateStatus?.State.endsWith('paused'));
@@ -170,7 +170,7 @@ export class DeploymentWatch {
    * Returns the grace period that a sick service gets after the other services have started, or undefined if waiting
    * for them can't help.
    */
-  #sharedGrace(cause: ServiceFinding, mayDepend: boolean): number | undefined {
+  #sharedGrace(cause: ServiceProblem, mayDepend: boolean): number | undefined {
     const { sickTimeout, gracePeriod } = this.options;
     if (sickTimeout !== undefined) return sickTimeout;
     if (isCrash(cause)) return gracePeriod ?? (mayDepend ? gracePeriods.dependency : undefined);

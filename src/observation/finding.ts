@@ -10,9 +10,9 @@ export interface Subject {
   readonly name: string;
 }
 
-export interface Finding<Code extends string = string> {
+export interface SwarmProblem {
   /** The finding's stable identifier. A code never changes its meaning. */
-  readonly code: Code;
+  readonly code: string;
   /** For a broken connection: the codes of its cause in all tools. */
   readonly otherCodes?: readonly string[];
   readonly severity: Severity;
@@ -31,7 +31,7 @@ export interface Finding<Code extends string = string> {
   /** The image that the fix suggests in place of a mistyped one. */
   readonly suggestedImage?: string | undefined;
   /** The IDs of the affected services. Absent when the whole swarm is affected. */
-  readonly services?: readonly string[] | undefined;
+  readonly serviceIDs?: readonly string[] | undefined;
   /** The connections that share this cause, each with the service that declares it. */
   readonly affects?: readonly { readonly title: Message; readonly service: string }[];
   /** The DNS name that the finding is about. */
@@ -47,7 +47,7 @@ export interface Finding<Code extends string = string> {
   readonly cause?: string | undefined;
 }
 
-export interface ServiceFinding extends Finding<string> {
+export interface ServiceProblem extends SwarmProblem {
   /** The cause in a few words, for a table row, such as "no such image". */
   readonly reason: Message;
   /** True if the task could run once other tasks make room. */
@@ -64,13 +64,13 @@ export const standingLimit = (topic: Message, line: Message): Unchecked => ({ ..
 
 export interface Diagnosis {
   /** The findings, with errors first and notes last. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly SwarmProblem[];
   /** The checks that couldn't be made, each with a way for the user to make it. */
   readonly unchecked: readonly Unchecked[];
 }
 
 const ranks: Readonly<Record<Severity, number>> = { error: 0, warning: 1, note: 2 };
-export const bySeverity = (a: Pick<Finding, 'severity'>, b: Pick<Finding, 'severity'>): number =>
+export const bySeverity = (a: Pick<SwarmProblem, 'severity'>, b: Pick<SwarmProblem, 'severity'>): number =>
   ranks[a.severity] - ranks[b.severity];
 
 export const hostnameOf = (node: Node): string => node.Description?.Hostname || node.ID;

@@ -6,7 +6,7 @@ import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
 import type { DataPlace } from './data/mounts';
 import { dataPlaceOf } from './data/mounts';
-import type { Finding } from './finding';
+import type { SwarmProblem } from './finding';
 import { hostnameOf, shortList } from './finding';
 import { hadContainer, isFirstTask } from './history/tasks';
 import { isGlobal, isJob, runsNow, sharesDataInUpdates, stackOf, takesTasks } from './observation';
@@ -14,7 +14,7 @@ import type { Repair, SpecEdit } from './repair';
 import type { ServiceView } from './slots';
 import { nodeMeetsConstraints } from './slots';
 
-export type Advice = Pick<Finding, 'fix' | 'command' | 'repair'>;
+export type Advice = Pick<SwarmProblem, 'fix' | 'command' | 'repair'>;
 
 /** One change of a service's spec, for `docker service update` and for a stack file. */
 export interface SpecChange {

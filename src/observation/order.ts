@@ -3,7 +3,7 @@
 import type { Service } from '../api';
 import { groupBy } from '../formats/collections';
 import { memoizeByObject } from '../simulation/runtime/once';
-import type { Finding } from './finding';
+import type { SwarmProblem } from './finding';
 import { bySeverity } from './finding';
 import { writtenSources } from './fixes';
 import type { Observation } from './observation';
@@ -14,8 +14,8 @@ import { peersUsedBy } from './peers';
  * Sorts findings about services: the worst first, and a service before those that name it in their settings or their
  * log. Otherwise a service with data comes first, because its clients may have its name only in their image.
  */
-export function dependenciesFirst<Found extends Finding>(findings: readonly Found[], swarm: Observation): Found[] {
-  const serviceOf = ({ subject }: Finding) => byID(swarm.services, subject.id);
+export function dependenciesFirst<Found extends SwarmProblem>(findings: readonly Found[], swarm: Observation): Found[] {
+  const serviceOf = ({ subject }: SwarmProblem) => byID(swarm.services, subject.id);
   const hasData = (service: Service | undefined) => Number(service !== undefined && writtenSources(service).length > 0);
   const byService = groupBy(findings, ({ subject }) => subject.id);
   const causesOf = memoizeByObject((finding: Found): Found[] => {

@@ -1,6 +1,6 @@
 import type { Node, Service, Task } from '../api';
 import { nodeMatches, parseConstraints } from '../simulation/swarm/constraint';
-import type { ServiceFinding } from './finding';
+import type { ServiceProblem } from './finding';
 import type { History, Slot } from './history';
 import { historyOf } from './history';
 import { isLive } from './history/tasks';
@@ -22,7 +22,7 @@ export interface ServiceView {
   readonly swarm: Observation;
 }
 
-export type Symptom = Omit<ServiceFinding, 'subject' | 'services'>;
+export type Symptom = Omit<ServiceProblem, 'subject' | 'serviceIDs'>;
 
 export type ServiceRule = (view: ServiceView) => Symptom | undefined;
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Finding } from '../diagnosis';
+import type { SwarmProblem } from '../diagnosis';
 import type { WatchedService } from '../diagnosis/wait';
 import { isCrash } from '../diagnosis/wait';
 import type { Message } from '../formats/message';
@@ -30,7 +30,7 @@ export function waitWithProgress(
   const print = (line: string) =>
     process.stderr.write((process.stderr.isTTY ? '\r\x1b[K' : '') + escapeCiCommands(`${line}\n`));
   const hint = (text: Message) => print(oneLine(english(text)));
-  const crash = ({ message, evidence }: Finding) => {
+  const crash = ({ message, evidence }: SwarmProblem) => {
     print(`${seconds().padStart(5)}  ${paletteOf(process.stderr).bad('✗')} ${oneLine(english(message))}`);
     for (const fact of evidence) print(`         ${oneLine(english(fact))}`);
   };

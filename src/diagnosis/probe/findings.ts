@@ -1,7 +1,7 @@
 import type { Node } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { orInEditor, say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { aboutNode, hostnameOf, shortList, theSwarm } from '../../observation/finding';
 import { isEncrypted } from '../../observation/observation';
 import { fixDataPortClosed } from '../../rules/networks/data-port-closed';
@@ -33,7 +33,7 @@ export function pathFindings(
   plan: ProbePlan,
   cells: Matrix['cells'],
   worksPlain: (row: number, column: number) => boolean,
-): Finding[] {
+): SwarmProblem[] {
   const ways = plan.nodes.flatMap((from, row) =>
     plan.nodes.flatMap((to, column) => {
       // If the answering node can't resolve the sender's name, it can't reply either, so blame the name lookup.
@@ -45,7 +45,7 @@ export function pathFindings(
     }),
   );
   return failures.flatMap((step) => {
-    const findings: Finding[] = [];
+    const findings: SwarmProblem[] = [];
     let failed = ways.filter(({ failure }) => failure === step);
     while (failed.length > 0) {
       const [node] = [
@@ -76,7 +76,7 @@ export function pathFindings(
   });
 }
 
-function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, where: Finding['evidence']) {
+function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, where: SwarmProblem['evidence']) {
   const options = network?.Options ?? {};
   switch (step) {
     case 'name':
@@ -143,12 +143,12 @@ function adviceFor(step: Failure, { port, network }: ProbePlan, node: Node, wher
 export function balancerFindings(
   { nodes, needsEveryManager }: ProbePlan,
   { cells, virtualIP, mesh }: Matrix,
-): Finding[] {
+): SwarmProblem[] {
   const hasBrokenPath = (at: number) =>
     cells.some((row, other) => [row[at], cells[at]![other]].some((cell) => cell === 'name' || cell === 'small'));
   const loses = (outcome: BalancerOutcome | undefined, at: number) =>
     outcome === 'silent' || (outcome === 'partly' && !hasBrokenPath(at));
-  const finding = (isHit: (at: number) => boolean, advice: (names: string) => Advice): Finding[] => {
+  const finding = (isHit: (at: number) => boolean, advice: (names: string) => Advice): SwarmProblem[] => {
     const hit = nodes.filter((_, at) => isHit(at));
     if (hit.length === 0) return [];
     const subject = hit.length === 1 ? aboutNode(hit[0]!) : theSwarm;
@@ -171,7 +171,7 @@ export function balancerFindings(
   ];
 }
 
-type Advice = Omit<Finding, 'severity' | 'subject'>;
+type Advice = Omit<SwarmProblem, 'severity' | 'subject'>;
 
 const noIpvs = (names: string): Advice => ({
   code: 'no-ipvs',

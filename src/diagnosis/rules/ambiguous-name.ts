@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { aboutNetwork } from '../../observation/finding';
 import { editFix, joinSentences } from '../../observation/fixes';
 import type { Observation } from '../../observation/observation';
@@ -9,12 +9,12 @@ import { replicasOf } from '../../observation/slots';
 import { describeTrouble } from '../../rules/codes';
 
 /** Finds names that services of different stacks share on a network. Within a stack, a shared alias is intentional. */
-export function ambiguousName(swarm: Observation): Finding[] {
+export function ambiguousName(swarm: Observation): SwarmProblem[] {
   const { networks = [] } = swarm;
   const overlays = new Map(
     networks.filter(({ Driver }) => Driver === 'overlay').map((network) => [network.Id, network]),
   );
-  return [...nameOwners(swarm).values()].flatMap((records): Finding[] => {
+  return [...nameOwners(swarm).values()].flatMap((records): SwarmProblem[] => {
     const { name, network: id } = records[0]!;
     const network = overlays.get(id);
     const group = records.filter(({ service }) => !isJob(service) && replicasOf(service) > 0);
@@ -43,7 +43,7 @@ export function ambiguousName(swarm: Observation): Finding[] {
           ),
           'STACK',
         ),
-        services: group.map(({ service }) => service.ID),
+        serviceIDs: group.map(({ service }) => service.ID),
       },
     ];
   });

@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { theSwarm } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { describeCertificateExpiry } from '../../rules/nodes/certificate-expiry';
@@ -8,7 +8,7 @@ import { expiryOf } from '../../simulation/swarm/ca/authority';
 const day = 86_400_000;
 
 /** Finds a root certificate that expires within 30 days. Nodes renew their own certificates, but not the root. */
-export function certificate({ trustRoot = '', now, nodes }: Observation): Finding[] {
+export function certificate({ trustRoot = '', now, nodes }: Observation): SwarmProblem[] {
   const end = (expiryOf(trustRoot) ?? Number.POSITIVE_INFINITY) / 1_000;
   if (end - now > 30 * day) return [];
   const time = new Date(end).toISOString();

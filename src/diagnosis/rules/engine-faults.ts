@@ -3,7 +3,7 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { hostnameOf, shortList, theSwarm } from '../../observation/finding';
 import { joinSentences } from '../../observation/fixes';
 import type { Observation } from '../../observation/observation';
@@ -114,7 +114,7 @@ const findingOf = (fault: Omit<EngineFault, 'affects'>, networks = '') => ({
 export const encryptionFault = findingOf(otherEncryption);
 
 /** Adds the engines' own bug to the fix of a finding about missing DNS records, if one of the nodes has that bug. */
-export function withLostNames(finding: Finding, nodes: readonly Node[]): Finding {
+export function withLostNames(finding: SwarmProblem, nodes: readonly Node[]): SwarmProblem {
   const faulty = nodes.filter((node) => has(node, lostNames));
   if (faulty.length === 0) return finding;
 
@@ -125,7 +125,7 @@ export function withLostNames(finding: Finding, nodes: readonly Node[]): Finding
   return { ...finding, fix: finding.fix ? joinSentences(finding.fix, advice) : advice };
 }
 
-export const engineFaults = (swarm: Observation): Finding[] => [...networkFaults(swarm), ...pullFaults(swarm)];
+export const engineFaults = (swarm: Observation): SwarmProblem[] => [...networkFaults(swarm), ...pullFaults(swarm)];
 
 const evidenceOf = ({ report }: Pick<EngineFault, 'report'>, nodes: readonly Node[]): Message[] => [
   ...[...groupBy(nodes, versionOf)].map(([version = '', group]) =>
@@ -135,7 +135,7 @@ const evidenceOf = ({ report }: Pick<EngineFault, 'report'>, nodes: readonly Nod
 ];
 
 /** Finds the services whose tasks engine 29.6 has rejected, unless a later task of theirs runs. */
-function pullFaults(swarm: Observation): Finding[] {
+function pullFaults(swarm: Observation): SwarmProblem[] {
   const { nodes = [], services } = swarm;
   const isOvertaken = ({ ServiceID, CreatedAt }: Task) =>
     tasksByService(swarm)
@@ -156,13 +156,13 @@ function pullFaults(swarm: Observation): Finding[] {
       severity: 'warning',
       subject: theSwarm,
       evidence: evidenceOf(ignoredLocalImage, faulty),
-      services: hit.map(({ ID }) => ID),
+      serviceIDs: hit.map(({ ID }) => ID),
     },
   ];
 }
 
 /** Finds networks whose use is known to break on the engine versions of their nodes. */
-function networkFaults({ nodes = [], networks = [], tasks = [] }: Observation): Finding[] {
+function networkFaults({ nodes = [], networks = [], tasks = [] }: Observation): SwarmProblem[] {
   const faults = [otherEncryption, lostPeers, noLocalNames, droppedMesh].filter((fault) =>
     nodes.some((node) => has(node, fault)),
   );
@@ -178,7 +178,7 @@ function networkFaults({ nodes = [], networks = [], tasks = [] }: Observation): 
     Ingress && usesOf.has(Id)
       ? nodes.filter((node) => !isDown(node) && versionOf(node))
       : [...new Set(usesOf.get(Id)?.map(({ node }) => node))];
-  return faults.flatMap((fault): Finding[] => {
+  return faults.flatMap((fault): SwarmProblem[] => {
     const hit = networks.filter((network) => {
       const members = nodesOn(network);
       const faulty = members.filter((node) => has(node, fault)).length;
@@ -192,7 +192,7 @@ function networkFaults({ nodes = [], networks = [], tasks = [] }: Observation): 
         severity: 'warning',
         subject: theSwarm,
         evidence: evidenceOf(fault, shown),
-        services: [...new Set(hit.flatMap(({ Id }) => usesOf.get(Id)!.map(({ service }) => service)))],
+        serviceIDs: [...new Set(hit.flatMap(({ Id }) => usesOf.get(Id)!.map(({ service }) => service)))],
       },
     ];
   });

@@ -1,7 +1,7 @@
 import type { Node } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { aboutNode, hostnameOf, shortList } from '../../observation/finding';
 import { restartedNodes } from '../../observation/nodes';
 import type { Observation } from '../../observation/observation';
@@ -14,7 +14,7 @@ import { withLostNames } from './engine-faults';
  * Finds ready nodes whose DNS records don't arrive by gossip. The peer list is unstable in that case, so the records
  * are checked too.
  */
-export function gossip(swarm: Observation): Finding[] {
+export function gossip(swarm: Observation): SwarmProblem[] {
   const self = byID(swarm.nodes, swarm.self?.NodeID);
   const restarted = restartedNodes(swarm);
   if (!self || restarted.includes(self)) return [];
@@ -37,7 +37,7 @@ export function gossip(swarm: Observation): Finding[] {
       new Set(serviceRecordsOf(network).map(({ taskID }) => taskID)),
     ]),
   );
-  const findings = others.flatMap((node): Finding[] => {
+  const findings = others.flatMap((node): SwarmProblem[] => {
     const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => isAnnounced(task, swarm));
     const expected = tasks.flatMap((task) =>
       (task.NetworksAttachments ?? [])
@@ -81,7 +81,7 @@ export function gossip(swarm: Observation): Finding[] {
         code: 'name-missing',
         severity: 'warning',
         message,
-        services: missing.flatMap(({ task }) => task.ServiceID ?? []),
+        serviceIDs: missing.flatMap(({ task }) => task.ServiceID ?? []),
       },
     ];
   });
@@ -121,7 +121,7 @@ export const gossipFix = (node: Node) => ({
   cause: node.ID,
 });
 
-function gossipBlocked(node: Node, evidence: readonly Message[]): Finding {
+function gossipBlocked(node: Node, evidence: readonly Message[]): SwarmProblem {
   return {
     code: 'gossip-blocked',
     severity: 'error',

@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { shortList, theSwarm } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { describeProbeLeftovers } from '../../rules/unchecked/probe-leftovers';
@@ -9,7 +9,7 @@ import { probeLifetime } from '../probe/script';
 export const probeLabel = 'swarmscope.probe';
 
 /** Finds objects that a killed probe left behind. The command spares young ones, because another user's probe may still run. */
-export function leftovers({ services = [], networks = [], now }: Observation): Finding[] {
+export function leftovers({ services = [], networks = [], now }: Observation): SwarmProblem[] {
   const objects = [
     ...services.flatMap(({ ID, Spec, CreatedAt }) =>
       Spec.Labels?.[probeLabel] ? [{ kind: 'service', id: ID, name: Spec.Name, time: CreatedAt }] : [],

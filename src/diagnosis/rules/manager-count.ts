@@ -1,12 +1,12 @@
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { hostnameOf, shortList, theSwarm } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { describeSingleManager } from '../../rules/nodes/single-manager';
 import { describeTwoManagers } from '../../rules/nodes/two-managers';
 
 /** Finds a swarm that can't afford to lose a manager. */
-export function managerCount({ nodes = [] }: Observation): Finding[] {
+export function managerCount({ nodes = [] }: Observation): SwarmProblem[] {
   const managers = nodes.filter(({ ManagerStatus }) => ManagerStatus);
   if (managers.length !== 1 && managers.length !== 2) return [];
 

@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { shortList } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { describeNoIngress } from '../../rules/networks/no-ingress';
@@ -8,7 +8,7 @@ import { describeNoIngress } from '../../rules/networks/no-ingress';
  * Finds a removed ingress network. Needs the node list, to rule out a leaderless manager, which lists neither swarm
  * networks nor nodes.
  */
-export function noIngress({ networks, nodes, services }: Observation): Finding[] {
+export function noIngress({ networks, nodes, services }: Observation): SwarmProblem[] {
   if (!networks || !nodes || !services || networks.some(({ Ingress }) => Ingress)) return [];
   const publishing = services.filter(({ Spec }) =>
     Spec.EndpointSpec?.Ports?.some(({ PublishMode }) => PublishMode !== 'host'),

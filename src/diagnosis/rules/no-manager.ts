@@ -1,12 +1,12 @@
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { shortList, theSwarm, verbatim } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { describeNoManager } from '../../rules/nodes/no-manager';
 import { describeSwarmLocked } from '../../rules/nodes/swarm-locked';
 
 /** Finds out why the queried engine isn't a working manager. */
-export function noManager({ self }: Observation): Finding[] {
+export function noManager({ self }: Observation): SwarmProblem[] {
   if (!self || self.ControlAvailable) return [];
   const common = {
     ...describeNoManager(),

@@ -1,6 +1,6 @@
 import type { Node } from '../../api';
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { aboutNode, hostnameOf, shortList, verbatim } from '../../observation/finding';
 import { labelCommand, lostLabels, successorOf } from '../../observation/nodes';
 import type { Observation } from '../../observation/observation';
@@ -11,13 +11,13 @@ import { describeNodeDown } from '../../rules/nodes/node-down';
 import { describeNodeReplaced } from '../../rules/nodes/node-replaced';
 
 /** Finds nodes that are down, and unreachable managers. */
-export function nodeDown(swarm: Observation): Finding[] {
+export function nodeDown(swarm: Observation): SwarmProblem[] {
   return (swarm.nodes ?? [])
     .filter((node) => isDown(node) || node.ManagerStatus?.Reachability === 'unreachable')
     .map((node) => findingOf(node, swarm));
 }
 
-function findingOf(node: Node, swarm: Observation): Finding {
+function findingOf(node: Node, swarm: Observation): SwarmProblem {
   const { nodes = [] } = swarm;
   const name = hostnameOf(node);
   const stranded = (tasksByNode(swarm).get(node.ID) ?? []).flatMap(
@@ -38,7 +38,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
   if (successor && labels.length > 0 && !node.ManagerStatus) {
     return {
       ...common,
-      services,
+      serviceIDs: services,
       ...describeLabelsLost(name, labels.join(', ')),
       severity: 'warning',
       command: `${labelCommand(labels, successor)} && docker node rm ${node.ID}`,
@@ -62,7 +62,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
   if (successor) {
     return {
       ...common,
-      services,
+      serviceIDs: services,
       ...describeNodeReplaced(name),
       severity: 'note',
       command: `docker node rm ${node.ID}`,
@@ -71,7 +71,7 @@ function findingOf(node: Node, swarm: Observation): Finding {
   // A drained node that is down gets only a note, because it was probably switched off on purpose.
   return {
     ...common,
-    services,
+    serviceIDs: services,
     ...describeNodeDown(name),
     severity: node.Spec.Availability === 'drain' ? 'note' : 'error',
   };

@@ -1,11 +1,11 @@
 import { english, say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { hostnameOf, shortList, theSwarm, verbatim } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { describeQuorumLost } from '../../rules/nodes/quorum-lost';
 
 /** Finds a lost quorum: half of the managers or more are gone. */
-export function quorum({ self, nodes, services, unread = [] }: Observation): Finding[] {
+export function quorum({ self, nodes, services, unread = [] }: Observation): SwarmProblem[] {
   const errors = [self?.Error ?? '', ...unread.map(({ why }) => english(why))];
   const managers = (nodes ?? []).filter(({ ManagerStatus }) => ManagerStatus);
   const gone = managers.filter(({ ManagerStatus }) => ManagerStatus?.Reachability === 'unreachable');

@@ -1,6 +1,6 @@
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { aboutNetwork, hostnameOf, shortList } from '../../observation/finding';
 import type { Advice } from '../../observation/fixes';
 import { restartedNodes, restartLosesQuorum } from '../../observation/nodes';
@@ -10,10 +10,10 @@ import { gossipTime, serviceRecordsOf } from '../../observation/records';
 import { fixStaleRecord } from '../../rules/names/stale-record';
 
 /** Finds DNS records that point to tasks that have ended. */
-export function staleName(swarm: Observation): Finding[] {
+export function staleName(swarm: Observation): SwarmProblem[] {
   // Stale records of an engine that has just restarted disappear by themselves.
   if (!swarm.tasks || restartedNodes(swarm).length > 0) return [];
-  return (swarm.networks ?? []).flatMap((network): Finding[] => {
+  return (swarm.networks ?? []).flatMap((network): SwarmProblem[] => {
     const stale = serviceRecordsOf(network).filter(({ taskID }) => {
       const task = byID(swarm.tasks, taskID);
       return !task || (isTerminal(task.Status.State) && timeInState(task, swarm) > gossipTime);
@@ -37,7 +37,7 @@ export function staleName(swarm: Observation): Finding[] {
             say('The IP address {0} belonged to the task {1} on {2}.', EndpointIP, Name, hosts[index]!),
           ),
         ...restartEngine(swarm),
-        services: (swarm.services ?? []).filter(({ Spec }) => names.has(Spec.Name)).map(({ ID }) => ID),
+        serviceIDs: (swarm.services ?? []).filter(({ Spec }) => names.has(Spec.Name)).map(({ ID }) => ID),
         cause: swarm.nodes?.find((node) => isDown(node) && hosts.every((host) => addressesOf(node).includes(host)))?.ID,
       },
     ];

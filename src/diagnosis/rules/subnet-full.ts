@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { aboutNetwork } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { isNearlyFull, servicesOn, subnetsOf, subnetUses } from '../../observation/subnets';
@@ -7,7 +7,7 @@ import { networkReplacementFix } from '../../rules/networks/replacement';
 import { fixSubnetFull } from '../../rules/networks/subnet-full';
 
 /** Finds full or nearly full subnets. The warning becomes an error when a task waits for an address. */
-export function subnetFull(swarm: Observation): Finding[] {
+export function subnetFull(swarm: Observation): SwarmProblem[] {
   return [...subnetUses(swarm).values()]
     .filter(isNearlyFull)
     .map(({ network, size, used, tasks, virtualIPs, nodes }) => {
@@ -31,7 +31,7 @@ export function subnetFull(swarm: Observation): Finding[] {
           ),
         ],
         ...networkReplacementFix(network, fixSubnetFull),
-        services: servicesOn(network, swarm),
+        serviceIDs: servicesOn(network, swarm),
         cause: network.Id,
       };
     });

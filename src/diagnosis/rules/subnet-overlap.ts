@@ -1,5 +1,5 @@
 import { say } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import { aboutNetwork, hostnameOf, shortList } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
 import { addressesOf } from '../../observation/observation';
@@ -11,14 +11,14 @@ import { containsAddress, parseAddress, parsePrefix } from '../../simulation/net
 /**
  * Finds overlay subnets that contain a node's address. Skips other drivers, such as macvlan, which do that on purpose.
  */
-export function subnetOverlap(swarm: Observation): Finding[] {
+export function subnetOverlap(swarm: Observation): SwarmProblem[] {
   const addresses = (swarm.nodes ?? []).flatMap((node) =>
     addressesOf(node).map((text) => ({ label: `${hostnameOf(node)} ${text}`, address: parseAddress(text) })),
   );
   return (swarm.networks ?? [])
     .filter(({ Driver }) => Driver === 'overlay')
     .flatMap((network) =>
-      subnetsOf(network).flatMap((subnet): Finding[] => {
+      subnetsOf(network).flatMap((subnet): SwarmProblem[] => {
         const prefix = parsePrefix(subnet);
         const covered = addresses.filter(({ address }) => prefix && containsAddress(prefix, address));
         if (covered.length === 0) return [];
@@ -36,7 +36,7 @@ export function subnetOverlap(swarm: Observation): Finding[] {
               say('The subnet contains these addresses: {0}.', shortList(covered.map(({ label }) => label).sort(), 3)),
             ],
             ...networkReplacementFix(network, fixSubnetHidesAddress),
-            services: servicesOn(network, swarm),
+            serviceIDs: servicesOn(network, swarm),
           },
         ];
       }),

@@ -1,5 +1,5 @@
 import type { Service } from '../../api';
-import type { ServiceFinding } from '../../observation/finding';
+import type { ServiceProblem } from '../../observation/finding';
 import { aboutService, bySeverity } from '../../observation/finding';
 import type { ServiceRule, ServiceView, Symptom } from '../../observation/slots';
 import { crash } from './crash';
@@ -30,7 +30,7 @@ const otherRules: readonly ServiceRule[] = [
  * Returns a service's findings, the worst first. Other services' tasks are examined only if a task waits or has ended,
  * and their totals are cached for `swarm`.
  */
-export function findingsOf(view: ServiceView): ServiceFinding[] {
+export function findingsOf(view: ServiceView): ServiceProblem[] {
   const apply = (rules: readonly ServiceRule[]) => rules.flatMap((rule) => rule(view) ?? []);
   const failures = apply(failureRules).map((symptom) => withRestart(view, symptom));
   const symptoms = [...failures, ...apply(otherRules)].sort(bySeverity);
@@ -39,8 +39,8 @@ export function findingsOf(view: ServiceView): ServiceFinding[] {
     .sort(bySeverity);
 }
 
-export const findingOf = (service: Service, symptom: Symptom): ServiceFinding => ({
+export const findingOf = (service: Service, symptom: Symptom): ServiceProblem => ({
   ...symptom,
   subject: aboutService(service),
-  services: [service.ID],
+  serviceIDs: [service.ID],
 });

@@ -4,7 +4,7 @@ import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import type { Transport, TransportRequest } from '../../client/transport';
 import { english } from '../../formats/message';
-import type { Finding } from '../../observation/finding';
+import type { SwarmProblem } from '../../observation/finding';
 import type { ClusterConfig } from '../../simulation/engine/config';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 
@@ -86,7 +86,7 @@ export const withEngines = (nodes: readonly Node[], versions: Readonly<Record<st
   });
 
 /** Formats each error and warning as one text. */
-export const troubles = (findings: readonly Finding[]): string[] =>
+export const troubles = (findings: readonly SwarmProblem[]): string[] =>
   findings
     .filter(({ severity }) => severity !== 'note')
     .map(

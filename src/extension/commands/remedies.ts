@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { oneLine } from '../../formats/one-line';
 import { t } from '../../views/model/l10n';
 import type { Remedy } from '../../views/model/remedies';
@@ -24,7 +24,7 @@ export interface RemedyButton {
  * Returns the buttons that fix a diagnosed problem. Omits those that write if the swarm can't be made writable: in the
  * past, in a file or in another window.
  */
-export function remedyButtons(app: App, finding: Finding, service: Service | undefined): RemedyButton[] {
+export function remedyButtons(app: App, finding: SwarmProblem, service: Service | undefined): RemedyButton[] {
   const isFixed = app.real === undefined && (app.readOnly || Boolean(app.model.clock?.present));
   const line = editorCommand(finding.command);
   return [

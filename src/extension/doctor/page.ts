@@ -1,4 +1,4 @@
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import type { Message } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
 import { placeText } from '../../formats/place';
@@ -37,16 +37,16 @@ export function toPageReport(
     return { id, label };
   };
   const byName = new Map(swarm.services?.map((service) => [service.Spec.Name, service]));
-  const linked = (message: Message, finding?: Finding): LinkedText =>
+  const linked = (message: Message, finding?: SwarmProblem): LinkedText =>
     splitAtPlaces(messageLine(message), byName, finding?.subject.name).map((part) => {
       if (typeof part === 'string') return part;
 
       const connection = { kind: 'upstream', host: '', ...part };
       return button(placeText(part.declaredIn), { command: 'swarmscope.openPlace', argument: { connection } });
     });
-  const linksOf = (finding: Finding): Button[] => {
-    const { subject, services = [], question } = finding;
-    const affected = [...new Set(services)]
+  const linksOf = (finding: SwarmProblem): Button[] => {
+    const { subject, serviceIDs = [], question } = finding;
+    const affected = [...new Set(serviceIDs)]
       .filter((id) => id !== subject.id)
       .flatMap((id) => byID(swarm.services, id) ?? []);
     const rows = [subject, ...affected.slice(0, 4).map(aboutService)].filter(({ kind }) => kind !== 'swarm');

@@ -1,5 +1,5 @@
 // Decides whether a diagnosis still describes the swarm that the editor shows.
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import { probeLabel } from '../../diagnosis/rules/leftovers';
 import { hostnameOf } from '../../observation/finding';
 import type { ClusterModel } from '../../views/model/cluster-model';
@@ -48,13 +48,13 @@ export class ReportWatch {
   constructor(
     private readonly model: ClusterModel,
     swarm: Observation,
-    findings: readonly Finding[],
+    findings: readonly SwarmProblem[],
   ) {
     this.#examined = statesOf(swarm);
 
     const all = [...this.#examined.services.keys()];
     const problems = findings.filter(({ severity }) => severity === 'error');
-    this.#troubled = new Set(problems.flatMap(({ services = all }) => services));
+    this.#troubled = new Set(problems.flatMap(({ serviceIDs = all }) => serviceIDs));
   }
 
   /** Returns a sentence about a difference between the report and the model, if there is one. */

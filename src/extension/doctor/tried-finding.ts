@@ -1,4 +1,4 @@
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { withTimeout } from '../../observation/requests';
 import { withRivals } from '../../trials/doctor/repair-scope';
 import { observationOf } from '../../views/model/health';
@@ -12,7 +12,7 @@ const timeout = 8_000;
 const maxTasks = 2_000;
 
 /** Returns a row's finding after a copy has tried its fix. If that isn't possible, the finding loses its command. */
-export async function triedFinding<Found extends Finding>({ model }: App, finding: Found): Promise<Finding> {
+export async function triedFinding<Found extends SwarmProblem>({ model }: App, finding: Found): Promise<SwarmProblem> {
   const { repair } = finding;
   if (!repair) return finding;
 

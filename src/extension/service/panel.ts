@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { Service } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { isRecord } from '../../formats/collections';
 import { TreeElement } from '../../views/model/rows/row-tree';
 import { joinDescription } from '../../views/model/rows/rows';
@@ -32,7 +32,7 @@ export class ServicePanel {
   #log: RecentLog | undefined;
   #isClosed = false;
   /** The fix of the last finding, after a copy has tried it. */
-  #tried: { readonly key: string; fix: Pick<Finding, 'fix' | 'command' | 'mayRollBack'> } | undefined;
+  #tried: { readonly key: string; fix: Pick<SwarmProblem, 'fix' | 'command' | 'mayRollBack'> } | undefined;
 
   constructor(
     app: App,
@@ -108,7 +108,7 @@ export class ServicePanel {
   }
 
   /** Returns the service's worst finding. It has only general advice until a copy has tried its fix, once for each spec. */
-  #findCause({ ID, Version }: Service): Finding | undefined {
+  #findCause({ ID, Version }: Service): SwarmProblem | undefined {
     const finding = this.#app.model.health.of(ID);
     if (!finding?.repair) return finding;
 
@@ -120,7 +120,7 @@ export class ServicePanel {
     return { ...finding, ...this.#tried.fix };
   }
 
-  async #tryFix(finding: Finding, key: string): Promise<void> {
+  async #tryFix(finding: SwarmProblem, key: string): Promise<void> {
     const { triedFinding } = await import('../doctor/tried-finding');
     const { fix, command, mayRollBack } = await triedFinding(this.#app, finding);
     if (this.#tried?.key === key) this.#tried.fix = { fix, command, mayRollBack };

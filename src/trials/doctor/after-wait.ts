@@ -1,7 +1,7 @@
 // Examines a stack whose tasks are steady, as a plain `doctor` does.
 
 import type { EngineClient } from '../../client/engine-client';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { mergeByCause } from '../../diagnosis/diagnose';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
@@ -16,7 +16,7 @@ import type { Site } from './sites';
 import { describeSite, findFailingSites } from './sites';
 
 export interface Examination {
-  readonly harms: readonly Finding[];
+  readonly harms: readonly SwarmProblem[];
   readonly unchecked: readonly Message[];
   /** What the proxies' access logs show. */
   readonly requests: readonly Message[];
@@ -55,9 +55,9 @@ export function completeWaitReport(report: Report, sites: readonly Site[], exami
   const requests = [...sites.map(describeSite), ...(examination?.requests ?? [])];
   const lacksRequests = examination && isComplete && harms.length + requests.length === 0;
 
-  const isRepeated = ({ code, subject }: Finding) =>
+  const isRepeated = ({ code, subject }: SwarmProblem) =>
     harms.some((harm) => harm.code === code && harm.subject.id === subject.id);
-  const warnings = harms.map((finding): Finding => ({ ...finding, severity: 'warning' }));
+  const warnings = harms.map((finding): SwarmProblem => ({ ...finding, severity: 'warning' }));
 
   return {
     ...report,

@@ -1,6 +1,6 @@
 // Turns the results of connection tests into the doctor's findings.
 import type { Service } from '../../api';
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -27,13 +27,13 @@ import { failuresByService } from './risks';
 
 /** Adds a warning for each cause of broken connections. The connection of a failing client goes into that client's finding. */
 export function withBrokenConnections(
-  findings: readonly Finding[],
+  findings: readonly SwarmProblem[],
   { tried: connections, quotes }: Connections,
   { services = [] }: Observation,
-): Finding[] {
+): SwarmProblem[] {
   const byName = new Map(services.map((service) => [service.Spec.Name, service]));
   const failures = failuresByService(findings);
-  const reported = new Set(findings.flatMap(({ code, services = [] }) => services.map((id) => `${code} ${id}`)));
+  const reported = new Set(findings.flatMap(({ code, serviceIDs = [] }) => serviceIDs.map((id) => `${code} ${id}`)));
   const isReported = (connection: TriedConnection) => {
     const servers = (connection.leadsTo ?? []).flatMap((name) => byName.get(name) ?? []);
     // If the server has replicas but no running task, another finding already reports that.
@@ -50,7 +50,7 @@ export function withBrokenConnections(
     connections.filter((connection) => connection.code === 'no-task' && isReported(connection)),
     failureOf,
   );
-  const explained = findings.map((finding): Finding => {
+  const explained = findings.map((finding): SwarmProblem => {
     const own = distinctBrokenConnections(byClient.get(finding) ?? []);
     const down = finding.code === 'mutual-wait' ? [] : (unserved.get(finding) ?? []);
     if (own.length + down.length === 0) return finding;
@@ -104,7 +104,7 @@ function findingOf(
     ],
     affects,
     connections,
-    services: [...new Set([name, ...involved])].flatMap((other) => byName.get(other)?.ID ?? []),
+    serviceIDs: [...new Set([name, ...involved])].flatMap((other) => byName.get(other)?.ID ?? []),
     question: service && first.question,
   };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ServiceSpec } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { english, say } from '../../formats/message';
 import { aboutService } from '../../observation/finding';
 import type { TriedConnection } from '../connections/connection';
@@ -15,11 +15,15 @@ import type { Report } from './report';
 import { applyGate, reportOf } from './report';
 import type { Risk } from './risks';
 
-const finding = (code: Finding['code'], name: string, severity: Finding['severity'] = 'warning'): Finding => ({
+const finding = (
+  code: SwarmProblem['code'],
+  name: string,
+  severity: SwarmProblem['severity'] = 'warning',
+): SwarmProblem => ({
   code,
   severity,
   subject: aboutService(serviceOf(name)),
-  services: [name],
+  serviceIDs: [name],
   message: say('{0} has a problem.', name),
   evidence: [],
   fix: say('Solve it.'),
@@ -27,7 +31,7 @@ const finding = (code: Finding['code'], name: string, severity: Finding['severit
 
 describe('broken connections', () => {
   const services = ['shop_web', 'shop_db', 'gate'].map((name) => serviceOf(name));
-  const found = (tried: readonly TriedConnection[], known: readonly Finding[] = [], quotes = new Map()) =>
+  const found = (tried: readonly TriedConnection[], known: readonly SwarmProblem[] = [], quotes = new Map()) =>
     withBrokenConnections(known, { tried, quotes }, { now: 0, services });
   const fault = { kind: 'old-client', service: 'gate' } as const;
   const question = { from: 'shop_web', name: 'db' };
@@ -86,7 +90,7 @@ describe('the report of a wait with steady tasks', () => {
     findings: [],
     unchecked: [basis],
   };
-  const examined = (harms: Finding[], isComplete = true, findings: Finding[] = []) =>
+  const examined = (harms: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
     completeWaitReport({ ...steady, findings }, [], {
       harms,
       requests: [],

@@ -1,4 +1,4 @@
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { groupBy } from '../../formats/collections';
 import { escapeMarkdown, markdownCode } from '../../formats/markdown';
 import type { Message } from '../../formats/message';
@@ -14,7 +14,7 @@ import type { Table } from './sections';
 import { headlineOf, tablesOf } from './sections';
 
 const line = (message: Message): string => oneLine(english(message)).replaceAll('\t', ' ');
-const troublesOf = ({ findings }: Report): Finding[] => findings.filter(({ severity }) => severity !== 'note');
+const troublesOf = ({ findings }: Report): SwarmProblem[] => findings.filter(({ severity }) => severity !== 'note');
 const blocks = (all: readonly (readonly string[])[]): string =>
   escapeCiCommands(
     `${all

@@ -1,22 +1,22 @@
 // Lets a wait go on beside the services whose faults the user knows.
 import type { Service } from '../../api';
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import type { Verdict } from '../../diagnosis/wait';
 import type { EarlierState } from '../../diagnosis/wait-scope';
 import { failedBefore, findEarlierFaults } from '../../diagnosis/wait-scope';
 import { say } from '../../formats/message';
 
 /** Says whether the wait may leave out a failing service. `wasFailing` is true if it surely failed before. */
-export type Excuse = (finding: Finding, wasFailing: boolean) => Promise<boolean>;
+export type Excuse = (finding: SwarmProblem, wasFailing: boolean) => Promise<boolean>;
 
 export class KnownFaults {
   #earlier: ReadonlyMap<string, EarlierState> | undefined;
-  readonly #excused = new Map<string, Finding>();
+  readonly #excused = new Map<string, SwarmProblem>();
 
   constructor(private readonly excuses?: Excuse) {}
 
   /** The faults of the services that the wait leaves out, as warnings. */
-  get findings(): Finding[] {
+  get findings(): SwarmProblem[] {
     return [...this.#excused.values()].map((finding) => ({ ...finding, severity: 'warning' }));
   }
 
@@ -38,7 +38,7 @@ export class KnownFaults {
   }
 
   /** Adds to a finding that its service is unchanged, and was failing before. */
-  readonly explain = (finding: Finding): Finding => {
+  readonly explain = (finding: SwarmProblem): SwarmProblem => {
     const { code, severity, subject, evidence } = finding;
     const earlier = this.#earlier?.get(subject.id);
     if (!earlier) return finding;

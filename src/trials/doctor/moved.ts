@@ -1,6 +1,6 @@
 // Finds tasks that have moved to another node, away from the data in their volumes and folders.
 import type { Node, Service, Task } from '../../api';
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
@@ -36,8 +36,8 @@ interface Move {
 }
 
 /** Moves before the time `since` are left out. */
-export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[], since = 0): Finding[] {
-  return services.flatMap((service): Finding[] => {
+export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[], since = 0): SwarmProblem[] {
+  return services.flatMap((service): SwarmProblem[] => {
     if (isGlobal(service) || isJob(service)) return [];
     const stored = storedDataOf(service.Spec.TaskTemplate.ContainerSpec, swarm.volumes).filter(
       ({ mount, place }) => mount.Source && place !== 'shared',
@@ -72,7 +72,7 @@ export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[]
               nameOf(to),
             ),
           ),
-        services: [service.ID],
+        serviceIDs: [service.ID],
       },
     ];
   });

@@ -1,6 +1,6 @@
 // Finds services that wait for each other's names. A name resolves only while a task runs and is healthy (DISC-53).
 import type { Service } from '../../api';
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import { say } from '../../formats/message';
 import { healthCheckTimes, minute } from '../../observation/ends';
 import { errorLine } from '../../observation/failures';
@@ -21,15 +21,15 @@ const unreachable =
 
 /** Replaces the findings of services that wait for each other with one finding for each cycle. */
 export function withMutualWaits(
-  findings: readonly Finding[],
+  findings: readonly SwarmProblem[],
   swarm: Observation,
   stacks: readonly RunningStack[],
-): Finding[] {
+): SwarmProblem[] {
   const failures = failuresByService(findings);
   const waits = new Map(stacks.flatMap((stack) => waitsIn(stack, failures, swarm)));
   const reached = new Map([...waits.keys()].map((service) => [service, reachedFrom(service, waits)]));
-  const merged = new Set<Finding | undefined>();
-  const circles: Finding[] = [];
+  const merged = new Set<SwarmProblem | undefined>();
+  const circles: SwarmProblem[] = [];
   for (const [service, others] of reached) {
     const members = [...others].filter((other) => reached.get(other)?.has(service));
     for (const member of members) reached.delete(member);
@@ -50,7 +50,7 @@ export function withMutualWaits(
         ];
       }),
       ...editFix(cause.fix, stackOf(members[0]!)),
-      services: members.map(({ ID }) => ID),
+      serviceIDs: members.map(({ ID }) => ID),
     });
   }
   return [...circles, ...findings.filter((finding) => !merged.has(finding))];
@@ -61,7 +61,7 @@ const namesOf = (services: readonly Service[]): string => shortList(services.map
 /** Returns the stack's unready services, each with the services that its log, health check or command waits for. */
 function waitsIn(
   { stack, loaded, byKey }: RunningStack,
-  failures: ReadonlyMap<string, Finding>,
+  failures: ReadonlyMap<string, SwarmProblem>,
   swarm: Observation,
 ): (readonly [Service, Service[]])[] {
   const unready = [...byKey].filter(([, service]) => isUnready(service, failures.get(service.ID), swarm));
@@ -85,7 +85,7 @@ function waitsIn(
  * True if no task keeps a service's name in the DNS: each task crashes, or its health check has had time to pass and
  * hasn't.
  */
-function isUnready({ ID }: Service, failure: Finding | undefined, swarm: Observation): boolean {
+function isUnready({ ID }: Service, failure: SwarmProblem | undefined, swarm: Observation): boolean {
   const tasks = tasksByService(swarm).get(ID) ?? [];
   const running = tasks.filter((task) => runsNow(task, swarm));
   if (running.length > 0)

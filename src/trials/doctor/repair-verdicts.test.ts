@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Node } from '../../api';
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import { readObservation } from '../../diagnosis';
 import type { ServiceOptions } from '../../diagnosis/testing/swarm';
 import { testSwarm } from '../../diagnosis/testing/swarm';
@@ -21,7 +21,7 @@ async function swarmWith(app: ServiceOptions): Promise<Observation> {
 async function verdictOn(cluster: Observation, step: RepairStep): Promise<string | undefined> {
   const fix = say('Repair it.');
   const repair = { service: 'app', step, advice: fix };
-  const finding: Finding = {
+  const finding: SwarmProblem = {
     code: 'crash-loop',
     severity: 'error',
     subject: theSwarm,

@@ -1,5 +1,5 @@
 import type { Service } from '../../api';
-import type { Diagnosis, Finding, Observation } from '../../diagnosis';
+import type { Diagnosis, Observation, SwarmProblem } from '../../diagnosis';
 import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
 import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
 import { latestChange } from '../../diagnosis/read';
@@ -30,7 +30,7 @@ import { stoppedProxies } from './stopped-proxy';
 import type { PowerLoss, WhatIf } from './what-if';
 
 /** A finding with its parts, each of which a comment in a stack file can silence. */
-export interface ReportedFinding extends Finding {
+export interface ReportedFinding extends SwarmProblem {
   readonly connections?: readonly TriedConnection[];
   readonly serviceNames?: readonly string[];
 }
@@ -159,7 +159,7 @@ function unreadOnManager({ onManager, services: all }: ExaminedSwarm, services: 
 }
 
 /** Turns an ambiguous name into a note if no service on its network uses it. */
-function asNoteIfUnused(finding: Finding, swarm: ExaminedSwarm, tried: readonly TriedConnection[]): Finding {
+function asNoteIfUnused(finding: SwarmProblem, swarm: ExaminedSwarm, tried: readonly TriedConnection[]): SwarmProblem {
   const { code, host, subject } = finding;
   if (code !== 'ambiguous-name' || host === undefined) return finding;
 
@@ -172,7 +172,7 @@ function asNoteIfUnused(finding: Finding, swarm: ExaminedSwarm, tried: readonly 
 /** Leaves out the findings with these codes, in any tool's spelling, and says how many they were. */
 export function withoutIgnored(report: Report, spellings: readonly string[], { keepsErrors = false } = {}): Report {
   const codes = new Set(spellings.flatMap(codesMeantBy));
-  const isIgnored = ({ code, otherCodes = [], severity }: Finding) =>
+  const isIgnored = ({ code, otherCodes = [], severity }: SwarmProblem) =>
     [code, ...otherCodes].some((own) => codes.has(own)) && !(keepsErrors && severity === 'error');
 
   return hideFindings(report, isIgnored, (count) => say('Number of findings that --ignore hides: {0}.', count));
@@ -180,7 +180,7 @@ export function withoutIgnored(report: Report, spellings: readonly string[], { k
 
 export function hideFindings(
   report: Report,
-  isHidden: (finding: Finding, index: number) => boolean,
+  isHidden: (finding: SwarmProblem, index: number) => boolean,
   describe: (count: number) => Message,
 ): Report {
   const findings = report.findings.filter((finding, index) => !isHidden(finding, index));
@@ -192,7 +192,7 @@ export function hideFindings(
 export function applyGate(report: Report, gate: Gate, stack: string | undefined) {
   const judged = report.findings.map((finding) => ({ finding, problem: problemOfFinding(finding, stack) }));
   const findings = judged.map(
-    ({ finding, problem }): Finding =>
+    ({ finding, problem }): SwarmProblem =>
       problem.level ? { ...finding, severity: isBlocking(problem, gate) ? 'error' : 'warning' } : finding,
   );
 

@@ -1,5 +1,5 @@
 import type { Service } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
@@ -28,11 +28,11 @@ const repeats: Readonly<Record<string, string | undefined>> = {
 };
 
 /** Returns the findings about failing tasks, by the ID of their service. */
-export function failuresByService(findings: readonly Finding[]): Map<string, Finding> {
+export function failuresByService(findings: readonly SwarmProblem[]): Map<string, SwarmProblem> {
   const failures = findings.filter(({ code, severity }) => causeOf({ code })?.isTaskFailure && severity !== 'note');
   // A service's worst finding comes first in the list, and must be the one that the map keeps.
   return new Map(
-    failures.toReversed().flatMap((finding) => (finding.services ?? []).map((id) => [id, finding] as const)),
+    failures.toReversed().flatMap((finding) => (finding.serviceIDs ?? []).map((id) => [id, finding] as const)),
   );
 }
 
@@ -112,13 +112,14 @@ export function runningSpecRisks(swarm: ClusterView, stacks: readonly RunningSta
 }
 
 /** Adds each finding of `check` that can explain a failure to that failure's evidence. The others stand alone. */
-export function withRisks(findings: readonly Finding[], risks: readonly Risk[]): Finding[] {
+export function withRisks(findings: readonly SwarmProblem[], risks: readonly Risk[]): SwarmProblem[] {
   const failures = failuresByService(findings);
   const repeating = findings.filter(({ code }) => repeats[code]);
   const isReported = ({ code, service }: Risk) =>
     repeating.some(
       (finding) =>
-        repeats[finding.code] === code && [finding.subject.id, ...(finding.services ?? [])].includes(service?.ID ?? ''),
+        repeats[finding.code] === code &&
+        [finding.subject.id, ...(finding.serviceIDs ?? [])].includes(service?.ID ?? ''),
     );
   const explained = groupBy(
     risks.filter((risk) => !isReported(risk)),
@@ -136,7 +137,7 @@ export function withRisks(findings: readonly Finding[], risks: readonly Risk[]):
 }
 
 /** Returns one finding for each kind of risk. */
-function groupRisks(risks: readonly Risk[]): Finding[] {
+function groupRisks(risks: readonly Risk[]): SwarmProblem[] {
   return [...groupBy(risks, ({ code }) => code)].map(([code, group]): ReportedFinding => {
     const { service, name, message, stack, severity } = group[0]!;
     const others = shortList(
@@ -159,7 +160,7 @@ function groupRisks(risks: readonly Risk[]): Finding[] {
       ),
       command: stack ? `swarmscope export ${quoteIfNeeded(stack)}` : undefined,
       serviceNames: group.map((risk) => risk.name),
-      services: group.flatMap((risk) => risk.service?.ID ?? []),
+      serviceIDs: group.flatMap((risk) => risk.service?.ID ?? []),
     };
   });
 }

@@ -1,5 +1,5 @@
 // Judges the answers that the sites of `doctor --wait --url` gave.
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { theSwarm } from '../../observation/finding';
@@ -50,7 +50,7 @@ function stillFails({ answers }: Site): boolean {
   return last.slice(-2).some(isFailure) && last.filter(isFailure).length >= Math.min(2, last.length);
 }
 
-export const findFailingSites = (sites: readonly Site[]): Finding[] =>
+export const findFailingSites = (sites: readonly Site[]): SwarmProblem[] =>
   sites.filter(stillFails).map(({ name, answers }) => ({
     ...describeSiteFailed(name, String(answers.findLast(isFailure))),
     severity: 'error',

@@ -1,7 +1,7 @@
 // Finds databases whose running replicas each have their own data, and volumes whose services run apart.
 
 import type { Service } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { isPerSlot } from '../../observation/data/mounts';
@@ -14,8 +14,8 @@ import { findCommonVolumes } from '../../stack/data/common-volumes';
 import { unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { ExaminedSwarm } from './report';
 
-export function splitDatabases(swarm: ExaminedSwarm, services: readonly Service[]): Finding[] {
-  return services.flatMap((service): Finding[] => {
+export function splitDatabases(swarm: ExaminedSwarm, services: readonly Service[]): SwarmProblem[] {
+  return services.flatMap((service): SwarmProblem[] => {
     const data = unreplicatedDataOf(
       service.Spec.TaskTemplate.ContainerSpec,
       swarm.volumes,
@@ -39,12 +39,12 @@ export function splitDatabases(swarm: ExaminedSwarm, services: readonly Service[
       );
 
     const cause = describeSplitData(service.Spec.Name, shortList(nodes));
-    return [{ ...cause, severity: 'warning', subject: aboutService(service), evidence, services: [service.ID] }];
+    return [{ ...cause, severity: 'warning', subject: aboutService(service), evidence, serviceIDs: [service.ID] }];
   });
 }
 
 /** Returns the volumes of the `services` whose users, in any stack, run on different nodes. */
-export function findSplitVolumes(swarm: ExaminedSwarm, services: readonly Service[]): Finding[] {
+export function findSplitVolumes(swarm: ExaminedSwarm, services: readonly Service[]): SwarmProblem[] {
   const uses = (swarm.services ?? []).flatMap((owner) => {
     const running = isGlobal(owner) ? [] : (tasksByService(swarm).get(owner.ID)?.filter(isRunning) ?? []);
 
@@ -54,7 +54,7 @@ export function findSplitVolumes(swarm: ExaminedSwarm, services: readonly Servic
     });
   });
 
-  return findCommonVolumes(uses, swarm.volumes).flatMap(([volume, same]): Finding[] => {
+  return findCommonVolumes(uses, swarm.volumes).flatMap(([volume, same]): SwarmProblem[] => {
     const owners = [...new Set(same.map(({ owner }) => owner))];
     const subject = owners.find((owner) => services.includes(owner));
     const byNode = groupBy(same, ({ task }) => nodeNameOf(swarm, task));
@@ -64,7 +64,13 @@ export function findSplitVolumes(swarm: ExaminedSwarm, services: readonly Servic
     const evidence = [...byNode].slice(0, 3).map(([node, there]) => say('{0} on {1}', listServices(there), node));
     const cause = describeSplitVolume(listServices(same), volume);
     return [
-      { ...cause, severity: 'warning', subject: aboutService(subject), evidence, services: owners.map(({ ID }) => ID) },
+      {
+        ...cause,
+        severity: 'warning',
+        subject: aboutService(subject),
+        evidence,
+        serviceIDs: owners.map(({ ID }) => ID),
+      },
     ];
   });
 }

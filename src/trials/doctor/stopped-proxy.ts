@@ -1,6 +1,6 @@
 // Finds a proxy in a plain container that has stopped. The swarm doesn't know it, so no task shows the outage.
 import type { Service } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { theSwarm } from '../../observation/finding';
@@ -13,7 +13,7 @@ import { isFileProxy } from '../connections/roles';
 import type { ExaminedSwarm } from './report';
 
 /** `services` are the examined ones. A proxy that shares no network with them isn't reported. */
-export function stoppedProxies(swarm: ExaminedSwarm, services: readonly Service[]): Finding[] {
+export function stoppedProxies(swarm: ExaminedSwarm, services: readonly Service[]): SwarmProblem[] {
   const proxies = swarm.onManager?.containers.filter(isProxyContainer) ?? [];
   if (proxies.length === 0 || proxies.some(({ isRunning }) => isRunning)) return [];
 
@@ -23,7 +23,7 @@ export function stoppedProxies(swarm: ExaminedSwarm, services: readonly Service[
       ?.some((task) => runsNow(task, swarm));
   if (swarm.services?.some((service) => runs(service) && isProxyService(service))) return [];
 
-  return proxies.flatMap(({ name, status, overlays }): Finding[] => {
+  return proxies.flatMap(({ name, status, overlays }): SwarmProblem[] => {
     const isBehind = (service: Service) =>
       attachmentsOf(service).some(({ Target }) => overlays.some(({ id }) => id === Target));
     const behind = services.filter(isBehind);
@@ -36,7 +36,7 @@ export function stoppedProxies(swarm: ExaminedSwarm, services: readonly Service[
         subject: { ...theSwarm, name },
         evidence: [say('It is a standalone container on the manager, with this status: {0}', status)],
         command: `docker start ${quoteIfNeeded(name)}`,
-        services: behind.map(({ ID }) => ID),
+        serviceIDs: behind.map(({ ID }) => ID),
       },
     ];
   });

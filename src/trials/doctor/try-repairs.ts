@@ -1,7 +1,7 @@
 // Tries each fix that moves or replaces tasks on a copy of the swarm, before a report prints its command.
 import type { Config, ProfileName, Secret, Service } from '../../api';
 import { profileFor } from '../../api';
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { minute } from '../../observation/ends';
@@ -32,7 +32,7 @@ const repairTimeout = 5 * minute;
 type Verdict = 'helps' | 'untried' | { readonly reason: Message; readonly evidence: readonly Message[] };
 
 /** Withdraws each command after which the service doesn't run in a copy, and says what is in the way instead. */
-export async function withTriedRepairs<Found extends Finding>({
+export async function withTriedRepairs<Found extends SwarmProblem>({
   findings,
   ...options
 }: RepairOptions & { readonly findings: readonly Found[] }): Promise<Found[]> {
@@ -54,7 +54,7 @@ export async function withTriedRepairs<Found extends Finding>({
   return result;
 }
 
-function withVerdict<Found extends Finding>(finding: Found, { service, advice }: Repair, verdict: Verdict): Found {
+function withVerdict<Found extends SwarmProblem>(finding: Found, { service, advice }: Repair, verdict: Verdict): Found {
   if (verdict === 'helps') return finding;
 
   const withdrawn = { ...finding, command: undefined, repair: undefined };

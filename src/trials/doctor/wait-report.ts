@@ -1,6 +1,6 @@
 // Builds the report on the outcome of a deployment wait.
 
-import type { Finding, Observation, ServiceFinding } from '../../diagnosis';
+import type { Observation, ServiceProblem, SwarmProblem } from '../../diagnosis';
 import { mergeByCause } from '../../diagnosis/diagnose';
 import type { Failure, Verdict, WatchedService } from '../../diagnosis/wait';
 import { formatDuration } from '../../formats/duration';
@@ -26,7 +26,7 @@ export interface WaitResult {
   /** The error of the last poll, if it failed. */
   readonly problem: string | undefined;
   /** The findings by service ID, with more evidence than a poll collects. */
-  readonly explained: ReadonlyMap<string, readonly ServiceFinding[]>;
+  readonly explained: ReadonlyMap<string, readonly ServiceProblem[]>;
   readonly faults: KnownFaults;
   /** The hint about one-shot services, unless the user has seen it already. */
   readonly guess: Message | undefined;
@@ -45,9 +45,9 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
   const used = new Set(verdict.failures.flatMap(({ service, finding }) => peersUsedBy(service, finding.task, swarm)));
   const isDeadDependency = ({ service, state }: WatchedService) => state.kind === 'sick' && used.has(service);
 
-  const findings = services.flatMap((entry): Finding[] => {
+  const findings = services.flatMap((entry): SwarmProblem[] => {
     const { service, state } = entry;
-    const explain = (finding: ServiceFinding) =>
+    const explain = (finding: ServiceProblem) =>
       explained.get(service.ID)?.find(({ code }) => code === finding.code) ?? finding;
     const failure = failures.get(service);
     if (failure) return [failed(explain(failure.finding), failure)];
@@ -90,7 +90,7 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
   };
 }
 
-function failed(finding: ServiceFinding, { grace }: Failure): Finding {
+function failed(finding: ServiceProblem, { grace }: Failure): SwarmProblem {
   const limit =
     grace === undefined
       ? []
@@ -167,7 +167,7 @@ export function progressOf({ kind, running, completed, wanted, reason, findings 
   return say('{0}/{1}, {2}', running + completed, wanted, [word]);
 }
 
-function unfinished({ service, state }: WatchedService, troubles: readonly Finding[]): Finding {
+function unfinished({ service, state }: WatchedService, troubles: readonly SwarmProblem[]): SwarmProblem {
   return {
     ...describeWaitTimeout(service.Spec.Name, progressOf(state)),
     severity: 'error',

@@ -2,7 +2,7 @@
 
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import { readObservation, stateOf } from '../../diagnosis';
 import { latestChange } from '../../diagnosis/read';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
@@ -53,7 +53,7 @@ export interface StackWaitOptions extends WaitLimits {
   /** Receives one message when the wait first has to guess whether services run once. Without it, the report has it. */
   readonly hint?: (text: Message) => void;
   /** Receives each service's first crash as soon as it is seen, with the line of its log. */
-  readonly crash?: (finding: Finding) => void;
+  readonly crash?: (finding: SwarmProblem) => void;
   /** With timers for a copy, the wait examines a steady stack, and tries the fixes that it suggests. */
   readonly host?: HostTimers;
   readonly excuses?: Excuse;
@@ -176,7 +176,7 @@ async function reportCrashes(
   { services, outcome }: Verdict,
   swarm: Observation,
   seen: Set<string>,
-  report: (finding: Finding) => void,
+  report: (finding: SwarmProblem) => void,
 ): Promise<void> {
   // The report itself follows at once.
   if (outcome) return;

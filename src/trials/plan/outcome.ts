@@ -1,7 +1,7 @@
 // Names the services that have failed at a trial's end.
 
 import type { Service } from '../../api';
-import type { ServiceFinding, ServiceState } from '../../diagnosis';
+import type { ServiceProblem, ServiceState } from '../../diagnosis';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { verbatim } from '../../observation/finding';
@@ -15,7 +15,7 @@ import type { TaskEnd, WaitingTask } from '../copy/waiting-tasks';
 import { containerExitOf, stripRuntimePrefix } from '../copy/waiting-tasks';
 
 /** The main reason why a service makes the deployment fail. */
-export interface Failure extends Pick<ServiceFinding, 'code' | 'message' | 'evidence'> {
+export interface Failure extends Pick<ServiceProblem, 'code' | 'message' | 'evidence'> {
   readonly service: string;
   readonly fix?: Message;
   /** The end of a new task. `isProven` is true if the real swarm's tasks ended the same way. */
@@ -24,7 +24,7 @@ export interface Failure extends Pick<ServiceFinding, 'code' | 'message' | 'evid
 
 export interface Outcome {
   readonly failures: readonly Failure[];
-  readonly warnings: readonly (ServiceFinding & { readonly service: string })[];
+  readonly warnings: readonly (ServiceProblem & { readonly service: string })[];
 }
 
 /**
@@ -101,7 +101,7 @@ async function firstEnd(trial: TrialCluster, { tasks = [] }: Partial<Rollout> = 
  * Chooses the fix for a failure. The doctor's advice about ended tasks isn't used, because a plan's tasks have no logs
  * to inspect.
  */
-function fixOf({ Spec }: Service, finding: ServiceFinding | undefined, end: Failure['end']): Message | undefined {
+function fixOf({ Spec }: Service, finding: ServiceProblem | undefined, end: Failure['end']): Message | undefined {
   if (!end) return finding?.fix;
   if (end.reason !== 'exit') return undefined;
   if (end.isProven) return say('docker service logs {0} shows why the tasks exit.', Spec.Name);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { say } from '../../formats/message';
 import { acceptanceOf } from '../../problems/gate';
 import { checkTexts, loadTexts } from '../../stack/fixes/testing/stacks';
@@ -40,7 +40,7 @@ it.each([
   ['error', 'broken-connection', 'failure'],
   ['note', 'broken-connection', undefined],
 ])('the doctor’s %s %s has the level %s', (severity, code, level) => {
-  const finding = { severity, code, subject: { name: 'web' }, message: say('{0}', '') } as Finding;
+  const finding = { severity, code, subject: { name: 'web' }, message: say('{0}', '') } as SwarmProblem;
   expect(problemOfFinding(finding, undefined).level).toBe(level);
 });
 

@@ -1,5 +1,5 @@
 import type { Service, Task } from '../../api';
-import type { Observation, ServiceFinding, ServiceState } from '../../diagnosis';
+import type { Observation, ServiceProblem, ServiceState } from '../../diagnosis';
 import { stateOf } from '../../diagnosis';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
@@ -87,7 +87,7 @@ export class Health {
   }
 
   /** Returns the worst error or warning of a service. */
-  of(id: string): ServiceFinding | undefined {
+  of(id: string): ServiceProblem | undefined {
     return this.#states.get(id)?.findings.find(({ severity }) => severity !== 'note');
   }
 

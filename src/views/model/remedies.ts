@@ -1,5 +1,5 @@
 import type { Service } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { splitWords } from '../../formats/words';
 import { t } from './l10n';
 
@@ -30,7 +30,7 @@ function stackRemedies(command: string): Remedy[] {
 
 /** Returns the editor commands that match a finding's command, and the command that shows its log. */
 export function remediesOf(
-  { code, command = '', task, mayRollBack }: Partial<Pick<Finding, 'code' | 'command' | 'task' | 'mayRollBack'>>,
+  { code, command = '', task, mayRollBack }: Partial<Pick<SwarmProblem, 'code' | 'command' | 'task' | 'mayRollBack'>>,
   service?: Service,
 ): Remedy[] {
   // For a service in a stack, the diagnosis suggests `swarmscope plan`. Treat that like `docker service update`,

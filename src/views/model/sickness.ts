@@ -1,6 +1,6 @@
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import type { Message } from '../../formats/message';
 import { errorLine, showsError } from '../../observation/failures';
 import { logOf, withTimeout } from '../../observation/requests';
@@ -22,7 +22,7 @@ export async function sicknessText(
   client: EngineClient,
   service: string,
   buttons = '',
-  finding: Finding | undefined = model.health.of(service),
+  finding: SwarmProblem | undefined = model.health.of(service),
 ): Promise<string> {
   if (!finding) return '';
   const words = (message: Message) => escapeMarkdown(editorText(message));

@@ -1,7 +1,7 @@
 // Builds a service's page from the facts that its row, its hover and the map have.
 
 import type { Service } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { credentialContextOf, shownText, withoutCredentials } from '../../formats/credentials';
 import { shortList } from '../../observation/finding';
 import { attachmentsOf, stateSince } from '../../observation/observation';
@@ -40,7 +40,7 @@ export interface PageInput {
   readonly model: ClusterModel;
   readonly service: Service;
   readonly connections: ConnectionsState;
-  readonly finding: Finding | undefined;
+  readonly finding: SwarmProblem | undefined;
   /** The buttons that fix the finding. */
   readonly remedies: readonly PageAction[];
   readonly log: RecentLog | undefined;
