@@ -10,17 +10,9 @@ export interface Subject {
   readonly name: string;
 }
 
-export interface SwarmProblem {
-  /** The finding's stable identifier. A code never changes its meaning. */
-  readonly code: string;
-  /** For a broken connection: the codes of its cause in all tools. */
-  readonly otherCodes?: readonly string[];
-  readonly severity: Severity;
+export interface SwarmProblem extends Problem {
   readonly subject: Subject;
-  /** The cause, as a sentence. */
-  readonly message: Message;
   readonly evidence: readonly Message[];
-  /** The step that the user should take next. */
   readonly fix: Message;
   /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */
   readonly command?: string | undefined;
@@ -34,8 +26,6 @@ export interface SwarmProblem {
   readonly serviceIDs?: readonly string[] | undefined;
   /** The connections that share this cause, each with the service that declares it. */
   readonly affects?: readonly { readonly title: Message; readonly service: string }[];
-  /** The DNS name that the finding is about. */
-  readonly host?: string;
   /** ID of the task whose log shows the cause. */
   readonly task?: string | undefined;
   /**
@@ -43,8 +33,6 @@ export interface SwarmProblem {
    * name.
    */
   readonly question?: { readonly from: string; readonly name: string; readonly port?: number | undefined } | undefined;
-  /** The key by which findings with the same cause are merged, such as the ID of a node or network. */
-  readonly cause?: string | undefined;
 }
 
 export interface ServiceProblem extends SwarmProblem {

@@ -58,20 +58,20 @@ const maxServices = 3;
 export function acceptanceOf(problems: readonly Problem[]): string {
   const isLong = problems.flatMap(subjectsOf).length > maxServices;
   const values = problems.flatMap((problem) => {
-    const names = isLong && problem.culprit ? [problem.culprit] : subjectsOf(problem);
+    const names = isLong && problem.subject ? [problem.subject.name] : subjectsOf(problem);
     return names.map((name) => [problem.code, name].filter(Boolean).join(':'));
   });
   return [...new Set(values)].join(',');
 }
 
-/** A problem without services goes by the name of its culprit, or else of its stack. */
-const subjectsOf = ({ services = [], culprit, stack = '' }: Problem) =>
-  services.length > 0 ? services : [culprit ?? stack];
+/** A problem without services goes by the name of its subject, or else of its stack. */
+const subjectsOf = ({ services = [], subject, stack = '' }: Problem) =>
+  services.length > 0 ? services : [subject?.name ?? stack];
 
 /** True if `CODE[:SERVICE]` accepts a problem for one of its subjects. The stack's prefix may be left out. */
 function accepts(text: string, problem: Problem, subject: string, { codesMeantBy }: Gate): boolean {
   const [code = '', name = subject] = text.split(':');
-  const isNamed = [subject, problem.culprit].some((own) => own === name || own === `${problem.stack}_${name}`);
+  const isNamed = [subject, problem.subject?.name].some((own) => own === name || own === `${problem.stack}_${name}`);
   if (!isNamed || !isObjection(problem) || problem.kind === 'refusal') return false;
 
   return (codesMeantBy?.(code) ?? [code]).some((spelling) => codesOf(problem).includes(spelling));

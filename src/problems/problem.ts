@@ -35,8 +35,8 @@ export interface Problem {
   readonly stack?: string | undefined;
   /** The full names of the affected services. */
   readonly services?: readonly string[] | undefined;
-  /** The service that has to change, if it may be another one. */
-  readonly culprit?: string | undefined;
+  /** The service or other object that has to change, if it may be another one. */
+  readonly subject?: { readonly name: string } | undefined;
   /** The host name that it concerns. */
   readonly host?: string | undefined;
   /** The line to look at comes first. */

@@ -96,20 +96,12 @@ export async function doctor(args: readonly string[]): Promise<number> {
     for (const text of idle) printError(`--accept ${text} matches no finding`);
 
     if (report.findings.some(({ severity }) => severity === 'error')) return 1;
-    if (gate.failOn === 'harm' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;
+    if (gate.failOn !== 'failure' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;
     return report.examined || values.wait ? 0 : 2;
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError((error as Error).message);
     return 2;
-  }
-}
-
-function readGate(values: Values): Gate {
-  try {
-    return gateOf({ failOn: values['fail-on'], accept: values.accept });
-  } catch (error) {
-    throw new UsageError((error as Error).message);
   }
 }
 
@@ -123,7 +115,7 @@ async function wait(
 ): Promise<Report> {
   const isSilenced = await readProjectSilences(stack);
   const excuses: Excuse = async (finding, wasFailing) =>
-    isAccepted(problemOfFinding({ ...finding, severity: 'error' }, stack), gate) || (wasFailing && isSilenced(finding));
+    isAccepted({ ...finding, severity: 'error', stack }, gate) || (wasFailing && isSilenced(finding));
 
   const report = await waitWithProgress(values, stack, { ...limits, excuses }, urls);
   return dropSilenced(

@@ -29,6 +29,7 @@ export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & {
   readonly format: string;
   readonly 'show-values'?: boolean;
   readonly base?: string;
+  readonly ignore?: readonly string[];
 };
 
 export interface Outcome {
@@ -53,6 +54,7 @@ export async function readRequest({ stacks, shownPath }: OpenedArguments, values
     files: machineFiles(env, { read: outside.read, shownPath }),
     imagesFile: values.images === undefined ? undefined : readImagesFile(values.images),
     engine: engineVersionOf(values),
+    ignore: readIgnoredCodes(values.ignore),
     trial: { profile, host: nodeTimers, disk: outside.disk, onOutput: outside.onOutput, assumesAll: values.assume },
   };
   return { request, outside };

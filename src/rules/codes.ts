@@ -41,7 +41,10 @@ export function describeTrouble(trouble: Trouble): { readonly cause: Message; re
 /** Returns the level of a problem that no change is compared for: an error is a failure, and a warning may be harm. */
 export function levelOf(problem: Problem): Level | undefined {
   if (problem.severity === 'error') return 'failure';
-  return problem.severity === 'warning' && causeOf(problem)?.level === 'harm' ? 'harm' : undefined;
+  return isHarm(problem) ? 'harm' : undefined;
 }
 
 export const withLevel = <One extends Problem>(problem: One): One => ({ ...problem, level: levelOf(problem) });
+
+/** True for a problem that makes steady tasks useless: requests that fail or go astray, or data that is out of reach. */
+export const isHarm = (problem: Problem): boolean => problem.severity !== 'note' && causeOf(problem)?.level === 'harm';

@@ -88,3 +88,9 @@ export const pullRequest = {
     text: "The arguments that one pattern has matched. If one is a stack, those that aren't are skipped",
   },
 } as const;
+
+export const failOn = {
+  value: 'LEVEL',
+  choices: ['failure', 'harm', 'doubt', 'warning', 'error'],
+  text: 'Exit with 1 for problems of this level or worse. The default is failure, which error means too',
+} as const;

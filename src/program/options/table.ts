@@ -152,12 +152,7 @@ export const commands = {
       'show-values': shared.showOutsideValues,
       ...shared.pullRequest,
       format: shared.format('json', 'sarif'),
-      'fail-on': {
-        value: 'LEVEL',
-        choices: ['error', 'warning'],
-        default: 'error',
-        text: 'Exit with 1 for findings of this level or worse',
-      },
+      'fail-on': shared.failOn,
       ignore: shared.ignore,
       notes: { text: 'Print notes in full. Without this option, a terminal shows only their codes' },
       fix: { text: 'Apply the safe fixes to the files, and report what remains' },
@@ -300,16 +295,13 @@ export const commands = {
       'show-values': shared.showValues,
       format: shared.format('json', 'markdown'),
       verbose: { text: 'Also show the steps of each rollout, and all that the plan of a folder only counts' },
-      'fail-on': {
-        value: 'LEVEL',
-        choices: ['failure', 'harm', 'doubt'],
-        text: 'Exit with 1 for problems of this level or worse',
-      },
+      'fail-on': shared.failOn,
       accept: {
         value: 'CODE[:SERVICE]',
         isRepeatable: true,
         text: 'Accept the problems with this code, for one service or for all',
       },
+      ignore: shared.ignore,
       strict: { text: 'The same as --fail-on doubt' },
       'detailed-exitcode': {
         text: "Exit with 2 if the deployment would work and change something, and with 1 if a file can't be read",
@@ -369,11 +361,7 @@ export const commands = {
         value: 'TIME',
         text: 'Time for which a service may crash while it waits for another (default 2m)',
       },
-      'fail-on': {
-        value: 'LEVEL',
-        choices: ['failure', 'harm'],
-        text: 'With harm, broken connections and data that stayed behind are errors',
-      },
+      'fail-on': shared.failOn,
       accept: {
         value: 'CODE[:SERVICE]',
         isRepeatable: true,

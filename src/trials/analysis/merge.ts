@@ -50,7 +50,8 @@ export function mergeMistakes(plan: JudgedPlan, mistakes: readonly FileProblem[]
   const explained = [...plan.problems, ...hidden].map((problem) => {
     const same = mistakes.filter((mistake) => explains(mistake, problem));
     // The mistake of the service that has to change comes first.
-    same.sort((a, b) => Number(firstService(b) === problem.culprit) - Number(firstService(a) === problem.culprit));
+    const isOfCulprit = (mistake: Problem) => Number(firstService(mistake) === problem.subject?.name);
+    same.sort((a, b) => isOfCulprit(b) - isOfCulprit(a));
     for (const mistake of same) merged.add(mistake);
     return same.length > 0 ? absorb(problem, same) : problem;
   });

@@ -79,8 +79,8 @@ export class Silencer {
   }
 
   /** True if a running swarm's problem is silenced for each of its connections, or else for each of its services. */
-  async silencesRunning(problem: Problem & { readonly connections?: readonly TriedConnection[] }): Promise<boolean> {
-    const { connections, services = [problem.culprit] } = problem;
+  async silencesRunning(problem: Pick<Problem, 'code' | 'services' | 'subject'> & { readonly connections?: readonly TriedConnection[] }): Promise<boolean> {
+    const { connections, services = [problem.subject?.name] } = problem;
     if (connections) return (await Promise.all(connections.map((one) => this.silences(one)))).every(Boolean);
 
     const codes = silencedCodes(problem.code);

@@ -103,6 +103,7 @@ function findingOf(
       connections.map(quoteOf).find(Boolean) ?? copyNote,
     ],
     affects,
+    services: affects.map((affected) => affected.service),
     connections,
     serviceIDs: [...new Set([name, ...involved])].flatMap((other) => byName.get(other)?.ID ?? []),
     question: service && first.question,

@@ -32,7 +32,6 @@ import type { PowerLoss, WhatIf } from './what-if';
 /** A finding with its parts, each of which a comment in a stack file can silence. */
 export interface ReportedFinding extends SwarmProblem {
   readonly connections?: readonly TriedConnection[];
-  readonly serviceNames?: readonly string[];
 }
 
 export interface Report extends Diagnosis {
@@ -190,20 +189,17 @@ export function hideFindings(
 
 /** Returns the report in which just the findings that the gate stops are errors, and the acceptances that match nothing. */
 export function applyGate(report: Report, gate: Gate, stack: string | undefined) {
-  const judged = report.findings.map((finding) => ({ finding, problem: problemOfFinding(finding, stack) }));
+  const judged = report.findings.map((finding) => ({ ...withLevel(finding), stack }));
   const findings = judged.map(
-    ({ finding, problem }): SwarmProblem =>
-      problem.level ? { ...finding, severity: isBlocking(problem, gate) ? 'error' : 'warning' } : finding,
+    (finding): SwarmProblem =>
+      finding.severity === 'note' ? finding : { ...finding, severity: isBlocking(finding, gate) ? 'error' : 'warning' },
   );
 
   const passes = findings.every(({ severity }) => severity !== 'error');
   const unchecked = report.unchecked.filter((line) => passes || line !== report.steady?.basis);
   return {
     report: { ...report, findings: findings.sort(bySeverity), unchecked },
-    idle: idleAcceptances(
-      judged.map(({ problem }) => problem),
-      gate,
-    ),
+    idle: idleAcceptances(judged, gate),
   };
 }
 

@@ -159,7 +159,7 @@ function groupRisks(risks: readonly Risk[]): SwarmProblem[] {
           : say('Change the settings of the service.'),
       ),
       command: stack ? `swarmscope export ${quoteIfNeeded(stack)}` : undefined,
-      serviceNames: group.map((risk) => risk.name),
+      services: group.map((risk) => risk.name),
       serviceIDs: group.flatMap((risk) => risk.service?.ID ?? []),
     };
   });

@@ -14,9 +14,7 @@ import { notChecked } from '../connections/outcomes';
 import type { Report, ReportedFinding } from './report';
 import { hideFindings } from './report';
 
-export type SilenceTest = (
-  finding: Pick<ReportedFinding, 'code' | 'subject' | 'connections' | 'serviceNames'>,
-) => Promise<boolean>;
+export type SilenceTest = (problem: Parameters<Silencer['silencesRunning']>[0]) => Promise<boolean>;
 
 const silencingComment = /swarmscope-ignore/i;
 
@@ -33,11 +31,7 @@ export async function readSilences(opened: OpenedProject, request: AnalysisReque
   const finder = new PlaceFinder(stacks.map(({ stack, written }) => ({ stack, loaded: written, read })));
   const silencer = new Silencer(stacks, finder, { ...request, ignore });
 
-  return async ({ code, subject, connections, serviceNames = [subject.name] }) => {
-    if (!connections) return serviceNames.every((service) => silencer.silencesAt(service, silencedCodes(code)));
-
-    return (await Promise.all(connections.map((connection) => silencer.silences(connection)))).every(Boolean);
-  };
+  return (problem) => silencer.silencesRunning(problem);
 }
 
 export async function dropSilenced(
@@ -58,7 +52,7 @@ export async function withdrawSilenced(tried: readonly TriedConnection[], isSile
 
   const connections: TriedConnection[] = [];
   for (const one of tried) {
-    const isHidden = await isSilenced({ code: 'broken-connection', subject: theSwarm, connections: [one] });
+    const isHidden = await isSilenced({ code: brokenConnection.code, connections: [one] });
     connections.push(isHidden ? { ...one, ...withdrawn, mayBeRepaired: undefined } : one);
   }
   return connections;

@@ -123,6 +123,7 @@ function changeProblem(change: ConnectionChange): ConnectionProblem {
 }
 
 export function brokenProblem(connection: TriedConnection, change?: ConnectionChange): ConnectionProblem {
+  const culprit = connection.fault?.service;
   const isOld = !isNewlyBroken(connection);
   return {
     kind: 'connection',
@@ -133,7 +134,7 @@ export function brokenProblem(connection: TriedConnection, change?: ConnectionCh
     clause: 'a connection would fail',
     isOld,
     services: [connection.service],
-    culprit: connection.fault?.service,
+    subject: culprit === undefined ? undefined : { name: culprit },
     host: connection.host,
     cause: causeKey(connection),
     message: connectionLine(connection),
