@@ -3,7 +3,7 @@
 // Biome finds circles of imports (noImportCycles), as it can ignore the harmless circles of types.
 
 const TEMPLATE = 'formats/template';
-const TOP = ['client', 'observation', 'stack', 'rules', 'diagnosis', 'trials', 'views', 'terminal'];
+const TOP = ['client', 'observation', 'stack', 'rules', 'from-compose', 'diagnosis', 'trials', 'views', 'terminal'];
 const ENTRIES = ['program', 'extension', 'site'];
 
 /** Every folder of `src`, from the lowest to the highest, with the lower folders that it must not import. */
@@ -22,6 +22,7 @@ const floors = {
   observation: [TEMPLATE, 'simulation/unix', 'simulation/daemon'],
   stack: [],
   rules: [],
+  'from-compose': [],
   diagnosis: [TEMPLATE, 'simulation/unix', 'simulation/daemon'],
   trials: [],
   views: ['simulation/daemon'],

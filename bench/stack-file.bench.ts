@@ -1,6 +1,7 @@
 // Benchmarks loading and checking a stack file of 1,000 lines, as the editor does after each pause in typing.
+
+import { checkStacks } from '../src/rules/check/check';
 import { loadStack } from '../src/stack';
-import { checkStacks } from '../src/stack/checks';
 import type { Result } from './result';
 
 const rounds = 40;

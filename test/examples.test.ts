@@ -3,10 +3,10 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { loadStack } from '../src/stack';
-import { checkStacks } from '../src/stack/checks';
 import { readScenario } from '../src/trials/exercises/scenario/read-scenario';
 import { runTest } from '../src/trials/exercises/scenario/run-scenario';
 import './shell-library.mjs';
+import { checkStacks } from '../src/rules/check/check';
 
 const root = path.resolve(import.meta.dirname, '..');
 const examples = fs

@@ -2,12 +2,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
 import { isCollection, parseDocument, visit } from 'yaml';
+import { checkStacks } from '../src/rules/check/check';
+import { groupDiagnostics } from '../src/rules/check/grouping';
+import type { Case } from '../src/rules/check/testing/case';
+import { dataCases } from '../src/rules/check/testing/data-cases';
+import { discoveryCases } from '../src/rules/check/testing/discovery-cases';
+import { fileCases } from '../src/rules/check/testing/file-cases';
 import { loadStack } from '../src/stack';
-import { checkStacks, english, groupDiagnostics, readCluster } from '../src/stack/checks';
-import type { Case } from '../src/stack/checks/testing/case';
-import { dataCases } from '../src/stack/checks/testing/data-cases';
-import { discoveryCases } from '../src/stack/checks/testing/discovery-cases';
-import { fileCases } from '../src/stack/checks/testing/file-cases';
+import { english, readCluster } from '../src/stack/checks';
 import { stackCases } from './conformance/stacks';
 
 const own = `x-all: &all {restart: always}

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { checkStacks } from '../src/rules/check/check';
 import { loadStack } from '../src/stack';
-import { checkStacks, english } from '../src/stack/checks';
+import { english } from '../src/stack/checks';
 import { publicStacks } from './conformance/stacks';
 
 /** The correct findings in each public-style stack, as "line code". Any other finding is a false alarm. */

@@ -42,7 +42,7 @@ const exhaustive = [
     'src/simulation/unix/limit',
     'src/simulation/unix/programs/large-inputs',
     'src/terminal/shell/busy-loops',
-    'src/stack/checks/growth',
+    'src/rules/check/growth',
   ],
   ...['src/simulation/engine/past/timeline-store', 'src/simulation/engine/past/replica-pool'],
   // Random searches, and runs over all examples and fixtures

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { english } from '../formats/message';
 import { oneLineIn } from '../formats/one-line';
 import { quoteIfNeeded } from '../formats/words';
-import { findComposeFile } from '../stack/from-compose/compose-file';
+import { findComposeFile } from '../from-compose/compose-file';
 import type { FolderEntry, ProjectDisk } from '../stack/project/disk';
 import type { OpenedStack } from '../stack/project/open';
 import { leftOutLines } from '../stack/project/text';

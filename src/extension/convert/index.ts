@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { findComposeFile } from '../../stack/from-compose/compose-file';
+import { findComposeFile } from '../../from-compose/compose-file';
 import type { App } from '../app';
 import { readCall } from '../stacks/call';
 import { showError } from '../ui/errors';

@@ -1,7 +1,7 @@
 // Opens the stack file for a Compose file beside the original. The user decides whether to save it.
 import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
-import { summarize } from '../../stack/from-compose/summary';
+import { summarize } from '../../from-compose/summary';
 import { t } from '../../views/model/l10n';
 import { projectDiskOf } from '../stack-files/projects';
 import { pathOfUri, placeOf } from '../stacks/files';

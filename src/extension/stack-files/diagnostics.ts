@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
+import { distinctFindings } from '../../rules/check/check';
+import { groupDiagnostics } from '../../rules/check/grouping';
 import type { LoadedStack } from '../../stack';
 import type { FileProblem, Message } from '../../stack/checks';
-import { formatMessage, groupDiagnostics } from '../../stack/checks';
-import { distinctFindings } from '../../stack/checks/check';
+import { formatMessage } from '../../stack/checks';
 import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedStack } from '../../stack/project/open';
 import type { Project } from '../../stack/project/types';

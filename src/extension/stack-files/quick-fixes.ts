@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
+import { linesOf, silencingFixes } from '../../rules/check/silencing';
 import type { Fix } from '../../stack/checks';
-import { linesOf, silencingFixes } from '../../stack/checks/silencing';
 import { t } from '../../views/model/l10n';
 import { differenceOf } from '../repair/model/difference';
 import { inSlices } from '../slices';

@@ -1,4 +1,4 @@
-import { convertCompose } from '../../stack/from-compose/convert';
+import { convertCompose } from '../../from-compose/convert';
 import { openProject } from '../../stack/project/open';
 import { recordImages } from '../../trials/analysis/recording/record-images';
 import { copySwarm } from '../../trials/copy/copy-swarm';

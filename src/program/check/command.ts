@@ -2,7 +2,7 @@ import { messageOf } from '../../api/errors';
 import { english } from '../../formats/message';
 import { escapeCiCommands } from '../../formats/one-line';
 import { gateOf, isBlocking } from '../../problems/gate';
-import { distinctFindings } from '../../stack/checks/check';
+import { distinctFindings } from '../../rules/check/check';
 import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedProject, OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';

@@ -1,8 +1,8 @@
+import type { Report } from '../../rules/check/report';
 import type { LoadedStack } from '../compose/load';
 import { SourceDocument } from '../yaml/source';
 import { isMap } from '../yaml/values';
 import { say } from './diagnostic';
-import type { Report } from './report';
 import type { StackView } from './stack-view';
 import { valueAt } from './stack-view';
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { checkStacks, english } from '../checks';
+import { checkStacks } from '../../rules/check/check';
+import { english } from '../checks';
 import { loadStack } from '../compose/load';
 import { snippetList } from './snippet-list';
 import { stackSnippets } from './snippets';

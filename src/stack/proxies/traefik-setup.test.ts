@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { findingsOf } from '../../rules/check/testing/findings';
 import { english } from '../checks/diagnostic';
 import { StackView } from '../checks/stack-view';
-import { findingsOf } from '../checks/testing/findings';
 import { loadStack } from '../compose/load';
 import { memoryDisk } from '../project/testing/memory-disk';
 import { pairsAt } from './pairs';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkStacks } from '../checks';
+import { checkStacks } from '../../rules/check/check';
 import { english } from '../checks/diagnostic';
 import { loadStack } from '../compose/load';
 

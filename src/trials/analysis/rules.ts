@@ -3,11 +3,11 @@
 import { messageOf } from '../../api/errors';
 import { groupBy } from '../../formats/collections';
 import { runToCompletion } from '../../formats/steps';
+import type { CheckOptions, StackToCheck } from '../../rules/check/check';
+import { checkEachStack } from '../../rules/check/check';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
-import type { FileProblem, StackToCheck } from '../../stack/checks';
+import type { FileProblem } from '../../stack/checks';
 import { readContents } from '../../stack/checks';
-import type { CheckOptions } from '../../stack/checks/check';
-import { checkEachStack } from '../../stack/checks/check';
 import { folderOf } from '../../stack/compose/paths';
 import { repositoryOf } from '../../stack/project/disk';
 import { isIgnoredByGit } from '../../stack/project/git-ignore';

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import '../../imitations/guests/install';
+import { checkStacks } from '../../rules/check/check';
 import { findFamilyByPort } from '../../simulation/daemon/images/software';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
-import { checkStacks } from '../../stack/checks/check';
 import { unmountedDataFolder } from '../../stack/data/stored-data';
 import { findSchemePort } from './protocols';
 import { client, openSwarm, stackOf } from './testing/stacks';

@@ -3,7 +3,7 @@
 import { say } from '../../formats/message';
 import { decodeTextFile } from '../../formats/text';
 import { theSwarm } from '../../observation/finding';
-import { silencedCodes } from '../../stack/checks/silencing';
+import { silencedCodes } from '../../rules/check/silencing';
 import type { OpenedProject } from '../../stack/project/open';
 import { analyse } from '../analysis/analyse';
 import type { AnalysisRequest } from '../analysis/analysis';

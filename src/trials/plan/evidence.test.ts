@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { EngineClient } from '../../client/engine-client';
+import { checkStacks } from '../../rules/check/check';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
-import { checkStacks, readCluster as readSnapshot } from '../../stack/checks';
+import { readCluster as readSnapshot } from '../../stack/checks';
 import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster } from '../../stack/snapshot/read-swarm';

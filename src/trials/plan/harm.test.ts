@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { checkStacks } from '../../rules/check/check';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
-import { checkStacks, english } from '../../stack/checks';
+import { english } from '../../stack/checks';
 import { newErrors, withFlaws } from '../analysis/flaws';
 import { objectionsTo } from '../problems/objections';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';

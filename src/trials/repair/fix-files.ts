@@ -1,4 +1,4 @@
-import { distinctFindings } from '../../stack/checks/check';
+import { distinctFindings } from '../../rules/check/check';
 import { toAbsolutePath } from '../../stack/compose/paths';
 import { readAsTemplate, TemplateDocument } from '../../stack/compose/placeholders';
 import type { Checked, ChosenFix, FixedFile } from '../../stack/fixes/fix-all';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkStacks, readCluster } from '../../../stack/checks';
+import { checkStacks } from '../../../rules/check/check';
+import { readCluster } from '../../../stack/checks';
 import { loadStack } from '../../../stack/compose/load';
 import { isStackFile } from '../../../stack/project/stack-file';
 import { severityOf } from './severity';

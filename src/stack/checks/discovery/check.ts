@@ -1,5 +1,6 @@
 import { shortList } from '../../../observation/finding';
 import type { Severity } from '../../../problems/problem';
+import type { Details, Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import { aliasFixes } from '../../fixes/container-names';
 import { changePartTo } from '../change-to';
@@ -7,7 +8,6 @@ import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
 import { joinFixes } from '../join-network';
-import type { Details, Report } from '../report';
 import type { StackView } from '../stack-view';
 import { isEnvFileEntry } from '../stack-view';
 import { checkIdle } from './idle';

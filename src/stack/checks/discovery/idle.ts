@@ -1,8 +1,8 @@
+import type { Report } from '../../../rules/check/report';
 import { hasTrait } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { NetworkName } from './names';
 import type { Reference } from './references';

@@ -1,11 +1,11 @@
 // Compares the password that a client has for a server with the one that the server sets.
 import { hiddenValue } from '../../../formats/credentials';
 import { percentDecoded } from '../../../formats/percent';
+import type { Report } from '../../../rules/check/report';
 import type { ImageFacts } from '../../../simulation/daemon/images/facts';
 import { unsetText } from '../../compose/interpolate';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { Reference } from './references';
 import type { ServiceText } from './texts';

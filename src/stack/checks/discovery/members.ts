@@ -1,6 +1,6 @@
+import type { Report } from '../../../rules/check/report';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { NetworkName } from './names';
 import type { Reference } from './references';

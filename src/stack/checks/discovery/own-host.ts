@@ -1,9 +1,9 @@
+import type { Report } from '../../../rules/check/report';
 import type { Software } from '../../../simulation/daemon/images/software';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { Reference } from './references';
 import { usualPorts } from './served-ports';

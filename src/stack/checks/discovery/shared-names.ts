@@ -1,8 +1,8 @@
 import type { Service } from '../../../api';
+import type { Details, Report } from '../../../rules/check/report';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import type { Details, Report } from '../report';
 import type { FileContents } from '../rules/files';
 import type { StackView } from '../stack-view';
 import { runningTextsOn, stackTextsOn, usesName } from './name-users';

@@ -1,9 +1,9 @@
+import type { Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import type { TraefikSetup } from '../../proxies/traefik-setup';
 import { capacityFor, demandOf } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 const acmeSetting = /^certificatesresolvers\.[^.]+\.acme\./i;

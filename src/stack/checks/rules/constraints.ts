@@ -1,4 +1,5 @@
 import { closestSpelling } from '../../../formats/spelling';
+import type { Report } from '../../../rules/check/report';
 import type { Constraint } from '../../../simulation/swarm/constraint';
 import { parseConstraints } from '../../../simulation/swarm/constraint';
 import { unsetText } from '../../compose/interpolate';
@@ -6,7 +7,6 @@ import { removalFix } from '../../fixes/fix';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 const keys = ['node.id', 'node.hostname', 'node.role', 'node.ip', 'node.platform.os', 'node.platform.arch'];

@@ -1,6 +1,6 @@
+import type { Report } from '../../../rules/check/report';
 import { descriptionFault, descriptionKey } from '../../deploy/describe';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Reports a mistake under `x-swarmscope`. Docker ignores that key, so only simulations suffer from it. */

@@ -1,4 +1,5 @@
 import type { ProfileName } from '../../../api';
+import type { Report } from '../../../rules/check/report';
 import { checkServiceEnums } from '../../../simulation/engine/convert/service';
 import { validateServiceSpec } from '../../../simulation/swarm/controlapi/validate-service';
 import { unsetText } from '../../compose/interpolate';
@@ -9,7 +10,6 @@ import { goText } from '../../yaml/scalars';
 import type { Path, YamlValue } from '../../yaml/values';
 import { isList, isMap } from '../../yaml/values';
 import { english, say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /**

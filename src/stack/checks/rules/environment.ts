@@ -1,11 +1,11 @@
 import { isAtOrBelow } from '../../../formats/paths';
+import type { Report } from '../../../rules/check/report';
 import { editFix, replacementFix } from '../../fixes/fix';
 import { goText } from '../../yaml/scalars';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import { say } from '../diagnostic';
 import { findSharers, serviceTexts } from '../discovery/texts';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 export function checkEnvironment(view: StackView, report: Report): void {

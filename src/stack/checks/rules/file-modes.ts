@@ -1,9 +1,9 @@
+import type { Report } from '../../../rules/check/report';
 import type { ComposeService, FileReference } from '../../compose/types';
 import { editFix } from '../../fixes/fix';
 import { say } from '../diagnostic';
 import { describedImage } from '../discovery/served-ports';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /** The account that a container runs as. An ID is undefined if only the image knows it. */

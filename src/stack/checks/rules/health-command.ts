@@ -1,9 +1,9 @@
+import type { Report } from '../../../rules/check/report';
 import { markSafe, replacementFix } from '../../fixes/fix';
 import { toItems } from '../../fixes/yaml/editor';
 import type { Path } from '../../yaml/values';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { valueAt } from '../stack-view';
 

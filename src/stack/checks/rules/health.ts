@@ -1,3 +1,4 @@
+import type { Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
@@ -6,7 +7,6 @@ import { referencesIn } from '../discovery/references';
 import type { ServiceText } from '../discovery/texts';
 import { serviceTexts } from '../discovery/texts';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 interface Dependency {

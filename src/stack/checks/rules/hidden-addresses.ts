@@ -1,3 +1,4 @@
+import type { Report } from '../../../rules/check/report';
 import { cidrsOverlap, parsePrefix } from '../../../simulation/network/ipam';
 import { joinedNetworks } from '../../convert/objects';
 import type { Path } from '../../yaml/values';
@@ -5,7 +6,6 @@ import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
 import type { ServiceText } from '../discovery/texts';
 import { serviceTexts } from '../discovery/texts';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { hasLocalDriver } from './networks';
 

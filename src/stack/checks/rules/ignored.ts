@@ -1,5 +1,6 @@
 import { portWarning } from '../../../formats/ports';
 import type { Severity } from '../../../problems/problem';
+import type { Report } from '../../../rules/check/report';
 import { deprecated, unsupported } from '../../compose/properties';
 import type { ComposeService } from '../../compose/types';
 import { aliasFixes, wordsInSettings } from '../../fixes/container-names';
@@ -9,7 +10,6 @@ import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 

@@ -1,4 +1,5 @@
 import { disablesTraefik, isNetworkLabel, isTraefikKey } from '../../../formats/proxies/traefik/labels';
+import type { Report } from '../../../rules/check/report';
 import { unsetText } from '../../compose/interpolate';
 import { editFix } from '../../fixes/fix';
 import { moveRouteLabels } from '../../fixes/labels';
@@ -7,7 +8,6 @@ import type { TraefikSetup } from '../../proxies/traefik-setup';
 import { hasContainerProvider, hasSwarmProvider } from '../../proxies/traefik-setup';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { followsSwarm } from './watchers';
 

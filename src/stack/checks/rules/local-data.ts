@@ -3,6 +3,7 @@ import type { DataPlace } from '../../../observation/data/mounts';
 import { dataPlaceOf, isPerSlot, isPerTask } from '../../../observation/data/mounts';
 import { isAppendOnlyRedis, isDatabase } from '../../../observation/data/servers';
 import { shortList } from '../../../observation/finding';
+import type { Report } from '../../../rules/check/report';
 import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
 import { unsetText } from '../../compose/interpolate';
 import { splitMount } from '../../compose/mounts';
@@ -17,7 +18,6 @@ import type { Demand } from '../cluster/capacity';
 import { capacityFor, demandOf } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Reports data that a task leaves behind when it moves to another node, and data that two tasks write at once. */

@@ -1,5 +1,6 @@
 import { officialImages } from '../../../formats/image-names';
 import { isImageReference, parseReference } from '../../../formats/reference';
+import type { Report } from '../../../rules/check/report';
 import { constraintText } from '../../../simulation/swarm/constraint';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeService } from '../../compose/types';
@@ -7,7 +8,6 @@ import { taggedImage } from '../../deploy/image';
 import { capacityFor, demandOf, isPinned } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /**

@@ -1,5 +1,6 @@
 import type { Profile } from '../../../api';
 import { wgetOfLocalhost } from '../../../observation/localhost';
+import type { Report } from '../../../rules/check/report';
 import { hasTrait } from '../../../simulation/daemon/images/facts';
 import { isOlderVersion } from '../../../simulation/daemon/images/releases';
 import type { ComposeService } from '../../compose/types';
@@ -8,7 +9,6 @@ import { say } from '../diagnostic';
 import { describedImage } from '../discovery/served-ports';
 import { serviceTexts } from '../discovery/texts';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { settingFiles } from './proxy-paths';

@@ -1,12 +1,12 @@
 // Reports entries that merging several files drops unexpectedly. `compose/merge.ts` has the merge rules.
 
+import type { Report } from '../../../rules/check/report';
 import type { ComposePort } from '../../compose/types';
 import { removalFix } from '../../fixes/fix';
 import type { Path, YamlValue } from '../../yaml/values';
 import { isList, isMap } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { valueAt } from '../stack-view';
 import { placeOfVariable } from './environment';

@@ -1,9 +1,9 @@
+import type { Report } from '../../../rules/check/report';
 import { networksOf } from '../../convert/objects';
 import { editFix } from '../../fixes/fix';
 import { renameNetwork } from '../../fixes/networks';
 import { misspeltNetworks, wantsTraefik } from '../../project/proxy-networks';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Reports an external network whose name is almost that of the proxy's. `ofProject` has the names of all stacks. */

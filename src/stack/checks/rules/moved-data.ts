@@ -1,9 +1,9 @@
+import type { Report } from '../../../rules/check/report';
 import { unsetText } from '../../compose/interpolate';
 import type { Path } from '../../yaml/values';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import { describedImage } from '../discovery/served-ports';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Reports mounts at an image's old data folder, for image versions that moved their data and exit on such a mount. */

@@ -1,8 +1,8 @@
 import { isValid } from 'ipaddr.js';
+import type { Report } from '../../../rules/check/report';
 import { unsetText } from '../../compose/interpolate';
 import { say } from '../diagnostic';
 import { serviceTexts } from '../discovery/texts';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Reports service names that the engine refuses, or that programs don't accept as host names. */

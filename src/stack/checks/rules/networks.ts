@@ -1,8 +1,8 @@
+import type { Report } from '../../../rules/check/report';
 import type { ComposeNetwork } from '../../compose/types';
 import { joinedNetworks } from '../../convert/objects';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Drivers whose networks span only one node. */

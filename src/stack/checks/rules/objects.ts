@@ -1,10 +1,10 @@
+import type { Report } from '../../../rules/check/report';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ComposeConfig, ComposeFileObject } from '../../compose/types';
 import { joinedNetworks } from '../../convert/objects';
 import { fingerprint } from '../../snapshot/fingerprint';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 

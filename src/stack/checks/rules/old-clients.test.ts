@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import type { CheckOptions } from '../../../rules/check/check';
+import { checkStacks } from '../../../rules/check/check';
 import { loadStack } from '../../compose/load';
-import { checkStacks } from '..';
-import type { CheckOptions } from '../check';
 import { readCluster } from '../cluster/read-cluster';
 
 function isRefused(image: string, options: CheckOptions): boolean {

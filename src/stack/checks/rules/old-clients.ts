@@ -1,10 +1,10 @@
 import { minApiVersionOf } from '../../../api/profile';
+import type { Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
 import { serviceTexts } from '../discovery/texts';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 type Version = readonly [major: number, minor: number, patch: number];

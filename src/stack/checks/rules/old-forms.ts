@@ -1,8 +1,8 @@
+import type { Report } from '../../../rules/check/report';
 import { versionOf } from '../../compose/load';
 import { editFix, markSafe } from '../../fixes/fix';
 import { isMap } from '../../yaml/values';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { entriesAt } from '../stack-view';
 

@@ -1,10 +1,10 @@
+import type { Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import { editFix } from '../../fixes/fix';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
 import type { ServiceText } from '../discovery/texts';
 import { serviceTexts } from '../discovery/texts';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { gatingHealthTest } from './health';
 

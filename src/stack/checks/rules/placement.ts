@@ -1,4 +1,5 @@
 import { formatSize, parseCpus } from '../../../formats/size';
+import type { Report } from '../../../rules/check/report';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeService } from '../../compose/types';
 import type { NodeCapacity } from '../cluster/capacity';
@@ -6,7 +7,6 @@ import { capacityFor, demandOf, isPinned } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 export function checkPlacement(view: StackView, report: Report, cluster: ClusterView | undefined): void {

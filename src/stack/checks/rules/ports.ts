@@ -1,4 +1,5 @@
 import { parseStackPorts } from '../../../formats/ports';
+import type { Report } from '../../../rules/check/report';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposePort } from '../../compose/types';
 import { replacementFix } from '../../fixes/fix';
@@ -10,7 +11,6 @@ import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import { ownServices } from '../discovery/neighbours';
 import { isServed, usualPorts } from '../discovery/served-ports';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 interface PublishedPort {

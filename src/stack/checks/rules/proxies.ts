@@ -1,4 +1,5 @@
 import { isPortLabel, isRuleLabel, isServerUrlLabel } from '../../../formats/proxies/traefik/labels';
+import type { Report } from '../../../rules/check/report';
 import { unsetText } from '../../compose/interpolate';
 import { labelFix, namePortLabel } from '../../fixes/labels';
 import { deployedPairsOf, valueOffsetOf } from '../../proxies/pairs';
@@ -8,7 +9,6 @@ import type { StackNames } from '../discovery/names';
 import { isServed } from '../discovery/served-ports';
 import { serviceFacts } from '../effective-service';
 import { proxyJoinFixes } from '../join-network';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { isHiddenFromTraefik } from './labels';
 import { followsSwarm } from './watchers';

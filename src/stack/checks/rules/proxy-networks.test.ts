@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Surroundings } from '../testing/findings';
-import { findingsOf, isReported } from '../testing/findings';
+import type { Surroundings } from '../../../rules/check/testing/findings';
+import { findingsOf, isReported } from '../../../rules/check/testing/findings';
 
 const route = ['traefik.enable=true', 'traefik.http.routers.web.rule=Host(`a.test`)'];
 const ofService = { deploy: { labels: route } };

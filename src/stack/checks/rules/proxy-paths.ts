@@ -2,6 +2,7 @@
 
 import { isNetworkLabel, isRuleLabel, readTraefikLabels } from '../../../formats/proxies/traefik/labels';
 import { decodeUtf8File } from '../../../formats/text';
+import type { Report } from '../../../rules/check/report';
 import { likelySoftware } from '../../../simulation/daemon/images/facts';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ComposeService } from '../../compose/types';
@@ -15,7 +16,6 @@ import type { Neighbours } from '../discovery/neighbours';
 import type { Traefik } from '../discovery/traefik';
 import { traefiksOf, usesMesh } from '../discovery/traefik';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { mountedSettings } from './files';

@@ -1,3 +1,4 @@
+import type { Report } from '../../../rules/check/report';
 import { hasTrait } from '../../../simulation/daemon/images/facts';
 import { unsetText } from '../../compose/interpolate';
 import type { ComposeService } from '../../compose/types';
@@ -5,7 +6,6 @@ import { editFix } from '../../fixes/fix';
 import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { commandAndEnvText } from './watchers';
 

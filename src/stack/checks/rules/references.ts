@@ -1,11 +1,11 @@
 import { closestSpelling } from '../../../formats/spelling';
+import type { Report } from '../../../rules/check/report';
 import { imageProblem } from '../../deploy/image';
 import { editFix, replacementFix } from '../../fixes/fix';
 import type { Path } from '../../yaml/values';
 import { isList } from '../../yaml/values';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 type Section = 'networks' | 'volumes' | 'secrets' | 'configs';

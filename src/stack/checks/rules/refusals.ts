@@ -3,6 +3,7 @@ import { orInEditor } from '../../../formats/message';
 import { closestSpelling } from '../../../formats/spelling';
 import { isUtf16 } from '../../../formats/text';
 import { quoteIfNeeded } from '../../../formats/words';
+import type { Report } from '../../../rules/check/report';
 import type { LoadProblem } from '../../compose/load';
 import { versionOf } from '../../compose/load';
 import { forbidden } from '../../compose/properties';
@@ -16,7 +17,6 @@ import { flowYaml } from '../../yaml/flow';
 import type { Path } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { isComposeOnlyEntry, isComposeOnlyForm } from './compose-only';
 

@@ -1,9 +1,9 @@
 import { isRuleLabel, readTraefikLabels } from '../../../formats/proxies/traefik/labels';
+import type { Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Notes a restart policy after which a server stays down (ORCH-52). */

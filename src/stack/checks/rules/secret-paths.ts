@@ -1,9 +1,9 @@
+import type { Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import { say } from '../diagnostic';
 import { describedImage } from '../discovery/served-ports';
 import type { ServiceText } from '../discovery/texts';
 import { serviceTexts } from '../discovery/texts';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 const secretPath = /^\/run\/secrets\/[\w.-]+$/;

@@ -1,7 +1,7 @@
+import type { Report } from '../../../rules/check/report';
 import { likelySoftware } from '../../../simulation/daemon/images/facts';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { settingFiles } from './proxy-paths';

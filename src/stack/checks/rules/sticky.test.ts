@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { checkStacks } from '../../../rules/check/check';
 import { loadStack } from '../../compose/load';
-import { checkStacks } from '../check';
 import { english } from '../diagnostic';
 
 function findings(code: string, services: object, settings = '') {

@@ -1,11 +1,11 @@
 // Finds proxies that should keep a client on one task, but know only the service's virtual IP.
 
 import { choosesVirtualIP, disablesTraefik, pinsClients } from '../../../formats/proxies/traefik/labels';
+import type { Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import { traefikPairsOf } from '../../proxies/pairs';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 import { settingFiles } from './proxy-paths';

@@ -1,4 +1,4 @@
-import type { Report } from '../report';
+import type { Report } from '../../../rules/check/report';
 import type { StackView } from '../stack-view';
 import { strayCharacters } from '../stray-characters';
 

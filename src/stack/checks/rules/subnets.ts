@@ -1,9 +1,9 @@
+import type { Report } from '../../../rules/check/report';
 import { cidrsOverlap, parsePrefix } from '../../../simulation/network/ipam';
 import { joinedNetworks } from '../../convert/objects';
 import type { Path } from '../../yaml/values';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { hasLocalDriver } from './networks';
 

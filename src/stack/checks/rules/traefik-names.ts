@@ -2,6 +2,7 @@
 
 import type { TraefikKey, TraefikLabel, TraefikReference } from '../../../formats/proxies/traefik/labels';
 import { disablesTraefik, findTraefikReferences, readTraefikLabels } from '../../../formats/proxies/traefik/labels';
+import type { Report } from '../../../rules/check/report';
 import { memoizeByObject } from '../../../simulation/runtime/once';
 import { unsetText } from '../../compose/interpolate';
 import { findMeantName } from '../../fixes/routers';
@@ -13,7 +14,6 @@ import { namesInSection, readersOf } from '../../proxies/traefik-setup';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Neighbours } from '../discovery/neighbours';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import type { FileContents } from './files';
 

@@ -1,6 +1,7 @@
 // Finds the routers that Traefik never serves: those of a service that isn't enabled, and those with another's name.
 import { groupBy } from '../../../formats/collections';
 import { isEnableLabel, isRuleLabel, parseTraefikKey } from '../../../formats/proxies/traefik/labels';
+import type { Report } from '../../../rules/check/report';
 import { memoizeByObject } from '../../../simulation/runtime/once';
 import { unsetText } from '../../compose/interpolate';
 import { editFix } from '../../fixes/fix';
@@ -14,7 +15,6 @@ import { hasSwarmProvider, isRead, readersOf } from '../../proxies/traefik-setup
 import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Neighbours } from '../discovery/neighbours';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { isHiddenFromTraefik } from './labels';
 

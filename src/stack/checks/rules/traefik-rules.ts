@@ -4,6 +4,7 @@ import { isRuleLabel, readTraefikPairs } from '../../../formats/proxies/traefik/
 import type { RuleProtocol, RuleSyntax } from '../../../formats/proxies/traefik/rules';
 import { callsIn, checkedRule, placeholderIn } from '../../../formats/proxies/traefik/rules';
 import { upgradeRule } from '../../../formats/proxies/traefik/upgrade-rule';
+import type { Report } from '../../../rules/check/report';
 import { unsetText } from '../../compose/interpolate';
 import { replacementFix } from '../../fixes/fix';
 import type { Pair } from '../../proxies/pairs';
@@ -13,7 +14,6 @@ import type { Readers, TraefikSetup } from '../../proxies/traefik-setup';
 import { isRead, settingOf } from '../../proxies/traefik-setup';
 import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import { valueAt } from '../stack-view';
 
 const bothSyntaxes: readonly RuleSyntax[] = ['v3', 'v2'];

@@ -13,6 +13,7 @@ import {
 import { traefikSettings } from '../../../formats/proxies/traefik/table';
 import { closestSpelling } from '../../../formats/spelling';
 import type { Severity } from '../../../problems/problem';
+import type { Report } from '../../../rules/check/report';
 import { unsetText } from '../../compose/interpolate';
 import type { Pair } from '../../proxies/pairs';
 import { changeWord, keyRangeOf, labelSetsOf, pairsAt } from '../../proxies/pairs';
@@ -20,7 +21,6 @@ import { settingMessage } from '../../proxies/traefik-messages';
 import type { Readers, TraefikSetup } from '../../proxies/traefik-setup';
 import { isRead, readersOf } from '../../proxies/traefik-setup';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { checkTraefikRules } from './traefik-rules';
 

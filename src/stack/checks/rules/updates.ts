@@ -1,11 +1,11 @@
 import type { Severity } from '../../../problems/problem';
+import type { Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import { replacementFix } from '../../fixes/fix';
 import { changeTo } from '../change-to';
 import { capacityFor, demandOf, isPinned } from '../cluster/capacity';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 /** Reports updates that never finish, or that stop all tasks at once (ORCH-85 to ORCH-89). */

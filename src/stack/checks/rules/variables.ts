@@ -1,3 +1,4 @@
+import type { Report } from '../../../rules/check/report';
 import type { DotEnv } from '../../compose/dotenv';
 import { unsetText } from '../../compose/interpolate';
 import { findPlaceholder } from '../../compose/rendering';
@@ -6,7 +7,6 @@ import type { Path, YamlValue } from '../../yaml/values';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 export function checkVariables(view: StackView, report: Report, dotEnv: DotEnv = { variables: {} }): void {

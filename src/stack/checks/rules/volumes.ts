@@ -1,7 +1,7 @@
+import type { Report } from '../../../rules/check/report';
 import { editFix } from '../../fixes/fix';
 import type { Path } from '../../yaml/values';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 import { valueAt } from '../stack-view';
 

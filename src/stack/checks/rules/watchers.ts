@@ -1,3 +1,4 @@
+import type { Report } from '../../../rules/check/report';
 import { hasTrait, likelySoftware } from '../../../simulation/daemon/images/facts';
 import type { ComposeService } from '../../compose/types';
 import { editFix } from '../../fixes/fix';
@@ -6,7 +7,6 @@ import type { ClusterView } from '../cluster/cluster-view';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 const socket = '/var/run/docker.sock';

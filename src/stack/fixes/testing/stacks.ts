@@ -1,4 +1,4 @@
-import { checkStacks } from '../../checks/check';
+import { checkStacks } from '../../../rules/check/check';
 import { english } from '../../checks/diagnostic';
 import { loadStack } from '../../compose/load';
 import { applyEdits } from '../text-edits';

@@ -1,9 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { english } from '../../../formats/message';
 import type { DataPlace } from '../../../observation/data/mounts';
+import { checkStacks } from '../../../rules/check/check';
 import { nodeTimers as host } from '../../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../../stack/checks';
-import { checkStacks, readCluster as describedCluster } from '../../../stack/checks';
+import { readCluster as describedCluster } from '../../../stack/checks';
 import { loadStack } from '../../../stack/compose/load';
 import { deployStack } from '../../../stack/deploy/deploy';
 import { readCluster } from '../../../stack/snapshot/read-swarm';

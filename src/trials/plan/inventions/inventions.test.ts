@@ -1,8 +1,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
 
 import { expect, it } from 'vitest';
+import { checkStacks } from '../../../rules/check/check';
 import { nodeTimers as host } from '../../../simulation/engine/listeners/host-timers';
-import { checkStacks } from '../../../stack/checks';
 import { emptyConfig } from '../../../stack/compose/load';
 import { completeStack } from '../../complete/fitting/complete-stack';
 import { fittingCluster } from '../../complete/fitting/fitting-cluster';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { loadStack } from '../compose/load';
-import { baseFileOf } from './base-file';
+import { baseFileOf } from '../../stack/checks/base-file';
+import { english } from '../../stack/checks/diagnostic';
+import { loadStack } from '../../stack/compose/load';
 import { checkStacks } from './check';
-import { english } from './diagnostic';
 
 const load = (files: Readonly<Record<string, string>>) =>
   loadStack({

@@ -1,17 +1,17 @@
 // Keeps each service on the node that has its data, and services that share data on the same one.
 
-import { say } from '../../formats/message';
-import { quoteIfNeeded } from '../../formats/words';
-import { dataPlaceOf, isSystemPath } from '../../observation/data/mounts';
-import { freeVolumeName } from '../checks/rules/volumes';
-import type { StackView } from '../checks/stack-view';
-import { unsetText } from '../compose/interpolate';
-import { mountTarget, splitAtColons } from '../compose/short-forms';
-import type { ComposeMount } from '../compose/types';
-import { convertMount } from '../convert/mounts';
-import { isInFolder, relativePath } from '../project/disk';
-import type { YamlValue } from '../yaml/values';
-import { isMap } from '../yaml/values';
+import { say } from '../formats/message';
+import { quoteIfNeeded } from '../formats/words';
+import { dataPlaceOf, isSystemPath } from '../observation/data/mounts';
+import { freeVolumeName } from '../stack/checks/rules/volumes';
+import type { StackView } from '../stack/checks/stack-view';
+import { unsetText } from '../stack/compose/interpolate';
+import { mountTarget, splitAtColons } from '../stack/compose/short-forms';
+import type { ComposeMount } from '../stack/compose/types';
+import { convertMount } from '../stack/convert/mounts';
+import { isInFolder, relativePath } from '../stack/project/disk';
+import type { YamlValue } from '../stack/yaml/values';
+import { isMap } from '../stack/yaml/values';
 import type { Draft } from './draft';
 
 /** Gives each anonymous volume a name. Compose hands it to the next container, but a swarm would start an empty one. */

@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import { english } from '../../../formats/message';
+import { english } from '../../formats/message';
 import type { ConvertOptions } from '../convert';
 import { convertCompose } from '../convert';
 import { summarize } from '../summary';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { runToCompletion } from '../../formats/steps';
-import { loadStack } from '../compose/load';
-import { SourceDocument } from '../yaml/source';
+import { loadStack } from '../../stack/compose/load';
+import { SourceDocument } from '../../stack/yaml/source';
 import { checkStacks } from './check';
 import { linesOf, silencingFixes } from './silencing';
 

@@ -1,18 +1,18 @@
 // The stack file while it is made, and what its author has to be told.
-import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
-import { decodeTextFile } from '../../formats/text';
-import { StackView } from '../checks/stack-view';
-import { loadStack } from '../compose/load';
-import { toAbsolutePath } from '../compose/paths';
-import { substitute } from '../compose/substitute';
-import { lookupIn } from '../compose/template';
-import { YamlEditor } from '../fixes/yaml/editor';
-import { readOutline } from '../fixes/yaml/outline';
-import type { ProjectDisk } from '../project/disk';
-import { SourceDocument } from '../yaml/source';
-import type { Path, YamlValue } from '../yaml/values';
-import { isMap } from '../yaml/values';
+import type { Message } from '../formats/message';
+import { say } from '../formats/message';
+import { decodeTextFile } from '../formats/text';
+import { StackView } from '../stack/checks/stack-view';
+import { loadStack } from '../stack/compose/load';
+import { toAbsolutePath } from '../stack/compose/paths';
+import { substitute } from '../stack/compose/substitute';
+import { lookupIn } from '../stack/compose/template';
+import { YamlEditor } from '../stack/fixes/yaml/editor';
+import { readOutline } from '../stack/fixes/yaml/outline';
+import type { ProjectDisk } from '../stack/project/disk';
+import { SourceDocument } from '../stack/yaml/source';
+import type { Path, YamlValue } from '../stack/yaml/values';
+import { isMap } from '../stack/yaml/values';
 
 /** Something that the user has to do. The commands are for a POSIX shell in the Compose file's folder. */
 export interface Step {

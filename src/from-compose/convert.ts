@@ -1,15 +1,15 @@
 // Makes a stack file from a Compose file. It only reads the disk.
-import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
-import { quoteIfNeeded } from '../../formats/words';
-import { checkStacks } from '../checks/check';
-import type { FileProblem } from '../checks/diagnostic';
-import { redactedFix } from '../checks/redacted-fix';
-import { readContents } from '../checks/rules/files';
-import { folderOf } from '../compose/paths';
-import { fixAll, isSafeFix } from '../fixes/fix-all';
-import { baseName, relativePath } from '../project/disk';
-import type { YamlMap } from '../yaml/values';
+import type { Message } from '../formats/message';
+import { say } from '../formats/message';
+import { quoteIfNeeded } from '../formats/words';
+import { checkStacks } from '../rules/check/check';
+import type { FileProblem } from '../stack/checks/diagnostic';
+import { redactedFix } from '../stack/checks/redacted-fix';
+import { readContents } from '../stack/checks/rules/files';
+import { folderOf } from '../stack/compose/paths';
+import { fixAll, isSafeFix } from '../stack/fixes/fix-all';
+import { baseName, relativePath } from '../stack/project/disk';
+import type { YamlMap } from '../stack/yaml/values';
 import { assemble, selectProfiles } from './assemble';
 import { convertVolumesFrom, nameVolumes, pinData } from './data';
 import type { Step, Surroundings } from './draft';

@@ -1,19 +1,19 @@
 // Lets Traefik and similar proxies read the labels of services, since they see the containers of one node only.
-import { say } from '../../formats/message';
+import { say } from '../formats/message';
 import {
   disablesTraefik,
   isPortLabel,
   isRuleLabel,
   isServerUrlLabel,
   readTraefikLabels,
-} from '../../formats/proxies/traefik/labels';
-import { imageFacts } from '../../simulation/daemon/images/facts';
-import { proxyVersionOf } from '../../simulation/daemon/proxy-versions';
-import { isTraefik } from '../checks/discovery/traefik';
-import { followsSwarm } from '../checks/rules/watchers';
-import type { ComposeService } from '../compose/types';
-import { isRouteLabel, moveRouteLabels, namePortLabel, setPair } from '../fixes/labels';
-import { isList } from '../yaml/values';
+} from '../formats/proxies/traefik/labels';
+import { imageFacts } from '../simulation/daemon/images/facts';
+import { proxyVersionOf } from '../simulation/daemon/proxy-versions';
+import { isTraefik } from '../stack/checks/discovery/traefik';
+import { followsSwarm } from '../stack/checks/rules/watchers';
+import type { ComposeService } from '../stack/compose/types';
+import { isRouteLabel, moveRouteLabels, namePortLabel, setPair } from '../stack/fixes/labels';
+import { isList } from '../stack/yaml/values';
 import type { Draft } from './draft';
 
 const dockerProvider = /--providers\.docker\b/gi;

@@ -1,9 +1,9 @@
 // A swarm builds nothing, so each built image needs a name in a registry.
-import { say } from '../../formats/message';
-import { isAbsolute } from '../compose/paths';
-import { readPairs } from '../proxies/pairs';
-import type { YamlMap } from '../yaml/values';
-import { isMap } from '../yaml/values';
+import { say } from '../formats/message';
+import { isAbsolute } from '../stack/compose/paths';
+import { readPairs } from '../stack/proxies/pairs';
+import type { YamlMap } from '../stack/yaml/values';
+import { isMap } from '../stack/yaml/values';
 import type { Draft } from './draft';
 import { shellWord } from './shell';
 

@@ -1,10 +1,10 @@
 import { stringify } from 'yaml';
-import { loadStack } from '../../compose/load';
-import { applyEdits } from '../../fixes/text-edits';
+import { readCluster } from '../../../stack/checks/cluster/read-cluster';
+import { english } from '../../../stack/checks/diagnostic';
+import { loadStack } from '../../../stack/compose/load';
+import { applyEdits } from '../../../stack/fixes/text-edits';
 import type { CheckOptions } from '../check';
 import { checkStacks } from '../check';
-import { readCluster } from '../cluster/read-cluster';
-import { english } from '../diagnostic';
 
 export interface Surroundings extends Pick<CheckOptions, 'engine' | 'images' | 'isProject'> {
   /** The texts of the files beside the stack file. */

@@ -1,7 +1,7 @@
-import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
-import { escapeEachLine, oneLine } from '../../formats/one-line';
-import { groupDiagnostics } from '../checks/grouping';
+import type { Message } from '../formats/message';
+import { say } from '../formats/message';
+import { escapeEachLine, oneLine } from '../formats/one-line';
+import { groupDiagnostics } from '../rules/check/grouping';
 import type { Conversion } from './convert';
 
 /** Describes a conversion. The text ends with the user's steps. */

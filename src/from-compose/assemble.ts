@@ -1,12 +1,12 @@
 // Decides which services the stack has: it resolves `include`, `extends` and `profiles`, and leaves variables as they are.
-import { say } from '../../formats/message';
-import { valueAt } from '../checks/stack-view';
-import { folderOf, toAbsolutePath } from '../compose/paths';
-import { mountTarget } from '../compose/short-forms';
-import { toItems } from '../fixes/yaml/editor';
-import { readPairs } from '../proxies/pairs';
-import type { YamlMap, YamlValue } from '../yaml/values';
-import { isList, isMap, withBigints } from '../yaml/values';
+import { say } from '../formats/message';
+import { valueAt } from '../stack/checks/stack-view';
+import { folderOf, toAbsolutePath } from '../stack/compose/paths';
+import { mountTarget } from '../stack/compose/short-forms';
+import { toItems } from '../stack/fixes/yaml/editor';
+import { readPairs } from '../stack/proxies/pairs';
+import type { YamlMap, YamlValue } from '../stack/yaml/values';
+import { isList, isMap, withBigints } from '../stack/yaml/values';
 import type { Draft } from './draft';
 import { parseComposeFile } from './draft';
 import { relocatePaths } from './relocate';

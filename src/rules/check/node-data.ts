@@ -3,7 +3,7 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
-import { causeOf } from '../../rules/codes';
+import { causeOf } from '../codes';
 
 export const isAboutNodeData = (problem: { readonly code?: string | undefined }): boolean =>
   causeOf(problem)?.isAboutNodeData === true;

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { parseDotEnv } from '../compose/dotenv';
+import { parseDotEnv } from '../stack/compose/dotenv';
 import { exportCommand, shellWord } from './shell';
 
 const envFile = (text: string) => ({ name: 'my.env', text, variables: parseDotEnv(text, () => undefined) });

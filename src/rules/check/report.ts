@@ -1,16 +1,16 @@
 import { shownText } from '../../formats/credentials';
 import type { Severity } from '../../problems/problem';
-import { unsetText } from '../compose/interpolate';
-import type { StackSource } from '../compose/load';
-import { scopedName } from '../convert/namespace';
-import { losesVariable, nameServices } from '../fixes/fix';
-import { fitEdits } from '../fixes/text-edits';
-import { readOutline } from '../fixes/yaml/outline';
-import type { SourceDocument } from '../yaml/source';
-import type { Path } from '../yaml/values';
-import type { FileProblem, Fix, Message, MessageValue, TextRange } from './diagnostic';
-import { english } from './diagnostic';
-import type { StackView } from './stack-view';
+import type { FileProblem, Fix, Message, MessageValue, TextRange } from '../../stack/checks/diagnostic';
+import { english } from '../../stack/checks/diagnostic';
+import type { StackView } from '../../stack/checks/stack-view';
+import { unsetText } from '../../stack/compose/interpolate';
+import type { StackSource } from '../../stack/compose/load';
+import { scopedName } from '../../stack/convert/namespace';
+import { losesVariable, nameServices } from '../../stack/fixes/fix';
+import { fitEdits } from '../../stack/fixes/text-edits';
+import { readOutline } from '../../stack/fixes/yaml/outline';
+import type { SourceDocument } from '../../stack/yaml/source';
+import type { Path } from '../../stack/yaml/values';
 
 export interface Details {
   /** If true, the diagnostic underlines the entry's key instead of its value. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { loadStack } from '../compose/load';
-import { SourceDocument } from '../yaml/source';
+import { redactedFix, redactedLine } from '../../stack/checks/redacted-fix';
+import { loadStack } from '../../stack/compose/load';
+import { SourceDocument } from '../../stack/yaml/source';
 import { checkStacks } from './check';
-import { redactedFix, redactedLine } from './redacted-fix';
 
 /** Checks a file, prepares its fixes for printing, and returns its codes. */
 function findCodes(text: string): string[] {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../formats/collections';
-import { causeOf } from '../../rules/codes';
-import type { FileProblem, Fix } from './diagnostic';
-import { english, say } from './diagnostic';
+import type { FileProblem, Fix } from '../../stack/checks/diagnostic';
+import { english, say } from '../../stack/checks/diagnostic';
+import { causeOf } from '../codes';
 
 /** A diagnostic that stands for all findings with the same cause. */
 export interface MergedDiagnostic extends FileProblem {

@@ -1,11 +1,11 @@
 // The comments that silence findings: `# swarmscope-ignore CODE` for a file, `# swarmscope-ignore-line CODE` for a line.
 
-import { codesMeantBy } from '../../rules/codes';
-import { brokenConnection } from '../../rules/connections/broken-connection';
-import { causes } from '../../rules/list';
-import { isScalarLexeme, lexemesOf } from '../yaml/lexemes';
-import type { FileProblem, Fix, TextEdit, TextRange } from './diagnostic';
-import { say } from './diagnostic';
+import type { FileProblem, Fix, TextEdit, TextRange } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/diagnostic';
+import { isScalarLexeme, lexemesOf } from '../../stack/yaml/lexemes';
+import { codesMeantBy } from '../codes';
+import { brokenConnection } from '../connections/broken-connection';
+import { causes } from '../list';
 
 const fileComment = /(?<!\S)#[ \t]*swarmscope-ignore:?([ \t][\w \t,-]+)/gi;
 const lineComment = /(?<!\S)#[ \t]*swarmscope-ignore-line:?([ \t][\w \t,-]+)/gi;

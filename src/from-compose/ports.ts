@@ -1,8 +1,8 @@
 // A swarm opens a published port on every address of every node, so a port with an address stays unpublished.
-import { say } from '../../formats/message';
-import { splitAtColons } from '../compose/short-forms';
-import type { YamlMap, YamlValue } from '../yaml/values';
-import { isMap } from '../yaml/values';
+import { say } from '../formats/message';
+import { splitAtColons } from '../stack/compose/short-forms';
+import type { YamlMap, YamlValue } from '../stack/yaml/values';
+import { isMap } from '../stack/yaml/values';
 import type { Draft } from './draft';
 
 const everyAddress: ReadonlySet<string> = new Set(['', '0.0.0.0', '::', '[::]']);

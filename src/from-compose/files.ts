@@ -1,9 +1,9 @@
-import { say } from '../../formats/message';
-import { quoteIfNeeded } from '../../formats/words';
-import { splitAtColons } from '../compose/short-forms';
-import { baseName, isInFolder } from '../project/disk';
-import type { YamlValue } from '../yaml/values';
-import { isMap } from '../yaml/values';
+import { say } from '../formats/message';
+import { quoteIfNeeded } from '../formats/words';
+import { splitAtColons } from '../stack/compose/short-forms';
+import { baseName, isInFolder } from '../stack/project/disk';
+import type { YamlValue } from '../stack/yaml/values';
+import { isMap } from '../stack/yaml/values';
 import type { Draft } from './draft';
 import { shellWord } from './shell';
 

@@ -1,11 +1,11 @@
 // Translates the keys that a stack file says in other words, and leaves out those that it can't say.
-import { say } from '../../formats/message';
-import { forbidden, unsupported } from '../compose/properties';
-import { retypeValue } from '../fixes/retype';
-import { contradicts, findTranslation, translatedKeys, translateKey } from '../fixes/translations';
-import type { SchemaError } from '../schema/validate';
-import type { Path } from '../yaml/values';
-import { isList, isMap, isSameYaml } from '../yaml/values';
+import { say } from '../formats/message';
+import { forbidden, unsupported } from '../stack/compose/properties';
+import { retypeValue } from '../stack/fixes/retype';
+import { contradicts, findTranslation, translatedKeys, translateKey } from '../stack/fixes/translations';
+import type { SchemaError } from '../stack/schema/validate';
+import type { Path } from '../stack/yaml/values';
+import { isList, isMap, isSameYaml } from '../stack/yaml/values';
 import type { Draft } from './draft';
 
 /** Turns the services that others wait to complete into jobs. */

@@ -1,12 +1,12 @@
 // Keeps the names and networks by which services find each other.
-import { say } from '../../formats/message';
-import { quoteIfNeeded } from '../../formats/words';
-import { readContents } from '../checks/rules/files';
-import { valueAt } from '../checks/stack-view';
-import { wordsInSettings } from '../fixes/container-names';
-import { addAlias } from '../fixes/networks';
-import { isInFolder } from '../project/disk';
-import type { YamlMap } from '../yaml/values';
+import { say } from '../formats/message';
+import { quoteIfNeeded } from '../formats/words';
+import { readContents } from '../stack/checks/rules/files';
+import { valueAt } from '../stack/checks/stack-view';
+import { wordsInSettings } from '../stack/fixes/container-names';
+import { addAlias } from '../stack/fixes/networks';
+import { isInFolder } from '../stack/project/disk';
+import type { YamlMap } from '../stack/yaml/values';
 import type { Draft } from './draft';
 
 const networksForModes = new Map<string, readonly [key: string, settings: YamlMap]>([

@@ -1,6 +1,6 @@
 // Writes the values of a Compose file for a shell. No text of a file may become a command.
-import { shownText } from '../../formats/credentials';
-import { quoteIfNeeded, singleQuoted } from '../../formats/words';
+import { shownText } from '../formats/credentials';
+import { quoteIfNeeded, singleQuoted } from '../formats/words';
 
 /** Matches an escaped dollar sign, or a variable whose defaults are plain words and further variables. */
 const expansion =

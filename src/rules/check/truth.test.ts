@@ -3,8 +3,8 @@ import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { second } from '../../simulation/runtime';
-import { loadStack } from '../compose/load';
-import { deployStack } from '../deploy/deploy';
+import { loadStack } from '../../stack/compose/load';
+import { deployStack } from '../../stack/deploy/deploy';
 import { checkStacks } from './check';
 
 /** Deploys a stack on a swarm of three nodes, and returns helpers that inspect the result. */

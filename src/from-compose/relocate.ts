@@ -1,8 +1,8 @@
 // Keeps relative paths right when a part of a Compose file moves to a file in another folder.
-import { isAbsolute } from '../compose/paths';
-import { relativePath } from '../project/disk';
-import { changeTexts } from '../yaml/texts';
-import type { YamlMap } from '../yaml/values';
+import { isAbsolute } from '../stack/compose/paths';
+import { relativePath } from '../stack/project/disk';
+import { changeTexts } from '../stack/yaml/texts';
+import type { YamlMap } from '../stack/yaml/values';
 import { fillIn } from './draft';
 
 const filePlace = /^(?:services (?:env_file(?: path)?|build(?: context)?)|(?:configs|secrets) file)$/;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadStack } from '../compose/load';
+import { loadStack } from '../../stack/compose/load';
 import { checkStacks } from './check';
 
 function processorTimeOfCheck(count: number): number {
