@@ -7,14 +7,9 @@ import { groups, needsTrust, settings, settingTexts } from '../../src/extension/
 import type { Text } from '../../src/extension/manifest/text';
 import { code, table } from './markdown';
 
-function placeOf({ palette }: Command): string {
-  if (palette === 'more') return 'under *More…*';
-  return palette === false ? 'no' : 'yes';
-}
-
 function commandRow([name, description]: [string, string]): string[] {
   const command: Command = commands[name as CommandName];
-  return [`*${command.title[0]}*`, description, placeOf(command), code(`swarmscope.${name}`)];
+  return [`*${command.title[0]}*`, description, command.palette === false ? 'no' : 'yes', code(`swarmscope.${name}`)];
 }
 
 function keyRow({ title, key = '', isKeyTaken }: Command): string[] {

@@ -103,7 +103,7 @@ export default async function test(swarm, step, workbench) {
     await showsOldData('No quorum|No leader|Manager not responding');
     await workbench.statusItem('No quorum');
     await workbench.clearNotifications();
-    await workbench.runCommand('Swarmscope: More…', 'Refresh');
+    await workbench.runCommand('Swarmscope: Refresh');
     assert.doesNotMatch(await (await workbench.notification('too few managers')).textContent(), /rpc error/);
     assert.match(await hover('Nodes', 'swarm-1'), /^The swarm has no leader.*The data is .* old/);
     await workbench.shot('no-quorum-light');

@@ -45,7 +45,7 @@ export default async function walk(workbench, step) {
       await workbench.row('Faults', 'swarm-3 is cut off');
       await workbench.rowAction('Services', /^web/, 'Scale Service…');
       await workbench.answer('Number of tasks', '4');
-      await workbench.runCommand('Swarmscope: More…', 'Compare Nodes');
+      await workbench.runCommand('Swarmscope: Compare Nodes');
       const page = await workbench.webview('h1:has-text("Compare nodes")');
       await page.locator('h2', { hasText: 'Network backend' }).waitFor();
       await page.locator('td', { hasText: '≠' }).first().waitFor();

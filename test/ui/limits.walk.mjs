@@ -29,7 +29,7 @@ export default async function walk(workbench, step) {
       );
       await keyboard.press('Enter');
       await grown('web 501/501');
-      await workbench.runCommand('Swarmscope: More…', 'Run Chaos on a Copy…');
+      await workbench.runCommand('Swarmscope: Run Chaos on a Copy…');
       await workbench.pick('duration in simulated time', '10 minutes');
       await workbench.answer('Enter a random seed', '7');
       await workbench.question('Choose the services to copy, with up to 500 tasks in total');

@@ -257,7 +257,7 @@ async function scaleAndUpdate(workbench, step) {
   });
 
   await step('TALK-18: a rolling update with a 5-second delay moves all tasks to go-demo 1.1', async () => {
-    await workbench.rowMenu('Services', /^go-demo\s*5\//, 'Update Service…');
+    await workbench.rowMenu('Services', /^go-demo\s*5\//, 'Update Service… (Ports, Variables, Round Robin)');
     await changeSettings(workbench, { Image: 'vfarcic/go-demo:1.1', 'Update delay': '5s' });
     await workbench.pick('Press Enter to finish', 'Apply the changes');
     await workbench.hoverShows('Services', /^go-demo(?!-db)/, 'vfarcic/go-demo:1.1');

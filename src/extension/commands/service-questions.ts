@@ -14,6 +14,7 @@ import type { Mode } from '../../views/model/forms/spec';
 import { emptyService, isGlobal, replaceNetworks, replicas, withMode } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import { isEncrypted, subnetOf } from '../../views/model/rows/network-rows';
+import { joinDescription } from '../../views/model/rows/rows';
 import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
 import { chainCommands, dockerCommand, shownValue } from '../forms/docker-command';
@@ -24,6 +25,7 @@ import { checkPortsFree, choiceItems, predictEngineError } from '../forms/servic
 import { createCommand } from '../forms/service-command';
 import { serviceLists } from '../forms/service-lists';
 import { typedServices } from '../forms/typed-service';
+import { variableQuestions } from '../forms/variable-questions';
 import type { MenuQuestion, PickItem, TypeQuestion, WizardQuestion } from '../wizard/wizard';
 
 type Question = WizardQuestion<ServiceSpec>;
@@ -34,13 +36,14 @@ interface Row {
   readonly question: Question;
   readonly read: (spec: ServiceSpec) => string;
   readonly choices?: readonly string[] | undefined;
+  readonly keywords?: (() => string) | undefined;
 }
 
 /** Returns a setting's value with its other choices, so that typing one of them, such as `dnsrr`, finds the setting. */
-function describeRow({ read, choices = [] }: Row, spec: ServiceSpec): string {
+function describeRow({ read, choices = [], keywords }: Row, spec: ServiceSpec): string {
   const value = read(spec);
   const others = choices.filter((choice) => choice !== value);
-  return others.length > 0 ? t('{0} (or {1})', value, others.join(', ')) : value;
+  return joinDescription(others.length > 0 ? t('{0} (or {1})', value, others.join(', ')) : value, keywords?.());
 }
 
 const groupTitles = (): Readonly<Record<SettingGroup, string>> => ({
@@ -155,7 +158,7 @@ export function settingsMenu(
     ...allSettings
       .filter(({ key }) => !(key in lists))
       .map((setting): Row => {
-        const { key, group, read, write, choices } = setting;
+        const { key, group, read, write, choices, keywords } = setting;
         const check: Setting['check'] = (text, spec) =>
           setting.check(text, spec) ??
           (key === 'publish' ? checkPortsFree(write(text, spec), app.model.objects.services.values()) : undefined);
@@ -163,6 +166,7 @@ export function settingsMenu(
           key,
           group,
           choices,
+          keywords,
           read: (spec) => shownText(read(spec)),
           question: settingQuestion({ ...setting, check }),
         };
@@ -261,7 +265,7 @@ export function createQuestions(app: App) {
     title: '',
     prompt: '',
     placeholder: t(
-      'Type a service name and choose an image. You can also type "web nginx --replicas 3", or paste a docker service create command.',
+      'Type a service name and choose an image, as in "web nginx --replicas 3". A known image or a docker service create command works too.',
     ),
     value: () => accepted?.text ?? '',
     async items(text) {
@@ -293,6 +297,8 @@ export function createQuestions(app: App) {
   const menu: Question = {
     ...settings,
     when: () => accepted?.wantsMore === true,
+    // Every refusal leads here, and not to a variable that was asked later.
+    blame: /^/,
     choose(value, spec) {
       flags = accepted && flagsOf(accepted.spec);
       return settings.choose(value, spec);
@@ -300,7 +306,7 @@ export function createQuestions(app: App) {
   };
   return {
     state: emptyService(),
-    questions: [first, menu],
+    questions: [first, menu, ...variableQuestions()],
     command: (spec: ServiceSpec) =>
       chainCommands([
         ...newNetworks(spec).map((name) => dockerCommand('network create', [['driver', 'overlay']], name)),

@@ -1,15 +1,15 @@
-// Opens the stack file for a Compose file beside the original. The user decides whether to save it.
+// Opens the stack file for a Compose file, beside a page with the remaining steps. The user decides whether to save it.
 import * as vscode from 'vscode';
-import { formatMessage } from '../../formats/message';
-import { summarize } from '../../stack/from-compose/summary';
-import { t } from '../../views/model/l10n';
 import { projectDiskOf } from '../stack-files/projects';
-import { pathOfUri, placeOf } from '../stacks/files';
+import { baseName, pathOfUri, placeOf } from '../stacks/files';
 import { trials } from '../thread/trials';
+import { writeStepsPage } from './steps-page';
 
-let channel: vscode.OutputChannel | undefined;
-
-export async function openConverted(context: vscode.ExtensionContext, file: vscode.Uri): Promise<void> {
+/** `publish` returns the address under which the editor can read a page. */
+export async function openConverted(
+  file: vscode.Uri,
+  publish: (stackFile: vscode.Uri, markdown: string) => vscode.Uri,
+): Promise<void> {
   const original = await vscode.workspace.openTextDocument(file);
   const output = await findFreeName(file);
   const conversion = await trials.run('convertCompose', {
@@ -21,18 +21,16 @@ export async function openConverted(context: vscode.ExtensionContext, file: vsco
   });
 
   await vscode.window.showTextDocument(original, { viewColumn: vscode.ViewColumn.One, preview: false });
+  const page = publish(output, writeStepsPage(conversion, baseName(output)));
+  await vscode.commands
+    .executeCommand('markdown.showPreview', page, undefined, { locked: true })
+    .then(undefined, () => vscode.window.showTextDocument(page));
+
   const editor = await vscode.window.showTextDocument(output, { viewColumn: vscode.ViewColumn.Two, preview: false });
   const top = new vscode.Position(0, 0);
   await editor.edit((edit) => edit.insert(top, conversion.text));
   editor.selection = new vscode.Selection(top, top);
   editor.revealRange(editor.selection);
-
-  if (!channel) {
-    channel = vscode.window.createOutputChannel(t('Swarmscope Conversion'), 'plaintext');
-    context.subscriptions.push(channel);
-  }
-  channel.replace(summarize(conversion, (message) => formatMessage(message, t)));
-  channel.show(true);
 }
 
 /** Returns an unsaved file whose name neither the folder nor an open editor has. */

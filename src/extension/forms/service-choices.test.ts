@@ -56,6 +56,8 @@ it.each([
   ['web nginx -p 81:80', 'old already publishes port 81'],
   ['OLD nginx', 'OLD exists already'],
   ['a.b nginx', 'Use letters, digits'],
+  ['web', 'Add the image'],
+  ['ngnix --replicas 2', 'Add the image'],
   ['web Nginx', 'isn’t a valid image name'],
   ['web nginx --limit-memory 512', 'at least 4 MiB'],
   ['web nginx --constraint node.role=worker', 'key==value'],

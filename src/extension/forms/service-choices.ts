@@ -4,6 +4,7 @@ import { rewordEngineError } from '../../views/model/forms/plain-words';
 import { mainSettings, moreSettings } from '../../views/model/forms/service-settings';
 import { t } from '../../views/model/l10n';
 import { joinDescription } from '../../views/model/rows/rows';
+import { termHovers } from '../../views/model/terms';
 import type { PickItem } from '../wizard/wizard';
 import type { TypedService } from './typed-service';
 
@@ -17,11 +18,15 @@ export type Choice = TypedService & { readonly wantsMore?: boolean };
 export function choiceItems(choices: readonly TypedService[], networkHint: (spec: ServiceSpec) => string): PickItem[] {
   const [first, ...others] = choices.flatMap(withFixes).map(({ hint, ...choice }) => ({
     label: choice.label,
-    description: joinDescription(t('creates {0}', choice.spec.Name || t('the service')), choice.purpose),
     value: JSON.stringify(choice),
-    hint: hint ?? networkHint(choice.spec),
     isFix: hint !== undefined,
-    icon: hint === undefined ? 'add' : 'lightbulb',
+    ...(mainSettings.image.read(choice.spec) === ''
+      ? describeWithoutImage(choice.spec.Name)
+      : {
+          description: joinDescription(t('creates {0}', choice.spec.Name || t('the service')), choice.purpose),
+          hint: hint ?? networkHint(choice.spec),
+          icon: hint === undefined ? 'add' : 'lightbulb',
+        }),
   }));
   if (!first) return [];
   const more = {
@@ -33,6 +38,12 @@ export function choiceItems(choices: readonly TypedService[], networkHint: (spec
   };
   return [first, more, ...others.map((item) => ({ ...item, group: t('Other choices') }))];
 }
+
+const describeWithoutImage = (name: string) => ({
+  description: t('needs an image'),
+  hint: t('Type the image after the name, as in "{0} nginx", or choose one below.', name),
+  icon: 'question',
+});
 
 function withFixes(choice: TypedService): (TypedService & { readonly hint?: string })[] {
   const { label, spec, missingNetworks } = choice;
@@ -47,7 +58,7 @@ function withFixes(choice: TypedService): (TypedService & { readonly hint?: stri
   const { Mode = 'vip', Ports = [] } = spec.EndpointSpec ?? {};
   const refusal = checkEndpoint(Mode, Ports);
   if (!refusal) return [fixed(undefined)];
-  hints.push(rewordEngineError(refusal));
+  hints.push(rewordEngineError(refusal), termHovers.routingMesh());
   return [
     fixed(t('use vip'), { Mode: 'vip', Ports }),
     fixed(t('publish in host mode'), { Mode, Ports: Ports.map((port) => ({ ...port, PublishMode: 'host' })) }),

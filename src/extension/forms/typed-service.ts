@@ -46,9 +46,10 @@ export async function typedServices(
   return choices
     .flatMap((choice) => (mayEnd ? choice : withSleep(choice)))
     .map((choice) => {
-      const named = mainSettings.image.write(choice.image, { ...base, Name: choice.name });
+      const withoutImage = { ...base, Name: choice.name };
+      const named = choice.image === '' ? withoutImage : mainSettings.image.write(choice.image, withoutImage);
       return {
-        label: joinWords([choice.image, ...choice.args]),
+        label: choice.image === '' ? choice.name : joinWords([choice.image, ...choice.args]),
         purpose: choice.purpose,
         spec: choice.args.length > 0 ? withContainerFields(named, { Args: choice.args }) : named,
         resolvesImage,

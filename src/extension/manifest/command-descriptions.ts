@@ -9,11 +9,12 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     leaveLesson: 'Closes the lesson, and brings your own swarm back.',
     doLessonStep: 'Runs the solution of a lesson’s step.',
     showLessonHint: 'Shows a hint for a lesson’s step.',
-    moreActions: 'Lists the less common commands, which aren’t in the palette.',
+    moreActions: 'Lists the less common commands, which the palette has too.',
     openSettings: 'Opens Swarmscope’s [settings](settings.md).',
   },
   Services: {
-    createService: 'Creates a service from a name and an image, or from a pasted `docker service create` command.',
+    createService:
+      'Creates a service from an image, from a name and an image, or from a pasted `docker service create` command.',
     scaleService: 'Changes the number of a service’s replicas.',
     updateImage: 'Replaces a service’s tasks with tasks that run another image.',
     updateService: 'Changes a service’s ports, variables, mounts, placement or other settings.',
@@ -53,8 +54,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     runHere:
       'Deploys a stack file to the simulated swarm, and supplies the variables, networks and secrets that are missing.',
     runAllStacks: 'Deploys all stacks of the workspace to the simulated swarm.',
-    convertComposeFile:
-      'Opens a stack file made from a Compose file beside the original, and lists the steps that remain.',
+    convertComposeFile: 'Opens a stack file made from a Compose file and a page with the steps that remain.',
     readImages:
       'Records the ports and other facts of a project’s images in its images file, as `swarmscope images` does.',
     choosePlanCluster: 'Chooses the swarm or the snapshot that the plans of this workspace use.',

@@ -9,8 +9,8 @@ export interface Command {
   /** The `when` condition under which the command is enabled. */
   readonly enablement?: string;
   /**
-   * The `when` condition under which the palette lists the command. With `false`, only rows, views and menus offer the
-   * command; with `more`, only the More… list does.
+   * The `when` condition under which the palette lists the command. With `false`, only rows, views and menus offer it,
+   * or the list of another command, whose title then has its keywords.
    */
   readonly palette?: string | false;
   /**
@@ -26,6 +26,8 @@ export interface Command {
 
 /** The `when` condition for a desktop editor. A browser has neither sockets nor Docker contexts. */
 export const whenDesktop = '!swarmscope.web';
+
+const whenStacksRun = 'swarmscope.stacks';
 
 /** The extension's commands, by their IDs without the prefix `swarmscope.`. */
 export const commands = {
@@ -65,7 +67,7 @@ export const commands = {
     changes: 'swarm',
   },
   updateService: {
-    title: ['Update Service…', '更新服务…'],
+    title: ['Update Service… (Ports, Variables, Round Robin)', '更新服务…（端口、变量、轮询）'],
     icon: 'settings-gear',
     changes: 'swarm',
   },
@@ -77,25 +79,25 @@ export const commands = {
   },
   rollbackService: { title: ['Roll Back Service', '回滚服务'], icon: 'discard', changes: 'swarm' },
   removeService: { title: ['Remove Service…', '删除服务…'], icon: 'trash', changes: 'swarm' },
-  showService: { title: ['Open the Page of a Service', '打开服务页面'], icon: 'layers', palette: 'more' },
+  showService: { title: ['Open the Page of a Service', '打开服务页面'], icon: 'layers' },
   openServiceFile: { title: ['Go to File', '转到文件'], icon: 'go-to-file', palette: false },
   openInBrowser: { title: ['Open in Browser', '在浏览器中打开'], icon: 'link-external', palette: false },
   goToService: { title: ['Go to Service…', '转到服务…'], icon: 'search' },
-  filterServices: { title: ['Filter Services…', '筛选服务…'], icon: 'filter', palette: 'more' },
+  filterServices: { title: ['Filter Services…', '筛选服务…'], icon: 'filter' },
   clearServiceFilter: { title: ['Clear the Filter', '清除筛选'], icon: 'filter-filled', palette: false },
   listServices: { title: ['Show as a List', '显示为列表'], icon: 'list-flat', palette: false },
   groupServices: { title: ['Group by Stack', '按堆栈分组'], icon: 'list-tree', palette: false },
   createSecret: { title: ['Create Secret…', '创建机密…'], icon: 'add', changes: 'swarm' },
   rotateSecret: { title: ['Rotate Secret…', '轮换机密…'], icon: 'sync', changes: 'swarm' },
   removeSecret: { title: ['Remove Secret…', '删除机密…'], icon: 'trash', changes: 'swarm' },
-  createConfig: { title: ['Create Config…', '创建配置…'], icon: 'add', changes: 'swarm', palette: 'more' },
-  showConfig: { title: ['Show Content of Config', '显示配置的内容'], icon: 'go-to-file', palette: 'more' },
-  rotateConfig: { title: ['Rotate Config…', '轮换配置…'], icon: 'sync', changes: 'swarm', palette: 'more' },
-  removeConfig: { title: ['Remove Config…', '删除配置…'], icon: 'trash', changes: 'swarm', palette: 'more' },
-  createVolume: { title: ['Create Volume…', '创建卷…'], icon: 'add', changes: 'swarm', palette: 'more' },
-  removeVolume: { title: ['Remove Volume…', '删除卷…'], icon: 'trash', changes: 'swarm', palette: 'more' },
+  createConfig: { title: ['Create Config…', '创建配置…'], icon: 'add', changes: 'swarm' },
+  showConfig: { title: ['Show Content of Config', '显示配置的内容'], icon: 'go-to-file' },
+  rotateConfig: { title: ['Rotate Config…', '轮换配置…'], icon: 'sync', changes: 'swarm' },
+  removeConfig: { title: ['Remove Config…', '删除配置…'], icon: 'trash', changes: 'swarm' },
+  createVolume: { title: ['Create Volume…', '创建卷…'], icon: 'add', changes: 'swarm' },
+  removeVolume: { title: ['Remove Volume…', '删除卷…'], icon: 'trash', changes: 'swarm' },
   showEvents: { title: ['Show Events', '显示事件'], icon: 'pulse' },
-  newStack: { title: ['New Stack File (Create Stack)', '新建堆栈文件'], icon: 'new-file' },
+  newStack: { title: ['New Stack File (Create Stack from Snippets)', '新建堆栈文件（代码片段）'], icon: 'new-file' },
   showStackYaml: { title: ['Show YAML', '显示 YAML'], icon: 'file-code', palette: false },
   runHere: {
     title: ['Run It Here (add what is missing)', '在此运行（补齐缺少的内容）'],
@@ -112,27 +114,32 @@ export const commands = {
   deployStack: { title: ['Deploy Stack (as written)', '部署堆栈（按文件原样）'], icon: 'rocket', changes: 'swarm' },
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
   showConnections: { title: ['Show Map', '显示连接图'], icon: 'map' },
-  previewConnections: { title: ['Preview Map', '预览连接图'], icon: 'open-preview' },
+  previewConnections: { title: ['Preview Map', '预览连接图'], icon: 'open-preview', palette: false },
   repairConnection: { title: ['Repair Connection…', '修复连接…'], icon: 'wrench', palette: false },
   convertComposeFile: {
     title: ['Convert a Compose File to a Stack', '将 Compose 文件转换为堆栈'],
     icon: 'arrow-swap',
-    palette: 'more',
   },
   readImages: {
     title: ['Read Images from Their Registries', '从镜像仓库读取镜像信息'],
     icon: 'cloud-download',
-    palette: 'more',
   },
   choosePlanCluster: {
     title: ['Choose the Swarm for Plans…', '选择预演所用的集群…'],
     icon: 'server-environment',
-    palette: 'more',
   },
-  chooseVariables: { title: ['Choose Variables…', '选择变量…'], icon: 'symbol-variable', palette: 'more' },
+  chooseVariables: {
+    title: ['Choose Variables…', '选择变量…'],
+    icon: 'symbol-variable',
+    palette: 'swarmscope.stackFile',
+  },
   choosePlanVariables: { title: ['Choose Variables for the Plan…', '选择预演所用的变量…'], palette: false },
-  showDifferences: { title: ['What Differs from the File', '与文件的差异'], icon: 'diff' },
-  removeStack: { title: ['Remove Stack', '移除堆栈'], icon: 'trash', changes: 'swarm' },
+  showDifferences: {
+    title: ['What Differs from the File (Compare)', '与文件的差异（比较）'],
+    icon: 'diff',
+    palette: whenStacksRun,
+  },
+  removeStack: { title: ['Remove Stack', '移除堆栈'], icon: 'trash', changes: 'swarm', palette: whenStacksRun },
   openStackFile: { title: ['Open Stack File', '打开堆栈文件'], icon: 'go-to-file' },
   nameStack: {
     title: ['Set Stack Name of File…', '为文件的堆栈命名…'],
@@ -167,7 +174,7 @@ export const commands = {
     changes: 'swarm',
   },
   powerOnNode: { title: ['Power Node On', '打开节点电源'], icon: 'plug', enablement: whenSimulated, changes: 'swarm' },
-  showTopology: { title: ['Show Map of the Swarm', '显示集群的连接图'], icon: 'map', key: 'g' },
+  showTopology: { title: ['Show Map of the Swarm', '显示集群的连接图'], icon: 'map', key: 'g', palette: false },
   inspect: { title: ['Inspect', '检视'], icon: 'json' },
   showLogs: { title: ['Show Logs', '显示日志'], icon: 'output' },
   explainTask: {
@@ -176,7 +183,7 @@ export const commands = {
   },
   diagnose: { title: ['Diagnose This Swarm', '诊断此集群'], icon: 'pulse' },
   copyName: { title: ['Copy Name', '复制名称'], icon: 'copy' },
-  copyId: { title: ['Copy ID', '复制 ID'], icon: 'copy', palette: 'more' },
+  copyId: { title: ['Copy ID', '复制 ID'], icon: 'copy' },
   initSwarm: {
     title: ['Create a Swarm', '创建集群'],
     icon: 'rocket',
@@ -230,7 +237,7 @@ export const commands = {
     palette: false,
   },
   exportCluster: { title: ['Share This Swarm…', '分享此集群…'], icon: 'export', enablement: whenSimulated },
-  openSettings: { title: ['Settings', '设置'], icon: 'settings-gear', palette: 'more' },
+  openSettings: { title: ['Settings', '设置'], icon: 'settings-gear' },
   showTimeline: { title: ['Show Timeline', '显示时间线'], icon: 'history', enablement: whenSimulated, palette: false },
   backToNow: {
     title: ['Back to Now', '回到现在'],
@@ -253,9 +260,10 @@ export const commands = {
   },
   moreActions: {
     title: ['More… (Configs, Volumes, Chaos, HTTP Request, Settings)', '更多…（配置、卷、混沌、HTTP 请求、设置）'],
+    palette: false,
   },
-  refresh: { title: ['Refresh', '刷新'], icon: 'refresh', palette: 'more' },
-  showLog: { title: ['Show Extension Log', '显示扩展日志'], icon: 'output', palette: 'more' },
+  refresh: { title: ['Refresh', '刷新'], icon: 'refresh' },
+  showLog: { title: ['Show Extension Log', '显示扩展日志'], icon: 'output' },
   askDns: { title: ['Ask DNS…', '查询 DNS…'], icon: 'globe', key: 'q' },
   editAliases: { title: ['Edit Aliases…', '编辑别名…'] },
   insertAliases: {
@@ -341,7 +349,7 @@ export const commands = {
   },
   forgetLoginChoices: {
     title: ['Ask Again Before Sending Registry Logins', '发送镜像仓库登录信息前重新询问'],
-    palette: 'more',
+    palette: whenDesktop,
   },
   realActions: { title: ['Real Swarm…', '真实集群…'], icon: 'plug', enablement: 'swarmscope.real', palette: false },
   startNodes: {
@@ -352,7 +360,7 @@ export const commands = {
     changes: 'swarm',
   },
   showExperiments: { title: ['Guided Experiments', '引导式实验'], icon: 'beaker', enablement: whenSimulated },
-  runChaos: { title: ['Run Chaos on a Copy…', '在模拟环境中制造混沌…'], icon: 'flame', palette: 'more' },
+  runChaos: { title: ['Run Chaos on a Copy…', '在模拟环境中制造混沌…'], icon: 'flame' },
   addFault: {
     title: ['Break Something… (Partition, Crash, Packet Loss)', '制造故障…（网络分区、崩溃、丢包）'],
     icon: 'zap',
@@ -485,16 +493,15 @@ export const commands = {
     changes: 'swarm',
   },
   showNetworkDb: {
-    title: ['Show NetworkDB', '显示 NetworkDB'],
+    title: ['Show NetworkDB (Gossip)', '显示 NetworkDB（gossip）'],
     icon: 'database',
     enablement: whenSimulated,
   },
-  compareNodes: { title: ['Compare Nodes', '比较各节点'], icon: 'table', enablement: whenSimulated, palette: 'more' },
+  compareNodes: { title: ['Compare Nodes (Gossip)', '比较各节点（gossip）'], icon: 'table', enablement: whenSimulated },
   sendHttp: {
     title: ['Send HTTP Request…', '发送 HTTP 请求…'],
     icon: 'arrow-swap',
     enablement: whenSimulated,
-    palette: 'more',
   },
 } satisfies Record<string, Command>;
 

@@ -8,12 +8,35 @@ import { menus } from './menus';
 const { contributes } = manifest();
 const all = Object.entries<Command>(commands);
 
-const inPalette = all.filter(([, { palette }]) => palette !== false && palette !== 'more').map(([name]) => name);
+const inPalette = all.filter(([, { palette }]) => palette !== false).map(([name]) => name);
+
+const findInPalette = (word: string) =>
+  all
+    .filter(([name, { title }]) => inPalette.includes(name) && title[0].toLowerCase().includes(word))
+    .map(([name]) => name);
 
 it('the command palette has one entry for faults and one for time, not one per action', () => {
   expect(inPalette).toEqual(expect.arrayContaining(['addFault', 'timeActions']));
   for (const name of ['cutNode', 'splitCluster', 'pauseTime', 'setSpeed', 'showTimeline'])
     expect(inPalette).not.toContain(name);
+});
+
+it.each([
+  ['convert', 'convertComposeFile'],
+  ['compose', 'convertComposeFile'],
+  ['compare', 'compareNodes'],
+  ['gossip', 'showNetworkDb'],
+  ['round robin', 'updateService'],
+  ['snippet', 'newStack'],
+  ['volume', 'createVolume'],
+  ['settings', 'openSettings'],
+])('the command palette finds "%s"', (word, name) => {
+  expect(findInPalette(word)).toContain(name);
+});
+
+it('the command palette has one command for the map, and no list that hides others', () => {
+  expect(findInPalette('map')).toEqual(['showConnections']);
+  expect(findInPalette('more')).toEqual([]);
 });
 
 it('the command palette has the menu actions of nodes, services, networks, stacks and secrets', () => {
@@ -27,10 +50,9 @@ it('the command palette has the menu actions of nodes, services, networks, stack
   expect(actions).toContain('rotateSecret');
   expect([...new Set(actions)].filter((name) => !inPalette.includes(name))).toEqual([
     'showStackYaml',
-    'showService',
     'openServiceFile',
+    'showTopology',
     'showHistory',
-    'copyId',
   ]);
 });
 

@@ -135,9 +135,7 @@ export function manifest() {
 /** Returns the entries that hide commands from the palette, always or conditionally. */
 function palette(all: readonly [string, Command][]): Entry[] {
   return all.flatMap(([name, { palette: when }]) =>
-    when === undefined
-      ? []
-      : [{ command: name as CommandName, when: when === false || when === 'more' ? 'false' : when }],
+    when === undefined ? [] : [{ command: name as CommandName, when: when || 'false' }],
   );
 }
 

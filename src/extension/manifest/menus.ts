@@ -1,5 +1,6 @@
 import type { CommandName } from './commands';
 import { whenDesktop, whenSimulated } from './commands';
+import { composeFileName } from './compose-file-name';
 import type { Text } from './text';
 
 export const submenus = {
@@ -135,6 +136,7 @@ const stackRow = `${stackTrees} && viewItem =~ / stack /`;
 const stackEditor = 'swarmscope.stackFile && resourceLangId =~ /^(yaml|dockercompose)$/';
 const outageRow = 'view =~ /^swarmscope\\./ && viewItem =~ / outage /';
 const dockerScript = 'swarmscope.dockerScript && resourceLangId == shellscript';
+const composeFile = `resourceFilename =~ /${composeFileName.source}/i`;
 const stackFileName = 'resourceFilename =~ /^(?!.*\\.swarmtest\\.).*(stack|compose|swarm).*\\.ya?ml$/i';
 
 export const menus: Readonly<Record<string, readonly Entry[]>> = {
@@ -212,6 +214,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'planStack', when: stackFileName, group: '4_swarmscope@2' },
     { command: 'previewConnections', when: stackFileName, group: '4_swarmscope@3' },
     { command: 'removeStack', when: stackFileName, group: '4_swarmscope@4' },
+    { command: 'convertComposeFile', when: composeFile, group: '4_swarmscope@5' },
     { command: 'runScript', when: 'resourceLangId == shellscript', group: '4_search@9' },
   ],
   'editor/context': [
@@ -220,6 +223,7 @@ export const menus: Readonly<Record<string, readonly Entry[]>> = {
     { command: 'planStack', when: stackEditor, group: '1_swarmscope@4' },
     { command: 'previewConnections', when: stackEditor, group: '1_swarmscope@4' },
     { command: 'showDifferences', when: stackEditor, group: '1_swarmscope@5' },
+    { command: 'convertComposeFile', when: composeFile, group: '1_swarmscope@5' },
     { submenu: 'stackFile', when: stackEditor, group: '1_swarmscope@6' },
     { command: 'runSelection', when: dockerScript, group: '1_swarmscope@1' },
     { command: 'runScript', when: dockerScript, group: '1_swarmscope@2' },

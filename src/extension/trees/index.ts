@@ -9,6 +9,7 @@ import { registerAll } from '../commands/command';
 import type { StackDocuments } from '../stack-files/documents';
 import { baseName } from '../stacks/files';
 import { notifyOutage } from '../ui/outage';
+import { ClickCommands } from './click-commands';
 import { ServicesView } from './services-view';
 import { ClusterTree } from './tree-view';
 
@@ -19,8 +20,9 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
     const file = names.fileOf(stack);
     return file && baseName(file);
   };
-  const services = new ServicesView(app, fileOf);
-  const tree = (name: string, source: RowSource) => new ClusterTree(app, `swarmscope.${name}`, source);
+  const clicks = new ClickCommands(app);
+  const services = new ServicesView(app, fileOf, clicks);
+  const tree = (name: string, source: RowSource) => new ClusterTree(app, `swarmscope.${name}`, source, clicks);
   const trees = {
     nodes: tree('nodes', new NodeRows(model)),
     stacks: tree('stacks', new StackRows(model, fileOf)),
@@ -32,6 +34,7 @@ export function registerTrees(app: App, { names }: StackDocuments): (view: TreeN
       ? services.reveal(type, id)
       : trees[type === 'node' ? 'nodes' : 'networks'].reveal([`${type}:${id}`]);
   context.subscriptions.push(
+    clicks,
     services,
     ...Object.values(trees),
     names.onDidChange(() => {

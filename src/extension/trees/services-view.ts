@@ -7,6 +7,7 @@ import type { App } from '../app';
 import type { Command, CommandInput } from '../commands/command';
 import { commandTarget } from '../commands/command';
 import { onProgress } from '../ui/convergence';
+import type { ClickCommands } from './click-commands';
 import { askFilter, searchService } from './service-pickers';
 import { ClusterTree } from './tree-view';
 
@@ -29,11 +30,12 @@ export class ServicesView implements vscode.Disposable {
   constructor(
     private readonly app: App,
     fileOf: (stack: string) => string | undefined,
+    clicks: ClickCommands,
   ) {
     this.source = new ServiceTree(app.model, fileOf);
     this.source.isFlat = app.context.workspaceState.get(flatKey) === true;
     void vscode.commands.executeCommand('setContext', flatKey, this.source.isFlat);
-    this.tree = new ClusterTree(app, 'swarmscope.services', this.source);
+    this.tree = new ClusterTree(app, 'swarmscope.services', this.source, clicks);
     const { view } = this.tree;
     const hold = () => this.#hold();
     this.tree.onDidHover = hold;

@@ -7,9 +7,10 @@ import { RowTree } from '../../views/model/rows/row-tree';
 import type { RowSource } from '../../views/model/rows/rows';
 import { joinDescription } from '../../views/model/rows/rows';
 import { sicknessText } from '../../views/model/sickness';
-import { viewTitleMarks } from '../../views/model/status';
+import { treeTitleMarks } from '../../views/model/status';
 import type { App } from '../app';
 import { remedyButtons, remedyCommand } from '../commands/remedies';
+import type { ClickCommands } from './click-commands';
 
 /** The shortest interval between two refreshes of a tree, in milliseconds. */
 const refreshInterval = 120;
@@ -28,6 +29,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   /** Called when the pointer rests on a row. */
   onDidHover = (): void => {};
   readonly #app: App;
+  readonly #clicks: ClickCommands;
   readonly #changed = new vscode.EventEmitter<TreeElement[] | undefined>();
   readonly onDidChangeTreeData = this.#changed.event;
   readonly view: vscode.TreeView<TreeElement>;
@@ -41,8 +43,9 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   /** True if VS Code has fetched the rows of the last refresh. */
   #isFetched = true;
 
-  constructor(app: App, id: string, source: RowSource) {
+  constructor(app: App, id: string, source: RowSource, clicks: ClickCommands) {
     this.#app = app;
+    this.#clicks = clicks;
     this.source = new OutageRows(app.model, source);
     this.rows = new RowTree(this.source);
     this.view = vscode.window.createTreeView(id, {
@@ -60,6 +63,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
         this.#scheduleAgeRefresh();
       }),
     ];
+    this.showNote('');
     this.#scheduleAgeRefresh();
   }
 
@@ -94,10 +98,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
     item.description = row.description;
     item.contextValue = row.context;
     if (row.id === outageRowID) item.command = { title: t('Diagnose'), command: 'swarmscope.diagnose' };
-    if (row.kind === 'service') {
-      const call = { webview: 'tree', row: row.object };
-      item.command = { title: t('Show Details'), command: 'swarmscope.showService', arguments: [call] };
-    }
+    if (row.kind === 'service' && row.object) item.command = this.#clicks.forService(row.object.id);
     item.iconPath = new vscode.ThemeIcon(
       row.icon.name,
       row.icon.color ? new vscode.ThemeColor(row.icon.color) : undefined,
@@ -156,7 +157,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
 
   showNote(text: string): void {
     this.#note = text;
-    const description = joinDescription(text, viewTitleMarks(this.#app));
+    const description = joinDescription(text, treeTitleMarks(this.#app));
     if ((this.view.description ?? '') !== description) this.view.description = description;
   }
 

@@ -110,8 +110,11 @@ export const quickInput: WizardUi = {
   type(request: TypeRequest): Promise<Answer<TypedChoice>> {
     const list = vscode.window.createQuickPick<Item>();
     /** Returns the row that Enter accepts. The highlighted row may be left over from text typed earlier. */
-    const chosen = (rows = list.activeItems) =>
-      list.items.find(({ label }) => label === rows[0]?.label) ?? list.items[0];
+    const chosen = ([row] = list.activeItems) =>
+      list.items.find(({ label, description }) => label === row?.label && description === row.description) ??
+      list.items[0];
+    // The editor would move a row that resembles the text to the top, where Enter takes it.
+    Object.assign(list, { sortByLabel: false });
     const command = () => {
       const picked = chosen()?.value;
       return picked === undefined ? undefined : request.command?.({ text: list.value, picked });

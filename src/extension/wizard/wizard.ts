@@ -34,7 +34,7 @@ interface Question<S> {
 interface InputQuestion<S> extends Question<S> {
   readonly kind: 'input';
   /** True if the text is masked until the user reveals it, and isn't trimmed. */
-  readonly password?: boolean;
+  readonly password?: boolean | ((state: S) => boolean);
   readonly placeholder?: string;
   readonly value: (state: S) => string;
   /** Returns the text's error, if any. Called on every keystroke. */
@@ -207,13 +207,14 @@ async function ask<S>(
   const commandAfter = <T>(write: (answer: T) => S) =>
     command && ((answer: T | undefined) => command(answer === undefined ? state : write(answer)));
   if (question.kind === 'input') {
+    const isPassword = typeof question.password === 'function' ? question.password(state) : question.password;
     const answer = await ui.input({
       ...request,
       ...(question.placeholder !== undefined && { placeholder: question.placeholder }),
       value: draft ?? question.value(state),
       check: (text) => question.check(text, state),
       ...(question.correct && { correct: question.correct }),
-      ...(question.password && { password: true }),
+      ...(isPassword && { password: true }),
       command: commandAfter((text: string) => question.write(text, state)),
     });
     return answer.go === 'on' ? { go: 'on', state: question.write(answer.value, state), done: true } : answer;

@@ -138,5 +138,6 @@ it("a crashing service's hover shows the log's error line once, even if other li
   await trial.client.services.create({ Name: 'pg', TaskTemplate: { ContainerSpec: { Image: 'postgres:16' } } });
   await settle(count + 1);
   expect(await hoverOf('pg')).toMatch(/Error in the log\*\* {2}\n`Error: Database is uninitialized.*Last lines/s);
+  expect(await hoverOf('pg')).toContain('needs the variable POSTGRES\\_PASSWORD');
   expect((await hoverOf('shop_payments')).match(/FATAL: DATABASE_URL/g)).toHaveLength(1);
 });

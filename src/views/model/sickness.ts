@@ -9,6 +9,7 @@ import { editorText } from './editor-text';
 import { t } from './l10n';
 import { escapeMarkdown, markdownCode } from './markdown';
 import { editorCommand } from './remedies';
+import { missingVariableText } from './required-variables';
 
 /** The limits for the log in a hover: lines read, lines shown, line width, and timeout in milliseconds. */
 const limits = { read: 50, lines: 5, width: 200, wait: 2_000 };
@@ -35,7 +36,8 @@ export async function sicknessText(
     ));
   const { message, evidence, fix } = finding;
   const command = editorCommand(finding.command);
-  const next = `**${t('Next step')}**  \n${words(fix)}${command ? `  \n${markdownCode(command)}` : ''}`;
+  const step = missingVariableText(model.objects.tasks.get(finding.task ?? '')) ?? editorText(fix);
+  const next = `**${t('Next step')}**  \n${escapeMarkdown(step)}${command ? `  \n${markdownCode(command)}` : ''}`;
   return [`**${words(message)}**`, evidence.map(words).join('  \n'), next, buttons, log, '---\n\n']
     .filter(Boolean)
     .join('\n\n');

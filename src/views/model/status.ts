@@ -10,14 +10,21 @@ import { t } from './l10n';
 export function statusText(model: ClusterModel, real?: string, guest = false, copy?: string): string {
   if (real !== undefined) return `$(warning) ${t('REAL: {0}', real)} · ${outageText(model) ?? realText(model)}`;
   if (model.state === 'starting') return `$(loading~spin) ${t('Swarm starting')}`;
-  if (model.state === 'failed') return `$(error) ${t('Swarm')}`;
-  if (model.state === 'stopped') return `$(server-environment) ${t('Swarm')}`;
-  if (model.swarm === 'off') return `$(server-environment) ${t('all nodes are off')}`;
-  if (model.swarm !== 'active') return `$(server-environment) ${model.nodeName}: ${noSwarmReason(model)}`;
+
+  const name = simulationName(copy);
+  if (model.state === 'failed') return `$(error) ${name}`;
+
+  const start = `$(server-environment) ${name}`;
+  if (model.state === 'stopped') return start;
+  if (model.swarm === 'off') return `${start} · ${t('all nodes are off')}`;
+  if (model.swarm !== 'active') return `${start} · ${model.nodeName}: ${noSwarmReason(model)}`;
+
   const rest = guest && !model.clock?.present ? ` $(lock) ${t('READ ONLY')}` : timeText(model);
-  const mark = copy === undefined ? '' : `${t('COPY OF {0}', copy)} · `;
-  return `$(server-environment) ${mark}${outageText(model) ?? nodesText(model)}${rest}`;
+  return `${start} · ${outageText(model) ?? nodesText(model)}${rest}`;
 }
+
+const simulationName = (copyOf: string | undefined): string =>
+  copyOf === undefined ? t('Simulated swarm') : t('COPY OF {0}', copyOf);
 
 function noSwarmReason({ swarm }: ClusterModel): string {
   if (swarm === 'worker') return t('worker');
@@ -63,25 +70,34 @@ export function untilNextMinute(model: Pick<ClusterModel, 'clock' | 'now'>): num
   return Math.max(1_000, (minute - passed) / 1_000 / clock.speed);
 }
 
-/**
- * Returns the labels beside a view's title: an outage, and whether the swarm is real, a copy, a file, read-only or in
- * the past.
- */
-export function viewTitleMarks(shown: {
+interface ShownSwarm {
   readonly real: string | undefined;
   readonly file: string | undefined;
   /** The name of the real swarm that this swarm was copied from. */
   readonly copyOf?: string | undefined;
   readonly session: { readonly guest: boolean };
   readonly model: Pick<ClusterModel, 'clock' | 'connection'>;
-}): string {
-  const { real, file, copyOf, session, model } = shown;
+}
+
+/** Lists an outage, and whether the swarm is a copy, a file, read-only or in the past. */
+function listMarks({ file, copyOf, session, model }: ShownSwarm): string[] {
   const past = model.clock?.present && t('PAST: {0}', clockTime(model.clock.now));
   const guest = session.guest && t('READ ONLY');
   const copy = copyOf && t('COPY OF {0}', copyOf);
-  return [real && t('REAL'), outageText(model), copy, file && t('FILE: {0}', file), guest, past]
-    .filter(Boolean)
-    .join(' · ');
+  return [outageText(model), copy, file && t('FILE: {0}', file), guest, past].flatMap((mark) => mark || []);
+}
+
+/** Returns the labels in a tab's title. A tab is narrow, so the user's own simulated swarm has none. */
+export const viewTitleMarks = (shown: ShownSwarm): string =>
+  [...(shown.real ? [t('REAL')] : []), ...listMarks(shown)].join(' · ');
+
+/** Returns the text beside a tree's title, which always says which swarm the tree shows. */
+export function treeTitleMarks(shown: ShownSwarm): string {
+  const { real, file, copyOf } = shown;
+  const marks = listMarks(shown);
+  if (real !== undefined) return [t('REAL: {0}', real), ...marks].join(' · ');
+
+  return (file || copyOf ? marks : [...marks, t('Simulated swarm')]).join(' · ');
 }
 
 /** Returns the `hh:mm:ss` of a timestamp. */

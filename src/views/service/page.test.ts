@@ -96,3 +96,28 @@ it("a failing service's page starts with the cause and the log, or says why ther
   });
   expect((await read('s_crash')).section('log').note).toBe('The log can’t be read: refused');
 });
+
+it("a crashed database's page names the variable that its image needs, and no other crash does", async () => {
+  const { read } = await deploy({
+    db: { image: 'postgres:17' },
+    tool: { image: 'postgres:17', command: ['sh', '-c', 'exit 1'] },
+  });
+  const detailsOf = async (name: string) => (await read(name)).cause?.details.join(' ');
+
+  await expect.poll(() => detailsOf('s_db')).toContain('needs the variable POSTGRES_PASSWORD');
+  await expect.poll(() => detailsOf('s_tool')).toContain('non-zero exit (1)');
+  expect(await detailsOf('s_tool')).not.toContain('POSTGRES_PASSWORD');
+});
+
+it("a service's page explains tasks, and the routing mesh only for a port that uses it", async () => {
+  const { read } = await deploy({
+    mesh: { image: 'nginx', ports: ['8080:80'] },
+    host: { image: 'nginx', ports: [{ target: 80, published: 8081, mode: 'host' }] },
+  });
+  const hoversOf = async (name: string) =>
+    (await read(name)).section('facts').rows?.flatMap(({ hover }) => hover ?? []);
+
+  expect((await read('s_mesh')).section('tasks').hover).toMatch(/^A task is/);
+  expect(await hoversOf('s_mesh')).toEqual([expect.stringContaining('routing mesh')]);
+  expect(await hoversOf('s_host')).toEqual([]);
+});

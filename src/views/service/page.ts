@@ -18,12 +18,14 @@ import { editorText } from '../model/editor-text';
 import { isGlobal } from '../model/forms/spec';
 import { t } from '../model/l10n';
 import { editorCommand } from '../model/remedies';
-import { colorOf, resultText, severityOf } from '../model/rows/connection-rows';
+import { missingVariableText } from '../model/required-variables';
+import { colorOf, resultHover, resultText, severityOf } from '../model/rows/connection-rows';
 import { addressOf, dnsNamesText, namesOf, withoutVipText } from '../model/rows/network-rows';
 import { colors, joinDescription } from '../model/rows/rows';
-import { hasCompleted, replicasOf, serviceIcon, serviceTroubleText } from '../model/rows/service-rows';
+import { hasCompleted, replicasOf, serviceIcon, serviceTroubleText, usesRoutingMesh } from '../model/rows/service-rows';
 import { isEndedOrStopping } from '../model/rows/task-group';
 import { nodeName, problemText, sortTasks, stateText, taskRow } from '../model/rows/task-rows';
+import { termHovers } from '../model/terms';
 import { listServiceFacts } from '../topology/details';
 import type { PageButton, PageHeader, Section, ServicePage, TableRow, Tone } from './protocol';
 import type { RecentLog } from './recent-log';
@@ -54,10 +56,11 @@ const tones = new Map<string | undefined, Tone>(Object.entries(colors).map(([ton
 const toneOf = (color: string | undefined): Tone => tones.get(color) ?? 'off';
 
 export function buildServicePage(input: PageInput): ServicePage {
-  const { finding, remedies, log, offer } = input;
+  const { model, finding, remedies, log, offer } = input;
+  const missingVariable = missingVariableText(model.objects.tasks.get(finding?.task ?? ''));
   const cause = finding && {
     message: editorText(finding.message),
-    details: [...finding.evidence, finding.fix].map(editorText),
+    details: [...finding.evidence.map(editorText), missingVariable ?? editorText(finding.fix)],
     command: editorCommand(finding.command),
     buttons: remedies.map(offer),
   };
@@ -106,7 +109,9 @@ function buildHeader({ model, service, offer }: PageInput): PageHeader {
 
 function listFacts({ model, service }: PageInput): Section {
   const facts = [...listServiceFacts(model, service), [t('Age'), age(service.CreatedAt, model.now())] as const];
-  const rows = facts.flatMap(([name, text]) => (text ? { cells: [name, text] } : []));
+  const hoverOf = (name: string) =>
+    name === t('Ports') && usesRoutingMesh(service) ? termHovers.routingMesh() : undefined;
+  const rows = facts.flatMap(([name, text]) => (text ? { cells: [name, text], hover: hoverOf(name) } : []));
   return { id: 'facts', title: t('Overview'), rows };
 }
 
@@ -138,7 +143,8 @@ function listTasks({ model, service }: PageInput): Section {
 
   const note =
     live.length > limits.tasks ? t('The Services view lists all {0} tasks.', live.length) : noteIfEmpty(rows);
-  return { id: 'tasks', title: t('Tasks'), columns: [t('Task'), t('Node'), t('State'), t('Since')], rows, note };
+  const columns = [t('Task'), t('Node'), t('State'), t('Since')];
+  return { id: 'tasks', title: t('Tasks'), hover: termHovers.task(), columns, rows, note };
 }
 
 const noteIfEmpty = (rows: readonly TableRow[]) => (rows.length === 0 ? t('The service has none.') : undefined);
@@ -173,6 +179,7 @@ function describeConnection(connection: TriedConnection, { model, offer }: PageI
   return {
     tone: toneOf(colorOf(connection)),
     cells: [title, resultText(connection)],
+    hover: resultHover(connection),
     detail: reasons.map(editorText).join(' '),
     buttons,
   };

@@ -12,6 +12,8 @@ export interface TableRow {
   /** The colour of the mark before the first cell. */
   readonly tone?: Tone;
   readonly cells: readonly string[];
+  /** Explains a term in the last cell. */
+  readonly hover?: string | undefined;
   /** A cause or a fix, below the row's cells. */
   readonly detail?: string;
   readonly buttons?: readonly PageButton[];
@@ -20,6 +22,8 @@ export interface TableRow {
 export interface Section {
   readonly id: string;
   readonly title: string;
+  /** Explains a term in the title. */
+  readonly hover?: string;
   readonly columns?: readonly string[];
   readonly rows?: readonly TableRow[];
   readonly log?: readonly string[];

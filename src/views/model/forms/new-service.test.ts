@@ -16,8 +16,9 @@ describe('a new service from typed text', () => {
 
   it.each([
     ['', 'nginx nginx'],
-    ['web', 'web nginx'],
-    ['web ', 'web nginx'],
+    ['postgres', 'postgres postgres'],
+    ['mysql ', 'mysql mysql'],
+    ['db postgress', 'db postgress'],
     ['web my/image:2', 'web my/image:2'],
     ['util alpine sleep "1 d"', 'util alpine sleep 1 d'],
     ['registry.local:5000/team/shop-api:1.2', 'shop-api registry.local:5000/team/shop-api:1.2'],
@@ -29,6 +30,22 @@ describe('a new service from typed text', () => {
     const services = [service('nginx', 'nginx:latest@sha256:1'), service('shop', 'shop:3@sha256:2')];
     expect(first('', services)).toBe('nginx-2 nginx');
     expect(newServices('', services).map(({ image }) => image)).toContain('shop:3');
+  });
+
+  it.each([
+    ['web', 'nginx'],
+    ['postgress', 'postgres'],
+    ['Postgres', 'postgres'],
+    ['prometheus', 'prom/prometheus'],
+  ])('the unknown word "%s" gets no image unless the user chooses one, such as %s', (word, offer) => {
+    expect(newServices(word, []).slice(0, 2)).toMatchObject([
+      { name: word, image: '' },
+      { name: word, image: offer },
+    ]);
+  });
+
+  it('an image that runs in the swarm is known, and a taken name gets a number', () => {
+    expect(first('shop', [service('shop', 'shop:latest@sha256:1')])).toBe('shop-2 shop');
   });
 
   it('the new-service form offers nothing while a quote is unclosed', () =>

@@ -1,5 +1,8 @@
 import type { NetworkResource, Service } from '../../../api';
+import { groupBy } from '../../../formats/collections';
+import { closestSpelling } from '../../../formats/spelling';
 import { splitWords } from '../../../formats/words';
+import { catalogueEntries } from '../../../simulation/daemon/images/catalogue/entries';
 import { t } from '../l10n';
 
 interface Suggestion {
@@ -12,13 +15,14 @@ const wellKnown: readonly Suggestion[] = [
   { image: 'httpd', purpose: () => t('web server') },
   { image: 'traefik', purpose: () => t('proxy') },
   { image: 'redis', purpose: () => t('cache') },
+  { image: 'postgres', purpose: () => t('database') },
   { image: 'mongo', purpose: () => t('database') },
   { image: 'wordpress', purpose: () => t('website') },
   { image: 'vfarcic/go-demo', purpose: () => t('web app that needs a database') },
   { image: 'alpine sleep infinity', purpose: () => t('container for debugging') },
 ];
 
-/** A candidate for a new service: its name, its image, and the arguments after the image. */
+/** A candidate for a new service: its name, its image, and the arguments after the image. The image may be empty. */
 export interface NewService {
   readonly name: string;
   readonly image: string;
@@ -35,11 +39,11 @@ function nameFor(image: string, taken: ReadonlySet<string>): string {
 }
 
 /**
- * Returns the candidate services for typed text. `web` is only a name, and can take any image. `web nginx:1.27` is a
- * name and an image. `my/image:2` is an image, from which the name is derived. Words after the image are its arguments.
+ * Returns the candidate services for typed text. Enter takes the first, so that has no image but the typed one.
+ * `web nginx:1.27` is a name and an image, and further words are its arguments. One word is the image if we know it or
+ * if it looks like `my/image:2`. Any other word is a name, for which the user still has to choose an image.
  */
 export function newServices(text: string, services: readonly Service[]): NewService[] {
-  const taken = new Set(services.map(({ Spec }) => Spec.Name));
   let words: string[];
   try {
     words = splitWords(text);
@@ -47,20 +51,38 @@ export function newServices(text: string, services: readonly Service[]): NewServ
     return []; // The text has an unclosed quote.
   }
   const [first, second, ...args] = words;
-  if (second !== undefined) return [{ name: first!, image: second, args }];
-  if (first !== undefined && /[/:.@]/.test(first)) return [{ name: nameFor(first, taken), image: first, args: [] }];
-  const used = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image?.replace(/@.*$/, '') ?? []);
-  const known = wellKnown.map(({ image, purpose }) => ({ image, purpose: purpose() }));
-  const own = [...new Set(used)]
-    .filter((image) => !known.some((suggestion) => suggestion.image === image.replace(/:latest$/, '')))
-    .map((image) => ({ image, purpose: t('already used in this swarm') }));
-  const isNamed = ({ image }: { image: string }) => Number(image.split(/[ :]/)[0] === first);
-  return [...known, ...own]
-    .sort((a, b) => isNamed(b) - isNamed(a))
-    .map(({ image: command, purpose }) => {
-      const [image = '', ...rest] = command.split(' ');
-      return { name: first ?? nameFor(image, taken), image, args: rest, purpose };
-    });
+  if (first !== undefined && second !== undefined) return [{ name: first, image: second, args }];
+
+  const taken = new Set(services.map(({ Spec }) => Spec.Name));
+  const running = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image?.replace(untagged, '') ?? []);
+  if (first !== undefined && (imageSigns.test(first) || catalogueEntries.has(first) || running.includes(first)))
+    return [{ name: nameFor(first, taken), image: first, args: [] }];
+
+  const used = running.map((image) => ({ image, purpose: () => t('already used in this swarm') }));
+  const all = [...(first === undefined ? [] : similarImages(first)), ...wellKnown, ...used];
+  const offers = [...groupBy(all, ({ image }) => image.split(' ')[0])].flatMap(([, same]) => same.slice(0, 1));
+  const choices = offers.map(({ image: command, purpose }) => {
+    const [image = '', ...rest] = command.split(' ');
+    return { name: first ?? nameFor(image, taken), image, args: rest, purpose: purpose() };
+  });
+
+  return first === undefined ? choices : [{ name: first, image: '', args: [] }, ...choices];
+}
+
+const imageSigns = /[/:.@]/;
+const untagged = /(?::latest)?(?:@.*)?$/;
+const mostSimilarImages = 3;
+
+/** Returns the known images that a word may mean: `grafana/grafana` for `grafana`, or `postgres` for `postgress`. */
+function similarImages(word: string): Suggestion[] {
+  const known = [...catalogueEntries.keys()];
+  const namesakes = known.filter((image) => image.endsWith(`/${word}`));
+  const respelt = word.length > 3 ? closestSpelling(word, known, 1) : undefined;
+
+  return [respelt ?? [], namesakes]
+    .flat()
+    .slice(0, mostSimilarImages)
+    .map((image) => ({ image, purpose: () => t('image with a similar name') }));
 }
 
 /** Official images that start a shell or an interpreter, which ends when it has no input. */

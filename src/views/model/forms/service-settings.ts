@@ -3,6 +3,7 @@ import { formatDuration, parseDuration } from '../../../formats/duration';
 import { formatCpus, formatSize, parseCpus, parseSize } from '../../../formats/size';
 import { quoteIfNeeded, splitWords } from '../../../formats/words';
 import { t } from '../l10n';
+import { termHovers } from '../terms';
 import type { Check } from './checks';
 import {
   checkConstraints,
@@ -37,6 +38,8 @@ export interface Setting {
   readonly prompt: () => string;
   /** The allowed values. Without them, the setting takes free text. */
   readonly choices?: readonly string[];
+  /** Further words by which the user finds the setting in the list. */
+  readonly keywords?: () => string;
   readonly appliesTo?: (spec: ServiceSpec) => boolean;
   readonly read: (spec: ServiceSpec) => string;
   readonly check: (text: string, spec: ServiceSpec) => string | undefined;
@@ -129,7 +132,7 @@ export const mainSettings = {
     key: 'replicas',
     title: () => t('Replicas'),
     group: 'service',
-    prompt: () => t('Number of tasks'),
+    prompt: () => `${t('Number of tasks.')} ${termHovers.task()}`,
     appliesTo: isReplicated,
     read: (spec) => String(replicas(spec) ?? ''),
     check: (text) => checkCount()(text),
@@ -142,6 +145,7 @@ export const mainSettings = {
     group: 'network',
     prompt: () => t('vip: the name resolves to one virtual IP; dnsrr: the name resolves to the addresses of all tasks'),
     choices: ['vip', 'dnsrr'],
+    keywords: () => t('virtual IP or DNS round robin'),
     read: (spec) => spec.EndpointSpec?.Mode ?? 'vip',
     check: (text, spec) => checkEndpoint(text, spec.EndpointSpec?.Ports ?? []),
     write: (text, spec) => ({ ...spec, EndpointSpec: { ...spec.EndpointSpec, Mode: text as 'vip' | 'dnsrr' } }),
@@ -152,9 +156,9 @@ export const mainSettings = {
     title: () => t('Publish ports'),
     group: 'network',
     prompt: () =>
-      t(
+      `${t(
         'Published port and port of the container, such as 8080:80. Add @host to publish it only on the nodes that run a task.',
-      ),
+      )} ${termHovers.routingMesh()}`,
     read: (spec) => formatPorts(spec.EndpointSpec?.Ports ?? []),
     check: (text, spec) => {
       const ports = parsePortList(text);

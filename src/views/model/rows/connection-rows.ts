@@ -9,6 +9,7 @@ import { findBrowserUrl } from '../../connections/browser-url';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';
 import { escapeMarkdown } from '../markdown';
+import { termHovers } from '../terms';
 import type { Row } from './rows';
 import { byName, colors } from './rows';
 
@@ -59,7 +60,7 @@ export function connectionTooltip(model: ClusterModel, connection: TriedConnecti
   const title = formatMessage(connectionTitle(connection), t);
   const hasReason = connection.cause !== undefined || connection.isPartial;
   const lines = isCurrent
-    ? [resultText(connection), hasReason && formatMessage(openReason(connection), t)]
+    ? [resultText(connection), hasReason && formatMessage(openReason(connection), t), resultHover(connection)]
     : [t('Outdated: testing the connections again…')];
   const body = lines.flatMap((line) => (line ? escapeMarkdown(line) : []));
 
@@ -125,6 +126,9 @@ export function colorOf({ result, isPartial }: TriedConnection): string {
   if (result === 'works') return isPartial ? colors.busy : colors.good;
   return result === 'fails' ? colors.bad : colors.off;
 }
+
+export const resultHover = ({ result, isPartial }: TriedConnection): string | undefined =>
+  result === 'works' && isPartial ? termHovers.partlyChecked() : undefined;
 
 /** Words a result. The usual causes of a failure have a few words of their own. */
 export function resultText({ result, isPartial, code }: TriedConnection): string {

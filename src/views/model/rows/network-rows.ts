@@ -4,10 +4,11 @@ import { capitalized } from '../../../formats/words';
 import type { ClusterModel } from '../cluster-model';
 import { t } from '../l10n';
 import { escapeMarkdown, factsMarkdown } from '../markdown';
+import { termHovers } from '../terms';
 import { taskContainers } from './container-rows';
 import type { Row, RowSource } from './rows';
 import { byName, colors, joinDescription } from './rows';
-import { serviceRow, serviceTooltip } from './service-rows';
+import { serviceRow, serviceTooltip, usesRoutingMesh } from './service-rows';
 import { isEndedOrStopping } from './task-group';
 import { nodeName, sortTasks, taskRow, taskTooltip } from './task-rows';
 
@@ -56,7 +57,8 @@ export class NetworkRows implements RowSource {
 
     const network = this.#model.objects.networks.get(row.object?.id ?? '');
     if (row.kind !== 'network' || !network) return '';
-    return factsMarkdown(network.Name, [
+
+    const facts = [
       [t('Network'), network.Id],
       [t('Driver'), network.Driver],
       [t('Scope'), network.Scope],
@@ -67,7 +69,12 @@ export class NetworkRows implements RowSource {
       [t('Attachable'), network.Attachable ? t('yes') : undefined],
       [t('Internal'), network.Internal ? t('yes') : undefined],
       [t('Ingress'), network.Ingress ? t('yes') : undefined],
-    ]);
+    ] as const;
+    return factsMarkdown(
+      network.Name,
+      facts,
+      network.Ingress ? `${termHovers.ingress()} ${termHovers.routingMesh()}` : '',
+    );
   }
 
   /** Returns the network that a member's row is listed under. */
@@ -150,7 +157,7 @@ export class NetworkRows implements RowSource {
         (service) =>
           service.Endpoint.VirtualIPs?.some((vip) => vip.NetworkID === network.Id) ||
           service.Spec.TaskTemplate.Networks?.some((target) => target.Target === network.Id) ||
-          (network.Ingress && service.Spec.EndpointSpec?.Ports?.some((port) => port.PublishMode !== 'host')),
+          (network.Ingress && usesRoutingMesh(service)),
       )
       .sort((a, b) => byName(a.Spec.Name, b.Spec.Name));
   }

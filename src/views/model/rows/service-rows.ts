@@ -10,6 +10,7 @@ import type { ClusterModel } from '../cluster-model';
 import { formatPorts, portColumn } from '../forms/ports';
 import { t } from '../l10n';
 import { factsMarkdown } from '../markdown';
+import { termHovers } from '../terms';
 import { connectionRows, connectionTooltip, firstQuestion, foldedConnectionRows } from './connection-rows';
 import { taskContainers } from './container-rows';
 import { imageText } from './image-text';
@@ -120,6 +121,9 @@ export function portsOf({ Endpoint, Spec }: Service): string {
   const onHosts = ports.filter(({ PublishMode }) => PublishMode === 'host');
   return [portColumn(ports), formatPorts(onHosts)].filter(Boolean).join(', ');
 }
+
+export const usesRoutingMesh = ({ Spec }: Service): boolean =>
+  Spec.EndpointSpec?.Ports?.some(({ PublishMode }) => PublishMode !== 'host') ?? false;
 
 /** Returns a service's row. `note` takes the place of the ports and the image. */
 export function serviceRow(model: ClusterModel, service: Service, note?: string, label = service.Spec.Name): Row {
@@ -233,6 +237,7 @@ export function serviceTooltip(model: ClusterModel, id: string): string {
     [t('Update'), UpdateStatus && joinDescription(updateWord(UpdateStatus.State), UpdateStatus.Message)],
   ] as const;
   const broken = brokenHover(model.health.brokenConnectionsOf(service), !model.simulated);
-  const facts = factsMarkdown(Spec.Name, lines, isAssumed ? assumedImageAdvice() : '');
+  const remarks = [isAssumed && assumedImageAdvice(), usesRoutingMesh(service) && termHovers.routingMesh()];
+  const facts = factsMarkdown(Spec.Name, lines, remarks.filter(Boolean).join(' '));
   return broken ? `${broken}\n\n---\n\n${facts}` : facts;
 }

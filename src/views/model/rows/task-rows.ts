@@ -8,6 +8,7 @@ import type { ClusterModel } from '../cluster-model';
 import { formatPorts } from '../forms/ports';
 import { t } from '../l10n';
 import { factsMarkdown } from '../markdown';
+import { termHovers } from '../terms';
 import type { Row, RowIcon } from './rows';
 import { byName, colors, joinDescription } from './rows';
 import { isEndedOrStopping } from './task-group';
@@ -147,7 +148,7 @@ export function taskTooltip(model: ClusterModel, id: string): string {
   const task = model.objects.tasks.get(id);
   if (!task) return '';
   const { Status } = task;
-  const remark = model.assumed.has(task.Spec.ContainerSpec) ? assumedImageAdvice() : '';
+  const remarks = [model.assumed.has(task.Spec.ContainerSpec) && assumedImageAdvice(), termHovers.task()];
   const lines = [
     [t('Task'), task.ID],
     [t('State'), capitalized(Status.State)],
@@ -166,5 +167,5 @@ export function taskTooltip(model: ClusterModel, id: string): string {
         [attachment.Network.Spec.Name, (attachment.Addresses ?? []).join(', ')] as readonly [string, string],
     ),
   ] as const;
-  return factsMarkdown(taskName(model, task), lines, remark);
+  return factsMarkdown(taskName(model, task), lines, remarks.filter(Boolean).join(' '));
 }

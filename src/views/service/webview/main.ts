@@ -36,10 +36,19 @@ function drawCause(cause: PageCause | undefined): HTMLElement {
   return card;
 }
 
-function drawRow({ tone, cells: [name = '', ...values], detail, buttons = [] }: TableRow): HTMLElement[] {
+function addHover(place: Element | null, hover: string | undefined): void {
+  if (!place || !hover) return;
+
+  const term = make('span', 'term', place.textContent ?? '');
+  term.title = hover;
+  place.replaceChildren(term);
+}
+
+function drawRow({ tone, cells: [name = '', ...values], hover, detail, buttons = [] }: TableRow): HTMLElement[] {
   const row = make('tr');
   row.appendChild(make('th', tone && `state ${tone}`, name)).scope = 'row';
   row.append(...values.map((text) => make('td', '', text)));
+  addHover(row.lastElementChild, hover);
   if (!detail && buttons.length === 0) return [row];
 
   const below = make('tr', 'detail');
@@ -49,10 +58,10 @@ function drawRow({ tone, cells: [name = '', ...values], detail, buttons = [] }: 
   return [row, below];
 }
 
-function drawSection({ id, title, columns, rows = [], log = [], note }: Section): HTMLElement {
+function drawSection({ id, title, hover, columns, rows = [], log = [], note }: Section): HTMLElement {
   const section = make('section');
   section.id = id;
-  section.append(make('h2', '', title));
+  addHover(section.appendChild(make('h2', '', title)), hover);
 
   if (rows.length > 0) {
     const table = section.appendChild(make('table'));

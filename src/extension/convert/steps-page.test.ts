@@ -1,0 +1,26 @@
+import { marked } from 'marked';
+import { expect, it } from 'vitest';
+import { say } from '../../formats/message';
+import { writeStepsPage } from './steps-page';
+
+const render = (conversion: Partial<Parameters<typeof writeStepsPage>[0]>) =>
+  marked.parse(writeStepsPage({ changes: [], losses: [], problems: [], steps: [], ...conversion }, 'stack.yml'));
+
+it('the page starts with the numbered steps and their commands, and leaves out empty sections', () => {
+  const steps = Array.from({ length: 10 }, (_, index) => ({
+    text: say('{0}', 'Run it.'),
+    commands: [`echo ${index}`],
+  }));
+  const html = String(render({ steps, changes: [say('{0}', 'mem_limit moved.')] }));
+
+  expect(html.match(/<ol>/g)).toHaveLength(1);
+  expect(html).toMatch(/<pre><code>echo 0\n.*<pre><code>echo 9\n.*What has changed.*mem_limit moved/s);
+  expect(html).not.toContain('Problems that remain');
+});
+
+it('the texts of a Compose file stay text', () => {
+  const text = '```\n<img src=x> [a](command:x)';
+  const html = render({ steps: [{ text: say('{0}', text), commands: [text] }], losses: [say('{0}', text)] });
+
+  expect(html).not.toMatch(/<img|<a /);
+});
