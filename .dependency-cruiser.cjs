@@ -50,7 +50,6 @@ const trialFloors = [
   'connections',
   'plan',
   'run',
-  'problems',
   'analysis',
   'compare',
   'doctor',

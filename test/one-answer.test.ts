@@ -15,11 +15,9 @@ import type { ClusterView } from '../src/stack/checks';
 import { openProject } from '../src/stack/project/open';
 import { readCluster } from '../src/stack/snapshot/read-swarm';
 import { analyse } from '../src/trials/analysis/analyse';
-import { connectionCodes } from '../src/trials/connections/words';
 import type { TrialCluster } from '../src/trials/copy/trial-cluster';
 import { connectionsIn } from '../src/trials/doctor/examine';
-import { problemsOfRules } from '../src/trials/problems/of-rules';
-import { planReport } from '../src/trials/report/plan-json';
+import { planData, planReport } from '../src/trials/report/plan-json';
 
 const project = {
   '.git/HEAD': '',
@@ -162,7 +160,9 @@ async function answersFor(from: string, to: string) {
   const preview = (await tryPreview({ ...editor, afterTrial })).connections.filter(isFailing);
 
   const [opened, request] = requestFor(editor);
-  const underlines = (await analyse(opened, { ...request, trial: undefined })).stacks.flatMap(problemsOfRules);
+  const underlines = (await analyse(opened, { ...request, trial: undefined })).stacks.flatMap(
+    ({ problems }) => problems,
+  );
   const checked = async (target: string) =>
     ((await jsonOf(check, target)).diagnostics as { severity: string; code: string; line: number }[])
       .filter(({ severity }) => severity !== 'information')
@@ -177,18 +177,18 @@ async function answersFor(from: string, to: string) {
         told({ code, place: `${declaration?.file}:${declaration?.line}` }),
       ),
       // On a running swarm, another machine may have a misspelt name. The rules still report it.
-      planAndDeploy: page.brokenConnections?.length
+      planAndDeploy: planData(page).brokenConnections?.length
         ? ofPlan(planReport(page) as never)
-        : page.flaws?.map(({ code, line }) => `${code} stack.yml:${line}`),
+        : planData(page).flaws.map(({ code, line }) => `${code} stack.yml:${line}`),
     },
     rules: {
       folder: await checked(folder),
       file: await checked(file),
       underlines: underlines
-        .filter(({ level }) => level)
+        .filter(({ severity }) => severity !== 'note')
         .map(({ code, places }) => `${code} stack.yml:${places?.[0]?.line}`),
     },
-    codes: preview.flatMap(connectionCodes),
+    codes: planData(await planForPage(editor)).brokenConnections?.flatMap(({ codes }) => codes) ?? [],
     runAll: [...(await rehearse(editor)).faults.keys()],
     doctor: (await connectionsIn({ cluster, host: nodeTimers })).tried.filter(isFailing).map(({ code }) => code),
   };

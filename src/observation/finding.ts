@@ -1,7 +1,7 @@
 import type { Node, Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import type { Severity } from '../problems/problem';
+import type { Problem, Severity } from '../problems/problem';
 import type { Repair } from './repair';
 
 export interface Subject {

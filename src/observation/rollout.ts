@@ -52,4 +52,3 @@ export interface RolloutDelays {
   /** True if tasks start, and neither their spec nor the known facts of their image have a health check. */
   readonly lacksHealthCheck: boolean;
 }
-

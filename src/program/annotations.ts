@@ -3,10 +3,9 @@
 import path from 'node:path';
 import { english } from '../formats/message';
 import { escapeCiCommands, oneLine } from '../formats/one-line';
-import type { Entry } from '../problems/problem';
 import type { FileProblem } from '../stack/checks';
 import type { SourceDocument } from '../stack/yaml/source';
-import type { Report } from '../trials/report/report';
+import type { Entry, Report } from '../trials/report/report';
 
 const escapeText = (text: string): string => escapeCiCommands(oneLine(text)).replaceAll('%', '%25');
 const escapeProperty = (text: string): string => escapeText(text).replace(/[:,]/g, encodeURIComponent);

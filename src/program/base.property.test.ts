@@ -71,7 +71,7 @@ it.each(someSettings(4, 5).map((changed) => [changed]))(
 
 function listProblems(output: string, levels: readonly Problem['level'][]): string[] {
   const report = JSON.parse(output.slice(output.indexOf('{\n')));
-  const problems: Problem[] = report.stacks[0].objections;
+  const problems: (Problem & { service: string })[] = report.stacks[0].objections;
   return problems.filter(({ level }) => levels.includes(level)).map(({ code, service }) => `${code}:${service}`);
 }
 

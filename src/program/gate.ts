@@ -1,4 +1,9 @@
 // Reads the options that decide the exit status of `check`, `plan` and `doctor`.
+import type { Gate } from '../problems/gate';
+import { codesMeantBy } from '../rules/codes';
+import { dataLeftBehind } from '../rules/data/data-left-behind';
+import { refusedDeployment } from '../rules/syntax/refused';
+import { UsageError } from './usage';
 
 /** Every command takes the words that any of them was released with. */
 const thresholds = {
@@ -26,7 +31,9 @@ export function readGate(options: GateOptions): Gate {
   const accept = (options.accept ?? []).flatMap((list) => list.split(',')).map((text) => text.trim());
   for (const text of accept) {
     if (!acceptance.test(text))
-      throw new UsageError(`--accept takes CODE or CODE:SERVICE, such as ${dataLeftBehind.code}:shop_db, not "${text}"`);
+      throw new UsageError(
+        `--accept takes CODE or CODE:SERVICE, such as ${dataLeftBehind.code}:shop_db, not "${text}"`,
+      );
     if (text.split(':')[0] === refusedDeployment.code)
       throw new UsageError("--accept can't accept a deployment that Docker refuses");
   }

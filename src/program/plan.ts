@@ -1,12 +1,14 @@
 import { english } from '../formats/message';
 import type { Gate } from '../problems/gate';
-import { gateMessages, gateOf, isBlocking } from '../problems/gate';
+import { gateMessages, isBlocking } from '../problems/gate';
+import { worstLevelFirst } from '../problems/problem';
+import { refusalProblem } from '../rules/syntax/refused';
 import { stackLabel } from '../stack/convert/namespace';
 import type { OpenedProject } from '../stack/project/open';
 import type { UnreadStack } from '../trials/complete/repository/complete-stacks';
-import type { Plan } from '../trials/plan/plan';
+import type { JudgedPlan } from '../trials/plan/plan';
+import { emptyPlan } from '../trials/plan/plan';
 import { hasChanges } from '../trials/plan/verdict';
-import { problemsOfPlan } from '../trials/problems/of-plan';
 import { reportMarkdown } from '../trials/report/markdown';
 import { reportOfChange } from '../trials/report/of-change';
 import { assumedIn, reportOfFolder } from '../trials/report/of-folder';
@@ -17,6 +19,7 @@ import type { Report } from '../trials/report/report';
 import { reportText } from '../trials/report/text';
 import { annotateReport } from './annotations';
 import { refuseSecondBase } from './arguments';
+import { readGate } from './gate';
 import { openAsDocker, openForTrial } from './open';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
@@ -28,7 +31,7 @@ import { askRegistries } from './plans/registries';
 import { shownPath } from './project';
 import type { Outcome } from './try-stack';
 import { isSeveral, printTrial, tryOpened } from './try-stack';
-import { printError, UsageError } from './usage';
+import { printError } from './usage';
 
 type Values = OptionValues<'plan'>;
 

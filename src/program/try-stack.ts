@@ -13,6 +13,7 @@ import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
 import { readClusterForTrial } from '../trials/connections/manager/read';
 import { reachesProxyFiles } from '../trials/connections/manager/stand-ins';
 import { engineOf, engineVersionOf } from './arguments';
+import { readIgnoredCodes } from './explain/codes';
 import type { OpenedArguments } from './open';
 import { machineFiles } from './open';
 import type { OptionValues } from './options/read';

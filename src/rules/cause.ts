@@ -4,6 +4,7 @@ import type { Message } from '../formats/message';
 import type { Level } from '../problems/problem';
 import type { FileRules } from './in-files';
 import type { SwarmRules } from './in-swarm';
+import type { CopyRules } from './on-copy';
 
 /** The text of `swarmscope explain`, of the manual's reference, and of the editor's help. All but `manual` is Markdown. */
 export interface Page {

@@ -2,6 +2,7 @@
 import type { Trouble } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
+import type { Level, Problem } from '../problems/problem';
 import type { Cause } from './cause';
 import { releasedCodes } from './cause';
 import { causes } from './list';

@@ -1,6 +1,17 @@
 // What a trial hands to the rules, and the problems that they make of it.
 import type { Service } from '../api';
+import type { Message } from '../formats/message';
+import { shortList } from '../observation/finding';
+import type { Problem } from '../problems/problem';
 import type { StoredService } from '../simulation/swarm/objects';
+import type { Evidence, TrialService } from '../stack/change/changed-service';
+import type { RegistryAnswers } from '../stack/change/registry';
+import type { ClusterView } from '../stack/checks/cluster/cluster-view';
+import type { FieldChange } from '../stack/compare/compare-stack';
+import type { LoadedStack } from '../stack/compose/load';
+import type { ResolveImage } from '../stack/deploy/deploy';
+import { taggedImage } from '../stack/deploy/image';
+import type { Cause } from './cause';
 
 /** How a change to a copy of the swarm shows a cause. */
 export interface CopyRules {
@@ -66,7 +77,7 @@ export interface ChangeFacts extends ChangeInputs {
   /** The services that hadn't settled when the trial had used its budget of events. */
   readonly undecided?: { readonly services: readonly string[]; readonly budget: number };
   /** What the trial assumed to get past failures. */
-  readonly assumptions?: readonly Message[];
+  readonly guessed?: readonly Message[];
 }
 
 export const startingServices = ({ services }: ChangeFacts): TrialService[] => services.filter(({ starts }) => starts);

@@ -1,6 +1,6 @@
 // Opens the page behind *Show Details*, and keeps the prepared changes that pages offer to apply.
 import * as vscode from 'vscode';
-import type { Plan  } from '../../trials/plan/plan';
+import type { JudgedPlan } from '../../trials/plan/plan';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { PlanLayout } from '../stacks/model/plan-layout';

@@ -1,4 +1,5 @@
 // Forecasts changes to a simulated swarm as if it were real, then applies them to compare the outcome.
+
 import { afterEach, expect, it } from 'vitest';
 import type { NodeSpec, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
@@ -10,7 +11,7 @@ import { planAndCheck } from '../../trials/analysis/testing/loaded';
 import { lowestCapacity, RolloutRecorder } from '../../trials/copy/rollout';
 import type { TrialOptions } from '../../trials/copy/trial-cluster';
 import { TrialCluster } from '../../trials/copy/trial-cluster';
-import { forecastRequests } from '../../trials/run/forecast/forecast-requests';
+import { forecastRequests } from '../../trials/report/testing/planned';
 import { changesOf, deploymentChanges } from '../../trials/run/prepared/changes';
 import { prepareDeployment } from '../../trials/run/prepared/deployment';
 import type { Write } from '../../trials/run/prepared/prepare';

@@ -1,9 +1,9 @@
 // Draws the report of a change to a real swarm as the text of a dialog, which has to fit on a small screen.
 import { shownText } from '../../formats/credentials';
 import { oneLine } from '../../formats/one-line';
-import type { FieldChange } from '../../stack/compare/compare-stack';
 import { fieldText } from '../../stack/change/field-text';
-import type { Plan  } from '../../trials/plan/plan';
+import type { FieldChange } from '../../stack/compare/compare-stack';
+import type { JudgedPlan } from '../../trials/plan/plan';
 import type { Consequence } from '../../trials/report/consequences';
 import { consequencesOf } from '../../trials/report/consequences';
 import type { PlanReport } from '../../trials/report/of-plan';

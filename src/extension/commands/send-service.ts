@@ -1,8 +1,8 @@
 import type { Service, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { digestWarning, pinImage } from '../../stack/deploy/image';
 import type { RegistryAnswers } from '../../stack/change/registry';
 import { resolveImages, withRegistryAnswer } from '../../stack/change/registry';
+import { digestWarning, pinImage } from '../../stack/deploy/image';
 import { repeatEdit } from '../../trials/run/prepared/edits';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';

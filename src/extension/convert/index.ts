@@ -1,6 +1,5 @@
 import * as vscode from 'vscode';
 import { findComposeFile } from '../../from-compose/compose-file';
-import { findComposeFile } from '../../stack/from-compose/compose-file';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { composeFileName } from '../manifest/compose-file-name';

@@ -1,8 +1,5 @@
 // Opens the stack file for a Compose file, beside a page with the remaining steps. The user decides whether to save it.
 import * as vscode from 'vscode';
-import { formatMessage } from '../../formats/message';
-import { summarize } from '../../from-compose/summary';
-import { t } from '../../views/model/l10n';
 import { projectDiskOf } from '../stack-files/projects';
 import { baseName, pathOfUri, placeOf } from '../stacks/files';
 import { trials } from '../thread/trials';

@@ -2,8 +2,8 @@ import { escapeMarkdown } from '../../formats/markdown';
 import type { Message } from '../../formats/message';
 import { formatMessage } from '../../formats/message';
 import { escapeEachLine, oneLine } from '../../formats/one-line';
-import { groupDiagnostics } from '../../stack/checks/grouping';
-import type { Conversion } from '../../stack/from-compose/convert';
+import type { Conversion } from '../../from-compose/convert';
+import { groupDiagnostics } from '../../rules/check/grouping';
 import { t } from '../../views/model/l10n';
 
 const sentence = (message: Message): string => escapeMarkdown(oneLine(formatMessage(message, t)));

@@ -1,11 +1,12 @@
 import * as vscode from 'vscode';
+import { defaultedValue } from '../../rules/variables/defaulted-value';
 import { beforeDeploy, stackLabel } from '../../stack';
-import { readingOnce } from '../../trials/analysis/read-stacks';
-import type { Plan  } from '../../trials/plan/plan';
 import { imagesOf, resolveImages } from '../../stack/change/registry';
-import { defaultedValues } from '../../trials/plan/unset-variables';
-import { defaultedCode } from '../../trials/plan/verdict';
+import { findDefaultedValues } from '../../stack/change/unset-uses';
+import { readingOnce } from '../../trials/analysis/read-stacks';
+import type { JudgedPlan } from '../../trials/plan/plan';
 import { planData } from '../../trials/report/plan-json';
+import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
 import { editorInputs, sourceOf, sourcesOf } from '../analysis/inputs';
 import type { ComparedCommit } from '../analysis/model/commit';
@@ -85,7 +86,9 @@ export class StackPlans implements vscode.Disposable {
 
     const { plan } = planned;
     if (plan.problems.some(({ code }) => code === defaultedValue.code)) {
-      const defaulted = findDefaultedValues(target.cluster, loaded, stack, variables.env).map(({ variable }) => variable);
+      const defaulted = findDefaultedValues(target.cluster, loaded, stack, variables.env).map(
+        ({ variable }) => variable,
+      );
       this.#last.set(keyOf(chosen), { swarm: target.swarm, defaulted });
     }
     this.#show(file, planned, inputs, usesVariables(loaded) ? variables.title : undefined);

@@ -1,5 +1,6 @@
 import { convertCompose } from '../../from-compose/convert';
 import { openProject } from '../../stack/project/open';
+import { forecastRequests } from '../../trials/analysis/judge';
 import { recordImages } from '../../trials/analysis/recording/record-images';
 import { copySwarm } from '../../trials/copy/copy-swarm';
 import { fullReport } from '../../trials/doctor/examine';
@@ -10,7 +11,6 @@ import { withTriedRepairs } from '../../trials/doctor/try-repairs';
 import { whatIf } from '../../trials/doctor/what-if';
 import { tryChaos } from '../../trials/exercises/chaos/stack-chaos';
 import { runTest } from '../../trials/exercises/scenario/run-scenario';
-import { forecastRequests } from '../../trials/run/forecast/forecast-requests';
 import { tryUpdate } from '../../trials/run/forecast/try-update';
 import { tryLiveConnections, tryLiveRepair } from '../../views/connections/live-trial';
 import { planAgainstCommit } from '../analysis/model/commit';

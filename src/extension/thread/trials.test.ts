@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { readStack } from '../../stack';
 import { inputsOf, planAndCheck } from '../../trials/analysis/testing/loaded';
+import { withLists } from '../../trials/report/testing/planned';
 import { TrialThread } from './trials';
 
 let folder: string;
@@ -47,8 +48,8 @@ describe('a trial in a worker thread', () => {
       return new TextEncoder().encode('secret');
     });
     const there = await trials.run('planForPage', inputsOf([given]));
-    expect(there).toEqual(await planAndCheck(given));
-    expect(there.flaws).not.toEqual([]);
+    expect(withLists(there)).toEqual(await planAndCheck(given));
+    expect(withLists(there).flaws).not.toEqual([]);
     expect(there.rollouts[0]?.tasks).toHaveLength(3);
     expect(new Set(asked)).toEqual(new Set(['/key.txt']));
   });

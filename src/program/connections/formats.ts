@@ -3,6 +3,7 @@ import type { ConnectionMap } from '../../trials/connections/map/connection-map'
 import { connectionMap, statusOf } from '../../trials/connections/map/connection-map';
 import { connectionData } from '../../trials/connections/words';
 import { reportOfConnections } from '../../trials/report/of-connections';
+import { failureData } from '../../trials/report/plan-json';
 import { reportText } from '../../trials/report/text';
 import { paletteOf } from '../palette';
 import { shownPath } from '../project';

@@ -1,9 +1,9 @@
 import { userLogins } from '../../client/node/user-logins';
 import type { LoginLookup } from '../../client/registry-login';
+import { imagesOf, queryRegistries } from '../../stack/change/registry';
 import type { ClusterView } from '../../stack/checks';
 import type { NamedStack } from '../../stack/project/together';
 import { combinedConfig } from '../../stack/project/together';
-import { imagesOf, queryRegistries } from '../../stack/change/registry';
 import type { SwarmLocation } from '../real-swarm';
 import { withSwarm } from '../real-swarm';
 

@@ -9,9 +9,9 @@ import {
   trimFolder,
 } from '../../observation/data/mounts';
 import { isDatabase } from '../../observation/data/servers';
+import { withoutDigest } from '../../stack/change/specs';
 import { mayHoldDatabase, namesFolder, unmountedDataFolder } from '../../stack/data/stored-data';
 import { taggedImage } from '../../stack/deploy/image';
-import { withoutDigest } from '../../trials/plan/deployment';
 
 /** The paths at which a server looks for the same data before and after a change. */
 interface DataFolder {

@@ -1,5 +1,8 @@
 import { say } from '../../formats/message';
 import type { Cause, Description } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import type { DataProblem } from './left-data';
+import { findLeftData } from './left-data';
 
 export const dataLeftBehind: Cause = {
   code: 'data-left-behind',

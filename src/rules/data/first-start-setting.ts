@@ -1,4 +1,10 @@
+import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
+import { findIgnoredChanges } from './first-start';
 
 export const firstStartSetting: Cause = {
   code: 'first-start-setting',
@@ -18,7 +24,12 @@ function* findLateSettings(facts: ChangeFacts): Generator<Problem> {
   for (const { name, settings, storage } of findIgnoredChanges(facts)) {
     if (settings.length === 0) continue;
 
-    const message = say('{0} reads {1} only at its first start, and already has data in {2}. The change has no effect, unless you also make it in the server by hand.', name, shortList(settings), storage);
+    const message = say(
+      '{0} reads {1} only at its first start, and already has data in {2}. The change has no effect, unless you also make it in the server by hand.',
+      name,
+      shortList(settings),
+      storage,
+    );
     yield doubtOf(firstStartSetting, [name], message);
   }
 }

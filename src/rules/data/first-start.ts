@@ -1,5 +1,10 @@
 // Finds the changed settings that an image reads only while it creates its data.
 
+import { findIgnoredSettings } from '../../stack/data/first-start';
+import type { ChangeFacts } from '../on-copy';
+import { startingServices } from '../on-copy';
+import { lastHoldersOf } from './holders';
+
 export function* findIgnoredChanges(facts: ChangeFacts) {
   const { cluster, images, isPresumedWorking } = facts;
 

@@ -1,4 +1,11 @@
+import { groupBy } from '../../formats/collections';
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import { differingKeys } from '../../stack/change/specs';
+import { scopedName } from '../../stack/convert/namespace';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { effectOf } from '../on-copy';
 
 export const ignoredVolumeEdit: Cause = {
   code: 'ignored-volume-edit',
@@ -15,9 +22,7 @@ export const ignoredVolumeEdit: Cause = {
  * Warns of volume edits that Docker ignores. Only the manager's volumes can be listed, so other nodes' options are
  * inferred from the current mounts.
  */
-function* findVolumeEdits(
-  { stack = '', loaded, cluster, isTried, services }: ChangeFacts,
-): Generator<Problem> {
+function* findVolumeEdits({ stack = '', loaded, cluster, isTried, services }: ChangeFacts): Generator<Problem> {
   if (!loaded || !isTried) return;
   const mounts = services.flatMap(({ before }) => before?.Spec.TaskTemplate.ContainerSpec?.Mounts ?? []);
   const present = groupBy(

@@ -1,5 +1,16 @@
+import { say } from '../../formats/message';
+import { isPerSlot } from '../../observation/data/mounts';
+import { isDatabase } from '../../observation/data/servers';
+import { shortList } from '../../observation/finding';
+import { replicasOf } from '../../observation/slots';
+import type { Problem } from '../../problems/problem';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
+import type { TrialService } from '../../stack/change/changed-service';
+import { nodesFor } from '../../stack/change/changed-service';
+import { mayHoldDatabase, storedDataOf } from '../../stack/data/stored-data';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf, startingServices } from '../on-copy';
 
 export const sharedData: Cause = {
   code: 'shared-data',
@@ -26,13 +37,17 @@ function* findSecondWriters(facts: ChangeFacts): Generator<Problem> {
 }
 
 /** Yields a doubt if the change lets two tasks write to the same files, which a database doesn't allow. */
-function* doubtSecondWriter({ name, before, running, wanted, rollout }: TrialService, { cluster, images }: ChangeFacts): Generator<Problem> {
+function* doubtSecondWriter(
+  { name, before, running, wanted, rollout }: TrialService,
+  { cluster, images }: ChangeFacts,
+): Generator<Problem> {
   const sharesNode = new Set(running.map(({ NodeID }) => NodeID)).size < running.length;
   if (!before || !cluster || sharesNode) return;
 
   const { ContainerSpec: container = {}, Placement } = wanted.TaskTemplate;
   const replicas = wanted.Mode?.Replicated?.Replicas ?? 0;
-  const overlaps = Boolean(rollout?.updates.length) && running.length > 0 && wanted.UpdateConfig?.Order === 'start-first';
+  const overlaps =
+    Boolean(rollout?.updates.length) && running.length > 0 && wanted.UpdateConfig?.Order === 'start-first';
   const grows = replicas > Math.max(1, replicasOf(before));
   if (!overlaps && !grows) return;
 

@@ -1,4 +1,8 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
 
 export const misspeltImage: Cause = {
   code: 'image-name',
@@ -17,7 +21,12 @@ function* findMisspeltImages({ services, meantImages = {} }: ChangeFacts): Gener
     const other = meant.get(image);
     if (other === undefined) continue;
 
-    const message = say('Swarmscope doesn’t know whether there is an image {0} for {2}. Did you mean {1}?', image, other, name);
+    const message = say(
+      'Swarmscope doesn’t know whether there is an image {0} for {2}. Did you mean {1}?',
+      image,
+      other,
+      name,
+    );
     yield doubtOf(misspeltImage, [name], message);
   }
 }

@@ -1,5 +1,10 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
 import { imageMissing } from './image-missing';
+import { imageLookupsOf } from './lookups';
 
 export const localImage: Cause = {
   code: 'local-image',

@@ -1,4 +1,10 @@
 // What the registries said about the images of a change to a real swarm.
+import type { TrialService } from '../../stack/change/changed-service';
+import type { RegistryAnswer } from '../../stack/change/registry';
+import { imageOf, queriesRegistry, withoutDigest } from '../../stack/change/specs';
+import { taggedImage } from '../../stack/deploy/image';
+import type { ChangeFacts } from '../on-copy';
+import { realSwarmOf } from '../on-copy';
 
 export interface ImageLookup {
   readonly service: TrialService;
@@ -27,7 +33,8 @@ function openQuestion(
   facts: ChangeFacts,
 ): ImageLookup['open'] {
   const current = before && taggedImage(imageOf(before.Spec.TaskTemplate));
-  if (current === undefined || withoutDigest(current) !== image) return starts && current !== image ? 'other-image' : undefined;
+  if (current === undefined || withoutDigest(current) !== image)
+    return starts && current !== image ? 'other-image' : undefined;
 
   const isDenied = answer?.kind === 'unknown' && answer.isDenied && !facts.withRegistryAuth;
   return queriesRegistry(facts, written, before?.Spec) && !isDenied ? 'running-tag' : undefined;

@@ -1,6 +1,11 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import { imageContents } from '../../simulation/daemon/images/contents';
 import { imageFacts } from '../../simulation/daemon/images/facts';
+import type { ChangedService } from '../../stack/change/changed-service';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf, unprovenServices } from '../on-copy';
 
 export const missingProgram: Cause = {
   code: 'missing-program',

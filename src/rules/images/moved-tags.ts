@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { limitOf, listImages, namesOf } from '../on-copy';
+import { imageLookupsOf } from './lookups';
 
 export const movedTags: Cause = {
   code: 'moved-tags',

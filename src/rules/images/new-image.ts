@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
+import { imageLookupsOf } from './lookups';
 
 export const newImage: Cause = {
   code: 'new-image',

@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { limitOf, listImages, namesOf } from '../on-copy';
+import { imageLookupsOf } from './lookups';
 
 export const unaskedRegistry: Cause = {
   code: 'new-images',
@@ -17,6 +22,9 @@ function* findUnaskedImages(facts: ChangeFacts): Generator<Problem> {
   const services = unasked.map(({ service }) => service);
   if (services.length === 0) return;
 
-  const message = say('Swarmscope doesn’t know whether the registry has {0} for the platforms of the nodes.', listImages(services));
+  const message = say(
+    'Swarmscope doesn’t know whether the registry has {0} for the platforms of the nodes.',
+    listImages(services),
+  );
   yield limitOf(unaskedRegistry, namesOf(services), message);
 }

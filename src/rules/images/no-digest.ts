@@ -1,4 +1,11 @@
+import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
+import { nodesFor } from '../../stack/change/changed-service';
+import { imageOf } from '../../stack/change/specs';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { limitOf, namesOf } from '../on-copy';
 
 export const noDigest: Cause = {
   code: 'no-digest',

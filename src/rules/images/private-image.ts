@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
+import { imageLookupsOf } from './lookups';
 
 export const privateImage: Cause = {
   code: 'private-image',
@@ -15,7 +20,11 @@ function* findPrivateImages(facts: ChangeFacts): Generator<Problem> {
   for (const { service, image, answer } of facts.withRegistryAuth ? [] : imageLookupsOf(facts)) {
     if (!service.starts || answer?.kind !== 'found' || !answer.needsLogin) continue;
 
-    const message = say('Swarmscope doesn’t know whether the nodes have a login to pull {0} for {1}.', image, service.name);
+    const message = say(
+      'Swarmscope doesn’t know whether the nodes have a login to pull {0} for {1}.',
+      image,
+      service.name,
+    );
     yield doubtOf(privateImage, [service.name], message);
   }
 }

@@ -1,4 +1,12 @@
+import { groupBy } from '../../formats/collections';
+import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
+import type { TrialService } from '../../stack/change/changed-service';
+import { taggedImage } from '../../stack/deploy/image';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { effectOf } from '../on-copy';
 
 export const loginNotSent: Cause = {
   code: 'registry-auth',
@@ -12,9 +20,7 @@ export const loginNotSent: Cause = {
   onCopy: findUnsentLogins,
 };
 
-function* findUnsentLogins(
-  { logins, withRegistryAuth, registry: answers, services }: ChangeFacts,
-): Generator<Problem> {
+function* findUnsentLogins({ logins, withRegistryAuth, registry: answers, services }: ChangeFacts): Generator<Problem> {
   // Skip images that the registry found: its answer shows whether they are private, which the plan lists under "Not
   // checked".
   const isOpen = ({ starts, image }: TrialService) => starts && answers?.get(taggedImage(image))?.kind !== 'found';

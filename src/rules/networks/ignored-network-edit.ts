@@ -1,4 +1,12 @@
+import type { NetworkResource } from '../../api/network';
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import { differingKeys } from '../../stack/change/specs';
+import { stackLabel } from '../../stack/convert/namespace';
+import { convertNetwork, joinedNetworks } from '../../stack/convert/objects';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { effectOf } from '../on-copy';
 
 export const ignoredNetworkEdit: Cause = {
   code: 'ignored-network-edit',

@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import { portHolder } from '../../stack/change/specs';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { effectOf } from '../on-copy';
 
 export const heldPort: Cause = {
   code: 'held-port',
@@ -17,7 +22,12 @@ function* findHeldPorts({ cluster, services }: ChangeFacts): Generator<Problem> 
       const held = portHolder(port, cluster);
       if (!held) continue;
 
-      const message = say('The service {0} publishes the port {1}, which the container {2} already uses on the manager.', name, held.port, held.container);
+      const message = say(
+        'The service {0} publishes the port {1}, which the container {2} already uses on the manager.',
+        name,
+        held.port,
+        held.container,
+      );
       yield effectOf(heldPort, [], message);
     }
   }

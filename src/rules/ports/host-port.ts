@@ -1,5 +1,11 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import { nodesFor } from '../../stack/change/changed-service';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf, unprovenServices } from '../on-copy';
+import { listHostnames } from '../unchecked/open-settings';
 
 export const hostPortInUse: Cause = {
   code: 'host-port',
@@ -20,7 +26,10 @@ function* findUnprovenPorts(facts: ChangeFacts): Generator<Problem> {
       if (port.PublishMode !== 'host' || !port.PublishedPort) continue;
 
       const holders = before?.Spec.EndpointSpec?.Ports?.some((old) => sameSpec(old, port)) ? running : [];
-      const known = new Set([cluster?.manager?.ports && cluster.manager.nodeID, ...holders.map(({ NodeID }) => NodeID)]);
+      const known = new Set([
+        cluster?.manager?.ports && cluster.manager.nodeID,
+        ...holders.map(({ NodeID }) => NodeID),
+      ]);
       const others = nodesFor(wanted, cluster).filter(({ ID }) => !known.has(ID));
       if (others.length === 0) continue;
 

@@ -1,4 +1,7 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import { effectOf } from '../on-copy';
 
 export const rivalPorts: Cause = {
   code: 'rival-stacks',
@@ -17,6 +20,8 @@ export function describeRivalPorts(stack: string, rival: string, ports: string, 
     rival,
     ports,
   );
-  const fix = say('If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in swarmscope.yml.');
+  const fix = say(
+    'If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in swarmscope.yml.',
+  );
   return effectOf(rivalPorts, services, message, fix);
 }

@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import { findPortRace } from '../../stack/change/moved-ports';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
 
 export const serviceOrder: Cause = {
   code: 'service-order',

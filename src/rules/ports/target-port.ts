@@ -1,5 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import { mentions } from '../../stack/change/risky-changes';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf, unprovenServices } from '../on-copy';
 
 export const newTargetPort: Cause = {
   code: 'target-port',

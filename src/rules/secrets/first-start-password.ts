@@ -1,4 +1,10 @@
+import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import { findIgnoredChanges } from '../data/first-start';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
 
 export const firstStartPassword: Cause = {
   code: 'first-start-password',
@@ -16,7 +22,12 @@ function* findLatePasswords(facts: ChangeFacts): Generator<Problem> {
   for (const { name, passwords, storage } of findIgnoredChanges(facts)) {
     if (passwords.length === 0) continue;
 
-    const message = say('Swarmscope doesn’t know whether {0} accepts the new {1}. The service’s image reads the password only at the first start, and the existing data in {2} keeps the old password. If the old and new passwords differ, change the password in the database first.', name, shortList(passwords), storage);
+    const message = say(
+      'Swarmscope doesn’t know whether {0} accepts the new {1}. The service’s image reads the password only at the first start, and the existing data in {2} keeps the old password. If the old and new passwords differ, change the password in the database first.',
+      name,
+      shortList(passwords),
+      storage,
+    );
     yield doubtOf(firstStartPassword, [name], message);
   }
 }

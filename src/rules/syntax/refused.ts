@@ -1,4 +1,7 @@
+import { verbatim } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
 
 export const refusedDeployment: Cause = {
   code: 'refused',

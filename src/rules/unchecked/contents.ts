@@ -1,4 +1,10 @@
+import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
+import { scopedName } from '../../stack/convert/namespace';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { limitOf, realSwarmOf } from '../on-copy';
 
 export const unreadContents: Cause = {
   code: 'contents',

@@ -1,5 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import { isFailure } from '../../simulation/swarm/precedent';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf, unprovenServices } from '../on-copy';
 
 export const earlierFailure: Cause = {
   code: 'earlier-failure',
@@ -21,7 +25,10 @@ function* findEarlierFailures(facts: ChangeFacts): Generator<Problem> {
     if (isRevert) continue;
 
     if (after.Precedents?.some(isFailure) && !rollout?.tasks.some(({ error }) => error)) {
-      const message = say('Swarmscope doesn’t know whether the new tasks of {0} fail in the same way as its earlier tasks.', name);
+      const message = say(
+        'Swarmscope doesn’t know whether the new tasks of {0} fail in the same way as its earlier tasks.',
+        name,
+      );
       yield doubtOf(earlierFailure, [name], message);
     }
     if (facts.hasUnclearExits?.(name)) {

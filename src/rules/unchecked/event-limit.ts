@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
 
 export const eventLimit: Cause = {
   code: 'event-limit',

@@ -1,4 +1,7 @@
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { effectOf } from '../on-copy';
 
 export const guessedStart: Cause = {
   code: 'guess',
@@ -11,6 +14,6 @@ export const guessedStart: Cause = {
   onCopy: listAssumptions,
 };
 
-function listAssumptions({ assumptions = [] }: ChangeFacts): Problem[] {
-  return assumptions.map((message) => effectOf(guessedStart, [], message));
+function listAssumptions({ guessed = [] }: ChangeFacts): Problem[] {
+  return guessed.map((message) => effectOf(guessedStart, [], message));
 }

@@ -1,5 +1,11 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import { nodesFor } from '../../stack/change/changed-service';
+import { healthCheckMount } from '../../stack/change/specs';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf, unprovenServices } from '../on-copy';
 
 export const untriedHealthCheck: Cause = {
   code: 'health-check',
@@ -21,7 +27,8 @@ function* findChecksOfMounts(facts: ChangeFacts): Generator<Problem> {
 
     const passing = running.filter(
       ({ Spec: { ContainerSpec: old } }) =>
-        sameSpec(old?.Healthcheck?.Test, container?.Healthcheck?.Test) && healthCheckMount(old)?.Source === mount.Source,
+        sameSpec(old?.Healthcheck?.Test, container?.Healthcheck?.Test) &&
+        healthCheckMount(old)?.Source === mount.Source,
     );
     const proven = new Set(passing.map(({ NodeID }) => NodeID));
     const nodes = nodesFor(wanted, facts.cluster);

@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import { verbatim } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { limitOf } from '../on-copy';
 
 export const valuesHidden: Cause = {
   code: 'hidden-values',
@@ -19,6 +24,9 @@ function* findHiddenValues({ hiddenValues: hidden }: ChangeFacts): Generator<Pro
   const values = [...hidden].slice(0, maxServices).map(([service, names]) => verbatim(`${names} (${service})`));
   if (hidden.size > maxServices) values.push(say('and {0} more', hidden.size - maxServices));
 
-  const message = say('Swarmscope doesn’t know whether these values change, because the snapshot hides them: {0}.', values);
+  const message = say(
+    'Swarmscope doesn’t know whether these values change, because the snapshot hides them: {0}.',
+    values,
+  );
   yield limitOf(valuesHidden, [...hidden.keys()], message);
 }

@@ -1,4 +1,10 @@
+import { say } from '../../formats/message';
+import { isJob } from '../../observation/observation';
+import { replicasOf } from '../../observation/slots';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf, realSwarmOf } from '../on-copy';
 
 export const missingHistory: Cause = {
   code: 'history',

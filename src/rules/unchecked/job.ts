@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import { isJob } from '../../observation/observation';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf, startingServices } from '../on-copy';
 
 export const unfinishedJob: Cause = {
   code: 'job',

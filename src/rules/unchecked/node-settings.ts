@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
+import { findOpenSettings, listHostnames } from './open-settings';
 
 export const nodeSettings: Cause = {
   code: 'node-settings',

@@ -1,8 +1,15 @@
 // Finds the settings that depend on a node or a program, unless a running task proves that they work.
 import type { Node } from '../../api';
 import { withoutCredentials } from '../../formats/credentials';
+import { hostnameOf, shortList } from '../../observation/finding';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { memoizeByObject } from '../../simulation/runtime/once';
+import type { TrialService } from '../../stack/change/changed-service';
+import { distinctSpecs, nodesFor, openRisks } from '../../stack/change/changed-service';
+import { isRaised, uncertainSettings } from '../../stack/change/fields';
+import { mayComplete } from '../../stack/change/specs';
+import type { ChangeFacts } from '../on-copy';
+import { unprovenServices } from '../on-copy';
 
 interface OpenSettings {
   readonly service: TrialService;

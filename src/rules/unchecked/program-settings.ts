@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
+import { findOpenSettings } from './open-settings';
 
 export const programSettings: Cause = {
   code: 'program-settings',
@@ -18,7 +23,12 @@ function* findNewSettings(facts: ChangeFacts): Generator<Problem> {
     if (ofProgram.length === 0) continue;
 
     const { name, image } = service;
-    const message = say('Swarmscope doesn’t know whether {0} (image {1}) works with {2}.', name, image, ofProgram.join('; '));
+    const message = say(
+      'Swarmscope doesn’t know whether {0} (image {1}) works with {2}.',
+      name,
+      image,
+      ofProgram.join('; '),
+    );
     yield doubtOf(programSettings, [name], message);
   }
 }

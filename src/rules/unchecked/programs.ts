@@ -1,4 +1,10 @@
+import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
+import type { TrialService } from '../../stack/change/changed-service';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { limitOf, listImages, namesOf, realSwarmOf, startingServices } from '../on-copy';
 
 export const imitatedPrograms: Cause = {
   code: 'programs',

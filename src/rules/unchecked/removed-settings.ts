@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
+import { findOpenSettings } from './open-settings';
 
 export const removedSettings: Cause = {
   code: 'removed-settings',
@@ -17,7 +22,12 @@ function* findRemovedSettings(facts: ChangeFacts): Generator<Problem> {
     if (removed.length === 0) continue;
 
     const { name, image } = service;
-    const message = say('Swarmscope doesn’t know whether {0} (image {1}) works without {2}.', name, image, removed.join('; '));
+    const message = say(
+      'Swarmscope doesn’t know whether {0} (image {1}) works without {2}.',
+      name,
+      image,
+      removed.join('; '),
+    );
     yield doubtOf(removedSettings, [name], message);
   }
 }

@@ -1,4 +1,9 @@
+import { say } from '../../formats/message';
+import { verbatim } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
 
 export const incompleteCopy: Cause = {
   code: 'uncopied',
@@ -14,7 +19,10 @@ export const incompleteCopy: Cause = {
 
 function* findGapsOfCopy({ outside = [], uncopied = [] }: ChangeFacts): Generator<Problem> {
   for (const name of outside) {
-    const message = say('Swarmscope doesn’t know what happens to {0}, whose tasks don’t run in the simulated copy.', name);
+    const message = say(
+      'Swarmscope doesn’t know what happens to {0}, whose tasks don’t run in the simulated copy.',
+      name,
+    );
     yield doubtOf(incompleteCopy, [name], message);
   }
   for (const error of uncopied) yield doubtOf(incompleteCopy, [], verbatim(error));

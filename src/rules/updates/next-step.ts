@@ -1,5 +1,17 @@
 // Names the next step towards an update in which no request to a route fails.
 
+import type { ServiceSpec } from '../../api/service';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { isDatabase } from '../../observation/data/servers';
+import { isGlobal } from '../../observation/observation';
+import type { PlannedRollout } from '../../observation/rollout';
+import { candidatesFor } from '../../observation/room';
+import type { TrialService } from '../../stack/change/changed-service';
+import { hasTraefikRoute } from '../../stack/change/specs';
+import { storedDataOf } from '../../stack/data/stored-data';
+import type { ChangeFacts } from '../on-copy';
+
 /** Yields the services that lose a task while they serve a route. */
 export function* findRoutedUpdates(facts: ChangeFacts) {
   for (const service of facts.services) {
@@ -50,4 +62,3 @@ function canStartFirst({ before, wanted, running }: TrialService, { cluster, ima
     candidatesFor({ ...task, Spec: wanted.TaskTemplate }, placed).candidates.some(({ failed }) => failed.size === 0),
   );
 }
-

@@ -1,5 +1,21 @@
+import type { Service } from '../../api/service';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import { isRolledBack, stackOf } from '../../observation/observation';
+import type { Problem } from '../../problems/problem';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import { fieldText } from '../../stack/change/field-text';
+import { withFileValues } from '../../stack/change/file-values';
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import type { FieldChange } from '../../stack/compare/compare-stack';
+import { compareStack } from '../../stack/compare/compare-stack';
+import type { LoadedStack } from '../../stack/compose/load';
+import { imageLabel, scopedName } from '../../stack/convert/namespace';
+import { taggedImage } from '../../stack/deploy/image';
 import type { Cause } from '../cause';
+import type { ChangeFacts, ChangeInputs } from '../on-copy';
+import { effectOf } from '../on-copy';
 
 export const revertedChange: Cause = {
   code: 'reverted-change',
@@ -88,7 +104,10 @@ function isSameEdit(field: FieldChange, other: FieldChange): boolean {
 const isKeyed = ({ path }: FieldChange): boolean => path.length > 1 && path.at(-1) !== 'constraints';
 
 /** Compares the files with the services' previous specs. Returns undefined if Docker would refuse the files. */
-function differencesBeforeLatestUpdate(cluster: ClusterView, { stack, loaded, showValues }: ChangeInputs & { stack: string; loaded: LoadedStack }) {
+function differencesBeforeLatestUpdate(
+  cluster: ClusterView,
+  { stack, loaded, showValues }: ChangeInputs & { stack: string; loaded: LoadedStack },
+) {
   const services = cluster.services?.map((service) => ({ ...service, Spec: service.PreviousSpec ?? service.Spec }));
   try {
     const compared = compareStack({ ...cluster, services }, loaded.config, stack, showValues);

@@ -1,4 +1,14 @@
+import type { ServiceSpec } from '../../api/service';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
+import { pinsClients, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import type { Problem } from '../../problems/problem';
+import { imageOf } from '../../stack/change/specs';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { effectOf } from '../on-copy';
+import { findRoutedUpdates, startsFirst } from './next-step';
 
 export const staleProxy: Cause = {
   code: 'stale-proxy',

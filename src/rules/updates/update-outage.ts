@@ -1,4 +1,8 @@
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { effectOf } from '../on-copy';
+import { findRoutedUpdates } from './next-step';
 
 export const updateOutage: Cause = {
   code: 'update-outage',

@@ -1,4 +1,10 @@
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import { findDefaultedValues } from '../../stack/change/unset-uses';
 import type { Cause } from '../cause';
+import type { ChangeFacts } from '../on-copy';
+import { effectOf } from '../on-copy';
 
 export const defaultedValue: Cause = {
   code: 'defaulted-value',
@@ -19,4 +25,9 @@ function* findLostValues({ givenCluster, loaded, stack = '', env }: ChangeFacts)
     yield effectOf(defaultedValue, services, describeDefaultedValue(variable, places));
 }
 
-export const describeDefaultedValue = (variable: string, places: string): Message => say('The variable {0} isn’t set, so its default overwrites the current value in the running stack: {1}. docker stack deploy doesn’t read .env.', variable, places);
+export const describeDefaultedValue = (variable: string, places: string): Message =>
+  say(
+    'The variable {0} isn’t set, so its default overwrites the current value in the running stack: {1}. docker stack deploy doesn’t read .env.',
+    variable,
+    places,
+  );

@@ -1,7 +1,13 @@
 // A service before and after a change, and what the running tasks prove about its new spec.
 import type { Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
+import { isRunning, takesTasks } from '../../observation/observation';
+import type { PlannedRollout } from '../../observation/rollout';
+import { nodeMeetsConstraints } from '../../observation/slots';
 import type { StoredService } from '../../simulation/swarm/objects';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import type { ClusterView } from '../checks/cluster/cluster-view';
+import { riskyChangesBetween, uncertainSettings } from './fields';
+import type { RiskyChange } from './risky-changes';
 
 export interface ChangedService {
   readonly name: string;

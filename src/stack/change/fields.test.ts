@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { ContainerSpec, Node, Service, Task } from '../../api';
 import { english } from '../../formats/message';
+import { sharedData } from '../../rules/data/shared-data';
+import { newTargetPort } from '../../rules/ports/target-port';
+import { factsOf, problemsOnCopy } from '../../rules/testing/change-facts';
+import { untriedHealthCheck } from '../../rules/unchecked/health-check';
+import { nodeSettings } from '../../rules/unchecked/node-settings';
+import { programSettings } from '../../rules/unchecked/program-settings';
+import { removedSettings } from '../../rules/unchecked/removed-settings';
 import { loadStack } from '../compose/load';
 import { wantedSpec } from '../convert/wanted-spec';
-import { writerDoubts } from '../../trials/plan/data/doubts';
-import { settingDoubts, targetPortDoubts } from '../../trials/plan/doubts';
-import { provenSettings } from '../../trials/plan/context';
+import { provenSettings } from './changed-service';
 import { riskyChangesBetween, uncertainSettings } from './fields';
 
 const objects = `
@@ -33,11 +38,13 @@ function doubts(old: string, now: string, { on = ['a'], isReplaced = true } = {}
   const running = on.map((NodeID) => ({ ...task, NodeID }) as Task);
   const cluster = { nodes, tasks: running };
   const service = { name: 'api', image: 'IMAGE', before, running, wanted: specOf(now) };
-  return [
-    ...settingDoubts(service, { cluster }, provenSettings(cluster), true),
-    ...writerDoubts(service, { cluster }, isReplaced),
-    ...targetPortDoubts(service),
-  ]
+  const facts = factsOf(
+    service,
+    { cluster, evidence: provenSettings(cluster), undescribedImages: ['IMAGE'] },
+    isReplaced,
+  );
+  const causes = [untriedHealthCheck, programSettings, removedSettings, nodeSettings, sharedData, newTargetPort];
+  return problemsOnCopy(facts, ...causes)
     .map(({ message }) =>
       english(message).replace(/^Swarmscope doesn’t know whether (api (\(image IMAGE\) works )?)?|\.$/g, ''),
     )

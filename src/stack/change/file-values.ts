@@ -1,6 +1,11 @@
 // Restores the values that a snapshot hides.
 import type { ServiceSpec } from '../../api';
 import { hiddenValue } from '../../formats/credentials';
+import type { ClusterView } from '../checks/cluster/cluster-view';
+import { withWantedValues } from '../compare/hidden-values';
+import type { LoadedStack } from '../compose/load';
+import { scopedName } from '../convert/namespace';
+import { wantedSpec } from '../convert/wanted-spec';
 
 type Files = { readonly loaded: LoadedStack; readonly stack: string };
 
@@ -40,4 +45,3 @@ export function withFileValues(
   }));
   return { cluster: { ...cluster, services, tasks }, hidden };
 }
-

@@ -1,10 +1,8 @@
 // A published port that moves between services. That is risky, because Docker deploys services in random order.
 import type { PortConfig } from '../../api';
-import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
+import type { ClusterView } from '../checks/cluster/cluster-view';
+import type { LoadedStack } from '../compose/load';
 import { scopedName } from '../convert/namespace';
-import type { Doubt } from '../../trials/plan/doubts';
-import type { PlanOptions } from '../../trials/plan/plan';
 
 export interface MovedPort {
   readonly port: number;

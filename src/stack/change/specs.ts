@@ -1,5 +1,17 @@
 // Small questions about the specs of a change, which both the trials and the rules ask.
-import type { Labels, ContainerSpec, Mount, PortConfig, Service, ServiceSpec, TaskSpec } from '../../api';
+import type { ContainerSpec, Labels, Mount, PortConfig, Service, ServiceSpec, TaskSpec } from '../../api';
+import {
+  disablesTraefik,
+  isEnableLabel,
+  isRuleLabel,
+  isServerUrlLabel,
+  readTraefikLabels,
+} from '../../formats/proxies/traefik/labels';
+import { isJob } from '../../observation/observation';
+import type { ClusterView } from '../checks/cluster/cluster-view';
+import { withWantedValues } from '../compare/hidden-values';
+import { imageLabel } from '../convert/namespace';
+import type { ResolveImage } from '../deploy/deploy';
 
 export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSpec?.Image ?? '';
 export const withoutDigest = (image: string): string => image.replace(/@.*/, '');
@@ -36,10 +48,13 @@ export function hasTraefikRoute({ Labels }: ServiceSpec): boolean {
 }
 
 /** Returns the keys whose values differ, without the values, which may be credentials. */
-export function differingKeys(section: string, present: Labels | null | undefined, wanted: Labels | null | undefined): string[] {
+export function differingKeys(
+  section: string,
+  present: Labels | null | undefined,
+  wanted: Labels | null | undefined,
+): string[] {
   const known = withWantedValues(present, wanted);
   return Object.keys({ ...present, ...wanted })
     .filter((key) => known?.[key] !== wanted?.[key] && !key.endsWith('vxlanid_list'))
     .map((key) => `${section}.${key}`);
 }
-

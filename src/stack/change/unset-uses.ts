@@ -1,5 +1,12 @@
 // Finds the values of running services that unset variables empty, or replace with a default.
+
+import { groupBy } from '../../formats/collections';
+import type { ClusterView } from '../checks/cluster/cluster-view';
+import type { FieldChange } from '../compare/compare-stack';
+import { compareStack } from '../compare/compare-stack';
+import type { LoadedStack } from '../compose/load';
 import { lookupIn, substitute, variablesIn } from '../compose/template';
+import { scopedName } from '../convert/namespace';
 import type { Path } from '../yaml/values';
 
 type Environment = Readonly<Record<string, string>>;

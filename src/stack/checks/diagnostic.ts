@@ -1,6 +1,6 @@
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
-import type { Severity } from '../../problems/problem';
+import type { Problem, Severity } from '../../problems/problem';
 
 export { english, formatMessage, type Message, type MessageValue, say } from '../../formats/message';
 

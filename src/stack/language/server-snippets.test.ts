@@ -1,11 +1,12 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files use this syntax for variables
+
 import { expect, it } from 'vitest';
 import type { ProfileName } from '../../api';
 import { checkStacks } from '../../rules/check/check';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { connectionsOfStacks } from '../../trials/analysis/testing/loaded';
-import { objectionsTo } from '../../trials/problems/objections';
-import { planStacks } from '../../trials/run/stacks/plan-stacks';
+import { objectionsTo } from '../../trials/report/plan-json';
+import { planStacks } from '../../trials/report/testing/planned';
 import { english } from '../checks';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { gateOf, isBlocking } from '../../problems/gate';
+import { isBlocking } from '../../problems/gate';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
 import type { OpenRequest } from '../../stack/project/open';
@@ -7,7 +7,7 @@ import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { silenceConnections } from '../doctor/silences';
-import { problemsOfPlan } from '../problems/of-plan';
+import { planData } from '../report/plan-json';
 import { analyse } from './analyse';
 import type { Analysis, AnalysisRequest } from './analysis';
 
@@ -39,8 +39,8 @@ async function swarmWith(texts: Files) {
 
 const blocking = ({ stacks }: Analysis) =>
   stacks
-    .flatMap(({ plan }) => problemsOfPlan(plan!))
-    .filter((problem) => isBlocking(problem, gateOf({ failOn: 'harm' })))
+    .flatMap(({ plan }) => plan!.problems)
+    .filter((problem) => isBlocking(problem, { failOn: 'harm', accept: [] }))
     .map(({ code }) => code);
 
 const shop = (network: string, comment = '') => ({
@@ -72,7 +72,7 @@ describe('silencing', () => {
   it('another code silences nothing', async () => {
     const result = await analysed(shop('front', '# swarmscope-ignore-line port-not-served'));
     expect(blocking(result)).toEqual(['broken-connection']);
-    expect(result.stacks[0]?.plan?.silencedCount).toBeUndefined();
+    expect(planData(result.stacks[0]!.plan!).silencedCount).toBeUndefined();
   });
 
   it('never hides harm to a connection that works today', async () => {
@@ -102,7 +102,7 @@ describe('silencing', () => {
   it('never hides data that stays behind', async () => {
     const cluster = await swarmWith({ 'shop/stack.yml': ledger('rows') });
     const result = await analysed({ 'shop/stack.yml': ledger('fresh') }, { cluster, ignore: ['data-left-behind'] });
-    expect(result.stacks[0]?.plan?.leftData?.[0]?.fix).toContain('Keep mounting shop_rows');
+    expect(planData(result.stacks[0]!.plan!).leftData?.[0]?.fix).toContain('Keep mounting shop_rows');
     expect(blocking(result)).toEqual(['data-left-behind']);
   });
 });
@@ -191,7 +191,10 @@ describe('a mounted path of Windows', () => {
   const mounting = (path: string) => ({
     'shop/stack.yml': `services: {app: {image: "nginx:1.27", volumes: ['${path}:/srv'], deploy: {replicas: 1}}}`,
   });
-  const doubtsOf = ({ stacks }: Analysis) => stacks[0]?.plan?.notChecked?.map(({ message }) => message).join();
+  const doubtsOf = ({ stacks }: Analysis) =>
+    planData(stacks[0]!.plan!)
+      .notChecked?.map(({ message }) => message)
+      .join();
 
   it('is a doubt on an invented swarm', async () => {
     const analysis = await analysed(mounting('C:\\data'));
@@ -260,7 +263,7 @@ it('only the connection to a container’s name fails for it', async () => {
   const app = 'app: {image: nginx, environment: [A_URL=http://store:80, B_URL=http://other:80]}';
   const { stacks } = await analysed({ 'stack.yml': file(`${app}, db: {image: nginx, container_name: store}`) });
 
-  expect(stacks[0]?.plan?.brokenConnections?.map(({ host }) => host)).toEqual(['store']);
+  expect(planData(stacks[0]!.plan!).brokenConnections?.map(({ host }) => host)).toEqual(['store']);
 });
 
 it('a wrong port is reported in the line of its own variable', async () => {
@@ -347,7 +350,7 @@ it('two stacks with one port get a warning as alternatives', async () => {
   const publishing = (name: string) => file(`${name}: {image: nginx, ports: ["80:80"]}`);
   const { stacks } = await analysed({ 'a/stack.yml': publishing('a'), 'b/stack.yml': publishing('b') });
 
-  expect(stacks.map(({ plan }) => plan?.warnings?.map(({ code }) => code) ?? [])).toEqual([[], ['rival-stacks']]);
+  expect(stacks.map(({ plan }) => planData(plan!).warnings.map(({ code }) => code))).toEqual([[], ['rival-stacks']]);
 });
 
 it('a neighbour whose variables can’t be read is absent, and a reported stack is unread', async () => {

@@ -1,6 +1,7 @@
 // What a command or view asks of the analysis, and what it gets.
 
 import type { Message } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { ClusterView, FileProblem } from '../../stack/checks';
 import type { LoadedStack } from '../../stack/compose/load';
 import type { ProjectDisk } from '../../stack/project/disk';
@@ -9,7 +10,7 @@ import type { SourceDocument } from '../../stack/yaml/source';
 import type { CompleteStack } from '../complete/fitting/complete-stack';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { Rivalry } from '../complete/repository/rival-stacks';
-import type { Plan, PlanOptions } from '../plan/plan';
+import type { JudgedPlan, PlanOptions } from '../plan/plan';
 import type { StackConnections } from './connections';
 import type { CopyContents } from './deploy';
 import type { TrialMemory } from './memory';

@@ -1,5 +1,8 @@
 import { commentLine } from '../../formats/words';
+import { checkStacks } from '../../rules/check/check';
 import type { ClusterView, FileProblem } from '../../stack/checks';
+import type { LoadedStack } from '../../stack/compose/load';
+import type { Plan } from '../plan/plan';
 
 const placeOf = ({ file, range }: FileProblem) => `${file} ${range.start}`;
 

@@ -2,21 +2,22 @@
 
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
-import { scopedName } from '../../stack/convert/namespace';
+import { english } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
 import type { Assumption } from '../complete/fitting/assumption';
 import { distinctAssumptions } from '../complete/fitting/assumption';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { MapService } from '../connections/map/connection-map';
-import { connectionCodes } from '../connections/words';
-import type { Plan, PlanFailure, PlanOptions } from '../plan/plan';
-import { problemsOfPlan, sumOfSilenced } from '../problems/of-plan';
+import type { JudgedPlan, PlanOptions } from '../plan/plan';
+import { countSilenced, doubtsAndLimits } from '../plan/verdict';
 import { unreadInputDoubts } from '../run/change/unread-inputs';
 import type { AnalysedStack } from './analysis';
 import type { Declaration } from './declaration';
 import { declarationAt, declarationOf } from './declaration';
-import { describeFix, reportsConnection } from './flaws';
+import { describeFix, explainsConnection } from './merge';
 import { ownersOfServices, PlaceFinder } from './places';
 import type { Silencer } from './silence';
 

@@ -4,9 +4,9 @@ import { isTerminal } from '../../api';
 import type { TriedConnection } from '../connections/connection';
 import type { ServiceState } from '../connections/map/connection-map';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { Plan, PlanOptions } from '../plan/plan';
-import { planStacks } from '../run/stacks/plan-stacks';
+import type { JudgedPlan, PlanOptions } from '../plan/plan';
 import { connectionsOfCrashed } from './crashed-clients';
+import { planStacks } from './judge';
 import { ownersOfServices } from './places';
 
 /** The copy at the trial's end. A network's name is its ID here, so that the parts of several trials fit together. */

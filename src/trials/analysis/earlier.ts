@@ -1,5 +1,20 @@
 // Compares a stack's problems with those of its earlier side, which is a commit or the running stack.
 
+import { english } from '../../formats/message';
+import type { Matched } from '../../problems/compare';
+import { matchItems } from '../../problems/compare';
+import type { Problem } from '../../problems/problem';
+import { firstService, identityOf } from '../../problems/problem';
+import { checkStacks } from '../../rules/check/check';
+import { withFileValues } from '../../stack/change/file-values';
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import { isFileProblem } from '../../stack/checks/diagnostic';
+import type { LoadedStack } from '../../stack/compose/load';
+import { loadStack } from '../../stack/compose/load';
+import { exportStack, stackText } from '../../stack/export/export-stack';
+import { isBrokenConnection } from '../plan/connections';
+import type { Plan, PlanOptions } from '../plan/plan';
+
 /** One state of a stack. Only a commit's side has a plan. */
 export interface Side {
   readonly written: LoadedStack;
@@ -19,7 +34,12 @@ export function readRunningSide(files: Pick<PlanOptions, 'loaded' | 'stack'>, cl
     return [key, { ...service, container_name, links }];
   });
   const text = stackText({ ...config, services: Object.fromEntries(services) });
-  const written = loadStack({ files: [{ name: 'running.yml', text }], folder: loaded.folder, env: {}, keepUnset: true });
+  const written = loadStack({
+    files: [{ name: 'running.yml', text }],
+    folder: loaded.folder,
+    env: {},
+    keepUnset: true,
+  });
   return { written, problems: checkStacks([{ stack: written, name: stack }], { cluster }) };
 }
 
@@ -54,7 +74,8 @@ function keysOfTried(problem: Problem, plan: Plan | undefined): { close: string;
   const close = identityOf({ ...problem, code }) + (problem.level === 'doubt' ? english(problem.message) : '');
 
   // One fault has another code in an update, but the same error.
-  const task = problem.kind === 'task' ? plan?.pending.find(({ service }) => service === firstService(problem)) : undefined;
+  const task =
+    problem.kind === 'task' ? plan?.pending.find(({ service }) => service === firstService(problem)) : undefined;
   return { close, rough: task ? `${task.service} ${task.message}` : close };
 }
 

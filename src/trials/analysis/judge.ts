@@ -1,5 +1,13 @@
 // Hands the facts of a trial to the rules.
 
+import { causes } from '../../rules/list';
+import { findConnectionProblems } from '../plan/connections';
+import type { JudgedPlan, PlanOptions } from '../plan/plan';
+import type { TriedChange } from '../run/change/result';
+import type { ForecastOptions } from '../run/forecast/forecast-requests';
+import { tryForecast } from '../run/forecast/forecast-requests';
+import { tryDeployment } from '../run/stacks/plan-stacks';
+
 export function judgeTrial({ plan, facts, seen }: TriedChange): JudgedPlan {
   const withRefusal = { ...facts, refusal: plan.refusal };
   const ofRules = causes.flatMap(({ onCopy }) => (onCopy ? [...onCopy(withRefusal)] : []));
@@ -26,4 +34,4 @@ export async function planStack(options: PlanOptions): Promise<JudgedPlan> {
 
 /** Says what requests would do to a swarm. Throws if its copy can't answer. */
 export const forecastRequests = async (options: ForecastOptions): Promise<JudgedPlan> =>
-  judgeTrial(await tryRequests(options));
+  judgeTrial(await tryForecast(options));

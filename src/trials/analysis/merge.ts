@@ -1,11 +1,31 @@
 // Makes one problem of a mistake in the files and of its effect on the copy. The deeper evidence wins.
+
+import { fileLineText } from '../../formats/file-line';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
+import { lostServer } from '../../rules/connections/lost-server';
+import { ambiguousName } from '../../rules/names/ambiguous-name';
+import { unknownName } from '../../rules/names/unknown-name';
+import { portNotServed } from '../../rules/ports/port-not-served';
+import type { FileProblem } from '../../stack/checks/diagnostic';
 import { bareName } from '../../stack/checks/discovery/names';
+import type { TriedConnection } from '../connections/connection';
+import { connectionCodes } from '../connections/words';
+import type { PlannedConnections } from '../plan/connections';
+import { findConnectionProblems, isBrokenConnection, isConnectionProblem } from '../plan/connections';
+import { failureOf } from '../plan/outcome';
+import type { JudgedPlan, Plan } from '../plan/plan';
+import { failingServices } from '../plan/verdict';
 
 /** True if a mistake in the files is the cause of a connection's result. */
 export function explainsConnection(mistake: Problem, connection: TriedConnection): boolean {
   const { kind, code, service, host, fault, leadsTo = [] } = connection;
   const cause = causeOf(mistake);
-  const isCause = connectionCodes(connection).includes(mistake.code) || (code !== undefined && cause?.leadsTo?.code === code);
+  const isCause =
+    connectionCodes(connection).includes(mistake.code) || (code !== undefined && cause?.leadsTo?.code === code);
   if (!isCause || (kind !== 'port' && kind !== 'route' && !isAboutHost(mistake, host))) return false;
 
   const owner = firstService(mistake) ?? '';
@@ -25,13 +45,17 @@ export function describeFix(mistake: FileProblem | undefined): Message | undefin
 
 /** Lets a new connection fail that the trial left open, if an error in the files decides it. No spec has a `container_name`. */
 export function decideConnections(plan: JudgedPlan, mistakes: readonly FileProblem[]): JudgedPlan {
-  const deciding = mistakes.filter((mistake) => mistake.severity !== 'note' && causeOf(mistake)?.leadsTo === unknownName);
+  const deciding = mistakes.filter(
+    (mistake) => mistake.severity !== 'note' && causeOf(mistake)?.leadsTo === unknownName,
+  );
   if (!plan.compared || deciding.length === 0) return plan;
 
   const connections = plan.compared.connections.map((connection): TriedConnection => {
     const isOpen = connection.result === 'not checked' && connection.before === undefined;
     const mistake = isOpen && deciding.find((one) => explainsConnection(one, connection));
-    return mistake ? { ...connection, result: 'fails', cause: mistake.message, fix: mistake.fixes[0]?.title } : connection;
+    return mistake
+      ? { ...connection, result: 'fails', cause: mistake.message, fix: mistake.fixes[0]?.title }
+      : connection;
   });
   return replaceConnections(plan, { ...plan.compared, connections });
 }
@@ -59,7 +83,10 @@ export function mergeMistakes(plan: JudgedPlan, mistakes: readonly FileProblem[]
   return {
     ...plan,
     ...(hidden.length > 0 && { settledAt: undefined }),
-    problems: [...explained, ...mistakes.map((mistake) => (merged.has(mistake) ? { ...mistake, isMerged: true } : mistake))],
+    problems: [
+      ...explained,
+      ...mistakes.map((mistake) => (merged.has(mistake) ? { ...mistake, isMerged: true } : mistake)),
+    ],
   };
 }
 

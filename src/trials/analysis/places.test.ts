@@ -5,7 +5,8 @@ import { nodeTimers as host } from '../../simulation/engine/listeners/host-timer
 import { loadStack } from '../../stack/compose/load';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import type { TriedConnection } from '../connections/connection';
-import type { Plan } from '../plan/plan';
+import { planData } from '../report/plan-json';
+import type { Sketch } from '../report/testing/plans';
 import { broken, connection, failing, failure, line, planWith, withConnections } from '../report/testing/plans';
 import { PlaceFinder } from './places';
 import { planAndCheck } from './testing/loaded';
@@ -31,7 +32,7 @@ const stacks = [
   filesOf('gate', 'gate.yml', '\nservices:\n  proxy: {image: traefik}'),
 ];
 const finder = new PlaceFinder(stacks, (path) => `shown/${path.split('/').at(-1)}`);
-const placed = (more: Partial<Plan>) => finder.withPlaces(planWith(more));
+const placed = (more: Sketch) => finder.withPlaces(planWith(more));
 
 const toDb = broken('shop_web', 'db');
 const toCache = broken('shop_web', 'cache', { declaredIn: inVariable('CACHE') });
@@ -40,8 +41,8 @@ const siteLine = { file: 'shown/site.conf', line: 2 };
 
 it('points each broken connection to its own declaration, if the files have it', async () => {
   const upstream = broken('shop_web', 'db', { ...inSite(2), port: 80, code: 'port-not-served', cause: say('Other') });
-  const { brokenConnections } = await placed(withConnections(toDb, toCache, upstream, broken('other_web', 'db')));
-  expect(brokenConnections?.map(({ place }) => place)).toEqual([line(5), line(6), siteLine, undefined]);
+  const { problems } = await placed(withConnections(toDb, toCache, upstream, broken('other_web', 'db')));
+  expect(problems.map(({ places }) => places?.[0])).toEqual([line(5), line(6), siteLine, undefined]);
 });
 
 it("finds a stack's start, and the service at fault in another stack", async () => {
@@ -57,7 +58,13 @@ it("finds a stack's start, and the service at fault in another stack", async () 
 
 it('points a changed connection to its declaration, unless that has vanished', async () => {
   const change = (kind: 'lost' | 'vanished', own: TriedConnection) =>
-    ({ kind, code: 'lost-server', service: own.service, host: own.host, connection: own }) as const;
+    ({
+      kind,
+      code: 'lost-server',
+      service: own.service,
+      host: own.host,
+      connection: { ...own, result: 'not checked' },
+    }) as const;
   const changes = [
     change('lost', broken('other_web', 'db')),
     change('lost', toDb),
@@ -65,11 +72,15 @@ it('points a changed connection to its declaration, unless that has vanished', a
     change('vanished', toDb),
   ];
 
-  const { connectionChanges } = await placed({
+  const changed = await placed({
     compared: { connections: [], services: [], changes: changes.map((one) => ({ ...one, message: say('') })) },
-    connectionChanges: changes.map((one) => ({ ...one, message: '' })),
   });
-  expect(connectionChanges?.map(({ place }) => place)).toEqual([undefined, line(5), line(6), undefined]);
+  expect(planData(changed).connectionChanges?.map(({ place }) => place)).toEqual([
+    undefined,
+    'stack.yml:5',
+    'stack.yml:6',
+    undefined,
+  ]);
 });
 
 it('links the lines of mounted files that a plan mentions, and nothing else', async () => {

@@ -1,17 +1,20 @@
 // Finds the lines of the user's files that a plan's problems point to.
 
 import type { FileLine } from '../../formats/file-line';
+import { english } from '../../formats/message';
 import { filePlacesIn, placeText } from '../../formats/place';
+import type { Problem } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
 import { StackView } from '../../stack/checks/stack-view';
 import { scopedName, shortName } from '../../stack/convert/namespace';
 import type { NamedStack } from '../../stack/project/together';
-import { causeKey } from '../connections/causes';
 import type { Connection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
+import { isBrokenConnection, isConnectionProblem } from '../plan/connections';
 import { outagesOf } from '../plan/outages';
 import type { MountedLine } from '../plan/places';
-import type { Plan, PlanOptions } from '../plan/plan';
-import { problemsOfPlan } from '../problems/of-plan';
+import type { JudgedPlan, Plan, PlanOptions } from '../plan/plan';
+import { allOfKind, triedConnections } from '../plan/verdict';
 import { declarationOf } from './declaration';
 
 type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
@@ -104,7 +107,11 @@ export class PlaceFinder {
       return problem.places || !line ? problem : { ...problem, places: [line] };
     });
 
-    return { ...plan, problems, places: { stack: this.stackLines([plan]).get(plan.stack), services, connections: declared } };
+    return {
+      ...plan,
+      problems,
+      places: { stack: this.stackLines([plan]).get(plan.stack), services, connections: declared },
+    };
   }
 
   /** Finds the mounted lines that connections and failures mention. */
@@ -112,7 +119,10 @@ export class PlaceFinder {
     const mentioned = [
       ...triedConnections(plan).map(({ service, declaredIn }) => ({ service, declaredIn })),
       ...allOfKind(plan, 'task').flatMap(({ services: [service = ''] = [], message, evidence = [] }) =>
-        filePlacesIn([message, ...evidence].map(english).join('\n')).map(({ place }) => ({ service, declaredIn: place })),
+        filePlacesIn([message, ...evidence].map(english).join('\n')).map(({ place }) => ({
+          service,
+          declaredIn: place,
+        })),
       ),
     ];
     const stackFiles = new Set(this.stacks.flatMap(({ loaded }) => loaded.sources).map(({ name }) => name));

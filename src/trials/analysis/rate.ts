@@ -1,5 +1,17 @@
 // Gives the problems of a plan their final levels, and joins the repeats of a mistake in the files.
 
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import type { MergedDiagnostic } from '../../rules/check/grouping';
+import { groupDiagnostics } from '../../rules/check/grouping';
+import { levelOf } from '../../rules/codes';
+import { unknownName } from '../../rules/names/unknown-name';
+import type { FileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/diagnostic';
+import type { JudgedPlan, Plan } from '../plan/plan';
+import { hasChanges, planSucceeds } from '../plan/verdict';
+import { isStartError } from './merge';
+
 /** A note is shown only if `showsNotes` is true, because a whole project has too many for a plan. */
 export function ratePlan(plan: JudgedPlan, showsNotes = false): JudgedPlan {
   const mistakes = plan.problems.filter(isFileProblem);
@@ -11,7 +23,10 @@ export function ratePlan(plan: JudgedPlan, showsNotes = false): JudgedPlan {
     ...notes.map((note) => ({ ...note, repeats: [] })),
   ];
 
-  const all = [...plan.problems.filter((problem) => !isFileProblem(problem)), ...grouped.map((group) => rateMistake(group, plan))];
+  const all = [
+    ...plan.problems.filter((problem) => !isFileProblem(problem)),
+    ...grouped.map((group) => rateMistake(group, plan)),
+  ];
   return {
     ...plan,
     problems: all.map((problem) => (plan.isGuess && problem.level ? { ...problem, level: 'doubt' } : problem)),
@@ -35,7 +50,18 @@ function rateMistake(group: MergedDiagnostic, plan: JudgedPlan): Problem {
 }
 
 /** A plan crosses threads, and may be shown to people who can't read the files. So it has no edits. */
-function leaveFile({ kind, code, severity, stack, services, host, places, message, fixes, isMerged }: FileProblem): Problem {
+function leaveFile({
+  kind,
+  code,
+  severity,
+  stack,
+  services,
+  host,
+  places,
+  message,
+  fixes,
+  isMerged,
+}: FileProblem): Problem {
   return { kind, code, severity, stack, services, host, places, message, fix: fixes[0]?.title, isMerged };
 }
 

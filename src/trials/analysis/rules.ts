@@ -5,6 +5,7 @@ import { groupBy } from '../../formats/collections';
 import { runToCompletion } from '../../formats/steps';
 import type { CheckOptions, StackToCheck } from '../../rules/check/check';
 import { checkEachStack } from '../../rules/check/check';
+import { levelOf, withLevel } from '../../rules/codes';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { FileProblem } from '../../stack/checks';
 import { readContents } from '../../stack/checks';

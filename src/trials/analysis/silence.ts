@@ -2,19 +2,18 @@
 import type { FileLine } from '../../formats/file-line';
 import { runToCompletion } from '../../formats/steps';
 import type { Problem } from '../../problems/problem';
-import { codesOf, identityOf } from '../../problems/problem';
+import { codesOf, firstService } from '../../problems/problem';
 import { silencedCodes, silencerOf } from '../../rules/check/silencing';
+import { brokenConnection } from '../../rules/connections/broken-connection';
+import { revertedChange } from '../../rules/updates/reverted-change';
 import type { FileProblem } from '../../stack/checks';
-import { scopedName } from '../../stack/convert/namespace';
 import { causeKey } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
 import { connectionCodes } from '../connections/words';
-import { plannedConnections } from '../plan/connections';
-import type { Plan } from '../plan/plan';
-import { problemsOfPlan } from '../problems/of-plan';
-import { wordsFor } from '../run/change/result';
+import { brokenProblem } from '../plan/connections';
+import type { JudgedPlan, Plan } from '../plan/plan';
 import type { AnalysedStack, AnalysisRequest } from './analysis';
-import { reportsConnection } from './flaws';
+import { explainsConnection, replaceConnections } from './merge';
 import type { PlaceFinder } from './places';
 
 type LineTest = (code: string, line: number) => boolean;
@@ -54,7 +53,8 @@ export class Silencer {
           })
         : plan;
     const standing = kept.problems.filter(
-      (problem) => isStanding(problem, plan) && this.#isMarked(codesOf(problem), this.#linesOf([firstService(problem)])),
+      (problem) =>
+        isStanding(problem, plan) && this.#isMarked(codesOf(problem), this.#linesOf([firstService(problem)])),
     );
 
     const isCounted = (finding: FileProblem) =>
@@ -79,7 +79,9 @@ export class Silencer {
   }
 
   /** True if a running swarm's problem is silenced for each of its connections, or else for each of its services. */
-  async silencesRunning(problem: Pick<Problem, 'code' | 'services' | 'subject'> & { readonly connections?: readonly TriedConnection[] }): Promise<boolean> {
+  async silencesRunning(
+    problem: Pick<Problem, 'code' | 'services' | 'subject'> & { readonly connections?: readonly TriedConnection[] },
+  ): Promise<boolean> {
     const { connections, services = [problem.subject?.name] } = problem;
     if (connections) return (await Promise.all(connections.map((one) => this.silences(one)))).every(Boolean);
 

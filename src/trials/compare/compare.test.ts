@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { worstLevelFirst } from '../../problems/problem';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
-import { problemsOfPlan } from '../problems/of-plan';
+import { planData } from '../report/plan-json';
 import { compareWithBase } from './compare';
 
 /** Null removes a file. */
@@ -22,14 +23,14 @@ async function compare(before: Files, edits: Files, asked: OpenRequest = { folde
 
   const { olderCount, repaired, removed, assumptions } = result.difference;
   const plans = result.stacks.flatMap(({ plan }) => plan ?? []);
-  const problems = plans.flatMap(problemsOfPlan);
+  const problems = plans.flatMap((plan) => worstLevelFirst(plan.problems)).filter(({ isMerged }) => !isMerged);
   const codesAt = (...levels: unknown[]) => problems.flatMap(({ level, code }) => (levels.includes(level) ? code : []));
   return {
     planned: plans.map(({ stack }) => stack),
     deployed: result.trial?.completed.map(({ stack }) => stack).sort(),
     stops: codesAt('failure', 'harm'),
     doubts: codesAt('doubt'),
-    findings: plans.flatMap(({ flaws = [] }) => flaws.map(({ code }) => code)),
+    findings: plans.flatMap((plan) => planData(plan).flaws.map(({ code }) => code)),
     isUntried: plans.some(({ isUntried }) => isUntried),
     olderCount,
     repaired: repaired.map(({ code }) => code),

@@ -1,11 +1,13 @@
 // Judges a change: the base is presumed to work, so only the problems that it lacks count.
+
+import { isFileProblem } from '../../stack/checks/diagnostic';
 import type { OpenedProject } from '../../stack/project/open';
 import { roundsOf } from '../analysis/analyse';
 import type { AnalysisRequest } from '../analysis/analysis';
+import { compareSides } from '../analysis/earlier';
 import { applyRules } from '../analysis/rules';
 import { readSettings } from '../analysis/settings';
 import type { Base, Comparison } from './comparison';
-import { compareFindings } from './findings';
 import { findEarlierRound, readSides } from './sides';
 
 /** Works as `analyse` does. Both sides get the swarm, the images file and the silenced codes that the project has now. */

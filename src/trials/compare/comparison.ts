@@ -1,6 +1,6 @@
 // What a comparison with an earlier state of the files needs, and what it gives.
 
-import type { Entry } from '../../problems/problem';
+import type { Problem } from '../../problems/problem';
 import type { Files } from '../../simulation/unix/files';
 import type { Analysis, AnalysisFiles } from '../analysis/analysis';
 import type { Assumption } from '../complete/fitting/assumption';

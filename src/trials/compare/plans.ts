@@ -1,5 +1,24 @@
 // Judges the plan of a change against the plan of its base. Only the new problems stay in it.
 
+import { fileLineText } from '../../formats/file-line';
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
+import { isDataProblem } from '../../rules/data/left-data';
+import { movedData } from '../../rules/data/moved-data';
+import { limitOf } from '../../rules/on-copy';
+import { nodeSettings } from '../../rules/unchecked/node-settings';
+import { programSettings } from '../../rules/unchecked/program-settings';
+import { incompleteCopy } from '../../rules/unchecked/uncopied';
+import { revertedChange } from '../../rules/updates/reverted-change';
+import { isFileProblem } from '../../stack/checks/diagnostic';
+import type { LoadedStack } from '../../stack/compose/load';
+import type { Side } from '../analysis/earlier';
+import { compareSides } from '../analysis/earlier';
+import { ratePlan } from '../analysis/rate';
+import type { JudgedPlan, Plan } from '../plan/plan';
+import { excuseServices, failingServices } from '../plan/verdict';
+
 export interface ComparedPlan {
   readonly plan: JudgedPlan;
   readonly olderCount: number;
@@ -12,13 +31,21 @@ export const isError = ({ severity }: Problem): boolean => severity === 'error';
 export function compareWithBasePlan(before: Side | undefined, written: LoadedStack, after: JudgedPlan): ComparedPlan {
   const { added, kept, gone } = compareSides(before, { written, problems: after.problems, plan: after });
 
-  const isNew = (problem: Problem) => isMereEffect(problem) || (added.includes(problem) && !isIndependent(problem, after));
+  const isNew = (problem: Problem) =>
+    isMereEffect(problem) || (added.includes(problem) && !isIndependent(problem, after));
   const problems = after.problems
     .filter(isNew)
-    .map((problem): Problem => (wasUnusable(problem, gone) ? { ...problem, level: 'doubt', clause: 'data may stay behind' } : problem));
+    .map(
+      (problem): Problem =>
+        wasUnusable(problem, gone) ? { ...problem, level: 'doubt', clause: 'data may stay behind' } : problem,
+    );
   const wereFailing = new Set(after.problems.filter((one) => one.kind === 'task' && !isNew(one)).map(firstService));
   const fails = [...problems, ...(after.silenced ?? [])].some(({ kind }) => kind === 'task');
-  const rest = { ...excuseServices(after, wereFailing), problems, settledAt: fails ? undefined : (after.settledAt ?? 0) };
+  const rest = {
+    ...excuseServices(after, wereFailing),
+    problems,
+    settledAt: fails ? undefined : (after.settledAt ?? 0),
+  };
 
   const isUntried = before?.plan && isStillRefused(before.plan, after) && !added.filter(isFileProblem).some(isError);
   const refused = isUntried ? markUntried(rest) : keepRefusal(rest, after);
@@ -81,7 +108,10 @@ function keepRefusal(plan: JudgedPlan, { problems }: JudgedPlan): JudgedPlan {
 
 function markUntried(plan: JudgedPlan): JudgedPlan {
   const { refusal: _, refusalNotes: __, missing: ___, withExamples: ____, ...rest } = plan;
-  const message = say('Docker refuses the stack {0} before and after the change, so only its files were checked.', plan.stack);
+  const message = say(
+    'Docker refuses the stack {0} before and after the change, so only its files were checked.',
+    plan.stack,
+  );
   const problems = plan.problems.filter(({ kind }) => kind !== 'refusal' && kind !== 'doubt');
   return { ...rest, isUntried: true, problems, limits: [limitOf(incompleteCopy, [], message)] };
 }

@@ -1,5 +1,7 @@
 // Plans the stacks that a change affects, on a copy that runs the base.
 
+import type { Matched } from '../../problems/compare';
+import type { Problem } from '../../problems/problem';
 import { beforeDeploy } from '../../stack/deploy/read';
 import type { AnalysedStack, CompletedStack, TrialResult } from '../analysis/analysis';
 import type { Completion, RequestWithTrial } from '../analysis/complete';
@@ -11,12 +13,9 @@ import { profileOf, tryCompleted } from '../analysis/trial';
 import type { Assumption } from '../complete/fitting/assumption';
 import { distinctAssumptions } from '../complete/fitting/assumption';
 import { hasMissingInputs } from '../complete/fitting/complete-stack';
-import { wordsFor } from '../run/change/result';
 import { describeInputs, renameVersionedObjects, retagRebuiltImages } from './changes';
-import type { Finding } from './findings';
-import { compareFindings } from './findings';
-import type { Matched } from '../../problems/compare';
-import { comparePlans, discountInventedNodes, isError } from './plans';
+import type { ComparedPlan } from './plans';
+import { compareWithBasePlan, discountInventedNodes, isError } from './plans';
 import type { Sides } from './sides';
 import { findEarlierRound } from './sides';
 
@@ -60,7 +59,9 @@ async function tryRound(round: Round, change: Change) {
 
   const changed = await findChanged(before, after, change);
   const hasNews = (read: ReadStack) =>
-    checked.some(({ opened, findings }) => opened === read.opened && findings.added.some(({ severity }) => severity !== 'note'));
+    checked.some(
+      ({ opened, findings }) => opened === read.opened && findings.added.some(({ severity }) => severity !== 'note'),
+    );
   const affected = new Set(round.stacks.filter((read) => changed.has(read.stack) || hasNews(read)).map(nameOf));
   const focus = (whole: Round): Round => ({
     stacks: whole.stacks.filter(({ stack }) => affected.has(stack)),

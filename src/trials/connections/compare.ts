@@ -1,12 +1,21 @@
 // Compares the connections before and after a change, and says how serious each difference is.
 
 import { groupBy } from '../../formats/collections';
-import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import { shortList } from '../../observation/finding';
 import { stackOf } from '../../observation/observation';
+import type { Level } from '../../problems/problem';
+import { brokenConnection } from '../../rules/connections/broken-connection';
+import { lostServer } from '../../rules/connections/lost-server';
+import { redirectedConnection } from '../../rules/connections/redirected-connection';
+import { uncheckedConnection } from '../../rules/connections/unchecked-connection';
+import { vanishedConnection } from '../../rules/connections/vanished-connection';
+import { changedPort } from '../../rules/ports/changed-port';
+import { otherPort } from '../../rules/ports/other-port';
+import { lostHost } from '../../rules/routes/lost-host';
+import { wrongService } from '../../rules/routes/wrong-service';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { bareName } from '../../stack/checks/discovery/names';
 import type { Connection, ConnectionQuestion, TriedConnection } from './connection';

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { planStack } from '../report/testing/planned';
 import '../../imitations/guests/install';
 import { disk } from '../../client/user-files/node/disk';
 import { english } from '../../formats/message';
@@ -10,7 +11,6 @@ import { useShellLibrary } from '../../simulation/engine/listeners/shell-library
 import { readCluster, readSnapshot } from '../../stack/snapshot/read-swarm';
 import { fullReport } from '../doctor/examine';
 import { readForReport } from '../doctor/read-for-report';
-import { planStack } from '../run/stacks/plan-stacks';
 import type { TriedConnection } from './connection';
 import type { Services } from './testing/stacks';
 import { client, nginx, openSwarm, postgres, routed, stackOf, traefik, traefikWith, whoami } from './testing/stacks';

@@ -4,8 +4,10 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeText } from '../../formats/place';
+import type { Cause } from '../../rules/cause';
 import { codesMeantBy } from '../../rules/codes';
-import { causes } from '../../rules/list';
+import { noSharedNetwork } from '../../rules/names/no-shared-network';
+import { oldClient } from '../../rules/routes/old-client';
 import { isOwnHost } from './collect';
 import type { Connection, TriedConnection } from './connection';
 import { unknownSettings } from './outcomes';
@@ -144,7 +146,10 @@ export function connectionCodes({ code, fault }: Pick<TriedConnection, 'code' | 
   return [...new Set([...(ofFault ? [ofFault.code] : []), ...(code ? codesMeantBy(code) : [])])];
 }
 
-const causesOfFaults: Readonly<Partial<Record<string, Cause>>> = { [oldClient.code]: oldClient, networks: noSharedNetwork };
+const causesOfFaults: Readonly<Partial<Record<string, Cause>>> = {
+  [oldClient.code]: oldClient,
+  networks: noSharedNetwork,
+};
 
 /** Converts a connection for JSON output. `words` formats its messages. */
 export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {

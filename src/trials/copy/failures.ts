@@ -12,6 +12,7 @@ import { isUnclear } from '../../observation/slots';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { Outcome, Precedent, Trait } from '../../simulation/swarm/precedent';
 import { precedentFor, precedentOf } from '../../simulation/swarm/precedent';
+import { mayComplete } from '../../stack/change/specs';
 import type { ClusterView } from '../../stack/checks';
 
 /** A task of the original swarm, with its real timestamps but the copy's IDs in its spec. */
@@ -38,7 +39,6 @@ const provenLife = 10_000;
 
 export const slotOf = ({ Slot, NodeID }: Task): number | string | undefined => Slot || NodeID;
 const changedAt = (task: Task): number => Date.parse(stateSince(task));
-
 
 /**
  * Returns the failures that would happen again, as precedents (known outcomes) for the copy. `tasks` is sorted newest

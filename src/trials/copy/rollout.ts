@@ -1,7 +1,8 @@
-import type { TaskState, UpdateState } from '../../api';
+import type { UpdateState } from '../../api';
 import { compareTaskStates } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { runsNow } from '../../observation/observation';
+import type { Rollout, RolloutTask } from '../../observation/rollout';
 import type { StoredNode, StoredTask } from '../../simulation/swarm/objects';
 import type { TrialCluster } from './trial-cluster';
 

@@ -21,8 +21,8 @@ import {
 import type { ServiceView, Slot } from '../../observation/slots';
 import { isLive, nodeMeetsConstraints, serviceViewOf } from '../../observation/slots';
 import { describeDataLeftBehind } from '../../rules/data/data-left-behind';
-import { storedDataOf } from '../../stack/data/stored-data';
 import { hasWrittenData } from '../../rules/data/holders';
+import { storedDataOf } from '../../stack/data/stored-data';
 import type { ExaminedSwarm } from './report';
 
 /** After this many milliseconds, the user has probably accepted a move, and the warning becomes a note. */

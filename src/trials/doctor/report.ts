@@ -11,7 +11,7 @@ import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../
 import { attachmentsOf, byID, stackOf } from '../../observation/observation';
 import type { Gate } from '../../problems/gate';
 import { idleAcceptances, isBlocking } from '../../problems/gate';
-import { codesMeantBy } from '../../rules/codes';
+import { codesMeantBy, withLevel } from '../../rules/codes';
 import { describeProbeFailed } from '../../rules/unchecked/probe-failed';
 import { describeWhatIfFailed } from '../../rules/unchecked/what-if-failed';
 import type { ClusterView } from '../../stack/checks';
@@ -19,7 +19,6 @@ import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-user
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
-import { problemOfFinding } from '../problems/of-findings';
 import { uncheckedConnections, withBrokenConnections, withoutConnectionRisks } from './broken';
 import { movedFromData } from './moved';
 import { withMutualWaits } from './mutual-wait';

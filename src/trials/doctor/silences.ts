@@ -2,8 +2,7 @@
 
 import { say } from '../../formats/message';
 import { decodeTextFile } from '../../formats/text';
-import { theSwarm } from '../../observation/finding';
-import { silencedCodes } from '../../rules/check/silencing';
+import { brokenConnection } from '../../rules/connections/broken-connection';
 import type { OpenedProject } from '../../stack/project/open';
 import { analyse } from '../analysis/analyse';
 import type { AnalysisRequest } from '../analysis/analysis';

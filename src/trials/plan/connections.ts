@@ -2,9 +2,10 @@
 
 import { groupBy } from '../../formats/collections';
 import { hiddenValue } from '../../formats/credentials';
-import type { FileLine } from '../../formats/file-line';
-import type { Message } from '../../formats/message';
 import { stackOf } from '../../observation/observation';
+import type { Problem } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
+import { brokenConnection } from '../../rules/connections/broken-connection';
 import type { ClusterView } from '../../stack/checks';
 import { causeKey } from '../connections/causes';
 import type { ComparedConnections, ConnectionChange } from '../connections/compare';
@@ -13,14 +14,7 @@ import type { ExampleValues } from '../connections/invented';
 import type { MapService } from '../connections/map/connection-map';
 import type { ServiceScope } from '../connections/try-all';
 import { compareAroundChange } from '../connections/try-all';
-import {
-  connectionCodes,
-  connectionData,
-  connectionLine,
-  connectionNotes,
-  distinctBrokenConnections,
-  isNewlyBroken,
-} from '../connections/words';
+import { connectionCodes, connectionLine, distinctBrokenConnections, isNewlyBroken } from '../connections/words';
 import type { TrialCluster } from '../copy/trial-cluster';
 
 export interface PlannedConnections extends ComparedConnections {
@@ -97,12 +91,18 @@ export const isBrokenConnection = (problem: Problem): problem is ConnectionProbl
   isConnectionProblem(problem) && problem.connection.result === 'fails';
 
 /** Returns one problem for each service and cause. Those of the change come first. */
-export function findConnectionProblems({ connections = [], changes = [] }: Partial<ComparedConnections> = {}): ConnectionProblem[] {
+export function findConnectionProblems({
+  connections = [],
+  changes = [],
+}: Partial<ComparedConnections> = {}): ConnectionProblem[] {
   const changesByConnection = new Map(changes.map((change) => [change.connection, change]));
   const failing = distinctBrokenConnections([...changesByConnection.keys(), ...connections]);
   const others = changes.filter(({ connection }) => connection.result !== 'fails');
 
-  return [...failing.map((connection) => brokenProblem(connection, changesByConnection.get(connection))), ...others.map(changeProblem)];
+  return [
+    ...failing.map((connection) => brokenProblem(connection, changesByConnection.get(connection))),
+    ...others.map(changeProblem),
+  ];
 }
 
 function changeProblem(change: ConnectionChange): ConnectionProblem {

@@ -1,13 +1,8 @@
-import type { Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
-import { isRunning, takesTasks } from '../../observation/observation';
-import { nodeMeetsConstraints } from '../../observation/slots';
-import type { StoredService } from '../../simulation/swarm/objects';
-import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import type { Message } from '../../formats/message';
+import { english, formatMessage } from '../../formats/message';
 import type { ClusterView } from '../../stack/checks';
-import { riskyChangesBetween, uncertainSettings } from '../../stack/change/fields';
 import type { Guess } from './guesses';
-import type { PlannedRollout, PlanOptions } from './plan';
-import type { RiskyChange } from '../../stack/change/risky-changes';
+import type { PlanOptions } from './plan';
 
 /**
  * The facts against which a change is judged. Only a deployment has `stack`, `loaded` and `read`. Once the change is
@@ -29,4 +24,3 @@ export const wordsFor =
   ({ translations }: Pick<ChangeContext, 'translations'>) =>
   (message: Message): string =>
     formatMessage(message, (text, ...values) => english({ text: translations?.[text] ?? text, values }));
-

@@ -1,16 +1,15 @@
 // Keeps credentials out of a plan's messages.
 
-import type { ServiceSpec } from '../../api';
 import type { CredentialContext } from '../../formats/credentials';
 import { credentialContextOf, hiddenValue, namesIn, shownOutput, shownText } from '../../formats/credentials';
-import type { ClusterView } from '../../stack/checks';
-import { withWantedValues } from '../../stack/compare/hidden-values';
-import { scopedName } from '../../stack/convert/namespace';
-import { wantedSpec } from '../../stack/convert/wanted-spec';
+import { verbatim } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
+import { specInFiles } from '../../stack/change/file-values';
 import type { TrialCluster } from '../copy/trial-cluster';
 import { quotedOutputs } from '../copy/waiting-tasks';
 import type { ChangeContext } from './context';
-import type { Plan, PlanOptions } from './plan';
+import { wordsFor } from './context';
+import type { Plan } from './plan';
 
 /** Hides the values that a Docker error may quote from the files. */
 export const shownRefusal = (refusal: string): string =>

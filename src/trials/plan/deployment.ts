@@ -1,19 +1,20 @@
 // The result of deploying a stack to a swarm's copy, with the specs that Docker would send to the original.
 
-import type { ContainerSpec, Mount, PortConfig, Service, ServiceSpec, TaskSpec } from '../../api';
+import type { ContainerSpec, Service, ServiceSpec, TaskSpec } from '../../api';
 import { incremented } from '../../api/exact-integers';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isJob } from '../../observation/observation';
 import { imageFacts, onlySoundsMissing } from '../../simulation/daemon/images/facts';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import { movedPorts } from '../../stack/change/moved-ports';
+import { imageOf, queriesRegistry, withoutDigest } from '../../stack/change/specs';
 import { namesByID } from '../../stack/compare/compare-stack';
 import { minimalUpdateSpec } from '../../stack/compare/minimal-update-spec';
 import { imageLabel } from '../../stack/convert/namespace';
 import { deployStack } from '../../stack/deploy/deploy';
 import { pinImage, taggedImage, withDigest, withTag } from '../../stack/deploy/image';
 import type { TrialCluster } from '../copy/trial-cluster';
-import { movedPorts } from '../../stack/change/moved-ports';
 import type { PlanOptions } from './plan';
 import type { MadeChange } from './services';
 
@@ -188,4 +189,3 @@ function rewrittenPart(
   if (!sameSpec(sorted(storedForm.ports), sorted(other.ports))) return undefined;
   return Object.keys(storedForm).find((part) => !sameSpec(storedForm[part], other[part]));
 }
-

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ContainerSpec, Node, Service, ServiceSpec, Task, TaskSpec } from '../../api';
-import { nodesFor, openRisks, provenSettings } from './context';
+import { nodesFor, openRisks, provenSettings } from '../../stack/change/changed-service';
 import { uncertainSettings } from '../../stack/change/fields';
 
 const specOf = (container: ContainerSpec): TaskSpec => ({ ContainerSpec: { Image: 'api:1', ...container } });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ContainerSpec, NetworkResource, Service, Task, TaskSpec } from '../../api';
 import { english } from '../../formats/message';
+import { provenSettings } from '../../stack/change/changed-service';
 import { loadStack } from '../../stack/compose/load';
-import { provenSettings } from './context';
 import { guessFor, isSameGuess } from './guesses';
 import type { Failure } from './outcome';
 

@@ -1,19 +1,14 @@
 import { expect, it } from 'vitest';
-import { checkStacks } from '../../rules/check/check';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
-import { english } from '../../stack/checks';
-import { newErrors, withFlaws } from '../analysis/flaws';
-import { objectionsTo } from '../problems/objections';
+import { planAndCheck } from '../analysis/testing/loaded';
+import { objectionsTo } from '../report/plan-json';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
-import { planStack } from '../run/stacks/plan-stacks';
 
 useShellLibrary();
 
 async function planAfter(before: object, after: object) {
   const cluster = await swarmAfter(before);
-  const options = { ...stackOptions(after), cluster };
-  const found = checkStacks([{ stack: options.loaded, name: 'shop' }], { cluster });
-  return withFlaws(await planStack(options), options.loaded, found, english, newErrors(found, options, cluster));
+  return planAndCheck({ ...stackOptions(after), cluster });
 }
 
 it('a variable that names a missing secret is harm only in the deployment that adds it', async () => {

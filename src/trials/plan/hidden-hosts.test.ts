@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { hiddenValue } from '../../formats/credentials';
+import { planStack } from '../report/testing/planned';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
-import { planStack } from '../run/stacks/plan-stacks';
 
 const services = (API_URL: string) => ({
   app: { image: 'acme/app', environment: { API_URL } },

@@ -6,8 +6,8 @@ import { OwnImages } from '../../stack/images/own-images';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readSnapshot } from '../../stack/snapshot/read-swarm';
 import { openSwarm } from '../connections/testing/stacks';
+import { planStack } from '../report/testing/planned';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
-import { planStack } from '../run/stacks/plan-stacks';
 import type { PlanOptions } from './plan';
 
 /** Plans a stack beside the files of its repository. */

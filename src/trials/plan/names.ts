@@ -1,8 +1,5 @@
-import { say } from '../../formats/message';
-import { shortList } from '../../observation/finding';
 import type { StoredTask } from '../../simulation/swarm/objects';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { Doubt } from './doubts';
 
 /** A name that containers of a service can no longer resolve. */
 export interface LostName {

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import type { PlannedRollout } from '../../observation/rollout';
+import { hasTraefikRoute } from '../../stack/change/specs';
 import { briefOutage, newTask, oldTask, rollout } from '../report/testing/plans';
 import { outagesOf } from './outages';
-import type { Plan, PlannedRollout } from './plan';
-import { hasTraefikRoute } from './rollouts';
+import type { Plan } from './plan';
 
 const outages = (one: PlannedRollout, pending: object[] = []) =>
   outagesOf({ rollouts: [one], pending } as unknown as Plan);

@@ -7,13 +7,13 @@ import { readCluster } from '../../stack/snapshot/read-swarm';
 import type { Services } from '../connections/testing/stacks';
 import { openSwarm, stackOf, traefik, traefikWith } from '../connections/testing/stacks';
 import { reportOfPlan } from '../report/of-plan';
+import type { ListedPlan } from '../report/testing/planned';
+import { planStack } from '../report/testing/planned';
 import { doubt, planWith } from '../report/testing/plans';
 import { reportText } from '../report/text';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
 import { tryUpdate } from '../run/forecast/try-update';
-import { planStack } from '../run/stacks/plan-stacks';
 import { outagesOf } from './outages';
-import type { Plan } from './plan';
 
 useShellLibrary();
 
@@ -31,7 +31,7 @@ const inner = (more = {}) => ({ image: 'acme/site:1', ...more });
 const updated = (service: object) => ({ ...service, hostname: 'new' });
 
 /** Returns what a proxy adds to an outage in seconds, with a plus for the application's start. */
-function summarizeOutage(plan: Plan, name: string): string {
+function summarizeOutage(plan: ListedPlan, name: string): string {
   const outage = outagesOf(plan).find(({ service }) => service === name);
   if (!outage) return 'none';
 
@@ -40,7 +40,7 @@ function summarizeOutage(plan: Plan, name: string): string {
   return `${milliseconds > 0 ? 'gap' : 'overlap'} ${added}${addsStartTime ? '+' : ''}`;
 }
 
-const adviceFor = ({ warnings = [] }: Plan, name: string) =>
+const adviceFor = ({ warnings = [] }: ListedPlan, name: string) =>
   warnings.flatMap(({ code, services, message }) => (services?.includes(name) ? `${code} ${message}` : [])).join();
 
 describe('the shapes of an update', () => {
@@ -92,7 +92,7 @@ describe('the shapes of an update', () => {
     ...Object.fromEntries(table.map(([name, , , service]) => [name, service])),
   };
   let cluster: ClusterView;
-  let plan: Plan;
+  let plan: ListedPlan;
 
   beforeAll(async () => {
     cluster = await swarmAfter({ ...before, pruned: site() });

@@ -1,8 +1,8 @@
 // Says how long a service's clients get no answer during a change. Plans, forecasts and the update planner ask here.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { RolloutTask } from '../copy/rollout';
-import type { Plan, PlannedRollout } from './plan';
+import type { PlannedRollout, RolloutTask } from '../../observation/rollout';
+import type { Plan } from './plan';
 
 /** A period in which a service that runs now doesn't answer. */
 export interface Outage {

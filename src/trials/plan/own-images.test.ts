@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { ContainerSpec } from '../../api';
+import { missingProgram } from '../../rules/images/missing-program';
+import { factsOf, problemsOnCopy } from '../../rules/testing/change-facts';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import { bind, serviceOf, taskOf } from '../connections/manager/testing/facts';
 import { stackOptions } from '../run/change/testing/swarm';
 import { guessFor } from './guesses';
-import { healthProgramDoubts } from './health-program';
 import type { Failure } from './outcome';
 import { withOwnImages } from './own-images';
 
@@ -25,7 +26,7 @@ describe('a health check in an own image without curl', () => {
   function isDoubted(container: Partial<ContainerSpec>, ...runningNow: Partial<ContainerSpec>[]): boolean {
     const running = runningNow.map((spec) => taskOf(serviceOf('app', spec)));
     const service = { name: 'app', image, before: undefined, running, wanted: serviceOf('app', container).Spec };
-    return [...healthProgramDoubts(service, { images: imagesOn('node:22-alpine') })].length > 0;
+    return problemsOnCopy(factsOf(service, { images: imagesOn('node:22-alpine') }), missingProgram).length > 0;
   }
 
   it.each<[string, boolean, Partial<ContainerSpec>]>([

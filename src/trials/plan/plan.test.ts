@@ -8,7 +8,7 @@ import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster as readSwarm } from '../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../copy/trial-cluster';
-import { planStack } from '../run/stacks/plan-stacks';
+import { planStack } from '../report/testing/planned';
 
 const load = (text: string) => loadStack({ files: [{ name: 'shop.yml', text }], folder: '/shop', env: {} });
 const read = () => Promise.reject(Object.assign(new Error('none'), { code: 'ENOENT' }));

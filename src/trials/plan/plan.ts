@@ -1,26 +1,23 @@
 import type { DnsHop, ProfileName } from '../../api';
 import type { QuotedOutput } from '../../formats/credentials/private-texts';
-import type { FileLine } from '../../formats/file-line';
 import type { Quorum } from '../../observation/quorum';
-import type { Severity } from '../../problems/problem';
+import type { PlannedRollout } from '../../observation/rollout';
+import type { Problem } from '../../problems/problem';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Files } from '../../simulation/unix/files';
+import type { RegistryAnswers } from '../../stack/change/registry';
 import type { ClusterView } from '../../stack/checks';
 import type { LoadedStack } from '../../stack/compose/load';
 import type { ResolveImage, StackHost } from '../../stack/deploy/deploy';
 import type { Assumption } from '../complete/fitting/assumption';
 import type { Examples, MissingInputs } from '../complete/fitting/complete-stack';
-import type { Rollout } from '../copy/rollout';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { WaitingTask } from '../copy/waiting-tasks';
 import type { ObjectChange } from './changes';
 import type { PlannedConnections } from './connections';
-import type { LeftData } from '../../rules/data/left-data';
-import type { Doubt } from './doubts';
 import type { LostName } from './names';
 import type { PlanPlaces } from './places';
-import type { RegistryAnswers } from '../../stack/change/registry';
 import type { ServicePlan } from './services';
 
 /**

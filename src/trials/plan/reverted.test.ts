@@ -1,13 +1,16 @@
 import { expect, it } from 'vitest';
 import type { Service } from '../../api';
 import { english } from '../../formats/message';
+import { problemsOnCopy } from '../../rules/testing/change-facts';
+import { revertedChange } from '../../rules/updates/reverted-change';
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { compareStack } from '../../stack/compare/compare-stack';
 import { imageLabel } from '../../stack/convert/namespace';
 import { wantedSpec } from '../../stack/convert/wanted-spec';
+import { planStack } from '../report/testing/planned';
 import { planWith } from '../report/testing/plans';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
-import { planStack } from '../run/stacks/plan-stacks';
-import { revertedChanges } from './reverted';
+import type { Plan, PlanOptions } from './plan';
 
 const optionsOf = (web: object) => stackOptions({ web: { image: 'acme/web:1', ...web } });
 
@@ -101,3 +104,7 @@ it("suspects nothing if Docker would refuse the files, so that the earlier versi
   expect(revertedChanges(plan, cluster, optionsOf(user('app')))).toHaveLength(1);
   expect(revertedChanges(plan, cluster, optionsOf({ ...user('app'), networks: ['undeclared'] }))).toEqual([]);
 });
+
+function revertedChanges({ services }: Plan, givenCluster: ClusterView, options: PlanOptions) {
+  return problemsOnCopy({ ...options, givenCluster, edits: services, isTried: true, services: [] }, revertedChange);
+}

@@ -1,25 +1,19 @@
 // Sums up the recorded rollouts of a trial, and adds the delays that the copy's tasks don't show.
 import type { Service, ServiceSpec } from '../../api';
 import { tryParseDuration } from '../../formats/duration';
-import {
-  choosesVirtualIP,
-  disablesTraefik,
-  isEnableLabel,
-  isRuleLabel,
-  isServerUrlLabel,
-  readTraefikLabels,
-} from '../../formats/proxies/traefik/labels';
+import { choosesVirtualIP, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { commandLineOf } from '../../observation/data/servers';
 import { isJob } from '../../observation/observation';
+import type { PlannedRollout, Rollout, RolloutDelays, RolloutTask } from '../../observation/rollout';
 import { healthPlan } from '../../simulation/daemon/containers/health';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { millisecond } from '../../simulation/runtime';
+import { hasTraefikRoute } from '../../stack/change/specs';
 import { CopyView } from '../connections/copy-view';
 import { mayBeTraefik } from '../connections/roles';
-import type { Rollout, RolloutRecorder, RolloutTask } from '../copy/rollout';
+import type { RolloutRecorder } from '../copy/rollout';
 import { lowestCapacity, timeWithoutTasks } from '../copy/rollout';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { PlannedRollout, RolloutDelays } from './plan';
 
 /** Returns the rollouts of the named services in which something happened. */
 export function summarizeRollouts(
@@ -72,7 +66,6 @@ function findDelays(copy: CopyView, { service: name, tasks, updates }: Rollout):
     lacksHealthCheck: started > 0 && !check,
   };
 }
-
 
 function findPollingProxy(copy: CopyView, service: Service): RolloutDelays['proxy'] {
   const usesVirtualIP = readTraefikLabels(service.Spec.Labels).some(choosesVirtualIP);

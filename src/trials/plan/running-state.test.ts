@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
+import { english } from '../../formats/message';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import { client, postgres, traefik } from '../connections/testing/stacks';
-import { problemsOfPlan } from '../problems/of-plan';
+import type { ListedPlan } from '../report/testing/planned';
+import { planStack } from '../report/testing/planned';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
-import { planStack } from '../run/stacks/plan-stacks';
-import type { Plan, PlanOptions } from './plan';
+import type { PlanOptions } from './plan';
 
 useShellLibrary();
 
@@ -12,10 +13,8 @@ async function planChange(before: object, after: object, more: Partial<PlanOptio
   return planStack({ ...stackOptions(after), cluster: await swarmAfter(before), ...more });
 }
 
-const problemsIn = (plan: Plan, ...codes: string[]) =>
-  problemsOfPlan(plan)
-    .filter(({ code = '' }) => codes.includes(code))
-    .map(({ level, service }) => `${level} ${service}`);
+const problemsIn = (plan: ListedPlan, ...codes: string[]) =>
+  plan.problems.filter(({ code = '' }) => codes.includes(code)).map(({ level, services }) => `${level} ${services}`);
 
 it('a new name for an existing database is a doubt, and its client is only partly checked', async () => {
   const stack = (name: string) => ({
@@ -76,7 +75,7 @@ it('a host name is lost only if its service stays and no route takes it', async 
   };
   const plan = await planChange(before, after, { prune: true });
 
-  expect(problemsOfPlan(plan).flatMap(({ code, message }) => (code === 'lost-host' ? message : []))).toEqual([
+  expect(plan.problems.flatMap(({ code, message }) => (code === 'lost-host' ? english(message) : []))).toEqual([
     'Requests for typo.test no longer reach shop_typo.',
     'Requests for bare.test no longer reach shop_bare.',
   ]);

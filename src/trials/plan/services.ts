@@ -2,10 +2,10 @@ import type { ServiceSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isJob } from '../../observation/observation';
+import type { TrialService } from '../../stack/change/changed-service';
 import type { ServiceChange } from '../../stack/compare/compare-stack';
 import type { ObjectChange } from './changes';
 import type { PlannedConnections } from './connections';
-import type { TrialService } from './context';
 
 export interface ServicePlan {
   readonly service: string;

@@ -2,9 +2,10 @@
 import { expect, it } from 'vitest';
 import type { Service } from '../../api';
 import { english } from '../../formats/message';
+import { describeDefaultedValue } from '../../rules/variables/defaulted-value';
+import { findDefaultedValues } from '../../stack/change/unset-uses';
 import { loadStack } from '../../stack/compose/load';
 import { wantedSpec } from '../../stack/convert/wanted-spec';
-import { defaultedValues } from './unset-variables';
 
 const load = (service: string, env = {}) =>
   loadStack({ files: [{ name: 's.yml', text: `services: {api: {${service}}}` }], folder: '/shop', env });
@@ -12,7 +13,8 @@ const load = (service: string, env = {}) =>
 function defaulted(running: string, next: string, env = {}) {
   const [before, after] = [running, next].map((text) => (text.includes('image') ? text : `image: api, ${text}`));
   const services = [{ ID: 'a', Spec: wantedSpec('api', load(before!).config, 'shop') } as Service];
-  return defaultedValues({ services }, load(after!, env), 'shop', env);
+  const found = findDefaultedValues({ services }, load(after!, env), 'shop', env);
+  return found.map(({ variable, places }) => ({ variable, message: describeDefaultedValue(variable, places) }));
 }
 
 it.each([

@@ -1,21 +1,15 @@
 // Finds the errors that unset variables cause.
 
-import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { ClusterView } from '../../stack/checks';
-import type { FieldChange } from '../../stack/compare/compare-stack';
-import { compareStack } from '../../stack/compare/compare-stack';
+import { emptiedVariables, isFreeText } from '../../stack/change/unset-uses';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { findTemplates } from '../../stack/compose/rendering';
-import { lookupIn, substitute, variablesIn } from '../../stack/compose/template';
-import { scopedName } from '../../stack/convert/namespace';
+import { lookupIn } from '../../stack/compose/template';
 import { beforeDeploy } from '../../stack/deploy/read';
-import type { Path } from '../../stack/yaml/values';
 import type { OpenVariable } from '../complete/fitting/variables';
 import { openVariables } from '../complete/fitting/variables';
-import { defaultedCode, emptiedCode } from './verdict';
 
 type Environment = Readonly<Record<string, string>>;
 

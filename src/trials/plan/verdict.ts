@@ -1,11 +1,24 @@
 // Questions about a plan that several reports ask.
 
+import type { Problem, ProblemKind, Severity } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
+import type { DataProblem } from '../../rules/data/left-data';
+import { isDataProblem } from '../../rules/data/left-data';
+import { serviceOrder } from '../../rules/ports/service-order';
+import type { TriedConnection } from '../connections/connection';
+import type { ConnectionProblem } from './connections';
+import { isBrokenConnection, isConnectionProblem } from './connections';
+import type { JudgedPlan, Plan } from './plan';
+
 /**
  * True if the engine refuses the deployment, an update doesn't complete, a task doesn't run, or another stack's service
  * answers in place of its own.
  */
 export const planFails = ({ refusal, settledAt, compared }: Plan): boolean =>
-  refusal !== undefined || settledAt === undefined || (compared?.changes ?? []).some(({ level }) => level === 'failure');
+  refusal !== undefined ||
+  settledAt === undefined ||
+  (compared?.changes ?? []).some(({ level }) => level === 'failure');
 
 /** True if the deployment was tried and didn't fail. An untried plan neither succeeds nor fails. */
 export const planSucceeds = (plan: Plan): boolean => !plan.isUntried && !planFails(plan);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
-import type { FieldChange } from '../../stack/compare/compare-stack';
 import { fieldText } from '../../stack/change/field-text';
-import type { Plan } from '../plan/plan';
+import type { FieldChange } from '../../stack/compare/compare-stack';
 import { changesOf, rolloutLines, waitingEntries } from './changes';
+import type { Sketch } from './testing/plans';
 import { newTask, oldTask, planWith, rollout, service } from './testing/plans';
 
 it.each<[string, FieldChange]>([
@@ -25,7 +25,7 @@ it.each<[string, FieldChange]>([
 });
 
 describe("a plan's changes", () => {
-  const changes = (more: Partial<Plan>) => changesOf(planWith(more), english);
+  const changes = (more: Sketch) => changesOf(planWith(more), english);
 
   it('are unknown if the plan was not tried', () => {
     expect(changes({ isUntried: true })).toEqual({ rows: [], note: 'The changes are unknown.' });

@@ -4,13 +4,12 @@ import { groupBy } from '../../formats/collections';
 import { formatDuration } from '../../formats/duration';
 import { english, say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
-import type { Entry } from '../../problems/problem';
-import type { RolloutTask } from '../copy/rollout';
-import type { ObjectChange } from '../plan/changes';
+import type { PlannedRollout, RolloutTask } from '../../observation/rollout';
 import { fieldText } from '../../stack/change/field-text';
-import type { Plan, PlannedRollout } from '../plan/plan';
+import type { ObjectChange } from '../plan/changes';
+import type { Plan } from '../plan/plan';
 import type { ServicePlan } from '../plan/services';
-import type { ChangeRow, Report, Words } from './report';
+import type { ChangeRow, Entry, Report, Words } from './report';
 
 const maxSlots = 20;
 /** A slot that ran more tasks than this is summarized instead of listed. */

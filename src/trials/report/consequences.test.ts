@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
-import type { Plan } from '../plan/plan';
+import { verbatim } from '../../observation/finding';
 import { consequencesOf } from './consequences';
 import { reportOfPlan } from './of-plan';
+import type { Sketch } from './testing/plans';
 import {
   briefOutage,
   broken,
   doubt,
+  effect,
   failing,
   failure,
   flaw,
@@ -19,7 +21,7 @@ import {
   withConnections,
 } from './testing/plans';
 
-function consequences(more: Partial<Plan>, deletion?: string): string[] {
+function consequences(more: Sketch, deletion?: string): string[] {
   const plan = planWith(more);
   return consequencesOf(plan, reportOfPlan(plan, { deletion }), english).map(({ mood, text, others }) =>
     [`${mood}:`, text, others].filter(Boolean).join(' '),
@@ -42,7 +44,7 @@ describe('the reassurance', () => {
   });
 
   it('leaves out the data if some is no longer used', () => {
-    expect(consequences({ unusedData: [leftData()] })).toEqual([
+    expect(consequences({ leftData: [leftData({ level: undefined, severity: 'note' })] })).toEqual([
       'warn: Data that is no longer used: the volume data',
       'good: No service goes down.',
     ]);
@@ -76,7 +78,12 @@ describe('many cases of one kind', () => {
   });
 
   it('are one case if the message names them all', () => {
-    const taken = { ...failure('a'), code: 'wrong-service', message: 'a takes from b.', services: ['a', 'b'] } as const;
+    const taken = {
+      ...failure('a'),
+      code: 'wrong-service',
+      message: verbatim('a takes from b.'),
+      services: ['a', 'b'],
+    };
     expect(consequences(failing(taken))).toEqual(['bad: a takes from b.']);
   });
 
@@ -89,7 +96,7 @@ describe('many cases of one kind', () => {
 it('puts a reverted change before the counts, and what fails already last', () => {
   const found = consequences({
     ...withConnections(broken('web', 'db', { before: 'fails' })),
-    warnings: [{ code: 'reverted-change', message: 'A hotfix is reverted.' }],
+    warnings: [effect('reverted-change', 'A hotfix is reverted.')],
     services: [{ ...service('job', 'replace'), reason: 'it runs again' }],
     rollouts: [rollout('web', [1, 1, 2], newTask(1)), { ...rollout('job', [0, 0, 1]), isJob: true }],
   });

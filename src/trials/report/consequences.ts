@@ -5,14 +5,15 @@ import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import { defaultGate } from '../../problems/gate';
-import { isOldFault } from '../../problems/problem';
+import { imitatedPrograms } from '../../rules/unchecked/programs';
 import { outagesOf } from '../plan/outages';
-import type { Plan } from '../plan/plan';
-import { isPartial, losesQuorum, otherConnectionChanges } from '../plan/verdict';
+import type { JudgedPlan } from '../plan/plan';
+import { harmlessConnectionChanges, isPartial, losesQuorum, unusedDataOf } from '../plan/verdict';
 import { briefOutages, quorumTexts, taskCountText } from './effects';
 import type { PlanReport } from './of-plan';
-import { specificDoubts, standingDoubts } from './open-questions';
+import { specificDoubts } from './open-questions';
 import type { Mood, ReportedProblem, Words } from './report';
+import { entryOf, isOldFault } from './report';
 
 /** One kind of effect: its first case, and a note that counts the others. */
 export interface Consequence {

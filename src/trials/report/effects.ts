@@ -1,8 +1,12 @@
 // Words what a change does to tasks and managers.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { PlannedRollout } from '../../observation/rollout';
+import type { Problem } from '../../problems/problem';
+import { staleProxy } from '../../rules/updates/stale-proxy';
+import { updateOutage } from '../../rules/updates/update-outage';
 import { describeBriefOutage, outagesOf } from '../plan/outages';
-import type { Plan, PlannedRollout, PlanWarning } from '../plan/plan';
+import type { JudgedPlan, Plan } from '../plan/plan';
 
 const startsTasks = ({ tasks }: PlannedRollout): boolean =>
   tasks.some(({ states }) => states.length > 1 && states[0]?.state !== 'running');

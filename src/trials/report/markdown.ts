@@ -1,10 +1,9 @@
 // Draws a report as a comment for a pull request.
 import { fileLineText } from '../../formats/file-line';
 import { oneLineIn } from '../../formats/one-line';
-import type { Entry } from '../../problems/problem';
 import type { ConnectionMap } from '../connections/map/connection-map';
 import { mermaidBlock } from '../connections/map/mermaid';
-import type { Basis, ChangeRow, Report, ReportedProblem } from './report';
+import type { Basis, ChangeRow, Entry, Report, ReportedProblem } from './report';
 import { markOf } from './report';
 import { changeSigns, moodSigns, paragraphs } from './text';
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import type { Difference } from '../compare/comparison';
-import type { Plan } from '../plan/plan';
 import type { ChangeReportOptions } from './of-change';
 import { reportOfChange } from './of-change';
 import { reportOfPlan } from './of-plan';
+import type { Sketch } from './testing/plans';
 import { doubt, failing, failure, flaw, gate, leftData, planWith, service } from './testing/plans';
 
-function report(plans: Partial<Plan>[], more: Partial<Difference> = {}, options: Partial<ChangeReportOptions> = {}) {
+function report(plans: Sketch[], more: Partial<Difference> = {}, options: Partial<ChangeReportOptions> = {}) {
   const difference = { stackCount: 2, olderCount: 0, repaired: [], removed: [], assumptions: [], ...more };
   return reportOfChange(plans.map(planWith), { difference, skipped: [], ...options });
 }
@@ -14,7 +14,7 @@ const titlesOf = ({ sections }: ReturnType<typeof report>) => sections.map(({ ti
 const mayMove = { leftData: [leftData({ level: 'doubt' })] };
 const unchanged = { services: [service('web', 'none')] };
 
-it.each<[string, Partial<Plan>[], Partial<Difference>?]>([
+it.each<[string, Sketch[], Partial<Difference>?]>([
   ['2 stacks: nothing changes', []],
   ['2 stacks: nothing changes, and 2 older problems remain', [], { olderCount: 2 }],
   ['2 stacks: 1 stack is removed', [], { removed: ['old'] }],
@@ -30,11 +30,11 @@ it.each<[string, Partial<Plan>[], Partial<Difference>?]>([
 });
 
 it('the counts leave out what is zero', () => {
-  const both = { olderCount: 1, repaired: [{ message: 'Gone.' }] };
+  const both = { olderCount: 1, repaired: [flaw('no-image')] };
 
   expect(report([], { olderCount: 1 }).counts).toEqual([]);
   expect(report([unchanged]).counts).toEqual([]);
-  expect(report([{ silencedCount: 2 }], both).counts).toEqual([
+  expect(report([{ silenced: [flaw('no-image'), flaw('bad-image')] }], both).counts).toEqual([
     '1 service changes: web. 1 problem is repaired, and 1 older one remains. 2 problems are silenced.',
   ]);
 });

@@ -5,17 +5,16 @@ import { shortList } from '../../observation/finding';
 import { defaultGate } from '../../problems/gate';
 import type { Difference } from '../compare/comparison';
 import { assumedLines } from '../complete/fitting/assumption';
-import type { Plan } from '../plan/plan';
-import { hasChanges, planFails } from '../plan/verdict';
-import { sumOfSilenced } from '../problems/of-plan';
+import type { JudgedPlan } from '../plan/plan';
+import { countSilenced, hasChanges, planFails } from '../plan/verdict';
 import { changesOf } from './changes';
 import { assumptionSentences, counted, olderSentence, silencedSentence } from './counts';
 import type { ReportOptions } from './of-plan';
 import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, noteSection, warningEntries } from './of-plan';
-import { openQuestions, specificDoubts, standingDoubts } from './open-questions';
+import { openQuestions, specificDoubts } from './open-questions';
 import { problemsOf } from './problems';
 import type { Report, ReportedProblem, Verdict } from './report';
-import { entriesOf, noBasis, withEntries } from './report';
+import { entriesOf, entryOf, noBasis, remarkOf, withEntries } from './report';
 
 export interface ChangeReportOptions extends ReportOptions {
   readonly difference: Difference;
@@ -74,7 +73,11 @@ function unchangedVerdict({ olderCount }: Difference): Verdict {
   return { mood: 'good', headline: `nothing changes${older}` };
 }
 
-function changeVerdict(plans: readonly JudgedPlan[], problems: readonly ReportedProblem[], { removed }: Difference): Verdict {
+function changeVerdict(
+  plans: readonly JudgedPlan[],
+  problems: readonly ReportedProblem[],
+  { removed }: Difference,
+): Verdict {
   const [worst] = problems;
   if (worst?.rank === 'refusal') return { mood: 'bad', headline: 'the deployment would be refused' };
   if (plans.some(planFails)) return { mood: 'bad', headline: 'the deployment would fail' };

@@ -1,7 +1,7 @@
 // Builds the report of `swarmscope connections`: one line for each connection, and each reason once.
 import type { FileLine } from '../../formats/file-line';
 import { english } from '../../formats/message';
-import type { Entry } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
 import type { DeclaredConnection, StackConnections } from '../analysis/connections';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { CauseGroup } from '../connections/causes';
@@ -13,8 +13,8 @@ import { assumptionSentences, connectionCount, silencedSentence, withFirstStacks
 import type { SkippedFiles } from './of-folder';
 import { foldedSentence, skippedSection } from './of-folder';
 import { assumedSection } from './of-plan';
-import type { Basis, Report, ReportedProblem } from './report';
-import { entriesOf, withEntries } from './report';
+import type { Basis, Entry, Rank, Report, ReportedProblem } from './report';
+import { entriesOf, entryOf, withEntries } from './report';
 
 export interface ConnectionsReportOptions {
   readonly title: string;
@@ -59,7 +59,10 @@ export function reportOfConnections(found: StackConnections, options: Connection
       }),
     ),
     ...failures.map((failure) =>
-      asProblem('failure', { ...entryOf(failure, english), places: placesOf(serviceLines?.get(firstService(failure) ?? '')) }),
+      asProblem('failure', {
+        ...entryOf(failure, english),
+        places: placesOf(serviceLines?.get(firstService(failure) ?? '')),
+      }),
     ),
     ...groupByCause(having('fails')).map((group) => asProblem('connection', causeEntry(group))),
   ];

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Plan } from '../plan/plan';
 import type { FolderReportOptions } from './of-folder';
 import { reportOfFolder } from './of-folder';
-import { briefOutage, doubt, failing, failure, gate, leftData, planWith, service } from './testing/plans';
+import type { Sketch } from './testing/plans';
+import { briefOutage, doubt, effect, failing, failure, gate, leftData, planWith, service } from './testing/plans';
 
 /** Reports on the stacks a, b, c and so on. */
-function report(parts: readonly Partial<Plan>[], options: Partial<FolderReportOptions> = {}) {
+function report(parts: readonly Sketch[], options: Partial<FolderReportOptions> = {}) {
   const plans = parts.map((more, index) => planWith({ stack: 'abcdef'.charAt(index), ...more }));
   const basis = { swarm: [], stacks: plans.map(({ stack }) => ({ stack, files: [`${stack}.yml`] })) };
   return reportOfFolder(plans, { basis, skipped: { lines: [], stacks: 0 }, runningWithoutFile: [], ...options });
@@ -16,9 +16,9 @@ const harms = { leftData: [leftData()] };
 const works = 'the deployment would work, as far as it was checked';
 const needsAttention = 'the tasks would start, but 1 stack needs attention';
 
-it.each<[string, string, Partial<Plan>[]]>([
+it.each<[string, string, Sketch[]]>([
   [works, 'good', [{}, {}]],
-  [works, 'good', [{ warnings: [{ code: 'reverted-change', message: '' }] }]],
+  [works, 'good', [{ warnings: [effect('reverted-change', '')] }]],
   [works, 'good', [{ leftData: [leftData({ level: 'doubt' })] }]],
   [needsAttention, 'bad', [{}, harms]],
   [needsAttention, 'warn', [{ rollouts: [briefOutage('web')] }]],
@@ -47,7 +47,7 @@ it('gives each stack a note, the worst first', () => {
   ]);
 });
 
-it.each<[string[], Partial<Plan>[]]>([
+it.each<[string[], Sketch[]]>([
   [[], [{ services: [service('web', 'update')] }]],
   [['1 service would start.'], [{}]],
   [['No service would start.'], [fails]],
@@ -65,7 +65,7 @@ it('names the running stacks that have no file', () => {
 });
 
 it('shows warnings, and lists the skipped files only when it is verbose', () => {
-  const plans = [{ warnings: [{ code: 'held-port', message: 'A port is held.' } as const] }];
+  const plans = [{ warnings: [effect('held-port', 'A port is held.')] }];
   const skipped = { lines: ['Git ignores a.yml and b.yml.'], stacks: 2 };
 
   expect(report(plans, { skipped })).toMatchObject({

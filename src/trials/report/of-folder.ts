@@ -5,9 +5,8 @@ import { english } from '../../formats/message';
 import type { Gate } from '../../problems/gate';
 import { defaultGate } from '../../problems/gate';
 import { distinctAssumptions } from '../complete/fitting/assumption';
-import type { Plan } from '../plan/plan';
-import { planFails } from '../plan/verdict';
-import { sumOfSilenced } from '../problems/of-plan';
+import type { JudgedPlan } from '../plan/plan';
+import { countSilenced, failingServices, planFails, triedConnections } from '../plan/verdict';
 import { rolloutLines } from './changes';
 import { assumptionSentences, connectionCount, counted, silencedSentence, withFirstStacks } from './counts';
 import { briefOutages } from './effects';
@@ -52,11 +51,7 @@ export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderRepo
 
   const warnings = plans.flatMap((plan) => warningEntries(plan, gate, english));
   const counts = [
-    [
-      serviceCount(plans),
-      connectionCount(plans.flatMap(triedConnections)),
-      silencedSentence(countSilenced(plans)),
-    ]
+    [serviceCount(plans), connectionCount(plans.flatMap(triedConnections)), silencedSentence(countSilenced(plans))]
       .filter(Boolean)
       .join(' '),
   ];
@@ -141,7 +136,8 @@ function folderVerdict(plans: readonly JudgedPlan[], troubled: number, problems:
   };
 }
 
-const isUndecided = (plan: JudgedPlan): boolean => plan.isUntried === true || (plan.isGuess === true && planFails(plan));
+const isUndecided = (plan: JudgedPlan): boolean =>
+  plan.isUntried === true || (plan.isGuess === true && planFails(plan));
 
 const changeWords = { create: 'new', replace: 'replaced', update: 'updated', remove: 'removed', leave: 'obsolete' };
 

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
-import type { Plan } from '../plan/plan';
 import type { PlanReportOptions } from './of-plan';
 import { reportOfPlan } from './of-plan';
 import { openQuestionSummary, openQuestions } from './open-questions';
+import type { Sketch } from './testing/plans';
 import {
   connection,
   doubt,
+  effect,
   failing,
   failure,
   gate,
@@ -18,7 +19,7 @@ import {
 } from './testing/plans';
 import { reportText } from './text';
 
-const report = (more: Partial<Plan>, options?: PlanReportOptions) => reportOfPlan(planWith(more), options);
+const report = (more: Sketch, options?: PlanReportOptions) => reportOfPlan(planWith(more), options);
 const rollouts = [rollout('web', [0, 0, 1], newTask(2_000))];
 
 it('says when the services are ready, only if tasks start and none fails', () => {
@@ -37,14 +38,11 @@ it('has the steps and every affected service only when it is verbose', () => {
 });
 
 it('lists no warning that is a problem already', () => {
-  const warnings = (['reverted-change', 'emptied-value', 'held-port'] as const).map((code) => ({
-    code,
-    message: code,
-  }));
+  const warnings = ['reverted-change', 'emptied-value', 'held-port'].map((code) => effect(code, code));
   expect(report({ warnings }).sections).toMatchObject([{ title: 'Warnings', entries: [{ code: 'held-port' }] }]);
 });
 
-it.each<[string, Partial<Plan>]>([
+it.each<[string, Sketch]>([
   ['Docker refuses the examples.', { isUntried: true, refusal: 'no' }],
   ['Docker would still refuse the stack.', { refusal: 'no' }],
   ['All services would be ready after 2s.', {}],
@@ -63,7 +61,7 @@ describe('the advice to accept a problem', () => {
     expect(report(harmful, { gate: gate('doubt', 'data-left-behind') }).advice.join()).toMatch(/--accept job:web$/);
   });
 
-  it.each<[string, Partial<Plan>, string[]]>([
+  it.each<[string, Sketch, string[]]>([
     ['is refused', { refusal: 'no' }, []],
     ['fails', failing(failure('web')), []],
     ['may go on', {}, ['data-left-behind']],

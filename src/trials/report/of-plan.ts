@@ -5,26 +5,26 @@ import { english, say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import type { Gate } from '../../problems/gate';
 import { defaultGate } from '../../problems/gate';
-import type { Entry } from '../../problems/problem';
-import { causeOf } from '../../rules/codes';
+import type { Problem } from '../../problems/problem';
 import { connectionLine, sharedNameConnections } from '../connections/words';
-import type { Plan } from '../plan/plan';
+import type { JudgedPlan } from '../plan/plan';
 import {
-  flawsOf,
+  fileProblemsOf,
+  harmlessConnectionChanges,
   losesQuorum,
-  otherConnectionChanges,
   planSucceeds,
+  triedConnections,
   unexplainedNames,
   unexplainedTasks,
+  unusedDataOf,
 } from '../plan/verdict';
-import { problemsOfPlan } from '../problems/of-plan';
 import { changesOf, rolloutLines, seconds, waitingEntries } from './changes';
 import { connectionCount, silencedSentence } from './counts';
 import { briefOutages, quorumTexts } from './effects';
 import { openQuestions } from './open-questions';
-import { flawEntry, problemsOf, worstFirst } from './problems';
-import type { Basis, Report, ReportedProblem, Section, Words } from './report';
-import { entriesOf, noBasis, withEntries } from './report';
+import { problemsOf, rankOf, worstFirst } from './problems';
+import type { Basis, Entry, Report, ReportedProblem, Section, Words } from './report';
+import { entriesOf, entryOf, noBasis, remarkOf, withEntries } from './report';
 import type { PlanVerdict } from './verdict';
 import { verdictOf } from './verdict';
 import { foldWarnings } from './warnings';
@@ -144,7 +144,11 @@ export function warningEntries(plan: JudgedPlan, gate: Gate, words: Words): Entr
     ),
   ];
 
-  return [...remarks.map((remark) => remarkOf(remark, words)), ...mistakes.map((mistake) => entryOf(mistake, words)), ...entriesOf(texts.map(words))];
+  return [
+    ...remarks.map((remark) => remarkOf(remark, words)),
+    ...mistakes.map((mistake) => entryOf(mistake, words)),
+    ...entriesOf(texts.map(words)),
+  ];
 }
 
 /** Describes the deployment's outcome with examples in place of the missing inputs. */

@@ -2,16 +2,15 @@
 
 import { english } from '../../formats/message';
 import type { Gate } from '../../problems/gate';
-import type { Entry } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
 import { nextStepText } from '../connections/causes';
 import type { NextStep } from '../connections/connection';
 import { reasonLines } from '../connections/words';
-import type { Plan } from '../plan/plan';
-import { problemsOfPlan } from '../problems/of-plan';
+import type { JudgedPlan } from '../plan/plan';
 import { counted } from './counts';
 import { isOpenQuestion } from './problems';
-import type { Words } from './report';
+import type { Entry, Words } from './report';
+import { entryOf, remarkOf } from './report';
 
 /** Returns the doubts about this change that the gate neither stops nor accepts. Those are problems. */
 export function specificDoubts(plan: JudgedPlan, gate: Gate, words: Words): Entry[] {

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { accepts } from '../../problems/gate';
+import { isAccepted } from '../../problems/gate';
 import { losesQuorum } from '../plan/verdict';
 import { stackOptions } from '../run/change/testing/swarm';
-import { planStack, planStacks } from '../run/stacks/plan-stacks';
 import { planData } from './plan-json';
-import { failing, failure, line, planWith, quorum } from './testing/plans';
+import { planStack, planStacks } from './testing/planned';
+import { doubt, failing, failure, gate, line, planWith, quorum } from './testing/plans';
 
 it('gives programs each place as text, also in the plan with examples', () => {
-  const plan = planWith(failing({ ...failure('web'), place: line(3) }));
+  const plan = planWith(failing({ ...failure('web'), places: [line(3)] }));
   const data = { failures: [{ place: 'stack.yml:3' }] };
   expect(planData({ ...plan, withExamples: plan })).toMatchObject({ ...data, withExamples: data });
 });
@@ -18,7 +18,7 @@ it.each([
   ['job:web', undefined, false],
   ['job:db', 'shop', false],
 ])('--accept %s with the stack %s accepts a doubt about shop_web: %s', (text, stack, expected) => {
-  expect(accepts(text, ['job'], 'shop_web', stack)).toBe(expected);
+  expect(isAccepted({ ...doubt('job', ''), services: ['shop_web'], stack }, gate('doubt', text))).toBe(expected);
 });
 
 it('loses the quorum only with fewer managers than it needs', () => {

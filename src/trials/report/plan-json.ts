@@ -1,5 +1,21 @@
 // Writes a plan in its released JSON form, which has a list for each kind of problem.
 
+import { fileLineText } from '../../formats/file-line';
+import { english } from '../../formats/message';
+import type { Gate } from '../../problems/gate';
+import { defaultGate, isAccepted, isBlocking } from '../../problems/gate';
+import type { Problem } from '../../problems/problem';
+import { firstService, releasedSeverity, worstLevelFirst } from '../../problems/problem';
+import type { DataProblem } from '../../rules/data/left-data';
+import { isDataProblem } from '../../rules/data/left-data';
+import { connectionData, connectionNotes } from '../connections/words';
+import type { ConnectionProblem } from '../plan/connections';
+import { isBrokenConnection, isConnectionProblem } from '../plan/connections';
+import { outagesOf } from '../plan/outages';
+import type { JudgedPlan } from '../plan/plan';
+import { allOfKind, doubtsAndLimits, planFails, planSucceeds } from '../plan/verdict';
+import type { Words } from './report';
+
 const placeOf = ({ places: [place] = [] }: Problem): string | undefined => place && fileLineText(place);
 
 export const failureData = (failure: Problem, words: Words = english) => ({
@@ -12,13 +28,27 @@ export const failureData = (failure: Problem, words: Words = english) => ({
 });
 
 function dataData(problem: DataProblem, words: Words) {
-  const { services: [service], volume, storage, isCertain, level = 'note', message, summary, fix } = problem;
+  const {
+    services: [service],
+    volume,
+    storage,
+    isCertain,
+    level = 'note',
+    message,
+    summary,
+    fix,
+  } = problem;
   const texts = { message: words(message), summary: words(summary), fix: fix && words(fix) };
   return { service, volume, storage, isCertain, level, ...texts, place: placeOf(problem) };
 }
 
 function effectData({ code, services = [], message, fix }: Problem, words: Words) {
-  return { code, services: services.length > 0 ? services : undefined, message: words(message), fix: fix && words(fix) };
+  return {
+    code,
+    services: services.length > 0 ? services : undefined,
+    message: words(message),
+    fix: fix && words(fix),
+  };
 }
 
 function doubtData({ kind, code, services = [], message }: Problem, words: Words) {
@@ -108,17 +138,7 @@ export function jsonVerdict(plans: readonly JudgedPlan[]): 'works' | 'fails' | '
 
 /** Returns a plan's JSON form, with the verdict, outages and assumptions first. */
 export function planReport(plan: JudgedPlan, gate: Gate = defaultGate): object {
-  const {
-    stack,
-    refusal,
-    failures,
-    leftData,
-    doubts,
-    notChecked,
-    assumed,
-    assumedImages,
-    ...rest
-  } = planData(plan);
+  const { stack, refusal, failures, leftData, doubts, notChecked, assumed, assumedImages, ...rest } = planData(plan);
   const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
   const verdict = jsonVerdict([plan]);
   const outages = outagesOf(plan);

@@ -9,7 +9,7 @@ import { reportText } from './text';
 
 const empty: Report = { title: 'Plan', basis: noBasis, problems: [], counts: [], sections: [], advice: [] };
 const problem: ReportedProblem = {
-  kind: 'data',
+  rank: 'data',
   mood: 'bad',
   level: 'harm',
   code: 'data-left-behind',

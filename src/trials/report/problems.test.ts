@@ -2,12 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { defaultGate } from '../../problems/gate';
 import type { TriedConnection } from '../connections/connection';
-import type { Plan } from '../plan/plan';
+import { brokenProblem } from '../plan/connections';
 import { problemsOf } from './problems';
+import type { Sketch } from './testing/plans';
 import {
   broken,
   connection,
   doubt,
+  effect,
   failing,
   failure,
   flaw,
@@ -21,7 +23,7 @@ import {
   withConnections,
 } from './testing/plans';
 
-const problems = (more: Partial<Plan>, own = defaultGate) =>
+const problems = (more: Sketch, own = defaultGate) =>
   problemsOf([planWith(more)], { gate: own, words: english, maxAffected: 2 });
 
 it('ranks every kind of problem, and marks the mild ones', () => {
@@ -31,15 +33,15 @@ it('ranks every kind of problem, and marks the mild ones', () => {
     ...quorum(-1),
     flaws: [flaw('bad-image'), flaw('no-image', { isNew: true })],
     warnings: [
-      { code: 'reverted-change', message: '' },
-      { code: 'emptied-value', message: '' },
-      { code: 'other-port', message: '' },
-      { code: 'no-digest', message: '' },
+      effect('reverted-change', ''),
+      effect('emptied-value', ''),
+      effect('other-port', ''),
+      effect('no-digest', ''),
     ],
     rollouts: [lastingOutage('cache')],
     leftData: [leftData()],
   });
-  expect(found.map(({ kind, mood }) => `${mood} ${kind}`)).toEqual([
+  expect(found.map(({ rank, mood }) => `${mood} ${rank}`)).toEqual([
     'bad quorum',
     'bad failure',
     'bad data',
@@ -65,7 +67,7 @@ describe('the gate', () => {
 
   it('need not stop data that may stay behind for it to be a problem', () => {
     const found = problems({ leftData: [leftData({ level: 'doubt' })] });
-    expect(found).toMatchObject([{ kind: 'data', mood: 'warn', gate: undefined }]);
+    expect(found).toMatchObject([{ rank: 'data', mood: 'warn', gate: undefined }]);
   });
 
   it('puts what it accepts last, and apart from the same cause elsewhere', () => {
@@ -101,7 +103,7 @@ describe('failing services', () => {
     const found = problems({ ...failing(failure('db')), leftData: [leftData()], rollouts: [lastingOutage('db')] });
     expect(found.map(({ message }) => message)).toEqual([
       'db crashes. db goes down, and doesn’t come back.',
-      leftData().message,
+      english(leftData().message),
     ]);
   });
 
@@ -118,7 +120,7 @@ describe('a refusal', () => {
   it("quotes Docker, points to the stack's start, and can't be accepted", () => {
     expect(problems(refused)).toMatchObject([
       {
-        kind: 'refusal',
+        rank: 'refusal',
         message: 'Docker would refuse the stack shop.',
         evidence: ['invalid port'],
         places: [line(1)],
@@ -137,7 +139,7 @@ describe('a refusal', () => {
   it('takes only the errors in the files themselves, if there are several', () => {
     expect(problems({ ...refused, flaws: [flaw('name'), flaw('bad-value')] })).toMatchObject([
       { affects: [{ code: 'bad-value' }] },
-      { kind: 'error', code: 'name' },
+      { rank: 'error', code: 'name' },
     ]);
   });
 });
@@ -190,8 +192,7 @@ describe('broken connections', () => {
   });
 
   it("keep their own line and level, also without the connections' results", () => {
-    const [own] = withConnections(broken('web', 'db')).brokenConnections ?? [];
-    const brokenConnections = own && [{ ...own, place: line(4), level: 'failure' } as const];
-    expect(problems({ brokenConnections })).toMatchObject([{ kind: 'failure', places: [line(4)] }]);
+    const own = { ...brokenProblem(broken('web', 'db')), places: [line(4)], level: 'failure' } as const;
+    expect(problems({ problems: [own] })).toMatchObject([{ rank: 'failure', places: [line(4)] }]);
   });
 });

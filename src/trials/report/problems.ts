@@ -4,19 +4,24 @@ import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import type { Gate } from '../../problems/gate';
-import { acceptanceOf, isAccepted, isBlocking } from '../../problems/gate';
-import type { Entry, Problem, ProblemKind } from '../../problems/problem';
-import { problemKinds } from '../../problems/problem';
+import { acceptanceOf, clauseOf, isAccepted, isBlocking } from '../../problems/gate';
+import type { Problem } from '../../problems/problem';
+import { firstService, worstLevelFirst } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
+import { isDataProblem } from '../../rules/data/left-data';
+import { revertedChange } from '../../rules/updates/reverted-change';
+import { defaultedValue } from '../../rules/variables/defaulted-value';
+import { emptiedValue } from '../../rules/variables/emptied-value';
 import { causeKey, groupByCause } from '../connections/causes';
 import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
+import { isBrokenConnection } from '../plan/connections';
 import { lineOfConnection, lineOfService } from '../plan/places';
-import type { Plan, PlanFlaw } from '../plan/plan';
-import { flawsOf, losesQuorum } from '../plan/verdict';
-import { problemsOfPlan } from '../problems/of-plan';
+import type { JudgedPlan, Plan } from '../plan/plan';
+import { failingServices, fileProblemsOf, losesQuorum } from '../plan/verdict';
 import { lastingOutages, quorumTexts } from './effects';
-import type { ReportedProblem, Words } from './report';
+import type { Entry, Rank, ReportedProblem, Words } from './report';
+import { entryOf, ranks } from './report';
 
 export interface ProblemOptions {
   readonly gate: Gate;
@@ -43,7 +48,9 @@ export function problemsOf(plans: readonly JudgedPlan[], options: ProblemOptions
     return cause ? `${one.entry.rank} ${isAccepted(one.problem, gate)} ${cause}` : one;
   });
 
-  const joinedProblems = [...sameCause.values()].flatMap(([first, ...rest]) => (first ? joined(first, rest, options) : []));
+  const joinedProblems = [...sameCause.values()].flatMap(([first, ...rest]) =>
+    first ? joined(first, rest, options) : [],
+  );
   return worstFirst([...joinedProblems, ...plans.flatMap((plan) => [...lossesOf(plan, words)])]);
 }
 
@@ -157,7 +164,8 @@ function joined(first: Found, rest: readonly Found[], options: ProblemOptions): 
   const whole = { ...own, services, affects: [...(own.affects ?? []), ...others] };
   const entry = isBrokenConnection(problem) ? { ...whole, ...sharedCause(first, all, options.words) } : whole;
   const isStopped = isBlocking(problem, options.gate);
-  const isPassed = !isStopped && (problem.level !== undefined || own.rank === 'doubt') && isAccepted(problem, options.gate);
+  const isPassed =
+    !isStopped && (problem.level !== undefined || own.rank === 'doubt') && isAccepted(problem, options.gate);
   const isMild = mildRanks.includes(own.rank) || problem.level === 'doubt';
   const isDecided = (isStopped || isPassed) && own.rank !== 'refusal';
 

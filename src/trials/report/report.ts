@@ -1,7 +1,12 @@
 // What people read about a trial. A report decides the order and what is folded, and a presenter only draws it.
 
+import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
-import type { Entry, Problem } from '../../problems/problem';
+import type { Level, Problem } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
+import type { ConnectionQuestion } from '../connections/connection';
+import type { ArrowStatus } from '../connections/map/connection-map';
+import { isConnectionProblem } from '../plan/connections';
 
 export type Mood = 'good' | 'warn' | 'bad';
 
@@ -64,7 +69,15 @@ export function entryOf(problem: Problem, words: Words): Entry {
   const { code, message, places, evidence, fix } = problem;
   const question = isConnectionProblem(problem) ? (problem.change ?? problem.connection).question : undefined;
   const service = firstService(problem);
-  return { code, message: words(message), places, evidence: evidence?.map(words), fix: fix && words(fix), service, question };
+  return {
+    code,
+    message: words(message),
+    places,
+    evidence: evidence?.map(words),
+    fix: fix && words(fix),
+    service,
+    question,
+  };
 }
 
 /** Returns an entry without its line, for a list of remarks or open questions. */

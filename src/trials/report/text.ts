@@ -3,9 +3,8 @@ import { fileLineText } from '../../formats/file-line';
 import { oneLineIn } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
-import type { Entry } from '../../problems/problem';
 import type { ArrowStatus } from '../connections/map/connection-map';
-import type { Basis, ChangeRow, Mood, Report, ReportedProblem } from './report';
+import type { Basis, ChangeRow, Entry, Mood, Report, ReportedProblem } from './report';
 import { markOf } from './report';
 
 export const moodSigns: Readonly<Record<Mood, string>> = { good: '✓', warn: '!', bad: '✗' };

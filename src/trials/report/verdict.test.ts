@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
 import { english, say } from '../../formats/message';
-import type { Plan } from '../plan/plan';
 import { reportOfPlan } from './of-plan';
 import { headlineOf } from './testing/drawn';
+import type { Sketch } from './testing/plans';
 import {
   broken,
   connection,
   doubt,
+  effect,
   failing,
   failure,
   flaw,
@@ -26,10 +27,10 @@ const starts = 'the tasks would start, but';
 const twoBroken = withConnections(broken('web', 'db'), broken('web', 'cache'));
 const newWarning = { flaws: [flaw('ignored-key', { severity: 'warning', isNew: true })] };
 
-it.each<[string, Partial<Plan>]>([
+it.each<[string, Sketch]>([
   [works, withConnections(connection('web', 'db'))],
   [works, newWarning],
-  [checked, { doubts: ['the programs'] }],
+  [checked, { notChecked: [doubt('programs', 'the programs', 'standing')] }],
   [checked, { assumed: ['docker network create edge'] }],
   [checked, withConnections(connection('web', 'db', { isPartial: true }))],
   [checked, withConnections(connection('web', 'db', { result: 'not checked', cause: say('unknown') }))],
@@ -50,7 +51,7 @@ it('names a warning in the headline if the gate stops the deployment for it', ()
   expect(headlineOf(planWith(newWarning), gate('harm'))).toBe(`${starts} the change brings in an error of check`);
 });
 
-it.each<[string, string, boolean, Partial<Plan>]>([
+it.each<[string, string, boolean, Sketch]>([
   ['All services would be ready after 2s.', 'good', true, { rollouts: [rollout('web', [0, 0, 1], newTask(1))] }],
   ['No task would be replaced.', 'good', true, {}],
   ['No task would be replaced.', 'good', true, { stack: '', services: [] }],
@@ -66,8 +67,8 @@ it.each<[string, string, boolean, Partial<Plan>]>([
   ['data stays behind', 'bad', false, { leftData: [leftData()] }],
   ['data may stay behind', 'warn', false, { leftData: [leftData({ isCertain: false, level: 'doubt' })] }],
   ['web would stay down.', 'bad', false, { rollouts: [lastingOutage('web')] }],
-  ['with empty strings', 'bad', false, { warnings: [{ code: 'emptied-value', message: '' }] }],
-  ['their defaults would overwrite', 'bad', false, { warnings: [{ code: 'defaulted-value', message: '' }] }],
+  ['with empty strings', 'bad', false, { warnings: [effect('emptied-value', '')] }],
+  ['their defaults would overwrite', 'bad', false, { warnings: [effect('defaulted-value', '')] }],
   ['but a connection would fail', 'bad', false, withConnections(broken('web', 'db'))],
   ['but 2 connections would fail', 'bad', false, twoBroken],
 ])('tells the editor "%s" (%s, safe: %s)', (text, mood, isSafe, more) => {

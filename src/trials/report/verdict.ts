@@ -4,13 +4,23 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import type { Gate } from '../../problems/gate';
-import { isBlocking } from '../../problems/gate';
-import { isOldFault } from '../../problems/problem';
-import type { Plan } from '../plan/plan';
-import { brokenConnectionsOf, flawsOf, hasChanges, isPartial, isRefusedByChance, planFails } from '../plan/verdict';
-import { problemsOfPlan } from '../problems/of-plan';
+import { clauseOf, isBlocking } from '../../problems/gate';
+import { worstLevelFirst } from '../../problems/problem';
+import { isDataProblem } from '../../rules/data/left-data';
+import type { JudgedPlan } from '../plan/plan';
+import {
+  brokenConnectionsOf,
+  doubtsAndLimits,
+  fileProblemsOf,
+  hasChanges,
+  isPartial,
+  isRefusedByChance,
+  planFails,
+  triedConnections,
+} from '../plan/verdict';
 import { seconds } from './changes';
 import type { Mood, ReportedProblem, Verdict } from './report';
+import { isOldFault } from './report';
 
 export interface PlanVerdict extends Verdict {
   /** The worst that happens, as a sentence for the editor. */
@@ -62,10 +72,13 @@ export function verdictOf(plan: JudgedPlan, problems: readonly ReportedProblem[]
 function successHeadline(plan: JudgedPlan, gate: Gate): string {
   const drawbacks = drawbacksOf(plan, gate);
   const works = drawbacks.length > 0 ? 'the tasks would start' : 'the deployment would work';
-  const hasOpenConnection = triedConnections(plan).some(({ result, isPartial }) => result === 'not checked' || isPartial);
+  const hasOpenConnection = triedConnections(plan).some(
+    ({ result, isPartial }) => result === 'not checked' || isPartial,
+  );
 
   const clauses = [hasChanges(plan) ? works : 'the deployment would change nothing'];
-  if (doubtsAndLimits(plan).length > 0 || plan.assumed?.length || hasOpenConnection) clauses.push('as far as it was checked');
+  if (doubtsAndLimits(plan).length > 0 || plan.assumed?.length || hasOpenConnection)
+    clauses.push('as far as it was checked');
   if (drawbacks.length > 0) clauses.push(`but ${drawbacks.join(' and ')}`);
   return clauses.join(', ');
 }

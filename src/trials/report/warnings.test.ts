@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { english } from '../../formats/message';
-import type { Entry } from '../../problems/problem';
+import type { Entry } from './report';
 import { foldWarnings } from './warnings';
 
 const folded = (...codes: Entry['code'][]) =>

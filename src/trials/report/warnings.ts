@@ -4,9 +4,8 @@ import { groupBy } from '../../formats/collections';
 import { fileLineText } from '../../formats/file-line';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
-import type { Entry } from '../../problems/problem';
 import { isAboutNodeData, nodeDataMessage, oneNodeAdvice } from '../../rules/check/node-data';
-import type { Words } from './report';
+import type { Entry, Words } from './report';
 
 /** A report shows this many warnings with one code in full. */
 const maxOfCode = 3;

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { makeRepository } from '../../../client/node/git/testing/repository';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
+import { planData } from '../../../trials/report/plan-json';
 import { planAgainstCommit } from './commit';
 
 const stack = 'services: {db: {image: "redis:7", volumes: ["rows:/data"]}}\nvolumes: {rows: {name: $VOLUME}}\n';
@@ -20,5 +21,5 @@ it.each([
     read: async (file) => (file === at('stack.yml') ? Buffer.from(text) : fs.readFileSync(file)),
     host: nodeTimers,
   });
-  expect(plan.leftData?.map(({ volume }) => volume) ?? []).toEqual(volumes);
+  expect(planData(plan).leftData.map(({ volume }) => volume)).toEqual(volumes);
 });

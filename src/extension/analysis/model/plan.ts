@@ -1,7 +1,7 @@
 import { english } from '../../../formats/message';
 import { analyse } from '../../../trials/analysis/analyse';
 import { PlaceFinder } from '../../../trials/analysis/places';
-import type { Plan  } from '../../../trials/plan/plan';
+import type { JudgedPlan } from '../../../trials/plan/plan';
 import { plannedLookups } from '../../../trials/run/prepared/lookups';
 import type { EditorInputs } from './request';
 import { requestFor } from './request';

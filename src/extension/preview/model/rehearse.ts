@@ -79,7 +79,9 @@ function faultsOf({ connections, services, failures, refused }: Preview): Map<st
   const failing = connections.filter(({ result }) => result === 'fails');
   const faults = [
     ...refused.map(({ stack }) => ({ stack, what: 'refused' })),
-    ...failures.flatMap(({ services = [] }) => services).map((service) => ({ stack: stacks.get(service) ?? service, what: service })),
+    ...failures
+      .flatMap(({ services = [] }) => services)
+      .map((service) => ({ stack: stacks.get(service) ?? service, what: service })),
     ...failing.map((one) => ({ stack: stacks.get(culpritOf(one)) ?? one.service, what: connectionKey(one) })),
   ];
 

@@ -71,6 +71,9 @@ async function stateOf(inputs: PreviewInputs, changes: FilesState['changes']): P
   inputs.signal?.throwIfAborted();
 
   const { connections, failures, refused } = preview;
-  const failing = [...failures.flatMap(({ services = [] }) => services), ...refused.map(({ stack }) => `stack ${stack}`)];
+  const failing = [
+    ...failures.flatMap(({ services = [] }) => services),
+    ...refused.map(({ stack }) => `stack ${stack}`),
+  ];
   return { swarm, stacks, changes, connections, failing };
 }

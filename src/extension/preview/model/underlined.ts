@@ -3,8 +3,7 @@ import { groupBy } from '../../../formats/collections';
 import type { FileProblem } from '../../../stack/checks';
 import type { DeclaredConnection } from '../../../trials/analysis/connections';
 import type { Declaration } from '../../../trials/analysis/declaration';
-import { reportsConnection } from '../../../trials/analysis/flaws';
-import { connectionCodes } from '../../../trials/connections/words';
+import { explainsConnection } from '../../../trials/analysis/merge';
 
 /** A finding of `check` that the editor underlines. `service` is the full name of its subject. */
 export interface CheckUnderline {

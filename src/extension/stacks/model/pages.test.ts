@@ -1,16 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { inVariable } from '../../../formats/place';
-import type { Plan } from '../../../trials/plan/plan';
+import { verbatim } from '../../../observation/finding';
+import type { Sketch } from '../../../trials/report/testing/plans';
+import { broken, connection, doubt, planWith, withConnections } from '../../../trials/report/testing/plans';
 import { planPage } from './plan-page';
 import { durationText } from './timeline-svg';
 
 const options = { file: 'shop.yml', cluster: 'it', nonce: 'n0', link: (command: string) => `command:${command}?"` };
-const empty: Plan = { stack: 'shop', objects: [], rollouts: [], pending: [], lostNames: [], settledAt: 0, doubts: [] };
+const sketch = (more: Sketch) => planWith({ services: undefined, settledAt: 0, ...more });
+const empty = sketch({});
 
 describe("the deployment plan's page", () => {
   it("the plan page has a verdict: no change, a refusal, or tasks that wouldn't run", () => {
-    const verdict = (plan: Partial<Plan>) =>
-      /class="verdict \w+">([^<]*)</.exec(planPage({ ...empty, ...plan }, options))?.[1];
+    const verdict = (plan: Sketch) => /class="verdict \w+">([^<]*)</.exec(planPage(sketch(plan), options))?.[1];
     expect(verdict({})).toBe('Nothing would change.');
     expect(verdict({ refusal: 'no' })).toBe('The engine would refuse the deployment.');
     const pending = [
@@ -21,30 +22,19 @@ describe("the deployment plan's page", () => {
 
   it('the plan page lists broken connections below the verdict, with DNS links only if available', () => {
     const question = { from: 'shop_web', name: 'db', port: 5432 };
-    const connection = { kind: 'reference', service: 'shop_web', host: 'db', question } as const;
-    const broken = (isNew: boolean) => ({ ...connection, isNew, message: `<${isNew}>`, fix: 'Join it.', codes: [] });
-    const working = {
-      ...connection,
-      declaredIn: inVariable('A'),
-      declaredAt: 'A',
-      result: 'works',
-      title: 'to db',
-      cause: undefined,
-      fix: undefined,
-    } as const;
-    const plan = {
-      ...empty,
-      brokenConnections: [broken(true), broken(false)],
-      connections: [working],
+    const failed = (isNew: boolean) =>
+      broken('shop_web', String(isNew), { question, cause: verbatim(`<${isNew}>`), before: isNew ? 'works' : 'fails' });
+    const plan = sketch({
+      ...withConnections(failed(true), failed(false), connection('shop_web', 'mail', { question })),
       lookups: [{ ...question, services: [], trace: [] }],
-    };
+    });
     const page = planPage(plan, { ...options, ask: ({ name }) => `ask:${name}` });
     expect(page).toMatch(
-      /verdict bad">The tasks would start, but a connection would fail.*&#60;true.*Already failing: &#60;false.*1 connection works.*to db/s,
+      /verdict bad">The tasks would start, but a connection would fail.*&#60;true.*Already failing: &#60;false.*1 connection works.*→ mail/s,
     );
     expect(page.match(/href="ask:db"/g)).toHaveLength(3);
     expect(planPage(plan, options)).not.toContain('Compare with the running swarm');
-    expect(planPage({ ...plan, brokenConnections: [broken(false)] }, options)).toContain('verdict warn');
+    expect(planPage(sketch(withConnections(failed(false))), options)).toContain('verdict warn');
   });
 
   it('an outdated plan page shows its verdict only as the earlier result, and offers Plan Again', () => {
@@ -122,7 +112,10 @@ describe("the deployment plan's page", () => {
 
   it('the plan page escapes HTML in names and messages, and allows no scripts', () => {
     const evil = '"><img src=x onerror=alert(1)>';
-    const page = planPage({ ...empty, stack: evil, refusal: evil, doubts: [evil] }, { ...options, file: evil });
+    const page = planPage(sketch({ stack: evil, refusal: evil, notChecked: [doubt('job', evil)] }), {
+      ...options,
+      file: evil,
+    });
     expect(page).not.toContain('<img');
     expect(page).toContain("default-src 'none'; style-src 'nonce-n0'");
   });

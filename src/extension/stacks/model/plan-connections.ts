@@ -1,8 +1,10 @@
 import { formatMessage } from '../../../formats/message';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
-import { connectionCounts } from '../../../trials/connections/words';
+import { connectionCounts, connectionData } from '../../../trials/connections/words';
 import type { Plan, PlannedLookup } from '../../../trials/plan/plan';
+import { triedConnections } from '../../../trials/plan/verdict';
 import { traceText } from '../../../views/dns/model/trace-text';
+import { editorText } from '../../../views/model/editor-text';
 import { t } from '../../../views/model/l10n';
 import { staticMapSvg } from '../../../views/topology/map/static-map';
 import { htmlList, htmlText } from './html';

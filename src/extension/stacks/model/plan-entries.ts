@@ -1,6 +1,5 @@
 // Draws the problems and the sections of a report as HTML.
-import type { Entry } from '../../../problems/problem';
-import type { ReportedProblem, Section } from '../../../trials/report/report';
+import type { Entry, ReportedProblem, Section } from '../../../trials/report/report';
 import { t } from '../../../views/model/l10n';
 import { htmlList, htmlText, section } from './html';
 import type { AskDns } from './plan-connections';

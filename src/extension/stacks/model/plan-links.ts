@@ -2,7 +2,7 @@
 import type { FileLine } from '../../../formats/file-line';
 import { fileLineText } from '../../../formats/file-line';
 import { baseName } from '../../../stack/project/disk';
-import type { Plan  } from '../../../trials/plan/plan';
+import type { JudgedPlan } from '../../../trials/plan/plan';
 import { htmlText } from './html';
 
 /** Returns the URL that opens a line of a file, which is given by its path. */

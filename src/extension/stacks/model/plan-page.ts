@@ -1,7 +1,8 @@
 import { shownText } from '../../../formats/credentials';
-import type { ConnectionQuestion } from '../../../trials/connections/connection';
+import type { PlannedRollout } from '../../../observation/rollout';
 import { fieldText } from '../../../stack/change/field-text';
-import type { Plan , PlannedRollout } from '../../../trials/plan/plan';
+import type { ConnectionQuestion } from '../../../trials/connections/connection';
+import type { JudgedPlan } from '../../../trials/plan/plan';
 import type { PlanReport } from '../../../trials/report/of-plan';
 import { reportOfPlan } from '../../../trials/report/of-plan';
 import { nextStepsOf } from '../../../trials/report/open-questions';

@@ -1,6 +1,5 @@
 import { ellipsis } from '../../../formats/width';
-import type { RolloutTask } from '../../../trials/copy/rollout';
-import type { PlannedRollout } from '../../../trials/plan/plan';
+import type { PlannedRollout, RolloutTask } from '../../../observation/rollout';
 import { t } from '../../../views/model/l10n';
 import { htmlText } from './html';
 

@@ -4,6 +4,7 @@ import type { EditorInputs } from '../../../extension/analysis/model/request';
 import { requestFor } from '../../../extension/analysis/model/request';
 import { toAbsolutePath } from '../../../stack/compose/paths';
 import type { PlanOptions } from '../../plan/plan';
+import { withLists } from '../../report/testing/planned';
 import { analyse } from '../analyse';
 
 export function inputsOf(stacks: readonly PlanOptions[]): EditorInputs {
@@ -23,8 +24,8 @@ export function inputsOf(stacks: readonly PlanOptions[]): EditorInputs {
   return { ...shared, sources, read };
 }
 
-export const planAndCheck = (options: PlanOptions, projectDisk?: EditorInputs['projectDisk']) =>
-  planForPage({ ...inputsOf([{ ...options, read: projectDisk?.read ?? options.read }]), projectDisk });
+export const planAndCheck = async (options: PlanOptions, projectDisk?: EditorInputs['projectDisk']) =>
+  withLists(await planForPage({ ...inputsOf([{ ...options, read: projectDisk?.read ?? options.read }]), projectDisk }));
 
 export async function connectionsOfStacks(stacks: readonly PlanOptions[]) {
   const [opened, request] = requestFor({ ...inputsOf(stacks), listsConnections: true });

@@ -8,7 +8,7 @@ import { deployStack } from '../../../stack/deploy/deploy';
 import { settle } from '../../copy/settled';
 import { TrialCluster } from '../../copy/trial-cluster';
 import { planText } from '../../report/plan-text';
-import { planStack } from '../../run/stacks/plan-stacks';
+import { planStack } from '../../report/testing/planned';
 import { completeStack } from './complete-stack';
 import { missingPrerequisites } from './prerequisites';
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { english } from '../../../formats/message';
 import { loadStack } from '../../../stack/compose/load';
-import { rivalWarning, separateRivals } from './rival-stacks';
+import { rivalProblem, separateRivals } from './rival-stacks';
 
 function stackWith(stack: string, ports: readonly unknown[], edge: object = { external: true }, deploy = {}) {
   const text = JSON.stringify({
@@ -44,5 +45,5 @@ it('a stack is no rival of an earlier one that needs its network', () => {
 it('the warning names at most three ports', () => {
   const ports = ['80-83:80-83'];
   const { rivalries } = separateRivals([stackWith('a', ports), stackWith('b', ports)], ['b']);
-  expect(rivalries.map(rivalWarning)[0]?.message).toContain('publishes ports 80, 81, 82 and more.');
+  expect(english(rivalProblem(rivalries[0]!).message)).toContain('publishes ports 80, 81, 82 and more.');
 });

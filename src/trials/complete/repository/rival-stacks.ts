@@ -1,4 +1,7 @@
 // Two stacks that publish one port can't share a swarm. If nothing shows that they should, they may be alternatives.
+
+import type { Problem } from '../../../problems/problem';
+import { describeRivalPorts } from '../../../rules/ports/rival-stacks';
 import type { ComposePort, ComposeService } from '../../../stack/compose/types';
 import { scopedName } from '../../../stack/convert/namespace';
 import type { NamedStack } from '../../../stack/project/together';

@@ -85,7 +85,7 @@ describe('a Traefik in a plain container', () => {
       const [tried] = await tryStacks([
         { stack: 'shop', loaded, cluster, host, read: () => Promise.reject(new Error('no files')) },
       ]);
-      return tried?.plan.connections?.map(({ service, result }) => `${service} ${result}`);
+      return tried?.plan.compared?.connections.map(({ service, result }) => `${service} ${result}`);
     };
 
     expect(await connectionsOf(shop())).toEqual(['front works']);

@@ -11,9 +11,8 @@ import { readCluster } from '../../../stack/snapshot/read-swarm';
 import { TrialCluster } from '../../copy/trial-cluster';
 import { reportOfSnapshot } from '../../doctor/report';
 import { whatIf } from '../../doctor/what-if';
-import { forecastRequests } from '../../run/forecast/forecast-requests';
-import { planStack } from '../../run/stacks/plan-stacks';
-import type { Plan } from '../plan';
+import type { ListedPlan } from '../../report/testing/planned';
+import { forecastRequests, planStack } from '../../report/testing/planned';
 
 type Services = Readonly<Record<string, object>>;
 
@@ -61,7 +60,7 @@ const on = (node?: number, replicas = 1) => ({
 const app = (mount: string) => ({ image: 'acme/app:1', volumes: [mount] });
 const postgres = { image: 'postgres:17', environment: { POSTGRES_PASSWORD: 'first' } };
 const database = { ...postgres, volumes: ['data:/var/lib/postgresql/data'] };
-const levelsOf = ({ leftData = [] }: Plan, name: string) =>
+const levelsOf = ({ leftData = [] }: ListedPlan, name: string) =>
   leftData.filter(({ service }) => service === `s_${name}`).map(({ level }) => level);
 
 describe('all tools agree on where a mount keeps its data', () => {
@@ -210,7 +209,7 @@ describe('changes of a service that has data', () => {
     ['client-password', [], ...withPassword('acme/app:1', 'POSTGRES_PASSWORD', 'data:/data')],
     ['rotated-secret', password, withSecret('one'), withSecret('two')],
   ];
-  let planned: Plan;
+  let planned: ListedPlan;
 
   beforeAll(async () => {
     const [cluster = {}] = await deployed(Object.fromEntries(table.map(([name, , before]) => [name, before])));

@@ -6,9 +6,9 @@ import { nodeTimers as host } from '../../../simulation/engine/listeners/host-ti
 import { emptyConfig } from '../../../stack/compose/load';
 import { completeStack } from '../../complete/fitting/complete-stack';
 import { fittingCluster } from '../../complete/fitting/fitting-cluster';
-import { objectionsTo } from '../../problems/objections';
+import { objectionsTo } from '../../report/plan-json';
 import { planText } from '../../report/plan-text';
-import { planStack } from '../../run/stacks/plan-stacks';
+import { planStack } from '../../report/testing/planned';
 import { planFails, planSucceeds } from '../verdict';
 
 const configs = { external: { external: true }, real: { file: 'empty.conf' }, absent: { file: 'absent.conf' } };

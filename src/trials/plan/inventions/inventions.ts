@@ -2,6 +2,7 @@
 import type { ContainerSpec } from '../../../api';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
+import { universalPath } from '../../../stack/change/fields';
 import { toAbsolutePath } from '../../../stack/compose/paths';
 import { variablesIn } from '../../../stack/compose/template';
 import { scopedName, shortName } from '../../../stack/convert/namespace';
@@ -9,7 +10,6 @@ import type { YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap } from '../../../stack/yaml/values';
 import { mountedFiles } from '../../copy/mounted-files';
 import type { ChangeContext } from '../context';
-import { universalPath } from '../../../stack/change/fields';
 
 /** `what` names the real thing, as in "the real config main". */
 export type Invention = { readonly what: Message } & (

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { stackOf } from '../../connections/testing/stacks';
-import { planStack } from '../../run/stacks/plan-stacks';
+import { planStack } from '../../report/testing/planned';
 
 function planWith(image: string, script = 'sleep 30; curl -sS http://core:8080/') {
   const importer = {

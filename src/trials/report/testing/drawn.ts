@@ -1,10 +1,10 @@
 import type { Gate } from '../../../problems/gate';
-import type { Plan } from '../../plan/plan';
+import type { JudgedPlan } from '../../plan/plan';
 import { reportMarkdown } from '../markdown';
 import { reportOfPlan } from '../of-plan';
 import { planText } from '../plan-text';
 
-export const planMarkdown = (plan: Plan, gate?: Gate): string =>
+export const planMarkdown = (plan: JudgedPlan, gate?: Gate): string =>
   reportMarkdown(reportOfPlan(plan, { gate }), planText(plan, gate));
 
-export const headlineOf = (plan: Plan, gate?: Gate): string => reportOfPlan(plan, { gate }).verdict.headline;
+export const headlineOf = (plan: JudgedPlan, gate?: Gate): string => reportOfPlan(plan, { gate }).verdict.headline;

@@ -1,16 +1,23 @@
 // Small plans as plain data, so that a report's tests need no trial.
 import type { FileLine } from '../../../formats/file-line';
-import { english, say } from '../../../formats/message';
+import { say } from '../../../formats/message';
 import { inVariable } from '../../../formats/place';
+import { verbatim } from '../../../observation/finding';
+import type { PlannedRollout, RolloutTask } from '../../../observation/rollout';
 import type { Gate } from '../../../problems/gate';
-import { causeKey } from '../../connections/causes';
+import type { Problem } from '../../../problems/problem';
+import { firstService } from '../../../problems/problem';
+import { causeOf } from '../../../rules/codes';
+import type { DataProblem } from '../../../rules/data/left-data';
+import { doubtOf, effectOf, limitOf } from '../../../rules/on-copy';
+import { refusalProblem } from '../../../rules/syntax/refused';
 import type { TriedConnection } from '../../connections/connection';
 import { connectionKey } from '../../connections/connection';
-import { connectionData, connectionLine, isNewlyBroken } from '../../connections/words';
-import type { RolloutTask } from '../../copy/rollout';
-import type { LeftData } from '../../../rules/data/left-data';
-import type { Doubt } from '../../plan/doubts';
-import type { Plan, PlanFailure, PlanFlaw, PlannedRollout } from '../../plan/plan';
+import { findConnectionProblems } from '../../plan/connections';
+import { failureOf } from '../../plan/outcome';
+import { lineOfService } from '../../plan/places';
+import type { JudgedPlan } from '../../plan/plan';
+import { emptyPlan } from '../../plan/plan';
 import type { ServicePlan } from '../../plan/services';
 
 export const service = (name: string, change: ServicePlan['change'] = 'create'): ServicePlan => ({
@@ -19,18 +26,35 @@ export const service = (name: string, change: ServicePlan['change'] = 'create'):
   fields: [],
 });
 
+/** A plan's facts, and its problems in several lists, so that a test can spread one sketch over another. */
+export type Sketch = Partial<JudgedPlan> &
+  Partial<Record<'failures' | 'flaws' | 'leftData' | 'warnings' | 'notChecked', readonly Problem[]>>;
+
 /** Returns a harmless plan that creates the service `web`, unless `more` says otherwise. */
-export const planWith = (more: Partial<Plan> = {}): Plan => ({
-  stack: 'shop',
-  objects: [],
-  services: [service('web')],
-  rollouts: [],
-  pending: [],
-  lostNames: [],
-  settledAt: 2_000,
-  doubts: [],
-  ...more,
-});
+export function planWith(more: Sketch = {}): JudgedPlan {
+  const { failures = [], flaws = [], leftData = [], warnings = [], notChecked = [], ...rest } = more;
+  const plan = { ...emptyPlan('shop'), services: [service('web')], settledAt: 2_000, ...rest };
+
+  const refusals = plan.refusal === undefined ? [] : [refusalProblem(plan.refusal)];
+  const all = [
+    ...refusals,
+    ...failures,
+    ...leftData,
+    ...findConnectionProblems(plan.compared),
+    ...warnings,
+    ...flaws,
+    ...notChecked,
+  ];
+  const placed = all.map((problem) => {
+    const line = problem.kind === 'task' ? lineOfService(plan, firstService(problem)) : undefined;
+    return { stack: plan.stack, ...(line && { places: [line] }), ...problem };
+  });
+  return {
+    ...plan,
+    problems: [...plan.problems, ...placed.filter(({ kind }) => kind !== 'limit')],
+    limits: placed.filter(({ kind }) => kind === 'limit'),
+  };
+}
 
 export const gate = (failOn: Gate['failOn'], ...accept: string[]): Gate => ({ failOn, accept });
 
@@ -46,43 +70,45 @@ export function linesOf(services: Readonly<Record<string, number>>, connections:
   return { places };
 }
 
-export const failure = (name: string, ...evidence: string[]): PlanFailure => ({
-  service: name,
-  code: 'crash-loop',
-  message: `${name} crashes.`,
-  evidence,
-  fix: '',
+export const failure = (name: string, ...evidence: string[]): Problem => ({
+  ...failureOf(name, 'crash-loop', verbatim(`${name} crashes.`)),
+  evidence: evidence.map(verbatim),
 });
 
-export const failing = (...failures: PlanFailure[]): Partial<Plan> => ({ failures, settledAt: undefined });
+export const failing = (...failures: Problem[]): Sketch => ({ failures, settledAt: undefined });
 
-export const flaw = (code: string, more: Partial<PlanFlaw> = {}): PlanFlaw => ({
-  ...line(7),
+export const flaw = (code: string, { isNew, ...more }: Partial<Problem> & { isNew?: boolean } = {}): Problem => ({
+  kind: 'file',
+  places: [line(7)],
   severity: 'error',
   code,
-  message: `A flaw of the kind ${code}.`,
+  message: verbatim(`A flaw of the kind ${code}.`),
+  isOld: !isNew,
+  ...(isNew && { level: 'harm', clause: 'the change brings in an error of check' }),
   ...more,
 });
 
-export const doubt = (code: string, message: string, kind: Doubt['kind'] = 'specific'): Doubt<string> => ({
-  kind,
-  code,
-  services: ['web'],
-  message,
-});
+export const effect = (code: string, message = ''): Problem => effectOf(causeOf({ code })!, [], verbatim(message));
 
-export const leftData = (more: Partial<LeftData<string>> = {}): LeftData<string> => ({
-  service: 'db',
+export const doubt = (code: string, message: string, kind: 'specific' | 'standing' = 'specific'): Problem =>
+  (kind === 'specific' ? doubtOf : limitOf)(causeOf({ code })!, ['web'], verbatim(message));
+
+export const leftData = (more: Partial<DataProblem> = {}): DataProblem => ({
+  kind: 'data',
+  code: 'data-left-behind',
+  severity: 'warning',
+  services: ['db'],
   volume: 'data',
   storage: 'anonymous',
   isCertain: true,
   level: 'harm',
-  message: 'db starts on another node than its volume.',
-  summary: 'the volume data',
+  clause: 'data stays behind',
+  message: verbatim('db starts on another node than its volume.'),
+  summary: verbatim('the volume data'),
   ...more,
 });
 
-export const quorum = (spare: number): Partial<Plan> => ({
+export const quorum = (spare: number): Sketch => ({
   quorum: { before: { managers: 3, spare: 1 }, after: { managers: 2, spare } },
 });
 
@@ -136,19 +162,6 @@ export const connection = (client: string, host: string, more: Partial<TriedConn
 export const broken = (client: string, host: string, more: Partial<TriedConnection> = {}): TriedConnection =>
   connection(client, host, { result: 'fails', cause: say('{0} is deaf.', host), fix: say('Wake it.'), ...more });
 
-export const withConnections = (...connections: TriedConnection[]): Partial<Plan> => ({
-  connections: connections.map((one) => connectionData(one)),
+export const withConnections = (...connections: TriedConnection[]): Sketch => ({
   compared: { connections, changes: [], services: [] },
-  brokenConnections: connections
-    .filter(({ result }) => result === 'fails')
-    .map((one) => ({
-      kind: one.kind,
-      service: one.service,
-      host: one.host,
-      causeKey: causeKey(one),
-      isNew: isNewlyBroken(one),
-      message: english(connectionLine(one)),
-      fix: '',
-      codes: [],
-    })),
 });

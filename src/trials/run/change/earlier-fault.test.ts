@@ -3,6 +3,8 @@ import { deploy, swarmWithShell, take } from '../../../diagnosis/testing/fixes';
 import { nodeTimers as host } from '../../../simulation/engine/listeners/host-timers';
 import { loadStack } from '../../../stack/compose/load';
 import { readCluster } from '../../../stack/snapshot/read-swarm';
+import { judgeTrial } from '../../analysis/judge';
+import { planData } from '../../report/plan-json';
 import { tryStacks } from '../stacks/try-stacks';
 
 const exits = (status: number) => ({ image: 'busybox', command: ['sh', '-c', `exit ${status}`] });
@@ -16,7 +18,7 @@ it('a plan says that a service was failing before, unless it changes that servic
   const read = () => Promise.reject(new Error('no files'));
   const [tried] = await tryStacks([{ stack: 'shop', loaded, cluster: await readCluster(swarm.client), host, read }]);
 
-  const failures = tried?.plan.failures ?? [];
+  const failures = planData(judgeTrial(tried!)).failures;
   expect(failures).toHaveLength(2);
   expect(failures.filter(({ evidence }) => evidence.join().includes('already failing'))).toMatchObject([
     { service: 'shop_kept' },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { useShellLibrary } from '../../../simulation/engine/listeners/shell-library';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import { isPartial, planFails } from '../../plan/verdict';
-import { planStacks } from '../stacks/plan-stacks';
+import { planStacks } from '../../report/testing/planned';
 import { stackOptions } from './testing/swarm';
 
 useShellLibrary();

@@ -3,7 +3,7 @@
 import type { StoredService } from '../../../simulation/swarm/objects';
 import { isTaskDirty } from '../../../simulation/swarm/orchestrator/dirty';
 import { isLive } from '../../../simulation/swarm/orchestrator/slot';
-import { mayComplete } from '../../copy/failures';
+import { mayComplete } from '../../../stack/change/specs';
 import type { RolloutRecorder } from '../../copy/rollout';
 import { settle } from '../../copy/settled';
 import type { TrialCluster } from '../../copy/trial-cluster';

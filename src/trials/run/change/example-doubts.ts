@@ -2,11 +2,18 @@
 
 import { say } from '../../../formats/message';
 import { shortList } from '../../../observation/finding';
-import type { Doubt } from '../../plan/doubts';
+import type { Problem } from '../../../problems/problem';
+import { firstService } from '../../../problems/problem';
+import { doubtOf } from '../../../rules/on-copy';
+import { restsOnExample } from '../../../rules/unchecked/stand-in';
+import { wordsFor } from '../../plan/context';
 import { inventionsOf } from '../../plan/inventions/inventions';
 import type { Plan, PlanOptions } from '../../plan/plan';
+import { emptyFacts } from '../../plan/plan';
+import { excuseServices } from '../../plan/verdict';
+import type { TriedStack } from '../stacks/try-stacks';
+import { untriedStack } from '../stacks/try-stacks';
 import { refusedExamples } from './refused-examples';
-import { doubtLists, wordsFor } from './result';
 
 /** Turns a refusal of an example value, and a task that finds no node for one, into a doubt. */
 export async function withExampleDoubts(tried: TriedStack): Promise<TriedStack> {

@@ -1,4 +1,5 @@
 // The conditions under which a trial gives up early, or takes a change for a return to a proven spec.
+
 import { expect, it } from 'vitest';
 import type { TaskSpec } from '../../../api';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
@@ -6,7 +7,7 @@ import type { StoredService } from '../../../simulation/swarm/objects';
 import { precedentOf } from '../../../simulation/swarm/precedent';
 import { readCluster } from '../../../stack/snapshot/read-swarm';
 import { nginx, openSwarm, stackOf, whoami } from '../../connections/testing/stacks';
-import { planStack } from '../stacks/plan-stacks';
+import { planStack } from '../../report/testing/planned';
 import { swarmAfter } from './testing/swarm';
 import type { Baseline } from './touched';
 import { servicesOutsideCopy } from './touched';

@@ -1,9 +1,9 @@
 import type { ServiceSpec } from '../../../api';
 import type { Precedent } from '../../../simulation/swarm/precedent';
 import { isFailure, precedentOf } from '../../../simulation/swarm/precedent';
+import { healthCheckMount, imageOf, portHolder, withoutDigest } from '../../../stack/change/specs';
 import { taggedImage } from '../../../stack/deploy/image';
 import type { TrialCluster } from '../../copy/trial-cluster';
-import { healthCheckMount, imageOf, portHolder, withoutDigest } from '../../plan/deployment';
 import type { ChangeContext } from '../../plan/context';
 
 /** Adds precedents (known outcomes) for a service's new tasks before any of them starts. */

@@ -1,13 +1,14 @@
 // Decides whether Docker refuses a deployment because of an example value.
 
 import { containsWords } from '../../../formats/word-search';
+import { isFreeText } from '../../../stack/change/unset-uses';
 import { valueAt } from '../../../stack/checks/stack-view';
 import type { LoadProblem, StackSource } from '../../../stack/compose/load';
 import { variablesIn } from '../../../stack/compose/template';
 import type { Path } from '../../../stack/yaml/values';
 import { quotedParts, quotesValue } from '../../plan/inventions/quotes';
 import type { PlanOptions } from '../../plan/plan';
-import { isFreeText, withExamples } from '../../plan/unset-variables';
+import { withExamples } from '../../plan/unset-variables';
 import { refusalAlone } from '../stacks/try-stacks';
 
 /** Returns the variables whose examples Docker refuses: its error has their place, repeats them, or changes with them. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { useShellLibrary } from '../../../simulation/engine/listeners/shell-library';
-import { planStack } from '../stacks/plan-stacks';
+import { planStack } from '../../report/testing/planned';
 import { stackOptions } from './testing/swarm';
 
 useShellLibrary();

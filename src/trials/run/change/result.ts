@@ -1,35 +1,32 @@
 // Builds the result of a change from what the trial saw.
 
 import type { Node, Task } from '../../../api';
-import type { Message } from '../../../formats/message';
-import { english, formatMessage, say } from '../../../formats/message';
-import { shortList } from '../../../observation/finding';
 import { byID } from '../../../observation/observation';
 import { quorumOf } from '../../../observation/quorum';
+import type { PlannedRollout } from '../../../observation/rollout';
+import type { Problem } from '../../../problems/problem';
+import type { ChangeFacts } from '../../../rules/on-copy';
 import type { StoredService } from '../../../simulation/swarm/objects';
 import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
+import type { Evidence, TrialService } from '../../../stack/change/changed-service';
 import type { ClusterView } from '../../../stack/checks';
 import { assumedImages } from '../../complete/fitting/assumed-images';
+import { isNewlyBroken } from '../../connections/words';
+import { hasUnclearExits } from '../../copy/failures';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import type { WaitingTask } from '../../copy/waiting-tasks';
+import type { ChangeContext } from '../../plan/context';
+import { wordsFor } from '../../plan/context';
 import { withoutQuotedValues } from '../../plan/credentials';
-import { dataLeftBehind } from '../../../rules/data/left-data';
-import { imageOf } from '../../plan/deployment';
-import type { Doubt } from '../../plan/doubts';
-import { doubtsOf, uncopiedDoubts } from '../../plan/doubts';
-import type { ChangeContext, Evidence, TrialService } from '../../plan/context';
-import { nodesFor } from '../../plan/context';
 import type { Guess } from '../../plan/guesses';
 import { findNewGuess } from '../../plan/guesses';
 import type { KnownNames, LostName } from '../../plan/names';
-import { lostNameDoubts } from '../../plan/names';
-import { adviseOnOutages } from '../../plan/outage-advice';
+import { withoutRemovedNames } from '../../plan/names';
 import type { Failure, Outcome } from '../../plan/outcome';
-import type { Plan, PlannedRollout } from '../../plan/plan';
+import { failureOf } from '../../plan/outcome';
+import type { Plan } from '../../plan/plan';
 import type { TriedPart } from '../../plan/services';
 import { servicePlans } from '../../plan/services';
-import type { Warning } from '../../plan/warnings';
-import { warningsOf } from '../../plan/warnings';
 import { noteEarlierFault } from './earlier-fault';
 import type { TrialEnd } from './end';
 import type { Baseline } from './touched';
@@ -111,12 +108,14 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
     lostNames: connections.some(isNewlyBroken) ? [] : withoutRemovedNames(course.trial, course.oldNames, lostNames),
     outside: course.outside.filter((name) => part.reachable.has(name)),
     undecided: { services: [...course.undecided].filter((name) => judged.has(name)), budget },
-    assumptions: guesses.flatMap(({ warning }) => warning ?? []),
+    guessed: guesses.flatMap(({ warning }) => warning ?? []),
   };
 
   const failed = failures.map((failure) => taskProblem(failure, course, given));
   const specs = [...originals, ...services.map(({ wanted }) => wanted)];
-  const shown = context.showValues ? { plan, failures: failed } : withoutQuotedValues(plan, failed, context, specs, course.trial);
+  const shown = context.showValues
+    ? { plan, failures: failed }
+    : withoutQuotedValues(plan, failed, context, specs, course.trial);
   const remarks = course.warnings
     .filter(isOwn)
     .map(({ code, message }): Problem => ({ kind: 'effect', code, severity: 'note', message }));
@@ -129,7 +128,11 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
   };
 }
 
-function taskProblem({ service, code, message, evidence, fix }: Failure, course: Course, { cluster }: ChangeContext): Problem {
+function taskProblem(
+  { service, code, message, evidence, fix }: Failure,
+  course: Course,
+  { cluster }: ChangeContext,
+): Problem {
   const taskSpecIn = (services: Course['written']) => services.get(service)?.Spec.TaskTemplate;
   const keepsTasks = sameSpec(taskSpecIn(course.old.services), taskSpecIn(course.written));
   const history = keepsTasks ? noteEarlierFault(service, cluster) : [];

@@ -2,15 +2,15 @@
 import type { Service, ServiceSpec } from '../../../api';
 import { isTerminal } from '../../../api';
 import { isJob } from '../../../observation/observation';
+import type { Rollout } from '../../../observation/rollout';
+import { provenSettings } from '../../../stack/change/changed-service';
 import { shortName } from '../../../stack/convert/namespace';
 import { missedNeighbours } from '../../complete/fitting/neighbours';
 import { isFileProxy } from '../../connections/roles';
-import type { Rollout } from '../../copy/rollout';
 import { RolloutRecorder } from '../../copy/rollout';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import { waitingTasks } from '../../copy/waiting-tasks';
 import type { ChangeContext } from '../../plan/context';
-import { provenSettings } from '../../plan/context';
 import type { Guess } from '../../plan/guesses';
 import { findNewGuess } from '../../plan/guesses';
 import { outcomeOf } from '../../plan/outcome';

@@ -1,15 +1,16 @@
 // Compares each service of a change with its original.
 import type { Service, Task, TaskSpec } from '../../../api';
 import { isRolledBack, isRunning } from '../../../observation/observation';
+import type { PlannedRollout } from '../../../observation/rollout';
 import { isLive } from '../../../observation/slots';
 import type { StoredService } from '../../../simulation/swarm/objects';
 import { isFailure, precedentFor } from '../../../simulation/swarm/precedent';
+import type { TrialService } from '../../../stack/change/changed-service';
+import { imageOf, withoutDigest } from '../../../stack/change/specs';
 import { changedFields } from '../../../stack/compare/compare-stack';
 import { emptyConfig } from '../../../stack/compose/load';
 import { shortName } from '../../../stack/convert/namespace';
-import { imageOf, withoutDigest } from '../../plan/deployment';
-import type { ChangeContext, TrialService } from '../../plan/context';
-import type { PlannedRollout } from '../../plan/plan';
+import type { ChangeContext } from '../../plan/context';
 import type { TriedPart } from '../../plan/services';
 import type { Course } from './result';
 import type { Baseline } from './touched';

@@ -4,15 +4,14 @@ import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../../stack/checks';
 import { stackOf } from '../../connections/testing/stacks';
 import { outagesOf } from '../../plan/outages';
-import type { Plan } from '../../plan/plan';
 import { isPartial, planSucceeds } from '../../plan/verdict';
-import { objectionsTo } from '../../problems/objections';
+import { objectionsTo } from '../../report/plan-json';
+import type { ListedPlan } from '../../report/testing/planned';
+import { forecastRequests, planStack, planStacks } from '../../report/testing/planned';
 import type { ForecastOptions } from '../forecast/forecast-requests';
-import { forecastRequests } from '../forecast/forecast-requests';
-import { planStack, planStacks } from '../stacks/plan-stacks';
 import { stackOptions, swarmAfter } from './testing/swarm';
 
-const codesOf = (plan: Plan) => objectionsTo(plan).map(({ code }) => code);
+const codesOf = (plan: ListedPlan) => objectionsTo(plan).map(({ code }) => code);
 
 /** Forecasts an update of the swarm's only service. */
 function forecastUpdate(cluster: ClusterView, fields: ContainerSpec, more: Partial<ForecastOptions> = {}) {

@@ -2,6 +2,7 @@
 import type { Service } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import { isRunning } from '../../../observation/observation';
+import { provenSettings } from '../../../stack/change/changed-service';
 import { RolloutRecorder } from '../../copy/rollout';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import { waitingTasks } from '../../copy/waiting-tasks';
@@ -9,7 +10,6 @@ import type { ObjectChange } from '../../plan/changes';
 import { changesBetween, objectsOf } from '../../plan/changes';
 import { watchGroups } from '../../plan/connections';
 import type { ChangeContext } from '../../plan/context';
-import { provenSettings } from '../../plan/context';
 import { inventionsOf } from '../../plan/inventions/inventions';
 import { knownNames, lostNames } from '../../plan/names';
 import { outcomeOf } from '../../plan/outcome';
@@ -18,7 +18,7 @@ import type { MadeChange } from '../../plan/services';
 import { runToEnd } from './end';
 import { addPrecedents } from './precedents';
 import type { Course, TriedChange } from './result';
-import { resultOf, wordsFor } from './result';
+import { resultOf } from './result';
 import { Retries } from './retries';
 import { baselineOf, nodesAfterChange, servicesByName, servicesOutsideCopy, touchedServices } from './touched';
 

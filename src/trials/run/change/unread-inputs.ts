@@ -1,13 +1,15 @@
 // The user's inputs that a plan has to go without. Each of them is a doubt, and none is Docker's fault.
 
 import { say } from '../../../formats/message';
+import type { Problem } from '../../../problems/problem';
+import { doubtOf } from '../../../rules/on-copy';
+import { restsOnExample } from '../../../rules/unchecked/stand-in';
 import type { LoadedStack } from '../../../stack/compose/load';
 import { scopedName } from '../../../stack/convert/namespace';
 import { descriptionFault, descriptionKey } from '../../../stack/deploy/describe';
 import { maxBuildFileBytes } from '../../../stack/images/build';
 import { maxInstructions } from '../../../stack/images/stages';
 import { mountLimits, oversizedMounts } from '../../copy/mounted-files';
-import type { Doubt } from '../../plan/doubts';
 import { specificDoubt } from '../../plan/doubts';
 import type { PlanOptions } from '../../plan/plan';
 
@@ -84,6 +86,10 @@ function oversizedMountDoubts({ stack, loaded: { config }, disk, state }: PlanOp
       mountLimits.files,
       mountLimits.bytes / 1024 ** 2,
     );
-    return doubtOf(restsOnExample, users.map(([name]) => scopedName(stack, name)), message);
+    return doubtOf(
+      restsOnExample,
+      users.map(([name]) => scopedName(stack, name)),
+      message,
+    );
   });
 }

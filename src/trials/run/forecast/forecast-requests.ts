@@ -3,8 +3,9 @@ import type { ClusterView } from '../../../stack/checks';
 import { copyCluster } from '../../copy/copy-cluster';
 import { TrialCluster } from '../../copy/trial-cluster';
 import type { Guess } from '../../plan/guesses';
-import type { Plan, PlanOptions } from '../../plan/plan';
+import type { PlanOptions } from '../../plan/plan';
 import type { MadeChange } from '../../plan/services';
+import type { TriedChange } from '../change/result';
 import { tryChange } from '../change/try-change';
 import { changesOf } from './changes';
 import { forecastScope } from './copy';
@@ -20,7 +21,7 @@ export interface ForecastOptions
 }
 
 /** Sends requests to a copy of the swarm, and reports what happened there. Throws if the copy can't answer. */
-export async function tryRequests(options: ForecastOptions): Promise<TriedChange> {
+export async function tryForecast(options: ForecastOptions): Promise<TriedChange> {
   const { cluster, requests, host, profile, registry, signal } = options;
   const scope = forecastScope(cluster, requests);
   // A tag can move only if the change has asked a registry about it.

@@ -1,10 +1,10 @@
 import type { ProfileName, ServiceSpec } from '../../../api';
 import type { Message } from '../../../formats/message';
+import type { Rollout } from '../../../observation/rollout';
 import type { HostTimers } from '../../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../../stack/checks';
 import { copyCluster } from '../../copy/copy-cluster';
 import { machinesOf } from '../../copy/machines';
-import type { Rollout } from '../../copy/rollout';
 import { RolloutRecorder } from '../../copy/rollout';
 import { settle } from '../../copy/settled';
 import { TrialCluster } from '../../copy/trial-cluster';

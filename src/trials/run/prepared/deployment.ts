@@ -1,11 +1,11 @@
 import type { Service, ServiceSpec } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
+import type { RegistryAnswers } from '../../../stack/change/registry';
+import { withRegistryAnswer } from '../../../stack/change/registry';
 import type { ComposeConfig } from '../../../stack/compose/types';
 import { stackLabel } from '../../../stack/convert/namespace';
 import type { DeployedService, DeployOptions, StackHost } from '../../../stack/deploy/deploy';
 import { deployStack } from '../../../stack/deploy/deploy';
-import type { RegistryAnswers } from '../../../stack/change/registry';
-import { withRegistryAnswer } from '../../../stack/change/registry';
 import type { PreparedChange, Step } from './prepare';
 import { prepareChange } from './prepare';
 

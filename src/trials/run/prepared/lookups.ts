@@ -1,5 +1,6 @@
 import { isAddress } from '../../../simulation/daemon';
 import { CopyView } from '../../connections/copy-view';
+import { distinctBrokenConnections } from '../../connections/words';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import type { Plan, PlannedLookup } from '../../plan/plan';
 

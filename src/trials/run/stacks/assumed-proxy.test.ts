@@ -5,7 +5,7 @@ import { memoryDisk } from '../../../stack/project/testing/memory-disk';
 import { assumedProxyStack } from '../../complete/fitting/assumption';
 import type { Plan, PlanOptions } from '../../plan/plan';
 import { tryWithProxy } from './assumed-proxy';
-import { tryStacks } from './try-stacks';
+import { tryStacks, untriedStack } from './try-stacks';
 
 function stackOf(stack: string, service: object, more: Partial<PlanOptions> = {}): PlanOptions {
   const text = JSON.stringify({
@@ -26,8 +26,7 @@ const traefik = {
 };
 
 /** A trial in which nothing runs. */
-const idleTrial = async (stacks: readonly PlanOptions[]) =>
-  stacks.map((options) => ({ options, plan: {} as Plan, guesses: [] }));
+const idleTrial = async (stacks: readonly PlanOptions[]) => stacks.map((options) => untriedStack(options, {} as Plan));
 
 /** Returns whether each trial had the ordinary Traefik, and what the first stack's plan assumes. */
 async function attempt(stacks: readonly PlanOptions[], trial: typeof tryStacks = idleTrial) {

@@ -1,15 +1,12 @@
-import type { LoadedStack } from '../../../stack/compose/load';
 import { shortName } from '../../../stack/convert/namespace';
 import type { Neighbour } from '../../complete/fitting/neighbours';
 import { missedNeighbours } from '../../complete/fitting/neighbours';
-import { withFileValues } from '../../plan/credentials';
+import { wordsFor } from '../../plan/context';
 import type { Guess } from '../../plan/guesses';
 import { withOwnImages } from '../../plan/own-images';
-import type { Plan, PlanOptions } from '../../plan/plan';
-import { revertedChanges } from '../../plan/reverted';
-import { lostValues, variablesCausingRefusal } from '../../plan/unset-variables';
+import type { PlanOptions } from '../../plan/plan';
+import { variablesCausingRefusal } from '../../plan/unset-variables';
 import { withExampleDoubts } from '../change/example-doubts';
-import { wordsFor } from '../change/result';
 import { tryWithProxy } from './assumed-proxy';
 import type { TriedStack } from './try-stacks';
 import { refusalAlone, tryStacks } from './try-stacks';

@@ -1,7 +1,10 @@
 // Deploys stacks to one copy of a swarm, or to a swarm that fits them.
 
+import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
+import { withFileValues } from '../../../stack/change/file-values';
+import { findPortRace } from '../../../stack/change/moved-ports';
 import type { ClusterView } from '../../../stack/checks';
 import { compareStack } from '../../../stack/compare/compare-stack';
 import { scopedName } from '../../../stack/convert/namespace';
@@ -25,19 +28,17 @@ import { copyMountedFiles, mountedFiles } from '../../copy/mounted-files';
 import { RolloutRecorder } from '../../copy/rollout';
 import { copySettleTimeout, settle } from '../../copy/settled';
 import { TrialCluster } from '../../copy/trial-cluster';
-import { shownRefusal, withFileValues } from '../../plan/credentials';
+import { wordsFor } from '../../plan/context';
+import { shownRefusal } from '../../plan/credentials';
 import { deploy } from '../../plan/deployment';
-import type { Doubt } from '../../plan/doubts';
-import { hiddenValueDoubts, spellingDoubts } from '../../plan/doubts';
 import type { Guess } from '../../plan/guesses';
-import { explainPortRace } from '../../../stack/change/moved-ports';
 import { neighbourhood, networksNear } from '../../plan/neighbourhood';
 import type { Plan, PlanOptions } from '../../plan/plan';
+import { emptyFacts } from '../../plan/plan';
 import type { RequestedChange } from '../../plan/services';
 import { EarlierState } from '../change/earlier-state';
 import { runToEnd } from '../change/end';
 import type { TriedChange } from '../change/result';
-import { doubtLists, wordsFor } from '../change/result';
 import type { ChangePart } from '../change/try-change';
 import { tryChange } from '../change/try-change';
 import { unreadInputDoubts, withUsableDescriptions } from '../change/unread-inputs';

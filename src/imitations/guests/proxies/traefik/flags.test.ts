@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nodeTimers } from '../../../../simulation/engine/listeners/host-timers';
 import { routed, stackOf, traefikWith, whoami } from '../../../../trials/connections/testing/stacks';
-import { planStack } from '../../../../trials/run/stacks/plan-stacks';
+import { planStack } from '../../../../trials/report/testing/planned';
 import { openProxy } from '../trial/testing/routes';
 
 const stackWith = (tag: string, flag: string, more = {}) => ({

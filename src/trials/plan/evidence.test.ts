@@ -2,22 +2,24 @@ import { describe, expect, it } from 'vitest';
 import type { EngineClient } from '../../client/engine-client';
 import { checkStacks } from '../../rules/check/check';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { queryRegistries } from '../../stack/change/registry';
 import type { ClusterView } from '../../stack/checks';
 import { readCluster as readSnapshot } from '../../stack/checks';
 import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { withFlaws } from '../analysis/flaws';
+import { mergeMistakes } from '../analysis/merge';
+import { ratePlan } from '../analysis/rate';
 import { TrialCluster } from '../copy/trial-cluster';
-import { objectionsTo } from '../problems/objections';
+import { objectionsTo } from '../report/plan-json';
 import { planText } from '../report/plan-text';
 import { headlineOf, planMarkdown } from '../report/testing/drawn';
-import { planStack } from '../run/stacks/plan-stacks';
-import type { Plan, PlanOptions } from './plan';
-import { queryRegistries } from '../../stack/change/registry';
+import type { ListedPlan } from '../report/testing/planned';
+import { planStack, withLists } from '../report/testing/planned';
+import type { PlanOptions } from './plan';
 import { hasChanges, planSucceeds } from './verdict';
 
-const isCertain = (plan: Plan) => objectionsTo(plan).length === 0;
+const isCertain = (plan: ListedPlan) => objectionsTo(plan).length === 0;
 const read = async () => new TextEncoder().encode('server { location / { proxy_pass http://legacy; } }');
 const load = (stack: object) =>
   loadStack({ files: [{ name: 'shop.yml', text: JSON.stringify(stack) }], folder: '/shop', env: {} });
@@ -27,13 +29,21 @@ const web = (service: object = {}, more: object = {}) => ({
 });
 const on = (node: string) => ({ deploy: { placement: { constraints: [`node.hostname==${node}`] } } });
 const changed = { environment: { A: '2' } };
-const specificOf = ({ notChecked = [] }: Plan) =>
+const specificOf = ({ notChecked = [] }: ListedPlan) =>
   notChecked.flatMap(({ kind, message }) => (kind === 'specific' ? message : []));
 
 async function plan(stack: object, cluster: ClusterView, more: Partial<PlanOptions> = {}) {
   const loaded = load(stack);
   const tried = await planStack({ stack: 'shop', loaded, cluster, host: nodeTimers, read, ...more });
-  return withFlaws(tried, loaded, checkStacks([{ stack: loaded, name: 'shop' }], { cluster }));
+  const mistakes = checkStacks([{ stack: loaded, name: 'shop' }], { cluster });
+  return withLists(
+    ratePlan(
+      mergeMistakes(
+        tried,
+        mistakes.map((mistake) => ({ ...mistake, isOld: true })),
+      ),
+    ),
+  );
 }
 
 /**
@@ -166,7 +176,7 @@ describe("plan's verdict agrees with its details", () => {
     const unlinked = await plan(apart, cluster);
     expect(headlineOf(unlinked)).toMatch(/^the tasks would start, .*but a connection would fail$/);
     const flaws = unlinked.flaws!.map((flaw) => ({ ...flaw, isRepeated: false }));
-    expect(headlineOf({ ...unlinked, brokenConnections: [], flaws })).toMatch(/but the files have an error$/);
+    expect(headlineOf({ ...unlinked, problems: plan.problems.filter(({ kind }) => kind !== "connection"), flaws })).toMatch(/but the files have an error$/);
     const guess = await plan(web({ environment: { DB_URL: 'postgres://legacy:5432/x' } }), cluster);
     expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This finding may be wrong/s);
     const deploy = { mode: 'global', update_config: { order: 'start-first' } };
