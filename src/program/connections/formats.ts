@@ -37,7 +37,7 @@ export function connectionsData(found: FoundConnections): object {
     boxes,
     arrows: arrows.map((arrow) => ({ ...arrow, connections: arrow.connections.map((one) => positions.get(one)) })),
     refused,
-    failures: failures.map((failure) => failureData(failure)),
+    failures: failures.map((failure) => ({ ...failureData(failure), place: failure.places?.[0] })),
     assumed,
     leftOut,
   };

@@ -175,8 +175,8 @@ describe("plan's verdict agrees with its details", () => {
     };
     const unlinked = await plan(apart, cluster);
     expect(headlineOf(unlinked)).toMatch(/^the tasks would start, .*but a connection would fail$/);
-    const flaws = unlinked.flaws!.map((flaw) => ({ ...flaw, isRepeated: false }));
-    expect(headlineOf({ ...unlinked, problems: plan.problems.filter(({ kind }) => kind !== "connection"), flaws })).toMatch(/but the files have an error$/);
+    const flaws = unlinked.problems.flatMap((one) => (one.kind === 'file' ? { ...one, isMerged: false } : []));
+    expect(headlineOf({ ...unlinked, problems: flaws })).toMatch(/but the files have an error$/);
     const guess = await plan(web({ environment: { DB_URL: 'postgres://legacy:5432/x' } }), cluster);
     expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This finding may be wrong/s);
     const deploy = { mode: 'global', update_config: { order: 'start-first' } };

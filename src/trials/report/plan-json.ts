@@ -84,7 +84,7 @@ function changeData(problem: ConnectionProblem, words: Words) {
 }
 
 function connectionLists({ compared, problems }: JudgedPlan, words: Words) {
-  if (!compared) return {};
+  if (!compared) return { connectionChanges: [] };
 
   return {
     connections: compared.connections.map((connection) => connectionData(connection, words)),
