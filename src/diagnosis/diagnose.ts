@@ -7,38 +7,12 @@ import { bySeverity, shortList } from '../observation/finding';
 import type { Observation } from '../observation/observation';
 import { tasksByService } from '../observation/observation';
 import { dependenciesFirst } from '../observation/order';
-import { ambiguousName } from './rules/ambiguous-name';
-import { certificate } from './rules/certificate';
-import { engineFaults, uncheckedEngines } from './rules/engine-faults';
-import { gossip } from './rules/gossip';
-import { leftovers, probeLabel } from './rules/leftovers';
-import { managerCount } from './rules/manager-count';
-import { noIngress } from './rules/no-ingress';
-import { noManager } from './rules/no-manager';
-import { nodeDown } from './rules/node-down';
-import { quorum } from './rules/quorum';
-import { staleName } from './rules/stale-name';
-import { subnetFull } from './rules/subnet-full';
-import { subnetOverlap } from './rules/subnet-overlap';
+import { probeLabel } from '../observation/probed';
+import { uncheckedEngines } from '../rules/nodes/engine-fault';
+import { expiryOf } from '../simulation/swarm/ca/authority';
+import { runSwarmRules } from './run-rules';
 import { diagnoseService } from './state';
 import { uncheckedMessages } from './unchecked';
-
-/** The diagnosis rules for the swarm as a whole. Rules for causes come before rules for their effects. */
-const rules: readonly ((swarm: Observation) => SwarmProblem[])[] = [
-  quorum,
-  noManager,
-  nodeDown,
-  gossip,
-  engineFaults,
-  certificate,
-  managerCount,
-  noIngress,
-  subnetFull,
-  subnetOverlap,
-  ambiguousName,
-  staleName,
-  leftovers,
-];
 
 /**
  * Diagnoses a swarm. If the filter `counts` is passed, omits findings that affect only services that the filter
@@ -54,8 +28,9 @@ export function diagnose(swarm: Observation, counts?: (service: Service) => bool
   const ofServices = judged.flatMap((service) =>
     diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm),
   );
+  const expiry = expiryOf(swarm.trustRoot ?? '');
   const findings = mergeByCause([
-    ...rules.flatMap((rule) => rule(swarm)),
+    ...runSwarmRules(swarm, { services, rootExpiry: expiry && expiry / 1_000 }),
     ...dependenciesFirst(ofServices, swarm),
   ]).filter((finding) => !counts || (finding.serviceIDs?.some((id) => ids.has(id)) ?? true));
   return { findings, unchecked: [...uncheckedMessages(swarm, services), ...uncheckedEngines(swarm)] };

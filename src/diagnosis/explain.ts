@@ -5,6 +5,7 @@ import type { Observation } from '../observation/observation';
 import { byID, isGlobal, tasksByNode, tasksByService } from '../observation/observation';
 import { nodeInfosOf, taskRequirements } from '../observation/room';
 import { isLive } from '../observation/slots';
+import { noAddress } from '../rules/networks/no-address';
 import { explainNode } from '../simulation/swarm/scheduler/explain';
 import { remediesFor } from '../simulation/swarm/scheduler/remedies';
 import { diagnoseService } from './state';
@@ -25,7 +26,7 @@ export function explainTask(swarm: Observation, id: string): TaskExplanation {
   const common = { taskID: id, serviceID: service.ID, at: new Date(swarm.now).toISOString(), message: Err ?? '' };
   if (State === 'new' || (State === 'pending' ? !Err : !task.NodeID)) {
     const finding = diagnoseService(service, tasksByService(swarm).get(service.ID)!, swarm).find(
-      ({ code }) => code === 'no-address',
+      ({ code }) => code === noAddress.code,
     );
     return {
       ...common,

@@ -55,6 +55,7 @@ export async function readObservation(
       if (error instanceof NoAnswer) hung++;
       unread.push({
         command,
+        isTimeout: error instanceof NoAnswer,
         why:
           error instanceof NoAnswer ? say('no answer within {0} s', error.seconds) : verbatim((error as Error).message),
       });

@@ -4,14 +4,16 @@ import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { hasHealthCheck, minute, restartDelayOf, taskLifetime } from '../observation/ends';
 import type { ServiceProblem } from '../observation/finding';
-import { verbatim } from '../observation/finding';
 import { lastingTime } from '../observation/history/tasks';
 import type { Observation } from '../observation/observation';
 import { isJob, isUpdating, millisecondsSince, runsNow, stateSince, timeInState } from '../observation/observation';
-import type { ServiceView, Slot, Symptom } from '../observation/slots';
+import type { ServiceView, Slot } from '../observation/slots';
 import { hasSpec, isLive, isUnclear, serviceViewOf } from '../observation/slots';
-import { describeUpdateStuck } from '../rules/updates/update-stuck';
-import { findingOf, findingsOf } from './service-rules';
+import { describeStalledTasks, tasksMissing } from '../rules/tasks/tasks-missing';
+import { rolledBack } from '../rules/updates/rolled-back';
+import { updatePaused } from '../rules/updates/update-paused';
+import { describeStalledUpdate, updateStuck } from '../rules/updates/update-stuck';
+import { runTaskRules, toServiceProblem } from './run-rules';
 
 export interface ServiceState {
   /**
@@ -75,14 +77,14 @@ export function stateOf(
   // A plugin service's state is unknown, because the engine's task list omits its tasks.
   if (!tasks || service.Spec.TaskTemplate.PluginSpec)
     return { ...counts, kind: 'unknown', findings: [], reason: say("the service's tasks couldn't be read") };
-  const findings = findingsOf(view);
+  const findings = runTaskRules(view);
   const sick = (all: readonly ServiceProblem[]): ServiceState => ({
     ...counts,
     kind: 'sick',
     findings: all,
     reason: all[0]!.reason,
     retriesSince: retriesSince(open),
-    isFinal: all[0]!.code === 'update-paused' || open.some(({ current }) => current.DesiredState === 'shutdown'),
+    isFinal: all[0]!.code === updatePaused.code || open.some(({ current }) => current.DesiredState === 'shutdown'),
   });
   if (findings[0]?.severity === 'error') return sick(findings);
   if (!swarm.nodes) return { ...counts, kind: 'unknown', findings, reason: say("the list of nodes couldn't be read") };
@@ -107,15 +109,19 @@ export function stateOf(
     if (slots.some(isUnclear)) return { ...counts, kind: 'unknown', findings, reason: say('exits and restarts') };
     return { ...counts, kind: 'well', findings };
   }
-  // Tasks that have a node don't stall here: the rule `slowStart` limits their start, and a job may run for days.
+  // Tasks that have a node don't stall here: the rule of `startStalled` limits their start, and a job may run for days.
   const isBusy = waiting.some(({ current }) => isLive(current) && !['new', 'pending'].includes(current.Status.State));
   if (!isBusy && idle > 10 * minute + pause) {
     // A job's failure is downgraded to a note after a day, but the job still counts as sick because it hasn't
     // completed.
     if (isJob(service) && findings[0]?.severity === 'note') return sick(findings);
-    return sick([findingOf(service, stalled(view, missing, waiting[0])), ...findings]);
+    const stall =
+      missing > 0
+        ? toServiceProblem(tasksMissing, describeStalledTasks(view, missing, waiting[0]), view)
+        : toServiceProblem(updateStuck, describeStalledUpdate(view, waiting[0]), view);
+    return sick([stall, ...findings]);
   }
-  const warning = findings.find(({ severity, code }) => severity === 'warning' && code !== 'rolled-back');
+  const warning = findings.find(({ severity, code }) => severity === 'warning' && code !== rolledBack.code);
   const step =
     service.UpdateStatus?.State === 'rollback_started'
       ? say('rolling back')
@@ -170,27 +176,6 @@ const idleTime = ({ service, slots, swarm }: ServiceView): number =>
     (least, { current }) => Math.min(least, timeInState(current, swarm)),
     millisecondsSince(swarm, service.UpdatedAt),
   );
-
-/** Describes what a service lacks when no rule knows the cause. */
-function stalled({ name, wanted }: ServiceView, missing: number, slot: Slot | undefined): Symptom {
-  const { State, Err, Message } = slot?.current.Status ?? {};
-  return {
-    severity: 'error',
-    evidence: State ? [verbatim(`${State}: ${Err || Message}`)] : [],
-    ...describeUpdateStuck(name),
-    reason: say('update stuck'),
-    ...(missing > 0 && {
-      code: 'tasks-missing',
-      reason: say('tasks missing'),
-      message: say(
-        "The service {0} is missing {1} of its {2} tasks, and isn't making progress.",
-        name,
-        missing,
-        wanted,
-      ),
-    }),
-  };
-}
 
 export const diagnoseService = (
   service: Service,

@@ -8,6 +8,9 @@ import type { ServiceProblem } from '../observation/finding';
 import type { Observation } from '../observation/observation';
 import { isRolledBack } from '../observation/observation';
 import { isLive } from '../observation/slots';
+import { causeOf } from '../rules/codes';
+import { rolledBack } from '../rules/updates/rolled-back';
+import { updatePaused } from '../rules/updates/update-paused';
 import type { ServiceState } from './state';
 import { stateOf } from './state';
 import type { Lifetime } from './wait-scope';
@@ -67,8 +70,7 @@ export interface Verdict {
  * ready, and a pending task may get another task's room. Other causes only have to outlast a retry.
  */
 const gracePeriods = { dependency: 2 * minute, room: 45_000, other: 10_000 };
-export const isCrash = ({ code }: ServiceProblem): boolean =>
-  ['crash-loop', 'task-failed', 'exit-loop', 'unhealthy'].includes(code);
+export const isCrash = (problem: ServiceProblem): boolean => causeOf(problem)?.isCrash ?? false;
 
 const isPaused = ({ UpdateStatus }: Service): boolean => Boolean(UpdateStatus?.State.endsWith('paused'));
 const keyOf = (service: Service): string => `${service.ID} ${service.UpdateStatus?.StartedAt} ${isPaused(service)}`;
@@ -130,7 +132,7 @@ export class DeploymentWatch {
   #follow(service: Service, tasks: readonly Task[], swarm: Observation): WatchedService {
     const { judge = stateOf, minUptime, followsPause, awaitsOneShots } = this.options;
     let state = judge(service, tasks, swarm, minUptime);
-    const paused = state.findings.find(({ code }) => code === 'update-paused');
+    const paused = state.findings.find(({ code }) => code === updatePaused.code);
     const pause = this.#counts(service) ? paused : undefined;
     if (paused && (followsPause || !pause)) {
       const own = judge({ ...service, UpdateStatus: undefined, PreviousSpec: undefined }, tasks, swarm, minUptime);
@@ -151,7 +153,7 @@ export class DeploymentWatch {
     const { service, state, pause } = entry;
     const { followsPause, followsRollback } = this.options;
     if (pause && (!followsPause || state.kind === 'well' || isRolledBack(service))) return { ...entry, finding: pause };
-    const rollback = state.findings.find(({ code }) => code === 'rolled-back');
+    const rollback = state.findings.find(({ code }) => code === rolledBack.code);
     if (rollback && !followsRollback && this.#counts(service)) return { ...entry, finding: rollback };
     const [cause] = state.findings;
     if (state.kind !== 'sick' || !cause) return undefined;

@@ -3,6 +3,7 @@ import { shownOutput } from '../formats/credentials';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import type { Severity } from '../problems/problem';
+import { memoizeByObject } from '../simulation/runtime/once';
 import { minute, restartDelayOf } from './ends';
 import { shortList } from './finding';
 import type { FailedOutcome } from './history';
@@ -11,7 +12,7 @@ import { taskCredentialContext } from './known';
 import type { Observation } from './observation';
 import { byID, isDown, isJob, nodeNameOf, timeInState } from './observation';
 import { findRefusedLogin } from './refused-login';
-import type { ServiceView } from './slots';
+import type { ServiceView, Slot } from './slots';
 
 export interface Failures {
   /** The latest failed task, preferably on a node that can still serve its log. */
@@ -25,12 +26,21 @@ export interface Failures {
   readonly evidence: readonly Message[];
 }
 
+const knownFailures = memoizeByObject((_: ServiceView) => new Map<FailedOutcome, Failures | undefined>());
+
 /** Returns the failures of a service's slots whose last task ended in the way that `end` names. */
-export function failuresByEnd(
-  end: FailedOutcome,
-  { service, history, slots, swarm }: ServiceView,
-): Failures | undefined {
-  const failing = slots.filter(({ failures: [last] }) => last && history.runOf(last).outcome === end);
+export function failuresByEnd(end: FailedOutcome, view: ServiceView): Failures | undefined {
+  const failing = view.slots.filter(({ failures: [last] }) => last && view.history.runOf(last).outcome === end);
+  if (failing.length === 0) return undefined;
+
+  // Several rules ask for the same end, and hiding the credentials in the evidence is slow.
+  const known = knownFailures(view);
+  if (!known.has(end)) known.set(end, summarizeFailures(end, failing, view));
+  return known.get(end);
+}
+
+function summarizeFailures(end: FailedOutcome, failing: readonly Slot[], view: ServiceView): Failures | undefined {
+  const { service, history, swarm } = view;
   const age = (task: Task) => timeInState(task, swarm);
   const all = failing.flatMap(({ failures }) =>
     failures.filter((task) => task.Status.State === failures[0]!.Status.State),

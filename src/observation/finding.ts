@@ -52,6 +52,8 @@ export interface ServiceProblem extends SwarmProblem {
   readonly reason: Message;
   /** True if the task could run once other tasks make room. */
   readonly needsRoom?: boolean;
+  /** True if a new task waits without a limit, so that an update neither goes on nor fails. */
+  readonly holdsUpdate?: boolean;
 }
 
 /** Says what wasn't checked. */

@@ -50,6 +50,8 @@ export interface Unread {
   /** The docker command that sends the same request. */
   readonly command: string;
   readonly why: Message;
+  /** True if Swarmscope gave up waiting for the answer. */
+  readonly isTimeout?: boolean;
 }
 
 const indexOf = memoizeByObject(

@@ -1,6 +1,5 @@
 import type { Node, Service, Task } from '../api';
 import { nodeMatches, parseConstraints } from '../simulation/swarm/constraint';
-import type { ServiceProblem } from './finding';
 import type { History, Slot } from './history';
 import { historyOf } from './history';
 import { isLive } from './history/tasks';
@@ -21,10 +20,6 @@ export interface ServiceView {
   readonly wanted: number;
   readonly swarm: Observation;
 }
-
-export type Symptom = Omit<ServiceProblem, 'subject' | 'serviceIDs'>;
-
-export type ServiceRule = (view: ServiceView) => Symptom | undefined;
 
 export function nodeMeetsConstraints(constraints: readonly string[] | undefined, node: Node): boolean {
   try {
@@ -57,6 +52,10 @@ function wantedSlots(service: Service, { slots }: History, swarm: Observation): 
 /** True if nothing runs in a slot, and its last task may have done periodic work or failed a health check. */
 export const isUnclear = ({ current, lastEnd }: Slot): boolean =>
   lastEnd?.outcome === 'unclear' && current.Status.State !== 'running';
+
+/** Returns the ends of the first unclear slot, the latest first. */
+export const unclearEndsOf = ({ history, slots }: ServiceView): Task[] =>
+  slots.find(isUnclear)?.tasks.filter((task) => history.runOf(task).outcome === 'unclear') ?? [];
 
 export const replicasOf = ({ Spec }: Service): number => Spec.Mode?.Replicated?.Replicas ?? 1;
 

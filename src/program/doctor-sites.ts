@@ -1,7 +1,8 @@
 // Asks the sites of `doctor --wait --url`, as a visitor does. Only that option names an address.
 import * as http from 'node:http';
 import * as https from 'node:https';
-import type { SiteAnswer, SiteWatch } from '../trials/doctor/sites';
+import type { SiteAnswer } from '../rules/routes/site-failed';
+import type { SiteWatch } from '../trials/doctor/sites';
 import { UsageError } from './usage';
 
 /** In milliseconds. */

@@ -2,13 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { LabFaultRequest, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { english } from '../../formats/message';
+import { probeLabel } from '../../observation/probed';
 import { diagnose } from '../diagnose';
 import { readObservation } from '../read';
-import { probeLabel } from '../rules/leftovers';
 import type { TestSwarm } from '../testing/swarm';
 import { intercepted, testSwarm, troubles, withEngines } from '../testing/swarm';
 import { queryDnsFromJob } from './ask';
-import { balancerFindings } from './findings';
 import { planProbe, probe } from './probe';
 
 const timeOf = (swarm: TestSwarm) => ({ pause: (milliseconds: number) => swarm.pass(milliseconds / 1_000) });

@@ -10,13 +10,14 @@ import { hostnameOf, shortList, verbatim } from '../../observation/finding';
 import { restartLosesQuorum } from '../../observation/nodes';
 import type { Observation } from '../../observation/observation';
 import { isEncrypted, isRunning, takesTasks } from '../../observation/observation';
+import { probeLifetime } from '../../observation/probed';
 import { forEachConcurrently, rawLogOf, withTimeout } from '../../observation/requests';
 import { subnetUses } from '../../observation/subnets';
 import { stripPrefixLength } from '../../simulation/network/address';
 import type { Cell } from './findings';
-import { balancerFindings, pathFindings } from './findings';
+import { judgeProbe } from './findings';
 import type { Balancer, BalancerOutcome, Round } from './script';
-import { lastRound, probeLifetime, probeScript, serverPort } from './script';
+import { lastRound, probeScript, serverPort } from './script';
 import type { RunOptions } from './temporary';
 import { newRunName, probeImage, TemporaryRun } from './temporary';
 
@@ -347,6 +348,6 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   };
   const worksPlain = (from: number, to: number) =>
     isEncrypted(plan.network) && members[from]!.round!.reachesPlain(members[to]!.plainAddress);
-  const findings = [...pathFindings(plan, cells, worksPlain), ...balancerFindings(plan, matrix)];
+  const findings = judgeProbe(plan, matrix, worksPlain);
   return { matrix, findings, unchecked };
 }

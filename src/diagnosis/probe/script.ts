@@ -1,5 +1,4 @@
-/** Seconds after which the probe's tasks end by themselves. */
-export const probeLifetime = 180;
+import { probeLifetime } from '../../observation/probed';
 
 /** The port on which the probe's tasks serve their files. */
 export const serverPort = 8080;

@@ -1,7 +1,7 @@
 import type { ContainerSpec, ServiceSpec, TaskSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { isRefusal } from '../../client/transport';
-import { probeLabel } from '../rules/leftovers';
+import { probeLabel } from '../../observation/probed';
 
 export const probeImage = 'busybox:latest';
 

@@ -1,8 +1,8 @@
 // Examines the data and the logs of changed services, once their tasks are steady.
 
+import { movedFromData } from '../../rules/data/data-left-behind';
 import { withLogEvidence } from '../../trials/connections/logs/evidence';
 import { logReader } from '../../trials/connections/logs/read';
-import { movedFromData } from '../../trials/doctor/moved';
 import { servicesOn } from '../../views/connections/broken';
 import { editorText } from '../../views/model/editor-text';
 import { observationOf } from '../../views/model/health';

@@ -1,5 +1,29 @@
+import type { Node, Service, Task } from '../../api';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { quoteIfNeeded } from '../../formats/words';
+import { isPerSlot } from '../../observation/data/mounts';
+import { hasWrittenData } from '../../observation/data/writers';
+import { minute } from '../../observation/ends';
+import type { SwarmProblem } from '../../observation/finding';
+import { aboutService, hostnameOf, shortList } from '../../observation/finding';
+import type { Advice } from '../../observation/fixes';
+import { changeFix, joinSentences } from '../../observation/fixes';
+import type { Observation } from '../../observation/observation';
+import {
+  byID,
+  isGlobal,
+  isJob,
+  millisecondsSince,
+  nodeNameOf,
+  takesTasks,
+  tasksByService,
+} from '../../observation/observation';
+import type { ServiceView, Slot } from '../../observation/slots';
+import { isLive, nodeMeetsConstraints, serviceViewOf } from '../../observation/slots';
+import { storedDataOf } from '../../stack/data/stored-data';
+import type { Cause } from '../cause';
+import type { ExaminedSwarm } from '../in-swarm';
 
 export const dataLeftBehind: Cause = {
   code: 'data-left-behind',
@@ -15,22 +39,143 @@ export const dataLeftBehind: Cause = {
     fix: 'Keep the mount, and constrain the service to the node that has the data. Or copy the data before you deploy. If you don’t need the data, add `--accept data-left-behind:SERVICE`.',
     manual: 'doctor.md#findings',
   },
+  inReport: (swarm, { services }) => movedFromData(swarm, services),
 };
 
-export function describeDataLeftBehind(service: string, volumes: string, home: string, node: string): Description {
-  return {
-    code: dataLeftBehind.code,
-    message: say(
-      'The service {0} has moved from {2} to {3}, and its data in {1} stayed behind. On {3} the volume or folder was empty, or had other data.',
-      service,
-      volumes,
-      home,
-      node,
-    ),
-    fix: say(
+/** After this many milliseconds, the user has probably accepted a move, and the warning becomes a note. */
+const acceptedAfter = 7 * 24 * 60 * minute;
+
+interface Move {
+  /** The slot's first task that wrote to the volumes. `to` is its first task on the current node. */
+  readonly from: Task;
+  readonly to: Task;
+  readonly volumes: readonly string[];
+}
+
+/** Finds tasks that have moved away from the data in their volumes and folders, unless they did before `since`. */
+export function movedFromData(swarm: ExaminedSwarm, services: readonly Service[], since = 0): SwarmProblem[] {
+  return services.flatMap((service): SwarmProblem[] => {
+    if (isGlobal(service) || isJob(service)) return [];
+    const stored = storedDataOf(service.Spec.TaskTemplate.ContainerSpec, swarm.volumes).filter(
+      ({ mount, place }) => mount.Source && place !== 'shared',
+    );
+    const local = stored.filter(({ place }) => place === 'node');
+    const isSure = local.length > 0;
+    const volumes = (isSure ? local : stored).map(({ name }) => name);
+    if (volumes.length === 0) return [];
+    const view = serviceViewOf(service, tasksByService(swarm).get(service.ID) ?? [], swarm);
+    const moves = view.slots
+      .flatMap((slot) => moveOf(slot, volumes, view) ?? [])
+      .filter(({ to }) => Date.parse(to.CreatedAt) >= since);
+    const [move] = moves;
+    if (!move) return [];
+    const nameOf = (task: Task) => nodeNameOf(swarm, task);
+    const home = nameOf(move.from);
+    const node = nameOf(move.to);
+    const fix = say(
       'Constrain the service to {0}, or copy the data to {1}. If you move the service back, the data that it has written on {1} stays there.',
       home,
       node,
+    );
+    const isAccepted = moves.every(({ to }) => millisecondsSince(swarm, to.CreatedAt) > acceptedAfter);
+    return [
+      {
+        code: dataLeftBehind.code,
+        message: say(
+          'The service {0} has moved from {2} to {3}, and its data in {1} stayed behind. On {3} the volume or folder was empty, or had other data.',
+          view.name,
+          shortList(move.volumes),
+          home,
+          node,
+        ),
+        ...(isSure ? returnFix(view, fix, home) : unknownStorage(view, move, fix)),
+        severity: isSure && !isAccepted ? 'warning' : 'note',
+        subject: aboutService(service),
+        evidence: moves
+          .slice(0, 3)
+          .map(({ from, to }) =>
+            say(
+              'Task {0} ran on {1}, and task {2} replaced it on {3}.',
+              from.ID.slice(0, 12),
+              nameOf(from),
+              to.ID.slice(0, 12),
+              nameOf(to),
+            ),
+          ),
+        serviceIDs: [service.ID],
+      },
+    ];
+  });
+}
+
+/** Returns the texts for a move that did no harm if the nodes share the storage. They offer no command. */
+function unknownStorage({ name, swarm }: ServiceView, { from, to, volumes }: Move, fix: Message) {
+  return {
+    message: say(
+      'The service {0} has moved from {1} to {2}. Its data in {3} stayed behind, unless the nodes share that storage.',
+      name,
+      nodeNameOf(swarm, from),
+      nodeNameOf(swarm, to),
+      shortList(volumes),
     ),
+    fix: say('Compare the data on both nodes. If the data differs, do this: {0}', [fix]),
   };
+}
+
+/**
+ * Returns a slot's move away from the node with its data, if any. Compares nodes by name, because a node that rejoins
+ * keeps its disk.
+ */
+function moveOf({ current, tasks }: Slot, volumes: readonly string[], { slots, swarm }: ServiceView): Move | undefined {
+  const nodeOf = (task: Task) => nodeNameOf(swarm, task);
+  const mounted = ({ Spec }: Task) =>
+    volumes.filter((name) => Spec.ContainerSpec?.Mounts?.some(({ Source }) => Source === name));
+  const started = tasks.filter(
+    (task) => task.Status.ContainerStatus?.ContainerID && byID(swarm.nodes, task.NodeID) && mounted(task).length > 0,
+  );
+  const from = started.findLast(hasWrittenData);
+  const here = nodeOf(started[0] ?? current);
+  if (!from || !isLive(current) || nodeOf(from) === here) return undefined;
+  // Replicas on one node share a volume, unless the volume's name contains their slot.
+  const isInUse = slots.some((other) => isLive(other.current) && nodeOf(other.current) === nodeOf(from));
+  const left = mounted(from).filter((name) => !isInUse || isPerSlot({ Source: name }));
+  return left.length > 0 ? { from, to: started.findLast((task) => nodeOf(task) === here)!, volumes: left } : undefined;
+}
+
+/** Says what a node needs before it takes tasks again. */
+function stepsToReturn(name: string, { nodes = [] }: Observation): [Message, Message?] {
+  const entries = nodes.filter((node) => hostnameOf(node) === name);
+  if (entries.some(({ Status }) => Status.State === 'ready'))
+    return [say('First set the availability of {0} to active.', name)];
+
+  const start = say('First start the node {0} and its engine.', name);
+  const isActive = entries.some(({ Spec }) => Spec.Availability === 'active');
+  return isActive ? [start] : [start, say('Then set its availability to active.')];
+}
+
+/**
+ * Advises pinning the service to the node with its data, but only if the task could start there. Otherwise the change
+ * would take the service down.
+ */
+function returnFix(view: ServiceView, fix: Message, home: string): Advice {
+  const { service, wanted, swarm } = view;
+  if (wanted > 1)
+    return {
+      fix: say(
+        'Copy the data from {0} to the task’s new node. To keep replicas from moving again, run each one as a separate service that is constrained to its node.',
+        home,
+      ),
+    };
+  const entries: readonly Node[] = (swarm.nodes ?? []).filter((node) => hostnameOf(node) === home && takesTasks(node));
+  if (entries.length === 0) return { fix: joinSentences(...stepsToReturn(home, swarm), fix) };
+  if (!entries.some((node) => nodeMeetsConstraints(service.Spec.TaskTemplate.Placement?.Constraints, node)))
+    return { fix: joinSentences(say("The service's constraints now exclude the node {0}.", home), fix) };
+  const constraint = `node.hostname==${home}`;
+  return changeFix(view, fix, {
+    flags: `--constraint-add ${quoteIfNeeded(constraint)}`,
+    edit: { addsConstraint: constraint },
+    key: 'deploy.placement.constraints',
+    value: `[${[...(service.Spec.TaskTemplate.Placement?.Constraints ?? []), constraint].join(', ')}]`,
+    pins: true,
+  });
 }

@@ -1,5 +1,5 @@
-import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { Cause } from '../cause';
+import { findSplitDatabases } from './split-data.in-swarm';
 
 export const splitData: Cause = {
   code: 'split-data',
@@ -16,18 +16,5 @@ export const splitData: Cause = {
     fix: 'Run one replica. If you need several database servers, create a service for each one, and set up replication between them.',
     manual: 'doctor.md#findings',
   },
+  inReport: findSplitDatabases,
 };
-
-export function describeSplitData(service: string, nodes: string): Description {
-  return {
-    code: splitData.code,
-    message: say(
-      'The service {0} runs several database servers under one name, on {1}, and each has its own data. Clients get different answers, because nothing in its spec sets up replication.',
-      service,
-      nodes,
-    ),
-    fix: say(
-      'Back up the data of each task, and merge it. Then run one replica, constrained to the node with the merged data.',
-    ),
-  };
-}

@@ -1,5 +1,5 @@
-import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { Cause } from '../cause';
+import { findSplitVolumes } from './split-volume.in-swarm';
 
 export const splitVolume: Cause = {
   code: 'split-volume',
@@ -14,18 +14,5 @@ export const splitVolume: Cause = {
     example: 'deploy:\n  placement: {constraints: [node.labels.uploads == true]}',
     manual: 'doctor.md#findings',
   },
+  inReport: findSplitVolumes,
 };
-
-export function describeSplitVolume(services: string, volume: string): Description {
-  return {
-    code: splitVolume.code,
-    message: say(
-      'The services {0} mount the volume {1} on different nodes, so they don’t see each other’s files.',
-      services,
-      volume,
-    ),
-    fix: say(
-      'Copy the files to one node, and constrain all these services to it. Or use storage that all nodes share.',
-    ),
-  };
-}

@@ -1,5 +1,22 @@
+import type { Task } from '../../api';
+import { groupBy } from '../../formats/collections';
+import { suggestImage } from '../../formats/image-names';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { quoteIfNeeded } from '../../formats/words';
+import type { Advice } from '../../observation/fixes';
+import { changeFix, joinSentences } from '../../observation/fixes';
+import { hadContainer } from '../../observation/history/tasks';
+import type { Observation } from '../../observation/observation';
+import { isRunning } from '../../observation/observation';
+import { pullAdvice } from '../../observation/pull-advice';
+import { pullErrorIn } from '../../observation/pull-errors';
+import { listNodesOf, rejectionOf } from '../../observation/rejections';
+import type { ServiceView } from '../../observation/slots';
+import { memoizeByObject } from '../../simulation/runtime/once';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
+import { withRestart } from '../tasks/given-up';
 
 export const imageMissing: Cause = {
   code: 'image-missing',
@@ -10,14 +27,104 @@ export const imageMissing: Cause = {
     fix: 'Check the name and the tag of the image. For a private image, run `docker login` and deploy with `--with-registry-auth`. Running `docker pull IMAGE` on the node shows the real error.',
     manual: 'doctor.md#findings',
   },
+  layer: 'containers',
+  inTasks: findFailedPull,
 };
 
-export function describeImageMissing(image: string, service: string, nodes: string): Description {
-  return {
-    code: imageMissing.code,
-    message: say("The image {0} of {1} can't be pulled on {2}.", image, service, nodes),
+function findFailedPull(view: ServiceView): Symptom[] {
+  const found = rejectionOf(view);
+  if (found?.kind !== 'pull') return [];
+
+  const { last, error, nodes, severity, evidence } = found;
+  const pull = pullErrorIn(error) ?? 'image';
+  const [tagged = ''] = last.Spec.ContainerSpec?.Image?.split('@') ?? [];
+  const words =
+    pull === 'image'
+      ? missingImage(last, nodes, view)
+      : { message: cannotPull(tagged, view.name, nodes), ...pullAdvice(pull, nodes) };
+  return [withRestart(view, { severity, evidence, cause: error, ...words })];
+}
+
+const cannotPull = (tagged: string, name: string, nodes: string): Message =>
+  say("The image {0} of {1} can't be pulled on {2}.", tagged, name, nodes);
+
+const startedByImage = memoizeByObject(({ tasks = [] }: Observation) =>
+  groupBy(tasks.filter(hadContainer), ({ Spec }) => Spec.ContainerSpec?.Image),
+);
+
+/**
+ * Explains a failed pull whose error doesn't tell the cause, such as "No such image". Only other evidence can show that
+ * the name is right.
+ */
+function missingImage(task: Task, nodes: string, view: ServiceView): Omit<Symptom, 'severity' | 'evidence'> {
+  const { name, swarm } = view;
+  const image = task.Spec.ContainerSpec?.Image ?? '';
+  const [tagged = '', digest] = image.split('@');
+  const usual = {
+    message: cannotPull(tagged, name, nodes),
     fix: say(
       'Check the name and the tag of the image. For a private registry, log in and deploy with --with-registry-auth.',
     ),
+    reason: say('no such image'),
   };
+  const started = startedByImage(swarm).get(image) ?? [];
+  if (!digest && started.length === 0) return { ...usual, ...nameFix(tagged, usual.fix, view) };
+  const pull = (fix: Message) => ({
+    fix: joinSentences(fix, say('Run docker pull on {0} to see the actual error.', nodes)),
+    command: `docker pull ${quoteIfNeeded(image)}`,
+  });
+  // A spec without platforms suggests that the registry didn't find the image, because the docker command adds them
+  // from its answer.
+  if (started.length === 0 && !task.Spec.Placement?.Platforms?.length)
+    return { ...usual, ...pull(say("Check that the registry is reachable, and that it has the image's digest.")) };
+  const running = listNodesOf(
+    started.filter((other) => isRunning(other) && other.NodeID !== task.NodeID),
+    swarm,
+  );
+  const holders = running || listNodesOf(started, swarm);
+  const fix = !digest
+    ? say(
+        "The image has no digest, so it may exist only on {0}. If it is in a registry, then {1} has a full disk, can't reach the registry, or has no registry login.",
+        holders,
+        nodes,
+      )
+    : say(
+        "The image name is correct, because Docker found this image in the registry before. Check that the registry is reachable and still has the image. Also check that the nodes have a login (--with-registry-auth), and that the disk of {0} isn't full.",
+        nodes,
+      );
+  return {
+    ...usual,
+    ...pull(fix),
+    cause: `${task.Status.Err} ${nodes}`,
+    reason: say("{0} can't pull the image", nodes),
+    ...(holders && {
+      message: running
+        ? say("{0} can't pull the image {1} of {2}, although the same image runs on {3}.", nodes, tagged, name, holders)
+        : say(
+            "{0} can't pull the image {1} of {2}, although the same image has run on {3}.",
+            nodes,
+            tagged,
+            name,
+            holders,
+          ),
+    }),
+  };
+}
+
+/** Suggests the known image that a mistyped name resembles, or else a command in which the user fills in the image. */
+function nameFix(image: string, fix: Message, view: ServiceView): Advice & Pick<Symptom, 'suggestedImage'> {
+  const earlier = view.slots.flatMap(({ tasks }) => tasks.filter(hadContainer));
+  const meant = suggestImage(
+    image,
+    earlier.map(({ Spec }) => Spec.ContainerSpec?.Image?.split('@')[0] ?? ''),
+  );
+  if (!meant) return changeFix(view, fix, { flags: '--with-registry-auth --image IMAGE', key: 'image' });
+
+  const advice = changeFix(view, say('The image name is probably a typo for {0}.', meant), {
+    flags: `--image ${quoteIfNeeded(meant)}`,
+    edit: { image: meant },
+    key: 'image',
+    value: meant,
+  });
+  return { ...advice, suggestedImage: meant };
 }

@@ -1,5 +1,6 @@
 import { say } from '../../formats/message';
 import type { Cause, TroubleOf } from '../cause';
+import { asNoteIfUnused, findSharedNames } from './ambiguous-name.in-swarm';
 
 export const ambiguousName: Cause = {
   code: 'ambiguous-name',
@@ -32,4 +33,7 @@ export const ambiguousName: Cause = {
         services.find((service) => service !== name) ?? name,
       ),
   },
+  layer: 'names',
+  inSwarm: (swarm) => findSharedNames(swarm, ambiguousName.onTrace!),
+  reconsider: asNoteIfUnused,
 };

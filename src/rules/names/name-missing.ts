@@ -1,5 +1,10 @@
+import { say } from '../../formats/message';
+import { hostnameOf } from '../../observation/finding';
+import { findGossipGaps, isCutOff } from '../../observation/gossip';
+import type { Observation } from '../../observation/observation';
 import type { Cause } from '../cause';
-import { gossipPortClosed } from '../networks/gossip-port-closed';
+import type { Sign } from '../in-swarm';
+import { describeGossipGap, gossipPortClosed } from '../networks/gossip-port-closed';
 
 export const nameMissing: Cause = {
   code: 'name-missing',
@@ -10,4 +15,20 @@ export const nameMissing: Cause = {
     fix: 'Check that 7946/tcp and 7946/udp are open between all nodes. If you have just opened them or restarted an engine, wait two minutes and run the diagnosis again. Engines before 29.9.0 can also lose names while all ports are open.',
     manual: 'network-troubles.md#between-nodes',
   },
+  layer: 'gossip',
+  inSwarm: findMissingRecords,
 };
+
+function findMissingRecords(swarm: Observation): Sign[] {
+  return findGossipGaps(swarm)
+    .filter((gap) => !isCutOff(gap))
+    .map((gap) => ({
+      ...describeGossipGap(gap),
+      severity: 'warning',
+      message: say(
+        "This manager hasn't received the DNS records of some tasks on {0}, which nodes normally share through gossip.",
+        hostnameOf(gap.node),
+      ),
+      serviceIDs: gap.someServiceIDs,
+    }));
+}

@@ -1,6 +1,10 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { isEncrypted } from '../../observation/observation';
+import type { ProbedNetwork } from '../../observation/probed';
 import type { Cause, TroubleOf } from '../cause';
+import type { Sign } from '../in-swarm';
+import { describePaths } from './probe-signs';
 
 export const dataPortClosed: Cause = {
   code: 'data-port-closed',
@@ -23,8 +27,23 @@ export const dataPortClosed: Cause = {
       ),
     fix: fixDataPortClosed,
   },
+  layer: 'tunnels',
+  inProbe: findLostPackets,
 };
 
-export function fixDataPortClosed({ port }: { port: number }): Message {
+function fixDataPortClosed({ port }: { port: number }): Message {
   return say('Open {0}/udp between all nodes, for example: ufw allow {0}/udp', port);
+}
+
+function findLostPackets(probed: ProbedNetwork): Sign[] {
+  const { network, port } = probed;
+  return describePaths(probed, 'small', ({ where }) => ({
+    message: say('Names resolve, but no answer arrives {0}: VXLAN packets get lost.', where),
+    fix: isEncrypted(network)
+      ? say('Open {0}/udp {1}. The network is encrypted, so also allow IP protocol 50 (ESP).', port, where)
+      : say('{0}. If the port is already open, capture the traffic to see where the packets stop.', [
+          fixDataPortClosed({ port }),
+        ]),
+    command: `sudo tcpdump -ni any udp port ${Number(port)} or esp`,
+  }));
 }

@@ -1,6 +1,9 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { ProbedNetwork } from '../../observation/probed';
 import type { Cause, TroubleOf } from '../cause';
+import type { Sign } from '../in-swarm';
+import { describePaths } from './probe-signs';
 
 export const espBlocked: Cause = {
   code: 'esp-blocked',
@@ -22,10 +25,22 @@ export const espBlocked: Cause = {
       ),
     fix: fixEspBlocked,
   },
+  layer: 'tunnels',
+  inProbe: findLostEncryptedPackets,
 };
 
-export function fixEspBlocked(): Message {
+function fixEspBlocked(): Message {
   return say(
     "Allow IP protocol 50 (ESP) between all nodes, also in the provider's firewall. For example: ufw allow proto esp from any",
   );
+}
+
+function findLostEncryptedPackets(probed: ProbedNetwork): Sign[] {
+  return describePaths(probed, 'esp', ({ where }) => ({
+    message: say('An unencrypted network works {0}, but the encrypted one carries no traffic: ESP is blocked.', where),
+    fix: say('{0}. The suggested command lets the firewall accept ESP packets from any address, until the next boot.', [
+      fixEspBlocked(),
+    ]),
+    command: 'sudo iptables -I INPUT -p esp -j ACCEPT',
+  }));
 }

@@ -1,6 +1,14 @@
+import type { Node } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { aboutNode, hostnameOf } from '../../observation/finding';
+import type { GossipGap } from '../../observation/gossip';
+import { findGossipGaps, isCutOff } from '../../observation/gossip';
+import { addressesOf } from '../../observation/observation';
 import type { Cause, TroubleOf } from '../cause';
+import type { Sign } from '../in-swarm';
+import { withLostNames } from '../nodes/engine-fault';
+import { describePaths } from './probe-signs';
 
 export const gossipPortClosed: Cause = {
   code: 'gossip-port-closed',
@@ -22,8 +30,37 @@ export const gossipPortClosed: Cause = {
       ),
     fix: fixGossipPortClosed,
   },
+  layer: 'gossip',
+  inSwarm: (swarm) => findGossipGaps(swarm).filter(isCutOff).map(describeGossipGap),
+  inProbe: (probed) =>
+    describePaths(probed, 'name', ({ node, where }) => ({
+      message: say("Names don't resolve {0}: gossip traffic doesn't get through.", where),
+      ...gossipFix(node),
+    })),
 };
 
-export function fixGossipPortClosed(): Message {
+function fixGossipPortClosed(): Message {
   return say('Open 7946/tcp and 7946/udp between all nodes, for example: ufw allow 7946');
 }
+
+const gossipFix = (node: Node) => ({
+  fix: say('{0}. Test the port from another node.', [fixGossipPortClosed()]),
+  command: `nc -zv -w 5 ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
+  cause: node.ID,
+});
+
+export function describeGossipGap({ node, evidence, suspects }: GossipGap): Sign {
+  const sign: Sign = {
+    severity: 'error',
+    subject: aboutNode(node),
+    message: say(
+      "The node {0} is cut off from gossip traffic, so its tasks and those of other nodes can't find each other.",
+      hostnameOf(node),
+    ),
+    evidence,
+    ...gossipFix(node),
+  };
+  return withLostNames(sign, suspects);
+}
+
+export const gossipTrouble = (from: string, to: string) => ({ kind: 'gossip-port-closed', from, to }) as const;

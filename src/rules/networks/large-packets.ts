@@ -1,6 +1,9 @@
 import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
+import { orInEditor, say } from '../../formats/message';
+import type { ProbedNetwork } from '../../observation/probed';
 import type { Cause, TroubleOf } from '../cause';
+import type { Sign } from '../in-swarm';
+import { describePaths } from './probe-signs';
 
 export const largePackets: Cause = {
   code: 'large-packets',
@@ -23,8 +26,25 @@ export const largePackets: Cause = {
       ),
     fix: fixLargePackets,
   },
+  layer: 'networks',
+  inProbe: findLostLargePackets,
 };
 
-export function fixLargePackets({ network, largest }: { network: string; largest: number }): Message {
+function fixLargePackets({ network, largest }: { network: string; largest: number }): Message {
   return say('Recreate the network {0} with the option com.docker.network.driver.mtu={1}', network, largest);
+}
+
+function findLostLargePackets(probed: ProbedNetwork): Sign[] {
+  const { network } = probed;
+  const mtu = Number(network?.Options?.['com.docker.network.driver.mtu']) || 1500;
+  const lower = fixLargePackets({ network: network?.Name ?? 'NAME', largest: mtu - 100 });
+
+  return describePaths(probed, 'large', ({ where }) => ({
+    message: say("Small responses arrive {0}, but large ones don't: the path's MTU is probably below {1}.", where, mtu),
+    fix: orInEditor(
+      say('{0}. Repeat this for each overlay network, and then test one of them with --probe and --network.', [lower]),
+      say('{0}. Repeat this for each overlay network, and then run the network probe on one of them.', [lower]),
+    ),
+    command: `docker network create --driver overlay --opt com.docker.network.driver.mtu=${mtu - 100} NAME`,
+  }));
 }

@@ -1,5 +1,10 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { millisecondsSince } from '../../observation/observation';
+import type { ServiceView } from '../../observation/slots';
+import { isLive } from '../../observation/slots';
+import { fullNetworkOf } from '../../observation/subnets';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
 
 export const noAddress: Cause = {
   code: 'no-address',
@@ -10,14 +15,28 @@ export const noAddress: Cause = {
     fix: 'Look for a subnet that is full or overlaps another one. Running `journalctl -u docker --grep allocat` on the leader shows the error.',
     manual: 'doctor.md#findings',
   },
+  layer: 'scheduling',
+  inTasks: findTasksWithoutAddress,
 };
 
-export function describeNoAddress(service: string, count: number): Description {
-  return {
-    code: noAddress.code,
-    message: say('The service {0} gets no network address for {1} of its tasks.', service, count),
-    fix: say(
-      "Look for a full or overlapping subnet. The engine's log on the leader shows why no address was assigned.",
-    ),
-  };
+/** Finds tasks without an address. They stay `new`, without an error. */
+function findTasksWithoutAddress({ service, name, slots, swarm }: ServiceView): Symptom[] {
+  const waiting = slots.filter(({ current }) => current.Status.State === 'new' && isLive(current));
+  if (waiting.length === 0) return [];
+  const cause = fullNetworkOf(service, swarm);
+  if (waiting.every(({ current }) => millisecondsSince(swarm, current.CreatedAt) < (cause ? 1_000 : 10_000))) return [];
+  return [
+    {
+      message: say('The service {0} gets no network address for {1} of its tasks.', name, waiting.length),
+      fix: say(
+        "Look for a full or overlapping subnet. The engine's log on the leader shows why no address was assigned.",
+      ),
+      severity: 'error',
+      holdsUpdate: true,
+      reason: cause ? say('no free address in {0}', cause.Name) : say('gets no address'),
+      evidence: [say('The tasks stay in the state "new", without an error.')],
+      command: 'journalctl -u docker --grep allocat',
+      cause: cause?.Id,
+    },
+  ];
 }

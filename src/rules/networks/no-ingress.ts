@@ -1,5 +1,8 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { shortList } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import type { Cause } from '../cause';
+import type { Sign } from '../in-swarm';
 
 export const noIngress: Cause = {
   code: 'no-ingress',
@@ -10,14 +13,30 @@ export const noIngress: Cause = {
     fix: 'Create it with `docker network create --driver overlay --ingress ingress`. You don’t need it if you publish all ports in host mode.',
     manual: 'doctor.md#findings',
   },
+  layer: 'networks',
+  inSwarm: findMissingIngress,
 };
 
-export function describeNoIngress(): Description {
-  return {
-    code: noIngress.code,
-    message: say(
-      'The swarm has no ingress network, so Docker refuses services that publish a port on the routing mesh.',
-    ),
-    fix: say('Create the ingress network again, unless you publish all ports in host mode.'),
-  };
+/**
+ * Finds a removed ingress network. Needs the node list, to rule out a leaderless manager, which lists neither swarm
+ * networks nor nodes.
+ */
+function findMissingIngress({ networks, nodes, services }: Observation): Sign[] {
+  if (!networks || !nodes || !services || networks.some(({ Ingress }) => Ingress)) return [];
+  const publishing = services.filter(({ Spec }) =>
+    Spec.EndpointSpec?.Ports?.some(({ PublishMode }) => PublishMode !== 'host'),
+  );
+  return [
+    {
+      message: say(
+        'The swarm has no ingress network, so Docker refuses services that publish a port on the routing mesh.',
+      ),
+      fix: say('Create the ingress network again, unless you publish all ports in host mode.'),
+      severity: publishing.length > 0 ? 'error' : 'warning',
+      subject: { kind: 'network', id: '', name: 'ingress' },
+      evidence:
+        publishing.length > 0 ? [say('Also affected: {0}', shortList(publishing.map(({ Spec }) => Spec.Name)))] : [],
+      command: 'docker network create --driver overlay --ingress ingress',
+    },
+  ];
 }

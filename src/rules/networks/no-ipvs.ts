@@ -1,6 +1,9 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { ProbedNetwork } from '../../observation/probed';
 import type { Cause, TroubleOf } from '../cause';
+import type { Sign } from '../in-swarm';
+import { describeBalancers, onlyBalancerFails } from './probe-signs';
 
 export const noIpvs: Cause = {
   code: 'no-ipvs',
@@ -20,11 +23,35 @@ export const noIpvs: Cause = {
       ),
     fix: fixNoIpvs,
   },
+  layer: 'networks',
+  inProbe: findMissingIpvs,
 };
 
-export function fixNoIpvs({ node }: { node: string }): Message {
+function fixNoIpvs({ node }: { node: string }): Message {
   return say(
     'Load the kernel modules on {0} with modprobe -a ip_vs ip_vs_rr xt_ipvs. If the node is an LXC container, load them on its host. Then restart the engine, which stops its containers. To work without IPVS, use endpoint_mode: dnsrr, and publish ports with mode: host.',
     node,
   );
+}
+
+function findMissingIpvs({ refusedAtVirtualIP: nodes, needsEveryManager }: ProbedNetwork): Sign[] {
+  const risksQuorum = needsEveryManager && nodes.some(({ ManagerStatus }) => ManagerStatus);
+  return describeBalancers(nodes, (names) => ({
+    message: say(
+      "Virtual IPs refuse connections from {0}: the kernel's load balancer (IPVS) is missing on that node, or has lost its rules.",
+      names,
+    ),
+    evidence: [onlyBalancerFails],
+    ...(risksQuorum
+      ? {
+          fix: say(
+            'The fix needs a restart of the engine on {0}, and the swarm would lose its quorum. First bring back or add a manager, and then run the network probe again.',
+            names,
+          ),
+        }
+      : {
+          fix: fixNoIpvs({ node: names }),
+          command: 'sudo modprobe -a ip_vs ip_vs_rr xt_ipvs && sudo systemctl restart docker',
+        }),
+  }));
 }

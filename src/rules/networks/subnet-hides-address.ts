@@ -1,6 +1,7 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Cause, TroubleOf } from '../cause';
+import { findHidingSubnets } from './subnet-hides-address.in-swarm';
 
 export const subnetHidesAddress: Cause = {
   code: 'subnet-hides-address',
@@ -28,6 +29,8 @@ export const subnetHidesAddress: Cause = {
       ),
     fix: fixSubnetHidesAddress,
   },
+  layer: 'networks',
+  inSwarm: (swarm) => findHidingSubnets(swarm, fixSubnetHidesAddress),
 };
 
 export function fixSubnetHidesAddress({ network }: { network: string }): Message {

@@ -1,5 +1,6 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { Cause } from '../cause';
+import { describeBalancers, onlyBalancerFails } from './probe-signs';
 
 export const vipFailed: Cause = {
   code: 'vip-failed',
@@ -10,14 +11,13 @@ export const vipFailed: Cause = {
     fix: 'On the named nodes, check that the kernel has the module `xt_ipvs`, that `net.ipv4.ip_forward` is on in the load balancer’s network namespace, and that no stopped task is still listed. `endpoint_mode: dnsrr` avoids the virtual IP.',
     manual: 'doctor.md#findings',
   },
+  layer: 'networks',
+  inProbe: ({ lostAtVirtualIP }) =>
+    describeBalancers(lostAtVirtualIP, (nodes) => ({
+      message: say('Requests from {0} to a virtual IP get lost.', nodes),
+      fix: say(
+        "There are three likely causes: net.ipv4.ip_forward is off in the network's load balancer, the kernel lacks the module xt_ipvs, or a DNS record is stale. To avoid the virtual IP, use endpoint_mode: dnsrr.",
+      ),
+      evidence: [onlyBalancerFails],
+    })),
 };
-
-export function describeVipFailed(nodes: string): Description {
-  return {
-    code: vipFailed.code,
-    message: say('Requests from {0} to a virtual IP get lost.', nodes),
-    fix: say(
-      "There are three likely causes: net.ipv4.ip_forward is off in the network's load balancer, the kernel lacks the module xt_ipvs, or a DNS record is stale. To avoid the virtual IP, use endpoint_mode: dnsrr.",
-    ),
-  };
-}

@@ -1,5 +1,8 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { theSwarm } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import type { Cause } from '../cause';
+import type { Sign, SwarmScope } from '../in-swarm';
 
 export const certificateExpiry: Cause = {
   code: 'certificate-expiry',
@@ -11,14 +14,30 @@ export const certificateExpiry: Cause = {
     fix: 'Run `docker swarm ca --rotate` while all nodes are up. This also changes the join tokens.',
     manual: 'doctor.md#findings',
   },
+  layer: 'engines',
+  inSwarm: findExpiry,
 };
 
-export function describeCertificateExpiry(day: string, hasExpired: boolean): Description {
-  return {
-    code: certificateExpiry.code,
-    message: hasExpired
-      ? say("The swarm's root certificate has expired, so nodes can't connect.")
-      : say("The swarm's root certificate expires on {0}. After that, nodes can't connect.", day),
-    fix: say('Rotate the certificate while all nodes are up. This changes the join tokens.'),
-  };
+const day = 86_400_000;
+
+/** Finds a root certificate that expires within 30 days. Nodes renew their own certificates, but not the root. */
+function findExpiry({ now, nodes }: Observation, { rootExpiry: end }: SwarmScope): Sign[] {
+  if (end === undefined || end - now > 30 * day) return [];
+  const time = new Date(end).toISOString();
+  return [
+    {
+      message:
+        end < now
+          ? say("The swarm's root certificate has expired, so nodes can't connect.")
+          : say("The swarm's root certificate expires on {0}. After that, nodes can't connect.", time.slice(0, 10)),
+      fix: say('Rotate the certificate while all nodes are up. This changes the join tokens.'),
+      severity: end < now ? 'error' : 'warning',
+      subject: theSwarm,
+      evidence: [
+        say("The certificate is valid until {0}. The engine's clock shows {1}.", time, new Date(now).toISOString()),
+      ],
+      // A rotation ends only when every node has its new certificate.
+      command: nodes?.every(({ Status }) => Status.State === 'ready') ? 'docker swarm ca --rotate' : undefined,
+    },
+  ];
 }

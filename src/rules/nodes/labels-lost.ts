@@ -1,5 +1,9 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { labelCommand } from '../../observation/nodes';
+import type { Observation } from '../../observation/observation';
+import type { Cause } from '../cause';
+import type { Sign } from '../in-swarm';
+import { findLostWorkers } from './lost-nodes';
 
 export const labelsLost: Cause = {
   code: 'labels-lost',
@@ -10,12 +14,26 @@ export const labelsLost: Cause = {
     fix: 'Add the labels to the new entry with `docker node update --label-add KEY=VALUE ID`. Then remove the old entry.',
     manual: 'doctor.md#findings',
   },
+  layer: 'nodes',
+  inSwarm: findLostLabels,
 };
 
-export function describeLabelsLost(node: string, labels: string): Description {
-  return {
-    code: labelsLost.code,
-    message: say('The node {0} has left the swarm and joined again, so it has lost its labels: {1}.', node, labels),
-    fix: say('Add the labels to the rejoined node again. Then remove its old entry from the node list.'),
-  };
+function findLostLabels(swarm: Observation): Sign[] {
+  return findLostWorkers(swarm).flatMap(({ node, name, successor, labels, serviceIDs, sign }): Sign[] => {
+    if (!successor || labels.length === 0) return [];
+    return [
+      {
+        ...sign,
+        serviceIDs,
+        severity: 'warning',
+        message: say(
+          'The node {0} has left the swarm and joined again, so it has lost its labels: {1}.',
+          name,
+          labels.join(', '),
+        ),
+        fix: say('Add the labels to the rejoined node again. Then remove its old entry from the node list.'),
+        command: `${labelCommand(labels, successor)} && docker node rm ${node.ID}`,
+      },
+    ];
+  });
 }

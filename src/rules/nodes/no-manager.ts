@@ -1,5 +1,8 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { shortList, theSwarm, verbatim } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import type { Cause } from '../cause';
+import type { Sign } from '../in-swarm';
 
 export const noManager: Cause = {
   code: 'no-manager',
@@ -10,12 +13,46 @@ export const noManager: Cause = {
     fix: 'Name a manager with `--context` or `--host`. If this engine should be a manager, check that the other managers run, and read its log.',
     manual: 'doctor.md#findings',
   },
+  layer: 'managers',
+  inSwarm: findNoManager,
 };
 
-export function describeNoManager(): Description {
-  return {
-    code: noManager.code,
-    message: say('This node has no connection to its swarm.'),
-    fix: say("Check that the managers run, and read this engine's log."),
-  };
+/** Finds out why the queried engine isn't a working manager. */
+function findNoManager({ self }: Observation): Sign[] {
+  if (!self || self.ControlAvailable || self.LocalNodeState === 'locked') return [];
+  const common = {
+    severity: 'error',
+    subject: theSwarm,
+    evidence: [verbatim(self.Error || `Swarm: ${self.LocalNodeState}`)],
+  } as const;
+  switch (self.LocalNodeState) {
+    case 'active': {
+      const managers = shortList((self.RemoteManagers ?? []).map(({ Addr }) => Addr.replace(/:\d+$/, '')));
+      return [
+        {
+          ...common,
+          message: say("This node is a worker, and only managers can list the swarm's nodes and services."),
+          fix: say('Connect to a manager instead: {0}', managers),
+        },
+      ];
+    }
+    case 'inactive':
+      return [
+        {
+          ...common,
+          message: say("This engine isn't part of a swarm."),
+          fix: say('Connect to a manager node.'),
+          command: 'docker context ls',
+        },
+      ];
+    default:
+      return [
+        {
+          ...common,
+          message: say('This node has no connection to its swarm.'),
+          fix: say("Check that the managers run, and read this engine's log."),
+          command: 'journalctl -u docker -n 100',
+        },
+      ];
+  }
 }

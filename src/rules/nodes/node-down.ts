@@ -1,5 +1,8 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { Observation } from '../../observation/observation';
+import type { Cause } from '../cause';
+import type { Sign } from '../in-swarm';
+import { findLostWorkers } from './lost-nodes';
 
 export const nodeDown: Cause = {
   code: 'node-down',
@@ -10,15 +13,22 @@ export const nodeDown: Cause = {
     fix: 'Start the node and its engine, and check that it reaches the managers on port 2377/tcp. If the machine is gone for good, remove it with `docker node rm NODE`.',
     manual: 'doctor.md#findings',
   },
+  layer: 'nodes',
+  inSwarm: findDownWorkers,
 };
 
-export function describeNodeDown(node: string): Description {
-  return {
-    code: nodeDown.code,
-    message: say('The node {0} is down.', node),
-    fix: say(
-      'Start the node {0} and its engine, and check that it reaches the managers on 2377/tcp. If it is gone for good, remove it from the swarm.',
-      node,
-    ),
-  };
+function findDownWorkers(swarm: Observation): Sign[] {
+  return findLostWorkers(swarm)
+    .filter(({ successor }) => !successor)
+    .map(({ node, name, serviceIDs, sign }) => ({
+      ...sign,
+      serviceIDs,
+      // A drained node that is down gets only a note, because it was probably switched off on purpose.
+      severity: node.Spec.Availability === 'drain' ? 'note' : 'error',
+      message: say('The node {0} is down.', name),
+      fix: say(
+        'Start the node {0} and its engine, and check that it reaches the managers on 2377/tcp. If it is gone for good, remove it from the swarm.',
+        name,
+      ),
+    }));
 }

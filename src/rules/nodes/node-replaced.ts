@@ -1,5 +1,8 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { Observation } from '../../observation/observation';
+import type { Cause } from '../cause';
+import type { Sign } from '../in-swarm';
+import { findLostWorkers } from './lost-nodes';
 
 export const nodeReplaced: Cause = {
   code: 'node-replaced',
@@ -10,12 +13,19 @@ export const nodeReplaced: Cause = {
     fix: 'Remove the old entry with `docker node rm ID`.',
     manual: 'doctor.md#findings',
   },
+  layer: 'nodes',
+  inSwarm: findOldEntries,
 };
 
-export function describeNodeReplaced(node: string): Description {
-  return {
-    code: nodeReplaced.code,
-    message: say('The node {0} has joined the swarm again, and its old entry is still in the node list.', node),
-    fix: say("Remove the node's old entry from the node list."),
-  };
+function findOldEntries(swarm: Observation): Sign[] {
+  return findLostWorkers(swarm)
+    .filter(({ successor, labels }) => successor && labels.length === 0)
+    .map(({ node, name, serviceIDs, sign }) => ({
+      ...sign,
+      serviceIDs,
+      severity: 'note',
+      message: say('The node {0} has joined the swarm again, and its old entry is still in the node list.', name),
+      fix: say("Remove the node's old entry from the node list."),
+      command: `docker node rm ${node.ID}`,
+    }));
 }

@@ -1,5 +1,6 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { Cause } from '../cause';
+import { findFewManagers } from './few-managers';
 
 export const singleManager: Cause = {
   code: 'single-manager',
@@ -10,14 +11,10 @@ export const singleManager: Cause = {
     fix: 'Promote two workers with `docker node promote`. A promoted node can control the swarm and holds all its secrets, and tasks that are constrained to workers leave it.',
     manual: 'doctor.md#findings',
   },
+  layer: 'engines',
+  inSwarm: (swarm) =>
+    findFewManagers(swarm, 1, {
+      severity: 'note',
+      message: say('The swarm has a single manager. While it is down, no task is replaced.'),
+    }),
 };
-
-export function describeSingleManager(): Description {
-  return {
-    code: singleManager.code,
-    message: say('The swarm has a single manager. While it is down, no task is replaced.'),
-    fix: say(
-      'Run three managers. Promote only nodes that you trust, because a manager controls the swarm and holds all its secrets. Tasks that are constrained to workers leave a promoted node.',
-    ),
-  };
-}

@@ -1,5 +1,8 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { theSwarm, verbatim } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import type { Cause } from '../cause';
+import type { Sign } from '../in-swarm';
 
 export const swarmLocked: Cause = {
   code: 'swarm-locked',
@@ -10,12 +13,20 @@ export const swarmLocked: Cause = {
     fix: 'Run `docker swarm unlock` on that manager, and enter the unlock key.',
     manual: 'doctor.md#findings',
   },
+  layer: 'managers',
+  inSwarm: findLock,
 };
 
-export function describeSwarmLocked(): Description {
-  return {
-    code: swarmLocked.code,
-    message: say('This manager is locked.'),
-    fix: say('Unlock the manager with the unlock key.'),
-  };
+function findLock({ self }: Observation): Sign[] {
+  if (self?.LocalNodeState !== 'locked' || self.ControlAvailable) return [];
+  return [
+    {
+      severity: 'error',
+      subject: theSwarm,
+      message: say('This manager is locked.'),
+      fix: say('Unlock the manager with the unlock key.'),
+      evidence: [verbatim(self.Error || `Swarm: ${self.LocalNodeState}`)],
+      command: 'docker swarm unlock',
+    },
+  ];
 }

@@ -1,5 +1,6 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { Cause } from '../cause';
+import { findFewManagers } from './few-managers';
 
 export const twoManagers: Cause = {
   code: 'two-managers',
@@ -10,14 +11,10 @@ export const twoManagers: Cause = {
     fix: 'Promote a third node with `docker node promote`. A promoted node can control the swarm and holds all its secrets, and tasks that are constrained to workers leave it.',
     manual: 'doctor.md#findings',
   },
+  layer: 'engines',
+  inSwarm: (swarm) =>
+    findFewManagers(swarm, 2, {
+      severity: 'warning',
+      message: say('The swarm has two managers, so it loses its quorum when either one fails.'),
+    }),
 };
-
-export function describeTwoManagers(): Description {
-  return {
-    code: twoManagers.code,
-    message: say('The swarm has two managers, so it loses its quorum when either one fails.'),
-    fix: say(
-      'Run three managers. Promote only nodes that you trust, because a manager controls the swarm and holds all its secrets. Tasks that are constrained to workers leave a promoted node.',
-    ),
-  };
-}

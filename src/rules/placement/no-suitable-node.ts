@@ -1,6 +1,5 @@
-import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { Cause } from '../cause';
+import { findPendingTasks } from './no-suitable-node.in-swarm';
 
 export const noSuitableNode: Cause = {
   code: 'no-suitable-node',
@@ -19,15 +18,6 @@ export const noSuitableNode: Cause = {
     fix: 'Label a node (`docker node update --label-add zone=a NODE`), or lower the service’s reservations.',
     manual: 'doctor.md#findings',
   },
+  layer: 'scheduling',
+  inTasks: findPendingTasks,
 };
-
-export function describeNoSuitableNode(service: string, count: number, reason: Message): Description {
-  return {
-    code: noSuitableNode.code,
-    message:
-      count > 1
-        ? say('{0} tasks of {1} are pending: {2}.', count, service, [reason])
-        : say('A task of {0} is pending: {1}.', service, [reason]),
-    fix: say("Add a node that meets the task's requirements."),
-  };
-}

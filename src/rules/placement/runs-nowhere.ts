@@ -1,5 +1,11 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { verbatim } from '../../observation/finding';
+import { unpinFix } from '../../observation/fixes';
+import { isGlobal, isJob } from '../../observation/observation';
+import type { ServiceView } from '../../observation/slots';
+import { nodeMeetsConstraints } from '../../observation/slots';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
 
 export const runsNowhere: Cause = {
   code: 'runs-nowhere',
@@ -10,12 +16,35 @@ export const runsNowhere: Cause = {
     fix: 'Change the constraints, or label or add a node so that it meets them.',
     manual: 'doctor.md#findings',
   },
+  layer: 'replicas',
+  inTasks: findUnmetConstraints,
 };
 
-export function describeRunsNowhere(service: string): Description {
-  return {
-    code: runsNowhere.code,
-    message: say('The global service {0} runs nowhere: no node meets its constraints.', service),
-    fix: say('Change the constraint, or add a node that meets it.'),
-  };
+/** Finds a global service whose constraints fit no node. Such a service has no pending task. */
+function findUnmetConstraints(view: ServiceView): Symptom[] {
+  const { service, name, slots } = view;
+  const { nodes } = view.swarm;
+  const constraints = service.Spec.TaskTemplate.Placement?.Constraints ?? [];
+  if (
+    !isGlobal(service) ||
+    slots.length > 0 ||
+    !nodes?.length ||
+    nodes.some((node) => nodeMeetsConstraints(constraints, node))
+  )
+    return [];
+
+  const unmet =
+    constraints.find((constraint) => !nodes.some((node) => nodeMeetsConstraints([constraint], node))) ??
+    constraints[0]!;
+  return [
+    {
+      message: say('The global service {0} runs nowhere: no node meets its constraints.', name),
+      // An unmet platform constraint gets only a note, because stacks often include one agent for each platform.
+      severity:
+        isJob(service) || constraints.some((constraint) => constraint.includes('node.platform.')) ? 'note' : 'warning',
+      reason: say('no node meets the constraint {0}', constraints.join(', ')),
+      evidence: constraints.map(verbatim),
+      ...unpinFix(view, say('Change the constraint, or add a node that meets it.'), unmet),
+    },
+  ];
 }

@@ -1,5 +1,7 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { SwarmProblem } from '../../observation/finding';
+import { theSwarm } from '../../observation/finding';
+import type { Cause } from '../cause';
 
 export const siteFailed: Cause = {
   code: 'site-failed',
@@ -15,10 +17,34 @@ export const siteFailed: Cause = {
   },
 };
 
-export function describeSiteFailed(url: string, answer: string): Description {
-  return {
-    code: siteFailed.code,
-    message: say('Requests to {0} still fail, with {1}.', url, answer),
-    fix: say("Read the logs of the site and its proxy. After a 404, check the route's host name and path."),
-  };
+/** An HTTP status, or the reason why there was none. */
+export type SiteAnswer = number | string;
+
+export interface Site {
+  /** The URL without its login and its query. */
+  readonly name: string;
+  /** One answer for each second so far, in the order of the requests. */
+  readonly answers: readonly SiteAnswer[];
 }
+
+/** So many answers decide. */
+export const decidingAnswers = 4;
+
+export const isFailedAnswer = (answer: SiteAnswer): boolean =>
+  typeof answer === 'string' || answer === 404 || answer >= 500;
+
+/** One lost request is no outage, and two answers in a row end one. */
+function stillFails({ answers }: Site): boolean {
+  const last = answers.slice(-decidingAnswers);
+  return last.slice(-2).some(isFailedAnswer) && last.filter(isFailedAnswer).length >= Math.min(2, last.length);
+}
+
+export const findFailingSites = (sites: readonly Site[]): SwarmProblem[] =>
+  sites.filter(stillFails).map(({ name, answers }) => ({
+    code: siteFailed.code,
+    message: say('Requests to {0} still fail, with {1}.', name, String(answers.findLast(isFailedAnswer))),
+    fix: say("Read the logs of the site and its proxy. After a 404, check the route's host name and path."),
+    severity: 'error',
+    subject: { ...theSwarm, name },
+    evidence: [],
+  }));

@@ -1,5 +1,9 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { exitStatusOf, exitsWith, failuresByEnd } from '../../observation/failures';
+import type { ServiceView } from '../../observation/slots';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
+import { explainCrash, explainPrunedEnds } from './crash';
 
 export const crashLoop: Cause = {
   code: 'crash-loop',
@@ -14,12 +18,24 @@ export const crashLoop: Cause = {
     fix: 'Read the error with `docker service logs SERVICE`, and correct its cause. Exit code 137 often means that the task exceeded its memory limit.',
     manual: 'doctor.md#findings',
   },
+  isCrash: true,
+  layer: 'programs',
+  inTasks: (view) => [...findCrashLoop(view), ...findPrunedEnds(view)],
 };
 
-export function describeCrashLoop(service: string, status: number, count: number): Description {
-  return {
-    code: crashLoop.code,
-    message: say('{0} keeps crashing: it exited with {1} at least {2} times.', service, status, count),
-    fix: say("Look for the error in the service's logs."),
-  };
+/** Finds tasks that keep exiting with an error. */
+function findCrashLoop(view: ServiceView): Symptom[] {
+  const crashed = failuresByEnd('crashed', view);
+  if (!crashed || crashed.count < 2) return [];
+
+  const status = exitStatusOf(crashed.last);
+  return explainCrash(crashed, view, {
+    message: say('{0} keeps crashing: it exited with {1} at least {2} times.', view.name, status, crashed.count),
+    reason: exitsWith(status, crashed),
+  });
+}
+
+function findPrunedEnds(view: ServiceView): Symptom[] {
+  const pruned = failuresByEnd('pruned', view);
+  return pruned && pruned.count > 1 ? [explainPrunedEnds(pruned, view)] : [];
 }

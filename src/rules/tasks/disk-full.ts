@@ -1,5 +1,9 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { rejectionOf } from '../../observation/rejections';
+import type { ServiceView } from '../../observation/slots';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
+import { withRestart } from './given-up';
 
 export const diskFull: Cause = {
   code: 'disk-full',
@@ -10,12 +14,24 @@ export const diskFull: Cause = {
     fix: 'Free some disk space on that node. Running `docker system df` there shows how much space Docker uses.',
     manual: 'doctor.md#findings',
   },
+  layer: 'containers',
+  inTasks: findFullDisk,
 };
 
-export function describeDiskFull(nodes: string, service: string): Description {
-  return {
-    code: diskFull.code,
-    message: say("The containers of {0} can't start on {1}, because the disk is full.", service, nodes),
-    fix: say('Free some disk space on {0}. Check on that node how much space Docker uses.', nodes),
-  };
+function findFullDisk(view: ServiceView): Symptom[] {
+  const found = rejectionOf(view);
+  if (found?.kind !== 'disk') return [];
+
+  const { nodes, severity, evidence } = found;
+  return [
+    withRestart(view, {
+      message: say("The containers of {0} can't start on {1}, because the disk is full.", view.name, nodes),
+      fix: say('Free some disk space on {0}. Check on that node how much space Docker uses.', nodes),
+      severity,
+      reason: say('disk full'),
+      evidence,
+      cause: `disk ${nodes}`,
+      command: 'docker system df',
+    }),
+  ];
 }

@@ -1,5 +1,5 @@
-import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { Cause } from '../cause';
+import { findMutualWaits } from './mutual-wait.in-swarm';
 
 export const mutualWait: Cause = {
   code: 'mutual-wait',
@@ -19,14 +19,5 @@ export const mutualWait: Cause = {
     example: 'healthcheck:\n  test: curl -f http://localhost/ || exit 1',
     manual: 'doctor.md#findings',
   },
+  inReport: findMutualWaits,
 };
-
-export function describeMutualWait(services: string): Description {
-  return {
-    code: mutualWait.code,
-    message: say('These services wait for each other, and none becomes ready: {0}.', services),
-    fix: say(
-      "A service's name resolves only while one of its tasks runs and is healthy. Let one of the two services start and pass its health check without the other.",
-    ),
-  };
-}

@@ -1,5 +1,14 @@
+import type { Task } from '../../api';
+import { compareTaskStates } from '../../api';
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { healthCheckEvidence, healthCommandOf } from '../../observation/end-evidence';
+import { healthCheckTimes, minute, restartDelayOf } from '../../observation/ends';
+import { taskEvidence } from '../../observation/failures';
+import { nodeNameOf, timeInState } from '../../observation/observation';
+import type { ServiceView } from '../../observation/slots';
+import { isLive } from '../../observation/slots';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
 
 export const startStalled: Cause = {
   code: 'start-stalled',
@@ -11,15 +20,56 @@ export const startStalled: Cause = {
     fix: 'If the task is "preparing", look in the engine’s log on its node for an image pull or a mount that hangs. If it is "starting", find out why its health check hasn’t passed.',
     manual: 'doctor.md#findings',
   },
+  layer: 'replicas',
+  inTasks: findSlowStart,
 };
 
-export function describeStartStalled(node: string, service: string, state: string, minutes: number): Description {
-  return {
-    code: startStalled.code,
-    message:
-      minutes < 120
-        ? say('A task of {0} has been in the state "{1}" for {2} minutes.', service, state, minutes)
-        : say('A task of {0} has been in the state "{1}" for {2} hours.', service, state, Math.floor(minutes / 60)),
-    fix: say("Check the engine's log on {0} for an image pull or a mount that hangs.", node),
-  };
+const hour = 60 * minute;
+
+/**
+ * Returns the milliseconds that a starting task may stay in its state. Includes the health check's start period, up to
+ * one day.
+ */
+function allowanceOf(task: Task): { readonly warning: number; readonly error: number } {
+  const delay = task.Status.State === 'ready' ? restartDelayOf(task) : 0;
+  const check = task.Status.State === 'starting' ? (healthCheckTimes(task)?.latest ?? 0) : 0;
+  return { warning: delay + Math.min(10 * minute + check, hour), error: delay + Math.min(hour + check, 24 * hour) };
+}
+
+/** Finds tasks that have a node and make no progress there. */
+function findSlowStart({ name, slots, swarm }: ServiceView): Symptom[] {
+  const age = (task: Task) => timeInState(task, swarm);
+  const [task] = slots
+    .map(({ current }) => current)
+    .filter((task) => isLive(task) && task.Status.State !== 'running')
+    .filter((task) => compareTaskStates(task.Status.State, 'assigned') >= 0 && age(task) > allowanceOf(task).warning)
+    .sort((a, b) => age(b) - age(a));
+  if (!task) return [];
+  const { State } = task.Status;
+  const minutes = Math.floor(age(task) / minute);
+  const hours = Math.floor(age(task) / hour);
+  const node = nodeNameOf(swarm, task);
+  return [
+    {
+      message:
+        hours < 2
+          ? say('A task of {0} has been in the state "{1}" for {2} minutes.', name, State, minutes)
+          : say('A task of {0} has been in the state "{1}" for {2} hours.', name, State, hours),
+      severity: age(task) > allowanceOf(task).error ? 'error' : 'warning',
+      reason: hours < 2 ? say('{0} for {1} minutes', State, minutes) : say('{0} for {1} hours', State, hours),
+      // Show the health check as evidence, because a task stays "starting" until that check passes.
+      ...(State === 'starting'
+        ? {
+            evidence: [...healthCheckEvidence(task, swarm), ...taskEvidence(task, swarm)],
+            task: task.ID,
+            fix: say("The task's health check hasn't passed yet. Read the check's output on {0}.", node),
+            command: healthCommandOf(task),
+          }
+        : {
+            evidence: taskEvidence(task, swarm),
+            fix: say("Check the engine's log on {0} for an image pull or a mount that hangs.", node),
+            command: 'journalctl -u docker -n 100',
+          }),
+    },
+  ];
 }

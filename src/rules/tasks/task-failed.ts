@@ -1,5 +1,9 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { exitStatusOf, failuresByEnd } from '../../observation/failures';
+import type { ServiceView } from '../../observation/slots';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
+import { explainCrash, explainPrunedEnds } from './crash';
 
 export const taskFailed: Cause = {
   code: 'task-failed',
@@ -11,12 +15,24 @@ export const taskFailed: Cause = {
     fix: 'Read the error with `docker service logs SERVICE`, and correct its cause.',
     manual: 'doctor.md#findings',
   },
+  isCrash: true,
+  layer: 'programs',
+  inTasks: (view) => [...findFailedTask(view), ...findPrunedEnds(view)],
 };
 
-export function describeTaskFailed(service: string, status: number): Description {
-  return {
-    code: taskFailed.code,
-    message: say('A task of {0} exited with {1}.', service, status),
-    fix: say("Look for the error in the service's logs."),
-  };
+/** Finds a single task that has exited with an error. */
+function findFailedTask(view: ServiceView): Symptom[] {
+  const crashed = failuresByEnd('crashed', view);
+  if (crashed?.count !== 1) return [];
+
+  const status = exitStatusOf(crashed.last);
+  return explainCrash(crashed, view, {
+    message: say('A task of {0} exited with {1}.', view.name, status),
+    reason: say('exited with {0}', status),
+  });
+}
+
+function findPrunedEnds(view: ServiceView): Symptom[] {
+  const pruned = failuresByEnd('pruned', view);
+  return pruned?.count === 1 ? [explainPrunedEnds(pruned, view)] : [];
 }

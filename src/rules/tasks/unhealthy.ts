@@ -1,5 +1,17 @@
+import type { Task } from '../../api';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { healthCheckEvidence, healthCommandOf } from '../../observation/end-evidence';
+import { isLabelledOneShot, isServer, oneShotLabel, restartsAfterSuccess } from '../../observation/ends';
+import { failuresByEnd, taskEvidence } from '../../observation/failures';
+import { outlivedHealthCheck } from '../../observation/history/outcome';
+import { localhostAdvice } from '../../observation/localhost';
+import { isJob } from '../../observation/observation';
+import type { ServiceView } from '../../observation/slots';
+import { unclearEndsOf } from '../../observation/slots';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
+import { withRestart } from './given-up';
 
 export const failingHealthCheck: Cause = {
   code: 'unhealthy',
@@ -12,12 +24,87 @@ export const failingHealthCheck: Cause = {
     fix: 'Read the output of the health check with `docker inspect CONTAINER` on the task’s node. Correct the check, or raise its `start_period` if the application starts slowly.',
     manual: 'doctor.md#findings',
   },
+  isCrash: true,
+  layer: 'programs',
+  inTasks: (view) => [...findFailedChecks(view), ...findShownChecks(view)],
 };
 
-export function describeFailingHealthCheck(service: string): Description {
+const failsCheck = (name: string): Message =>
+  say('The health check of {0} fails, so the engine stops its tasks.', name);
+
+const readOutput = say(
+  "Read the health check's output on the task's node. Correct the check, or give it a longer start period.",
+);
+
+export const healthCheckFix = (task: Task): Message => localhostAdvice(task) ?? readOutput;
+
+const labelHint = say("If the service's tasks are meant to exit, give it the label {0}=true.", oneShotLabel);
+
+/** Finds tasks that the engine stops because their health check fails. */
+function findFailedChecks(view: ServiceView): Symptom[] {
+  const found = failuresByEnd('unhealthy', view) ?? stoppedForGood(view);
+  if (!found) return [];
+  const { last, severity, evidence } = found;
+  const isInferred = last.Status.State === 'complete' && !view.swarm.failedChecks?.has(last.ID);
+  return [
+    withRestart(view, {
+      severity,
+      reason: isInferred ? say('probably unhealthy') : say('unhealthy'),
+      message: isInferred
+        ? say(
+            'The health check of {0} probably fails. Its tasks exit with 0, as many servers do when Docker stops them, and the time of the exits matches the check’s interval and retries.',
+            view.name,
+          )
+        : failsCheck(view.name),
+      evidence: [
+        ...healthCheckEvidence(last, view.swarm),
+        ...evidence,
+        ...(isInferred && !isServer(view.service) ? [labelHint] : []),
+      ],
+      task: last.ID,
+      fix: healthCheckFix(last),
+      command: healthCommandOf(last),
+    }),
+  ];
+}
+
+/**
+ * Finds a server that exited with 0 when it was stopped as unhealthy. With the restart condition `on-failure`, the
+ * swarm never restarts it.
+ */
+function stoppedForGood({ service, history, slots, swarm }: ServiceView) {
+  if (isJob(service) || isLabelledOneShot(service)) return undefined;
+
+  const ends = slots
+    .filter(({ current }) => current.Status.State === 'complete' && !restartsAfterSuccess(current))
+    .map(({ current }) => history.runOf(current));
+  const failed = ends.find(({ outcome }) => outcome === 'unhealthy');
+  const run =
+    failed ?? ends.find(({ task, outcome, duration }) => outcome === 'done' && outlivedHealthCheck(task, duration));
+  if (!run) return undefined;
+
   return {
-    code: failingHealthCheck.code,
-    message: say('The health check of {0} fails, so the engine stops its tasks.', service),
-    fix: say("Read the health check's output on the task's node. Correct the check, or give it a longer start period."),
+    last: run.task,
+    severity: failed ? ('error' as const) : ('warning' as const),
+    evidence: [...taskEvidence(run.task, swarm), say('The restart policy allows no more restarts.')],
   };
+}
+
+/** Finds exits with 0 that only the output of a failed check tells from periodic work. */
+function findShownChecks(view: ServiceView): Symptom[] {
+  const { name, swarm } = view;
+  const ends = unclearEndsOf(view);
+  const [last] = ends;
+  if (!last || !swarm.failedChecks?.has(last.ID) || failuresByEnd('exited', view)?.severity === 'error') return [];
+
+  return [
+    {
+      message: failsCheck(name),
+      fix: readOutput,
+      severity: ends.length > 1 ? 'error' : 'warning',
+      reason: say('unhealthy'),
+      evidence: [...healthCheckEvidence(last, swarm), ...taskEvidence(last, swarm)],
+      task: last.ID,
+    },
+  ];
 }

@@ -1,5 +1,9 @@
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { shortList, theSwarm } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { probeLabel, probeLifetime } from '../../observation/probed';
+import type { Cause } from '../cause';
+import type { Sign } from '../in-swarm';
 
 export const probeLeftovers: Cause = {
   code: 'probe-leftovers',
@@ -13,12 +17,33 @@ export const probeLeftovers: Cause = {
     fix: 'If no probe is running, remove the objects with `docker service rm` and `docker network rm`.',
     manual: 'doctor.md#findings',
   },
+  inSwarm: findLeftovers,
 };
 
-export function describeProbeLeftovers(names: string): Description {
-  return {
-    code: probeLeftovers.code,
-    message: say('An earlier network probe has left these objects in the swarm: {0}.', names),
-    fix: say('Remove the leftover objects, unless the network probe that created them is still running.'),
-  };
+/** Finds objects that a killed probe left behind. The command spares young ones, because another user's probe may still run. */
+function findLeftovers({ services = [], networks = [], now }: Observation): Sign[] {
+  const objects = [
+    ...services.flatMap(({ ID, Spec, CreatedAt }) =>
+      Spec.Labels?.[probeLabel] ? [{ kind: 'service', id: ID, name: Spec.Name, time: CreatedAt }] : [],
+    ),
+    ...networks.flatMap(({ Id, Name, Labels, Created }) =>
+      Labels?.[probeLabel] ? [{ kind: 'network', id: Id, name: Name, time: Created }] : [],
+    ),
+  ];
+  if (objects.length === 0) return [];
+
+  const abandoned = objects.filter(({ time }) => now - Date.parse(time) > probeLifetime * 1_000);
+  return [
+    {
+      message: say(
+        'An earlier network probe has left these objects in the swarm: {0}.',
+        shortList(objects.map(({ name }) => name)),
+      ),
+      fix: say('Remove the leftover objects, unless the network probe that created them is still running.'),
+      severity: 'warning',
+      subject: theSwarm,
+      evidence: objects.map(({ kind, name, time }) => say('{0}, created at {1}', `${kind} ${name}`, time)),
+      command: abandoned.map(({ kind, id }) => `docker ${kind} rm ${id}`).join('; ') || undefined,
+    },
+  ];
 }

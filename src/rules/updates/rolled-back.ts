@@ -1,5 +1,14 @@
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { whyEnded } from '../../observation/end-evidence';
+import { verbatim } from '../../observation/finding';
+import { hasFailed } from '../../observation/history';
+import { isRolledBack } from '../../observation/observation';
+import type { ServiceView } from '../../observation/slots';
+import { hasSpec } from '../../observation/slots';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
+import { healthCheckFix } from '../tasks/unhealthy';
 
 export const rolledBack: Cause = {
   code: 'rolled-back',
@@ -10,12 +19,42 @@ export const rolledBack: Cause = {
     fix: 'Find out why the update was undone before you deploy it again. `docker service ps --no-trunc SERVICE` shows the errors of its tasks.',
     manual: 'doctor.md#findings',
   },
+  layer: 'updates',
+  inTasks: findRollback,
 };
 
-export function describeRolledBack(service: string): Description {
-  return {
-    code: rolledBack.code,
-    message: say('The last update of {0} was rolled back, so it runs the previous version.', service),
-    fix: say('Find out why the update failed before you deploy it again.'),
-  };
+/**
+ * Reports that a rollback left the service on an older version. A manual rollback, which keeps `PreviousSpec`, gets
+ * only a note.
+ */
+function findRollback(view: ServiceView): Symptom[] {
+  const { service, name, history, slots } = view;
+  const { State, Message = '' } = service.UpdateStatus ?? {};
+  if (!isRolledBack(service) || State === 'rollback_paused') return [];
+
+  const [failed] = slots
+    .flatMap(({ tasks }) => tasks)
+    .filter(
+      (task) =>
+        (hasFailed(history.runOf(task)) || task.Status.State === 'complete') &&
+        !hasSpec(task, service.Spec.TaskTemplate),
+    )
+    .sort((a, b) => Date.parse(b.CreatedAt) - Date.parse(a.CreatedAt));
+  return [
+    {
+      severity: service.PreviousSpec ? 'note' : 'warning',
+      ...(State === 'rollback_started'
+        ? { reason: say('rolling back'), message: say('The swarm is rolling back the last update of {0}.', name) }
+        : {
+            reason: say('rolled back'),
+            message: say('The last update of {0} was rolled back, so it runs the previous version.', name),
+          }),
+      evidence: [...(failed ? whyEnded(failed, view) : []), ...(State === 'completed' ? [] : [verbatim(Message)])],
+      task: failed?.Status.State === 'rejected' ? undefined : failed?.ID,
+      fix:
+        failed && history.runOf(failed).outcome === 'unhealthy'
+          ? healthCheckFix(failed)
+          : say('Find out why the update failed before you deploy it again.'),
+    },
+  ];
 }

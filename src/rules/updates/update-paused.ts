@@ -1,5 +1,18 @@
+import type { Task } from '../../api';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import { limitEvidence, whyEnded } from '../../observation/end-evidence';
+import type { ServiceProblem } from '../../observation/finding';
+import { verbatim } from '../../observation/finding';
+import { changeFix, resendFix, stopFirst } from '../../observation/fixes';
+import { hadContainer } from '../../observation/history/tasks';
+import { runsNow, sharesDataInUpdates } from '../../observation/observation';
+import type { ServiceView, Slot } from '../../observation/slots';
+import { hasSpec, isLive } from '../../observation/slots';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
+import type { UpdateAdvice } from './rollback-advice';
+import { rollBack } from './rollback-advice';
 
 export const updatePaused: Cause = {
   code: 'update-paused',
@@ -15,12 +28,108 @@ export const updatePaused: Cause = {
     fix: 'Correct the cause of the failure, and update the service again. If the previous version worked, you can return to it with `docker service rollback SERVICE`.',
     manual: 'doctor.md#findings',
   },
+  layer: 'updates',
+  inTasks: findPause,
 };
 
-export function describeUpdatePaused(service: string): Description {
-  return {
-    code: updatePaused.code,
-    message: say('The update of {0} is paused, because a new task failed.', service),
-    fix: say('Roll back the service, or correct the cause of the failure and update again.'),
-  };
+const usualFix = say('Roll back the service, or correct the cause of the failure and update again.');
+
+/**
+ * True if a one-shot service has completed. The swarm pauses the service's update when the task ends, although the work
+ * is done.
+ */
+const hasCompleted = ({ service, history, slots }: ServiceView): boolean =>
+  slots.length > 0 &&
+  slots.every(
+    ({ current }) => history.runOf(current).outcome === 'done' && hasSpec(current, service.Spec.TaskTemplate),
+  );
+
+/** Finds a paused update. It takes the place of the problem that has paused it. */
+function findPause(view: ServiceView, earlier: readonly ServiceProblem[]): Symptom[] {
+  const { service, name, slots } = view;
+  const { State, Message = '' } = service.UpdateStatus ?? {};
+  if ((State !== 'paused' && State !== 'rollback_paused') || hasCompleted(view)) return [];
+
+  const symptom = earlier.find(({ severity }) => severity !== 'note');
+  const tasks = slots.flatMap((slot) => slot.tasks);
+  const failed = tasks.find(({ ID }) => Message.includes(ID));
+  let why = failed ? whyEnded(failed, view) : [];
+  if (symptom)
+    why = [symptom.message, ...symptom.evidence, ...limitEvidence(tasks.find(({ ID }) => ID === symptom.task))];
+
+  const isPartial = slots.some(({ current }) => !hasSpec(current, service.Spec.TaskTemplate));
+  return [
+    {
+      replaces: symptom,
+      fix: usualFix,
+      severity: symptom || isPartial ? 'error' : 'warning',
+      evidence: [...why, verbatim(Message)],
+      task: symptom ? symptom.task : failed && hadContainer(failed) ? failed.ID : undefined,
+      suggestedImage: symptom?.suggestedImage,
+      ...(State === 'paused'
+        ? {
+            reason: say('update paused'),
+            message: say('The update of {0} is paused, because a new task failed.', name),
+            ...afterPausedUpdate(view, symptom),
+          }
+        : {
+            reason: say('rollback paused'),
+            message: say('The rollback of {0} is paused, because a task failed.', name),
+            ...afterPausedRollback(view, symptom),
+          }),
+    },
+  ];
 }
+
+/** True if each slot that the update has reached has a new task that is well, and there is such a slot. */
+function hasSoundNewTasks({ service, history, slots, swarm }: ServiceView): boolean {
+  const { TaskTemplate } = service.Spec;
+  const start = Date.parse(service.UpdateStatus?.StartedAt ?? '');
+  const isNew = (task: Task) => hasSpec(task, TaskTemplate) && Date.parse(task.CreatedAt) >= start;
+  const { kind, proofs } = history.recordOf(slots.flatMap(({ tasks }) => tasks.filter(isNew)));
+  if (kind !== 'ran' && kind !== 'recovered') return false;
+
+  const proven = new Set(proofs.map(({ task }) => task.ID));
+  const isWell = ({ current, lastEnd }: Slot) =>
+    (proven.has(current.ID) && runsNow(current, swarm)) ||
+    lastEnd?.outcome === 'repeated' ||
+    lastEnd?.outcome === 'done';
+  const reached = slots.filter(({ current }) => isNew(current));
+  return reached.length > 0 && reached.every(isWell);
+}
+
+function afterPausedUpdate(view: ServiceView, symptom: ServiceProblem | undefined): UpdateAdvice {
+  if (!symptom && hasSoundNewTasks(view)) return resume(view);
+
+  const isRetrying = view.slots.some(
+    ({ current }) => isLive(current) && hasSpec(current, view.service.Spec.TaskTemplate),
+  );
+  if (isRetrying && symptom?.severity !== 'error')
+    return rollBack(
+      view,
+      say('It is too early to tell whether the new tasks keep running. Roll back, or check again in a minute.'),
+    );
+  return rollBack(view, usualFix);
+}
+
+function afterPausedRollback(view: ServiceView, symptom: ServiceProblem | undefined): UpdateAdvice {
+  if (sharesDataInUpdates(view.service))
+    return changeFix(
+      view,
+      say('With start-first, two tasks use the same data at once. Use stop-first, which stops the old task first.'),
+      {
+        ...stopFirst({ flags: '--rollback-order stop-first' }),
+        key: 'deploy.update_config.order, deploy.rollback_config.order',
+      },
+    );
+  if (symptom) return { fix: symptom.fix, command: symptom.command, repair: symptom.repair };
+  if (hasSoundNewTasks(view)) return resume(view);
+  return { fix: say('It is too early to tell whether the new tasks keep running. Check again in a minute.') };
+}
+
+/**
+ * Returns the advice to resume a paused update. An update without a change replaces only the tasks that are still out
+ * of date.
+ */
+const resume = (view: ServiceView): UpdateAdvice =>
+  resendFix(view, say('The new tasks are running normally now. Resume the update.'));

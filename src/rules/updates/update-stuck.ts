@@ -1,6 +1,13 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
+import type { ServiceProblem } from '../../observation/finding';
+import { verbatim } from '../../observation/finding';
+import { changeFix, forced, stopFirst } from '../../observation/fixes';
+import { isRunning, isUpdating, sharesDataInUpdates, stackOf } from '../../observation/observation';
+import type { ServiceView, Slot } from '../../observation/slots';
+import type { Cause } from '../cause';
+import type { Symptom } from '../in-swarm';
+import { rollBack } from './rollback-advice';
 
 export const updateStuck: Cause = {
   code: 'update-stuck',
@@ -11,14 +18,57 @@ export const updateStuck: Cause = {
     fix: 'Remove the obstacle that the finding names. With `order: start-first`, the old task may hold the port or the resources that the new task needs, so use `stop-first`. If the finding names no cause, read the engine’s log on the leader.',
     manual: 'doctor.md#findings',
   },
+  layer: 'updates',
+  inTasks: findHeldUpdate,
 };
 
-export function describeUpdateStuck(service: string, reason?: Message): Description {
+/** Finds an update whose new task waits. It takes the place of the problem that says why. */
+function findHeldUpdate(view: ServiceView, earlier: readonly ServiceProblem[]): Symptom[] {
+  if (!isUpdating(view.service)) return [];
+  return earlier.filter(({ holdsUpdate }) => holdsUpdate).map((symptom) => describeHeldUpdate(view, symptom));
+}
+
+function describeHeldUpdate(view: ServiceView, symptom: ServiceProblem): Symptom {
+  const { service, name, slots } = view;
+  const waitsForOld =
+    symptom.needsRoom && slots.some(({ current, tasks }) => !isRunning(current) && tasks.some(isRunning));
   return {
-    code: updateStuck.code,
-    message: reason
-      ? say('The update of {0} is stuck: {1}.', service, [reason])
-      : say('The update of {0} makes no progress.', service),
+    ...symptom,
+    replaces: symptom,
+    message: say('The update of {0} is stuck: {1}.', name, [symptom.reason]),
+    reason: say('update stuck: {0}', [symptom.reason]),
+    ...(waitsForOld &&
+      service.UpdateStatus?.State === 'updating' &&
+      // Advise a rollback or `--force`, because changing the update order alone leaves the waiting task pending.
+      (sharesDataInUpdates(service) || stackOf(service) !== undefined
+        ? {
+            command: undefined,
+            repair: undefined,
+            ...rollBack(
+              view,
+              say(
+                'With start-first, the new task needs free capacity on a node while the old one still runs. Roll back, and deploy again with stop-first.',
+              ),
+            ),
+          }
+        : changeFix(
+            view,
+            say(
+              'With start-first, the new task needs free capacity on a node while the old one still runs. Use stop-first, which stops the old task first.',
+            ),
+            stopFirst(forced),
+          ))),
+  };
+}
+
+/** Describes an update that makes no progress, when no rule knows the cause. `slot` is the first one that waits. */
+export function describeStalledUpdate({ name }: ServiceView, slot: Slot | undefined): Symptom {
+  const { State, Err, Message } = slot?.current.Status ?? {};
+  return {
+    severity: 'error',
+    reason: say('update stuck'),
+    message: say('The update of {0} makes no progress.', name),
+    evidence: State ? [verbatim(`${State}: ${Err || Message}`)] : [],
     fix: say("Look for the cause in the log of the leader's engine."),
   };
 }

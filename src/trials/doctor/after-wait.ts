@@ -6,14 +6,15 @@ import { mergeByCause } from '../../diagnosis/diagnose';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { Site } from '../../rules/routes/site-failed';
+import { findFailingSites } from '../../rules/routes/site-failed';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { countAnswers } from '../connections/logs/answers';
 import { logReader } from '../connections/logs/read';
 import { isHarm } from '../problems/of-findings';
 import { fullReport, readForReport } from './examine';
 import type { Report } from './report';
-import type { Site } from './sites';
-import { describeSite, findFailingSites } from './sites';
+import { describeSite } from './sites';
 
 export interface Examination {
   readonly harms: readonly SwarmProblem[];

@@ -3,6 +3,7 @@ import type { Observation } from '../../diagnosis';
 import { groupBy } from '../../formats/collections';
 import { isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
 import { describeTrouble } from '../../rules/codes';
+import { gossipTrouble } from '../../rules/networks/gossip-port-closed';
 import type { TriedConnection } from '../connections/connection';
 import { failsBy, partly } from '../connections/outcomes';
 
@@ -35,7 +36,7 @@ export function judgeCutOffNodes(
     const [worst] = ways.sort((a, b) => b.lost.length - a.lost.length);
     if (!worst?.lost[0]) return connection;
 
-    const trouble = { kind: 'gossip-port-closed', from: worst.from, to: worst.lost[0].name } as const;
+    const trouble = gossipTrouble(worst.from, worst.lost[0].name);
     if (worst.lost.length < servers.length)
       return { ...connection, ...partly(trouble.kind, describeTrouble(trouble).cause) };
 

@@ -3,7 +3,7 @@ import type { Mount, Task } from '../../api';
 import { readObservation } from '../../diagnosis';
 import type { ServiceOptions, TestSwarm } from '../../diagnosis/testing/swarm';
 import { testSwarm, troubles } from '../../diagnosis/testing/swarm';
-import type { ExaminedSwarm } from './report';
+import type { ExaminedSwarm } from '../../rules/in-swarm';
 import { reportOf } from './report';
 
 /** Expects these errors and warnings, and no others. */

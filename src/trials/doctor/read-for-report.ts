@@ -1,10 +1,10 @@
 import type { EngineClient } from '../../client/engine-client';
 import { readObservation } from '../../diagnosis';
-import { findCutOffNodes } from '../../diagnosis/rules/gossip';
+import { findCutOffNodes } from '../../observation/gossip';
 import { withTimeout } from '../../observation/requests';
+import type { ExaminedSwarm } from '../../rules/in-swarm';
 import { readManagerImages } from '../../stack/images/manager-images';
 import { readManagerFacts } from '../connections/manager/read';
-import type { ExaminedSwarm } from './report';
 import { stackServiceFilter } from './report';
 
 /** The timeout for the lists of configs and volumes, in milliseconds. The report can do without them. */

@@ -1,32 +1,30 @@
 import type { Service } from '../../api';
-import type { Diagnosis, Observation, SwarmProblem } from '../../diagnosis';
+import type { Diagnosis, SwarmProblem } from '../../diagnosis';
 import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
 import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
 import { latestChange } from '../../diagnosis/read';
-import { probeLabel } from '../../diagnosis/rules/leftovers';
+import { runReportRules } from '../../diagnosis/run-rules';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
 import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../observation/finding';
 import { attachmentsOf, byID, stackOf } from '../../observation/observation';
+import { probeLabel } from '../../observation/probed';
 import type { Gate } from '../../problems/gate';
 import { idleAcceptances, isBlocking } from '../../problems/gate';
 import { codesMeantBy } from '../../rules/codes';
+import type { ExaminedSwarm, ReportScope } from '../../rules/in-swarm';
 import { describeProbeFailed } from '../../rules/unchecked/probe-failed';
 import { describeWhatIfFailed } from '../../rules/unchecked/what-if-failed';
 import type { ClusterView } from '../../stack/checks';
-import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-users';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
 import { problemOfFinding } from '../problems/of-findings';
 import { uncheckedConnections, withBrokenConnections, withoutConnectionRisks } from './broken';
-import { movedFromData } from './moved';
-import { withMutualWaits } from './mutual-wait';
+import { findEdgeProxies, readDeclaredWaits } from './report-scope';
 import type { Risk } from './risks';
-import { runningSpecRisks, runningStacks, withRisks } from './risks';
-import { findSplitVolumes, splitDatabases } from './split-data';
-import { stoppedProxies } from './stopped-proxy';
+import { failuresByService, runningSpecRisks, runningStacks, withRisks } from './risks';
 import type { PowerLoss, WhatIf } from './what-if';
 
 /** A finding with its parts, each of which a comment in a stack file can silence. */
@@ -55,9 +53,6 @@ export interface Report extends Diagnosis {
   readonly whatIf?: readonly PowerLoss[];
   readonly probe?: Matrix;
 }
-
-/** An observation with the objects that only the report needs. */
-export type ExaminedSwarm = Observation & Pick<ClusterView, 'configs' | 'volumes' | 'onManager' | 'images'>;
 
 /** The results of a swarm's connections on a copy, or the reason why there are none. */
 export interface Connections extends Partial<LogEvidence> {
@@ -89,13 +84,6 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
   const diagnosis = diagnose(swarm, stackServiceFilter(stack));
-  let findings = [
-    ...diagnosis.findings.map((finding) => asNoteIfUnused(finding, swarm, tried)),
-    ...stoppedProxies(swarm, services ?? []),
-    ...movedFromData(swarm, services ?? []),
-    ...findSplitVolumes(swarm, services ?? []),
-    ...splitDatabases(swarm, services ?? []),
-  ];
   const open = [
     ...(failure ? [failure] : uncheckedConnections(tried)),
     ...unreadOnManager(swarm, services ?? []),
@@ -103,10 +91,11 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
   ];
   const unchecked = [...diagnosis.unchecked, ...open];
   let risks: Risk[] = [];
+  let awaitedBy: ReportScope['awaitedBy'];
   try {
     const stacks = services && networks ? runningStacks(swarm, services) : [];
-    findings = withMutualWaits(findings, swarm, stacks);
     risks = withoutConnectionRisks(runningSpecRisks(swarm, stacks), tried);
+    if (stacks.length > 0) awaitedBy = readDeclaredWaits(swarm, stacks);
   } catch (error) {
     // A spec that no stack file can express must not abort the diagnosis.
     const reason = shownText((error as Error).message);
@@ -130,6 +119,13 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
       ),
     ),
   );
+  const findings = runReportRules(diagnosis.findings, swarm, {
+    services: services ?? [],
+    tried,
+    proxies: findEdgeProxies(swarm),
+    failures: failuresByService(diagnosis.findings),
+    awaitedBy,
+  });
   const examined = nodes &&
     services &&
     networks &&
@@ -156,17 +152,6 @@ function unreadOnManager({ onManager, services: all }: ExaminedSwarm, services: 
   const isNear = (proxy: Service | undefined) =>
     !proxy || services.includes(proxy) || attachmentsOf(proxy).some(({ Target }) => networks.has(Target));
   return onManager.unread.filter(({ owner }) => isNear(byID(all, owner))).map(({ why }) => why);
-}
-
-/** Turns an ambiguous name into a note if no service on its network uses it. */
-function asNoteIfUnused(finding: SwarmProblem, swarm: ExaminedSwarm, tried: readonly TriedConnection[]): SwarmProblem {
-  const { code, host, subject } = finding;
-  if (code !== 'ambiguous-name' || host === undefined) return finding;
-
-  const isUsed =
-    tried.some((connection) => connection.code === code && connection.host === host) ||
-    usesName(runningTextsOn(swarm, subject.name), host, subject.name);
-  return isUsed ? finding : { ...finding, severity: 'note' };
 }
 
 /** Leaves out the findings with these codes, in any tool's spelling, and says how many they were. */

@@ -1,21 +1,10 @@
-// Judges the answers that the sites of `doctor --wait --url` gave.
-import type { SwarmProblem } from '../../diagnosis';
+// Decides how long `doctor --wait --url` asks its sites, and sums up their answers.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { theSwarm } from '../../observation/finding';
-import { describeSiteFailed } from '../../rules/routes/site-failed';
+import type { Site } from '../../rules/routes/site-failed';
+import { decidingAnswers, isFailedAnswer } from '../../rules/routes/site-failed';
 import { countAnswers } from '../connections/logs/answers';
 import { startTime } from '../connections/logs/logged-swarm';
-
-/** An HTTP status, or the reason why there was none. */
-export type SiteAnswer = number | string;
-
-export interface Site {
-  /** The URL without its login and its query. */
-  readonly name: string;
-  /** One answer for each second so far, in the order of the requests. */
-  readonly answers: readonly SiteAnswer[];
-}
 
 export interface SiteWatch {
   readonly sites: readonly Site[];
@@ -23,9 +12,6 @@ export interface SiteWatch {
   stop(): Promise<void>;
   resume(): void;
 }
-
-/** So many answers decide. */
-const recent = 4;
 
 /** In milliseconds. */
 const times = {
@@ -35,31 +21,17 @@ const times = {
   retry: 6_000,
 };
 
-const isFailure = (answer: SiteAnswer): boolean => typeof answer === 'string' || answer === 404 || answer >= 500;
-
 /** True if asking on wouldn't change the result. The times since the last change and since steady tasks are in milliseconds. */
 export function areSitesSettled(sites: readonly Site[], sinceChange: number, sinceSteady: number): boolean {
-  const work = sites.every(({ answers }) => answers.length >= recent && !answers.slice(-recent).some(isFailure));
+  const work = sites.every(
+    ({ answers }) => answers.length >= decidingAnswers && !answers.slice(-decidingAnswers).some(isFailedAnswer),
+  );
   const age = Math.max(sinceChange, sinceSteady);
   return work ? age >= times.refresh : age >= startTime && sinceSteady >= times.retry;
 }
 
-/** One lost request is no outage, and two answers in a row end one. */
-function stillFails({ answers }: Site): boolean {
-  const last = answers.slice(-recent);
-  return last.slice(-2).some(isFailure) && last.filter(isFailure).length >= Math.min(2, last.length);
-}
-
-export const findFailingSites = (sites: readonly Site[]): SwarmProblem[] =>
-  sites.filter(stillFails).map(({ name, answers }) => ({
-    ...describeSiteFailed(name, String(answers.findLast(isFailure))),
-    severity: 'error',
-    subject: { ...theSwarm, name },
-    evidence: [],
-  }));
-
 export function describeSite({ name, answers }: Site): Message {
-  const failed = answers.filter(isFailure).length;
+  const failed = answers.filter(isFailedAnswer).length;
   return failed === 0
     ? say('No request to {0} failed: {1}.', name, countAnswers(answers))
     : say('Requests to {0} failed for {1}s of {2}s: {3}.', name, failed, answers.length, countAnswers(answers));

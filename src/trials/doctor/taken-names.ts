@@ -3,6 +3,7 @@ import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { stackOf } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
+import { wrongService } from '../../rules/routes/wrong-service';
 import type { TriedConnection } from '../connections/connection';
 import { SwarmNames } from '../connections/names';
 import { fails } from '../connections/outcomes';
@@ -35,6 +36,6 @@ export function withTakenNames(tried: readonly TriedConnection[], services: read
       service,
     );
     const fix = say('Use the full name {0}, or rename {1}.', own.Spec.Name, leadsTo.join(', '));
-    return { ...connection, ...fails('wrong-service', cause, fix), isPartial: undefined, nextStep: undefined };
+    return { ...connection, ...fails(wrongService.code, cause, fix), isPartial: undefined, nextStep: undefined };
   });
 }

@@ -12,6 +12,7 @@ import { aboutService, shortList, verbatim } from '../../observation/finding';
 import { isRunning, tasksByService, timeInState } from '../../observation/observation';
 import { dependenciesFirst } from '../../observation/order';
 import { peersUsedBy } from '../../observation/peers';
+import { rolledBack } from '../../rules/updates/rolled-back';
 import { describeWaitTimeout } from '../../rules/updates/wait-timeout';
 import type { KnownFaults } from './known-faults';
 import type { Report } from './report';
@@ -162,7 +163,7 @@ function basisOf(services: readonly WatchedService[], swarm: Observation): Messa
 
 /** Formats a service's progress, such as "2/3, starting". */
 export function progressOf({ kind, running, completed, wanted, reason, findings }: WatchedService['state']): Message {
-  const warning = findings.find(({ code, severity }) => severity !== 'note' || code === 'rolled-back')?.reason;
+  const warning = findings.find(({ code, severity }) => severity !== 'note' || code === rolledBack.code)?.reason;
   const word = kind === 'well' ? (warning ?? (completed > 0 ? say('completed') : say('well'))) : reason!;
   return say('{0}/{1}, {2}', running + completed, wanted, [word]);
 }

@@ -8,6 +8,8 @@ import { hostnameOf, shortList } from '../../observation/finding';
 import { byID, isDown, isGlobal, isJob, isRunning } from '../../observation/observation';
 import { quorumOf } from '../../observation/quorum';
 import { isLive } from '../../observation/slots';
+import { imageMissing } from '../../rules/images/image-missing';
+import { bindPathMissing } from '../../rules/tasks/bind-path-missing';
 import type { ClusterView } from '../../stack/checks';
 import { tryAll, whenListening } from '../connections/try-all';
 import type { SwarmCopyOptions } from '../copy/copy-swarm';
@@ -181,13 +183,13 @@ async function powerOff(
 
     const isShort = state.kind === 'sick' || live.filter(isRunning).length < stopped.length + kept.length;
     const finding = isShort ? state.findings.find(({ severity }) => severity !== 'note') : undefined;
-    const mayLackImage = isReal && (!finding || finding.code === 'image-missing');
+    const mayLackImage = isReal && (!finding || finding.code === imageMissing.code);
     const image = mayLackImage && localImageOf(stopped[0]!, cluster);
 
     const report = (reason: Message) => noPlace.push({ service: name, reason });
     if (neverReturns) report(say("the service's restart policy allows no new task"));
     else if (image) report(say('the image {0} has no digest, and may exist only on this node', image));
-    else if (isReal && finding?.code === 'bind-path-missing')
+    else if (isReal && finding?.code === bindPathMissing.code)
       report(say('the service can move only if another node has the folders that it mounts (not checked)'));
     else if (isShort) report(finding?.reason ?? say('the service was still starting when the simulation ended'));
   }

@@ -1,7 +1,7 @@
 // Finds the nodes that are cut off from gossip, by the doctor's rule, so that a copy can have that fault too.
 import type { EngineClient } from '../../../client/engine-client';
 import { readObservation } from '../../../diagnosis';
-import { findCutOffNodes } from '../../../diagnosis/rules/gossip';
+import { findCutOffNodes } from '../../../observation/gossip';
 import type { ClusterView } from '../../../stack/checks';
 import type { Budget } from './budget';
 

@@ -1,7 +1,7 @@
 // Finds the nodes that have a service's data.
 import type { Service, Task, TaskSpec } from '../../../api';
 import { groupBy } from '../../../formats/collections';
-import { restartDelayOf, taskLifetime } from '../../../observation/ends';
+import { hasWrittenData } from '../../../observation/data/writers';
 import { hostnameOf } from '../../../observation/finding';
 import { byID, isRunning } from '../../../observation/observation';
 import { nodeMeetsConstraints } from '../../../observation/slots';
@@ -20,15 +20,6 @@ export const holdersOf = (tasks: readonly Task[], { nodes }: ClusterView): Holde
     const node = byID(nodes, NodeID);
     return { spec: Spec, node: node ? hostnameOf(node) : NodeID };
   });
-
-/** A task that fails within this many milliseconds has crashed at its start. */
-const startTime = 10_000;
-
-/** True if a task's container started, and didn't crash at once. */
-export function hasWrittenData(task: Task): boolean {
-  if (!task.Status.ContainerStatus?.ContainerID) return false;
-  return task.Status.State !== 'failed' || taskLifetime(task) > startTime + restartDelayOf(task);
-}
 
 export const isScaledToZero = ({ Spec }: Service): boolean => Spec.Mode?.Replicated?.Replicas === 0;
 

@@ -1,3 +1,4 @@
+// What a single crash and a crash loop share.
 import type { Node, Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -5,31 +6,32 @@ import { formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
 import { hasHealthCheck } from '../../observation/ends';
 import type { Failures } from '../../observation/failures';
-import { exceededLimitOf, exitStatusOf, exitsWith, failuresByEnd, showsError } from '../../observation/failures';
+import { exceededLimitOf, exitStatusOf, showsError } from '../../observation/failures';
 import { shortList } from '../../observation/finding';
 import type { Advice } from '../../observation/fixes';
 import { changeFix, restartFix, writtenSources } from '../../observation/fixes';
 import { byID, nodeNameOf, runsNow, sharesDataInUpdates } from '../../observation/observation';
 import { buildTargets, imagePlatforms, nodePlatform } from '../../observation/platforms';
-import type { ServiceRule, ServiceView } from '../../observation/slots';
+import type { ServiceView } from '../../observation/slots';
 import { hasSpec } from '../../observation/slots';
-import { describeCrashLoop } from '../../rules/tasks/crash-loop';
-import { describeTaskFailed } from '../../rules/tasks/task-failed';
-import { returnedPeers } from './given-up';
+import type { Symptom } from '../in-swarm';
+import { returnedPeers, withRestart } from './given-up';
 
-/** Finds tasks that exit with an error. */
-export const crash: ServiceRule = (view) => {
-  const found = failuresByEnd('crashed', view);
-  if (!found) return undefined;
-  const { last, count, severity, evidence } = found;
-  if (isHealthyAgain(last, view)) return undefined;
+/** Completes a cause's words about tasks that exit with an error. Returns nothing if the service has recovered. */
+export function explainCrash(
+  found: Failures,
+  view: ServiceView,
+  words: Pick<Symptom, 'message' | 'reason'>,
+): Symptom[] {
+  const { last, severity, evidence } = found;
+  if (isHealthyAgain(last, view)) return [];
 
   const status = exitStatusOf(last);
   const limit = exceededLimitOf(last);
-  return {
-    ...(count > 1 ? describeCrashLoop(view.name, status, count) : describeTaskFailed(view.name, status)),
+  const symptom = {
+    ...words,
+    fix: say("Look for the error in the service's logs."),
     severity,
-    reason: count > 1 ? exitsWith(status, found) : say('exited with {0}', status),
     evidence: [...evidence, ...overlapOf(last, view)],
     task: last.ID,
     ...(limit
@@ -45,7 +47,25 @@ export const crash: ServiceRule = (view) => {
         )
       : adviceFor(found, status, view)),
   };
-};
+  return [withRestart(view, symptom)];
+}
+
+/** Describes tasks that end while a low task history limit hides their exit status. Only a wait sees such tasks. */
+export function explainPrunedEnds(found: Failures, view: ServiceView): Symptom {
+  const limit = view.swarm.self?.Cluster?.Spec?.Orchestration?.TaskHistoryRetentionLimit ?? 5;
+  return {
+    isVague: true,
+    severity: found.severity,
+    reason: say('restarts'),
+    message: say('The swarm restarts the tasks of {0}, and its task history is too short to show why.', view.name),
+    evidence: [say('Restarts that Swarmscope saw while it waited: at least {0}', found.count), ...found.evidence],
+    fix: say(
+      'Raise the task history limit, so that the swarm keeps stopped tasks and their logs. Then diagnose again.',
+    ),
+    // The command must not lower a limit. A negative limit keeps all tasks.
+    command: limit >= 0 && limit < 5 ? 'docker swarm update --task-history-limit 5' : undefined,
+  };
+}
 
 /** True if all tasks have passed their health check, and a dependency has come up since the last one crashed. */
 function isHealthyAgain(last: Task, view: ServiceView): boolean {

@@ -1,20 +1,27 @@
-import type { Node } from '../../api';
-import type { Message } from '../../formats/message';
-import { say } from '../../formats/message';
-import type { SwarmProblem } from '../../observation/finding';
-import { aboutNode, hostnameOf, shortList } from '../../observation/finding';
-import { restartedNodes } from '../../observation/nodes';
-import type { Observation } from '../../observation/observation';
-import { addressesOf, byID, millisecondsSince, tasksByNode } from '../../observation/observation';
-import { isAnnounced, networksWithRecords, serviceRecordsOf } from '../../observation/records';
-import { fixGossipPortClosed } from '../../rules/networks/gossip-port-closed';
-import { withLostNames } from './engine-faults';
+// Finds the nodes whose DNS records don't reach the queried manager.
+import type { Node } from '../api';
+import type { Message } from '../formats/message';
+import { say } from '../formats/message';
+import { hostnameOf, shortList } from './finding';
+import { restartedNodes } from './nodes';
+import type { Observation } from './observation';
+import { addressesOf, byID, millisecondsSince, tasksByNode } from './observation';
+import { isAnnounced, networksWithRecords, serviceRecordsOf } from './records';
+
+export interface GossipGap {
+  readonly node: Node;
+  readonly evidence: readonly Message[];
+  /** The nodes between which records are missing, if nothing else shows the gap. An engine's bug may explain that. */
+  readonly suspects: readonly Node[];
+  /** Set if only some of the node's records are missing. It has the IDs of their services. */
+  readonly someServiceIDs?: readonly string[];
+}
 
 /**
  * Finds ready nodes whose DNS records don't arrive by gossip. The peer list is unstable in that case, so the records
  * are checked too.
  */
-export function gossip(swarm: Observation): SwarmProblem[] {
+export function findGossipGaps(swarm: Observation): GossipGap[] {
   const self = byID(swarm.nodes, swarm.self?.NodeID);
   const restarted = restartedNodes(swarm);
   if (!self || restarted.includes(self)) return [];
@@ -37,7 +44,7 @@ export function gossip(swarm: Observation): SwarmProblem[] {
       new Set(serviceRecordsOf(network).map(({ taskID }) => taskID)),
     ]),
   );
-  const findings = others.flatMap((node): SwarmProblem[] => {
+  const gaps = others.flatMap((node): GossipGap[] => {
     const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => isAnnounced(task, swarm));
     const expected = tasks.flatMap((task) =>
       (task.NetworksAttachments ?? [])
@@ -68,39 +75,29 @@ export function gossip(swarm: Observation): SwarmProblem[] {
       );
     }
     if (evidence.length === 0) return [];
-    if (absent.has(node)) return [gossipBlocked(node, evidence)];
-    const finding = withLostNames(gossipBlocked(node, evidence), [self, node]);
-    if (missing.length === expected.length) return [finding];
-    const message = say(
-      "This manager hasn't received the DNS records of some tasks on {0}, which nodes normally share through gossip.",
-      hostnameOf(node),
-    );
-    return [
-      {
-        ...finding,
-        code: 'name-missing',
-        severity: 'warning',
-        message,
-        serviceIDs: missing.flatMap(({ task }) => task.ServiceID ?? []),
-      },
-    ];
+    if (absent.has(node)) return [{ node, evidence, suspects: [] }];
+
+    const gap = { node, evidence, suspects: [self, node] };
+    if (missing.length === expected.length) return [gap];
+    return [{ ...gap, someServiceIDs: missing.flatMap(({ task }) => task.ServiceID ?? []) }];
   });
-  if (others.length < 2 || findings.filter(({ severity }) => severity === 'error').length < others.length)
-    return findings;
-  return [
-    gossipBlocked(self, [
-      say(
-        '{0} receives no gossip from the other nodes: {1}. Those nodes may be cut off from each other too.',
-        hostnameOf(self),
-        shortList(others.map(hostnameOf).sort()),
-      ),
-    ]),
-  ];
+  if (others.length < 2 || gaps.filter(isCutOff).length < others.length) return gaps;
+
+  const alone = say(
+    '{0} receives no gossip from the other nodes: {1}. Those nodes may be cut off from each other too.',
+    hostnameOf(self),
+    shortList(others.map(hostnameOf).sort()),
+  );
+  return [{ node: self, evidence: [alone], suspects: [] }];
 }
+
+export const isCutOff = ({ someServiceIDs }: GossipGap): boolean => !someServiceIDs;
 
 /** Returns the IDs of the nodes that exchange no gossip with the others. */
 export const findCutOffNodes = (swarm: Observation): string[] =>
-  gossip(swarm).flatMap(({ code, subject }) => (code === 'gossip-blocked' ? subject.id : []));
+  findGossipGaps(swarm)
+    .filter(isCutOff)
+    .map(({ node }) => node.ID);
 
 function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
   const peers = new Set(
@@ -113,24 +110,4 @@ function absentPeers(nodes: readonly Node[], swarm: Observation): Set<Node> {
   // the managers see.
   if (peers.size === 0 || [...peers].some((peer) => !addresses.has(peer))) return new Set();
   return new Set(nodes.filter((node) => !addressesOf(node).some((address) => peers.has(address))));
-}
-
-export const gossipFix = (node: Node) => ({
-  fix: say('{0}. Test the port from another node.', [fixGossipPortClosed()]),
-  command: `nc -zv -w 5 ${addressesOf(node)[0] ?? 'ADDRESS'} 7946`,
-  cause: node.ID,
-});
-
-function gossipBlocked(node: Node, evidence: readonly Message[]): SwarmProblem {
-  return {
-    code: 'gossip-blocked',
-    severity: 'error',
-    subject: aboutNode(node),
-    message: say(
-      "The node {0} is cut off from gossip traffic, so its tasks and those of other nodes can't find each other.",
-      hostnameOf(node),
-    ),
-    evidence,
-    ...gossipFix(node),
-  };
 }

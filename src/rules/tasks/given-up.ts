@@ -1,10 +1,12 @@
+// The advice that all causes share whose task the swarm no longer restarts.
 import type { Service, Task } from '../../api';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import { joinSentences, restartFix } from '../../observation/fixes';
 import { isJob, runsNow, stateSince, tasksByService } from '../../observation/observation';
 import { peersUsedBy } from '../../observation/peers';
-import type { ServiceView, Symptom } from '../../observation/slots';
+import type { ServiceView } from '../../observation/slots';
+import type { Symptom } from '../in-swarm';
 
 /**
  * Adds the advice to force a restart if the swarm has stopped restarting a task. Removing the cause alone would start

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
+import { diagnose } from '../../diagnosis/diagnose';
+import { readObservation } from '../../diagnosis/read';
+import type { ServiceOptions } from '../../diagnosis/testing/swarm';
+import { testSwarm, troubles, withEngines } from '../../diagnosis/testing/swarm';
 import { english } from '../../formats/message';
 import type { Observation } from '../../observation/observation';
-import { diagnose } from '../diagnose';
-import { readObservation } from '../read';
-import type { ServiceOptions } from '../testing/swarm';
-import { testSwarm, troubles, withEngines } from '../testing/swarm';
 
 /**
  * Opens a swarm whose only network has tasks on swarm-1 and swarm-2. Returns a function that diagnoses it with other

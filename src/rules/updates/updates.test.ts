@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Service, SwarmInfo } from '../../api';
+import { diagnoseService } from '../../diagnosis/state';
+import type { Row } from '../../diagnosis/testing/findings';
+import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
+import type { ServiceFacts } from '../../diagnosis/testing/timeline';
+import { at, checked, image, oneShot, serviceOf, swarmAt, taskOf } from '../../diagnosis/testing/timeline';
 import { english } from '../../formats/message';
 import type { Observation } from '../../observation/observation';
-import { diagnoseService } from '../state';
-import type { Row } from '../testing/findings';
-import { findingsAt, taskAt } from '../testing/findings';
-import type { ServiceFacts } from '../testing/timeline';
-import { at, checked, image, oneShot, serviceOf, swarmAt, taskOf } from '../testing/timeline';
 
 const paused: ServiceFacts = { update: ['paused', 100] };
 const earlier = { Spec: image('app:1') };

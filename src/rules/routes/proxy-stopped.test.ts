@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import type { ContainerSpec, Service } from '../../api';
 import type { PlainContainer } from '../../stack/checks/cluster/manager-facts';
-import { bind, containerOf, managerWith, serviceOf, taskOf } from '../connections/manager/testing/facts';
-import { stoppedProxies } from './stopped-proxy';
+import { bind, containerOf, managerWith, serviceOf, taskOf } from '../../trials/connections/manager/testing/facts';
+import { findEdgeProxies } from '../../trials/doctor/report-scope';
+import { proxyStopped } from './proxy-stopped';
 
 const web = serviceOf('web');
 const ports = [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: 80 } as const];
@@ -16,7 +17,8 @@ const published = (spec: ContainerSpec, more: Partial<PlainContainer> = {}) =>
 function commandsFor(containers: readonly PlainContainer[], others: readonly Service[] = [], state = 'running') {
   const tasks = others.map((service) => taskOf(service, state));
   const swarm = { now: 0, services: [web, ...others], tasks, onManager: managerWith({ containers }) };
-  return stoppedProxies(swarm, [web]).map(({ command }) => command);
+  const scope = { services: [web], tried: [], proxies: findEdgeProxies(swarm), failures: new Map() };
+  return proxyStopped.inReport!(swarm, scope).map(({ command }) => command);
 }
 
 it.each<[string, boolean, PlainContainer]>([

@@ -1,3 +1,4 @@
+// Finds pending tasks in a running swarm, and what keeps each node from taking them.
 import type { Node, Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -13,17 +14,17 @@ import { buildTargets, imagePlatforms } from '../../observation/platforms';
 import type { NodeChange } from '../../observation/repair';
 import type { Candidate } from '../../observation/room';
 import { candidatesFor, suitsWhenEmpty } from '../../observation/room';
-import type { ServiceRule, ServiceView, Slot, Symptom } from '../../observation/slots';
+import type { ServiceView, Slot } from '../../observation/slots';
 import { isLive, nodeMeetsConstraints } from '../../observation/slots';
-import { describeNoSuitableNode } from '../../rules/placement/no-suitable-node';
 import type { NodeView } from '../../simulation/swarm/scheduler/node-info';
 import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../simulation/swarm/scheduler/node-info';
 import type { Requirements } from '../../simulation/swarm/scheduler/requirements';
+import type { Symptom } from '../in-swarm';
 
 type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'repair' | 'cause' | 'evidence'>>;
 
 /** Finds tasks for which the scheduler has no node. */
-export const pending: ServiceRule = (view) => {
+export function findPendingTasks(view: ServiceView): Symptom[] {
   // Don't report a slot whose old task is still stopping, because that task will free its port and its reservation.
   const isHandingOver = ({ tasks }: Slot) =>
     tasks.some(
@@ -37,21 +38,28 @@ export const pending: ServiceRule = (view) => {
       !isHandingOver(slot),
   );
   const task = waiting[0]?.current;
-  if (!task) return undefined;
+  if (!task) return [];
   const { needs, candidates } = candidatesFor(task, view);
   const obstacle = obstacleOf(task, needs, candidates, view);
   const verdicts = candidates
     .filter(({ failed }) => failed.size > 0)
     .slice(0, 3)
     .map(({ node, failed }) => verbatim(`${hostnameOf(node)}: ${[...failed.values()].join('; ')}`));
-  return {
-    ...describeNoSuitableNode(view.name, waiting.length, obstacle.reason),
-    ...obstacle,
-    severity: 'error',
-    needsRoom: candidates.some(({ info }) => suitsWhenEmpty(needs, info)),
-    evidence: [...(obstacle.evidence ?? verdicts), verbatim(task.Status.Err ?? '')],
-  };
-};
+  return [
+    {
+      message:
+        waiting.length > 1
+          ? say('{0} tasks of {1} are pending: {2}.', waiting.length, view.name, [obstacle.reason])
+          : say('A task of {0} is pending: {1}.', view.name, [obstacle.reason]),
+      fix: say("Add a node that meets the task's requirements."),
+      ...obstacle,
+      severity: 'error',
+      holdsUpdate: true,
+      needsRoom: candidates.some(({ info }) => suitsWhenEmpty(needs, info)),
+      evidence: [...(obstacle.evidence ?? verdicts), verbatim(task.Status.Err ?? '')],
+    },
+  ];
+}
 
 function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candidate[], view: ServiceView): Obstacle {
   const { service, name, wanted, swarm } = view;

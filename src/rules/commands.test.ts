@@ -1,15 +1,15 @@
 // Each suggested command that writes has a condition. A case builds one trouble twice: with that condition, and without.
 import { expect, it } from 'vitest';
-import type { Mount, NetworkResource, Node, Task, TaskSpec } from '../../api';
-import { say } from '../../formats/message';
-import { prunedError } from '../../observation/history/tasks';
-import type { Observation } from '../../observation/observation';
-import { expiryOf } from '../../simulation/swarm/ca/authority';
-import { certificateOne } from '../../simulation/swarm/ca/testing/certificates';
-import { diagnose } from '../diagnose';
-import { troubles } from '../testing/swarm';
-import type { ServiceFacts, Stage } from '../testing/timeline';
-import { at, image, port, restart, serviceOf, taskOf } from '../testing/timeline';
+import type { Mount, NetworkResource, Node, Task, TaskSpec } from '../api';
+import { diagnose } from '../diagnosis/diagnose';
+import { troubles } from '../diagnosis/testing/swarm';
+import type { ServiceFacts, Stage } from '../diagnosis/testing/timeline';
+import { at, image, port, restart, serviceOf, taskOf } from '../diagnosis/testing/timeline';
+import { say } from '../formats/message';
+import { prunedError } from '../observation/history/tasks';
+import type { Observation } from '../observation/observation';
+import { expiryOf } from '../simulation/swarm/ca/authority';
+import { certificateOne } from '../simulation/swarm/ca/testing/certificates';
 
 function node(ID: string, State = 'ready', more: object = {}): Node {
   const Description = { Hostname: ID, Resources: { NanoCPUs: 1e9, MemoryBytes: 1e9 } };

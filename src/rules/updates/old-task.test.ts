@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Node, Task } from '../../api';
-import type { Row } from '../testing/findings';
-import { findingsAt } from '../testing/findings';
-import type { ServiceFacts } from '../testing/timeline';
-import { at, image, swarmAt } from '../testing/timeline';
+import type { Row } from '../../diagnosis/testing/findings';
+import { findingsAt } from '../../diagnosis/testing/findings';
+import type { ServiceFacts } from '../../diagnosis/testing/timeline';
+import { at, image, swarmAt } from '../../diagnosis/testing/timeline';
 
 const old = (more: Partial<Task> = {}): Row => ['running', 0, 1, { Spec: image('app:1'), ...more }];
 const toldToStop = old({ DesiredState: 'shutdown' });

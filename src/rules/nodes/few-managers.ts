@@ -1,22 +1,27 @@
+// What the causes share whose swarm can't afford to lose a manager.
 import { say } from '../../formats/message';
-import type { SwarmProblem } from '../../observation/finding';
 import { hostnameOf, shortList, theSwarm } from '../../observation/finding';
 import type { Observation } from '../../observation/observation';
-import { describeSingleManager } from '../../rules/nodes/single-manager';
-import { describeTwoManagers } from '../../rules/nodes/two-managers';
+import type { Sign } from '../in-swarm';
 
-/** Finds a swarm that can't afford to lose a manager. */
-export function managerCount({ nodes = [] }: Observation): SwarmProblem[] {
+/** Returns the sign with a cause's words, if the swarm has just `count` managers. */
+export function findFewManagers(
+  { nodes = [] }: Observation,
+  count: 1 | 2,
+  words: Pick<Sign, 'severity' | 'message'>,
+): Sign[] {
   const managers = nodes.filter(({ ManagerStatus }) => ManagerStatus);
-  if (managers.length !== 1 && managers.length !== 2) return [];
+  if (managers.length !== count) return [];
 
   // A single manager needs two more, because a swarm with two managers is worse off than a swarm with one.
-  const promoted = managers.length === 1 ? ['NODE', 'OTHER'] : ['NODE'];
+  const promoted = count === 1 ? ['NODE', 'OTHER'] : ['NODE'];
   const workers = nodes.filter(({ ManagerStatus, Status }) => !ManagerStatus && Status.State === 'ready');
   return [
     {
-      ...(managers.length === 1 ? describeSingleManager() : describeTwoManagers()),
-      severity: managers.length === 1 ? 'note' : 'warning',
+      ...words,
+      fix: say(
+        'Run three managers. Promote only nodes that you trust, because a manager controls the swarm and holds all its secrets. Tasks that are constrained to workers leave a promoted node.',
+      ),
       subject: theSwarm,
       evidence: [say('Managers: {0}', shortList(managers.map(hostnameOf).sort()))],
       command: workers.length >= promoted.length ? `docker node promote ${promoted.join(' ')}` : undefined,

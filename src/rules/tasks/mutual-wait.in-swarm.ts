@@ -1,44 +1,39 @@
 // Finds services that wait for each other's names. A name resolves only while a task runs and is healthy (DISC-53).
 import type { Service } from '../../api';
-import type { Observation, SwarmProblem } from '../../diagnosis';
 import { say } from '../../formats/message';
 import { healthCheckTimes, minute } from '../../observation/ends';
 import { errorLine } from '../../observation/failures';
+import type { SwarmProblem } from '../../observation/finding';
 import { aboutService, shortList } from '../../observation/finding';
 import { editFix } from '../../observation/fixes';
+import type { Observation } from '../../observation/observation';
 import { runsNow, stackOf, tasksByService, timeInState } from '../../observation/observation';
 import { peersNamedIn } from '../../observation/peers';
-import { describeMutualWait } from '../../rules/tasks/mutual-wait';
-import { StackNames } from '../../stack/checks/discovery/names';
-import { dependenciesOf } from '../../stack/checks/rules/health';
-import { StackView } from '../../stack/checks/stack-view';
-import type { RunningStack } from './risks';
-import { failuresByService } from './risks';
+import type { ReportScope, Sign } from '../in-swarm';
+import { crashLoop } from './crash-loop';
+import { taskFailed } from './task-failed';
 
 /** Matches a log line about a host that a program can't reach. */
 const unreachable =
   /bad address|resolv|host not found|(no such|unknown) ?host|not known|ENOTFOUND|EAI_AGAIN|NXDOMAIN|lookup|connect|reach|wait/i;
 
-/** Replaces the findings of services that wait for each other with one finding for each cycle. */
-export function withMutualWaits(
-  findings: readonly SwarmProblem[],
-  swarm: Observation,
-  stacks: readonly RunningStack[],
-): SwarmProblem[] {
-  const failures = failuresByService(findings);
-  const waits = new Map(stacks.flatMap((stack) => waitsIn(stack, failures, swarm)));
+/** Finds each cycle of waiting services. It explains the failures of its members. */
+export function findMutualWaits(swarm: Observation, scope: ReportScope): Sign[] {
+  const { failures } = scope;
+  const waits = new Map(findWaits(swarm, scope));
   const reached = new Map([...waits.keys()].map((service) => [service, reachedFrom(service, waits)]));
-  const merged = new Set<SwarmProblem | undefined>();
-  const circles: SwarmProblem[] = [];
+  const circles: Sign[] = [];
   for (const [service, others] of reached) {
     const members = [...others].filter((other) => reached.get(other)?.has(service));
     for (const member of members) reached.delete(member);
     if (members.length < 2) continue;
     members.sort((a, b) => (a.Spec.Name < b.Spec.Name ? -1 : 1));
-    for (const { ID } of members) merged.add(failures.get(ID));
-    const cause = describeMutualWait(namesOf(members));
+    const fix = say(
+      "A service's name resolves only while one of its tasks runs and is healthy. Let one of the two services start and pass its health check without the other.",
+    );
     circles.push({
-      ...cause,
+      explains: members.flatMap(({ ID }) => failures.get(ID) ?? []),
+      message: say('These services wait for each other, and none becomes ready: {0}.', namesOf(members)),
       severity: 'error',
       subject: aboutService(members[0]!),
       evidence: members.slice(0, 5).flatMap((member) => {
@@ -49,35 +44,27 @@ export function withMutualWaits(
           ...(failure ? [failure.message, ...failure.evidence.slice(0, 1)] : []),
         ];
       }),
-      ...editFix(cause.fix, stackOf(members[0]!)),
+      ...editFix(fix, stackOf(members[0]!)),
       serviceIDs: members.map(({ ID }) => ID),
     });
   }
-  return [...circles, ...findings.filter((finding) => !merged.has(finding))];
+  return circles;
 }
 
 const namesOf = (services: readonly Service[]): string => shortList(services.map(({ Spec }) => Spec.Name));
 
-/** Returns the stack's unready services, each with the services that its log, health check or command waits for. */
-function waitsIn(
-  { stack, loaded, byKey }: RunningStack,
-  failures: ReadonlyMap<string, SwarmProblem>,
-  swarm: Observation,
-): (readonly [Service, Service[]])[] {
-  const unready = [...byKey].filter(([, service]) => isUnready(service, failures.get(service.ID), swarm));
-  if (unready.length === 0) return [];
-  const view = new StackView(loaded, stack || undefined);
-  const names = new StackNames(view);
-  return unready.map(([key, service]) => {
+/** Returns the unready services, each with the services that its log, health check or command waits for. */
+function findWaits(swarm: Observation, { services, failures, awaitedBy }: ReportScope): [Service, Service[]][] {
+  if (!awaitedBy) return [];
+
+  const unready = services.filter((service) => isUnready(service, failures.get(service.ID), swarm));
+  return unready.map((service) => {
     const failure = failures.get(service.ID);
     const line = errorLine(swarm.logs?.get(failure?.task ?? '') ?? []) ?? '';
     const logged = unreachable.test(line) ? peersNamedIn(line, service, swarm) : [];
     // A program that crashes with an unrelated error never gets to run its health check.
-    const hasCrashed = line !== '' && (failure?.code === 'crash-loop' || failure?.code === 'task-failed');
-    const declared = hasCrashed
-      ? []
-      : dependenciesOf(view, key, names).flatMap(({ target }) => byKey.get(target) ?? []);
-    return [service, [...logged, ...declared]];
+    const hasCrashed = line !== '' && (failure?.code === crashLoop.code || failure?.code === taskFailed.code);
+    return [service, [...logged, ...(hasCrashed ? [] : awaitedBy(service))]];
   });
 }
 
@@ -89,7 +76,7 @@ function isUnready({ ID }: Service, failure: SwarmProblem | undefined, swarm: Ob
   const tasks = tasksByService(swarm).get(ID) ?? [];
   const running = tasks.filter((task) => runsNow(task, swarm));
   if (running.length > 0)
-    return failure?.code === 'crash-loop' && running.every((task) => timeInState(task, swarm) < minute);
+    return failure?.code === crashLoop.code && running.every((task) => timeInState(task, swarm) < minute);
   return (
     failure !== undefined ||
     tasks.some(

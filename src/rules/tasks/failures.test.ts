@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Task } from '../../api';
-import type { Row } from '../testing/findings';
-import { findingsAt, taskAt } from '../testing/findings';
-import type { ServiceFacts } from '../testing/timeline';
-import { at, checked, image, port, restart, serviceOf, taskOf } from '../testing/timeline';
+import type { Row } from '../../diagnosis/testing/findings';
+import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
+import type { ServiceFacts } from '../../diagnosis/testing/timeline';
+import { at, checked, image, port, restart, serviceOf, taskOf } from '../../diagnosis/testing/timeline';
 
 const outputs = (created: number, output: string) => ({ failedChecks: new Map([[taskAt(created), output]]) });
 const withError = (State: Task['Status']['State'], Err: string) => ({ Status: { State, Err, Timestamp: at(1) } });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Node } from '../../api';
+import { at, serviceOf, swarmAt, taskOf } from '../../diagnosis/testing/timeline';
 import { english } from '../../formats/message';
-import { at, serviceOf, swarmAt, taskOf } from '../testing/timeline';
-import { engineFaults } from './engine-faults';
+import { engineFault } from './engine-fault';
 
 const service = serviceOf('app');
 const nodes = ['up', 'idle'].map((ID) => ({ ID, Description: { Engine: { EngineVersion: '29.6.1' } } }) as Node);
@@ -12,7 +12,9 @@ const refused = taskOf(service, 'rejected', 100, 101, {
 
 function evidenceBeside(created: number): string[] {
   const tasks = [refused, taskOf(service, 'running', created, created, { Slot: 2 })];
-  return engineFaults({ ...swarmAt(300, [service], tasks), nodes }).flatMap(({ evidence }) => evidence.map(english));
+  return engineFault.inSwarm!({ ...swarmAt(300, [service], tasks), nodes }, { services: [service] }).flatMap(
+    ({ evidence }) => evidence.map(english),
+  );
 }
 
 it('engine 29.6 is blamed for a refused pull only on the node that rejected the task', () => {

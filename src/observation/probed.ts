@@ -1,0 +1,43 @@
+// A network probe's objects in a swarm, and what it has found.
+
+import type { NetworkResource, Node } from '../api';
+import type { Message } from '../formats/message';
+import type { Subject } from './finding';
+/** The label of a probe's temporary objects. Its value is their name, which is new for each run. */
+export const probeLabel = 'swarmscope.probe';
+
+/** Seconds after which the probe's tasks end by themselves. */
+export const probeLifetime = 180;
+
+/**
+ * The reasons why a path between two nodes fails: a failed probe step, or, if only encrypted packets are lost, a
+ * firewall (`esp`) or incompatible engine versions.
+ */
+export const pathFailures = ['name', 'small', 'esp', 'engines', 'large'] as const;
+
+/** Paths that fail alike, and the node that they have in common. */
+export interface BrokenPaths {
+  readonly failure: (typeof pathFailures)[number];
+  readonly node: Node;
+  /** A phrase such as "between A and B". */
+  readonly where: readonly Message[];
+  /** The node, or the swarm if all paths fail. */
+  readonly subject: Subject;
+  readonly evidence: readonly Message[];
+}
+
+export interface ProbedNetwork {
+  /** Absent if the probe created its own network. */
+  readonly network?: NetworkResource | undefined;
+  /** The UDP port of VXLAN. */
+  readonly port: number;
+  /** True if the swarm loses its quorum when a manager restarts. */
+  readonly needsEveryManager: boolean;
+  readonly paths: readonly BrokenPaths[];
+  /** The nodes whose requests to a virtual IP are refused. */
+  readonly refusedAtVirtualIP: readonly Node[];
+  /** The nodes whose requests to a virtual IP get lost, although no broken path explains it. */
+  readonly lostAtVirtualIP: readonly Node[];
+  /** The published port, and the nodes on which only the routing mesh fails. */
+  readonly mesh?: { readonly port: number; readonly failing: readonly Node[] } | undefined;
+}

@@ -1,0 +1,30 @@
+// Turns a probe's results into errors, with the words of a cause.
+import type { Node } from '../../api';
+import { say } from '../../formats/message';
+import { aboutNode, hostnameOf, shortList, theSwarm } from '../../observation/finding';
+import type { BrokenPaths, ProbedNetwork } from '../../observation/probed';
+import type { Sign } from '../in-swarm';
+
+type Words = Omit<Sign, 'severity' | 'subject'>;
+
+export const describePaths = (
+  { paths }: ProbedNetwork,
+  failure: BrokenPaths['failure'],
+  word: (paths: BrokenPaths) => Omit<Words, 'evidence'>,
+): Sign[] =>
+  paths
+    .filter((some) => some.failure === failure)
+    .map((some) => ({ ...word(some), severity: 'error', subject: some.subject, evidence: some.evidence }));
+
+/** Returns one error for all nodes whose load balancer fails alike. */
+export function describeBalancers(nodes: readonly Node[], word: (names: string) => Words): Sign[] {
+  const [first, second] = nodes;
+  if (!first) return [];
+  return [
+    { ...word(shortList(nodes.map(hostnameOf))), severity: 'error', subject: second ? theSwarm : aboutNode(first) },
+  ];
+}
+
+export const onlyBalancerFails = say(
+  'On the affected node, DNS works and the test task responds at its own IP address.',
+);
