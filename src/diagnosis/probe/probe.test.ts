@@ -8,6 +8,7 @@ import { readObservation } from '../read';
 import type { TestSwarm } from '../testing/swarm';
 import { intercepted, testSwarm, troubles, withEngines } from '../testing/swarm';
 import { queryDnsFromJob } from './ask';
+import { judgeProbe } from './findings';
 import { planProbe, probe } from './probe';
 
 const timeOf = (swarm: TestSwarm) => ({ pause: (milliseconds: number) => swarm.pass(milliseconds / 1_000) });
@@ -101,7 +102,8 @@ describe('the network probe', () => {
     const plan = planProbe(await readObservation((await testSwarm()).client));
     const cells = plan.nodes.map(() => plan.nodes.map(() => 'ok' as const));
     const mesh = { port: 80, nodes: ['silent', 'partly', 'ok'] } as const;
-    const findings = balancerFindings(plan, { network: '', nodes: [], cells, virtualIP: ['silent', 'ok', 'ok'], mesh });
+    const matrix = { network: '', nodes: [], cells, virtualIP: ['silent', 'ok', 'ok'], mesh } as const;
+    const findings = judgeProbe(plan, matrix, () => false);
     expect(findings.map(({ code, subject }) => `${code} ${subject.name}`)).toEqual([
       'vip-failed swarm-1',
       'mesh-failed swarm-2',

@@ -1,4 +1,3 @@
-import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { whyEnded } from '../../observation/end-evidence';
 import { verbatim } from '../../observation/finding';

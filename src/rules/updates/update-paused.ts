@@ -1,5 +1,4 @@
 import type { Task } from '../../api';
-import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { limitEvidence, whyEnded } from '../../observation/end-evidence';
 import type { ServiceProblem } from '../../observation/finding';

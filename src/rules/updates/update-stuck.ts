@@ -1,4 +1,3 @@
-import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ServiceProblem } from '../../observation/finding';
 import { verbatim } from '../../observation/finding';
