@@ -6,6 +6,13 @@ import { hostnameOf } from '../../observation/finding';
 import { byID, isRunning } from '../../observation/observation';
 import { nodeMeetsConstraints } from '../../observation/slots';
 import type { ClusterView } from '../../stack/checks';
+import type { Service, Task, TaskSpec } from '../../../api';
+import { groupBy } from '../../../formats/collections';
+import { hasWrittenData } from '../../../observation/data/writers';
+import { hostnameOf } from '../../../observation/finding';
+import { byID, isRunning } from '../../../observation/observation';
+import { nodeMeetsConstraints } from '../../../observation/slots';
+import type { ClusterView } from '../../../stack/checks';
 
 /** A node on which a task with `spec` has written. It is known by its name, because a node that rejoins keeps its disk. */
 export interface Holder {
@@ -20,15 +27,6 @@ export const holdersOf = (tasks: readonly Task[], { nodes }: ClusterView): Holde
     const node = byID(nodes, NodeID);
     return { spec: Spec, node: node ? hostnameOf(node) : NodeID };
   });
-
-/** A task that fails within this many milliseconds has crashed at its start. */
-const startTime = 10_000;
-
-/** True if a task's container started, and didn't crash at once. */
-export function hasWrittenData(task: Task): boolean {
-  if (!task.Status.ContainerStatus?.ContainerID) return false;
-  return task.Status.State !== 'failed' || taskLifetime(task) > startTime + restartDelayOf(task);
-}
 
 export const isScaledToZero = ({ Spec }: Service): boolean => Spec.Mode?.Replicated?.Replicas === 0;
 
