@@ -3,6 +3,7 @@ import { compareNatural } from '../../formats/natural';
 import { runToCompletion } from '../../formats/steps';
 import type { DotEnv } from '../compose/dotenv';
 import type { LoadedStack } from '../compose/load';
+import { shareFixes } from '../fixes/anchors';
 import { misspeltNetworks } from '../project/proxy-networks';
 import { combinedConfig } from '../project/together';
 import { traefikSetupOf } from '../proxies/traefik-setup';
@@ -231,7 +232,10 @@ export function* checkEachStack(
     const isSilenced = (finding: FileProblem) => ignored.has(finding.code) || silencers.get(finding.file)?.(finding);
     const found = report.found.slice(refusals.length).filter((finding) => !dependsOnUnreadEntries(view, finding));
     const shown = [...refusals, ...found.filter((finding) => !isSilenced(finding))];
-    results.push({ diagnostics: distinctFindings(sorted(view, shown)), silenced: found.filter(isSilenced) });
+    results.push({
+      diagnostics: distinctFindings(sorted(view, shareFixes(shown))),
+      silenced: found.filter(isSilenced),
+    });
   }
   return results;
 }

@@ -3,10 +3,7 @@ import type { Severity } from '../../problems/problem';
 import { unsetText } from '../compose/interpolate';
 import type { StackSource } from '../compose/load';
 import { scopedName } from '../convert/namespace';
-import { losesVariable, nameServices } from '../fixes/fix';
-import { fitEdits } from '../fixes/text-edits';
-import { readOutline } from '../fixes/yaml/outline';
-import type { SourceDocument } from '../yaml/source';
+import { completeTextFix } from '../fixes/fix';
 import type { Path } from '../yaml/values';
 import type { FileProblem, Fix, Message, MessageValue, TextRange } from './diagnostic';
 import { english } from './diagnostic';
@@ -73,17 +70,4 @@ export class Report {
       isAboutCluster: details.isAboutCluster ?? false,
     });
   }
-}
-
-/** Completes a fix that replaces characters of the value at `path`, which several services may share. */
-function completeTextFix(fix: Fix, document: SourceDocument, path: Path): Fix[] {
-  const { text } = document;
-  if (fix.edits.some((edit) => losesVariable(text.slice(edit.start, edit.end), edit.text))) return [];
-
-  const fitted = { ...fix, edits: fitEdits(text, fix.edits) };
-  if (path.length === 0 || !text.includes('*')) return [fitted];
-
-  const outline = readOutline(document);
-  const slot = outline.find(path);
-  return [nameServices(fitted, slot ? outline.findUsers(slot) : [])];
 }

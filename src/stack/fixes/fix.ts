@@ -4,11 +4,13 @@ import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import type { StackSource } from '../compose/load';
+import type { SourceDocument } from '../yaml/source';
 import type { Path, YamlValue } from '../yaml/values';
 import { isSameYaml, withBigints } from '../yaml/values';
+import type { PathEdit } from './anchors';
+import { confineEdits, editOnePath } from './anchors';
+import { fitEdits } from './text-edits';
 import { YamlEditor } from './yaml/editor';
-import type { Slot } from './yaml/outline';
-import { readOutline } from './yaml/outline';
 
 /** Returns a fix that changes only the paths that `edit` names. Without a change, it has no edits. */
 export function editFix({ name, document }: StackSource, title: Message, edit: (yaml: YamlEditor) => void): Fix {
@@ -19,44 +21,15 @@ export function editFix({ name, document }: StackSource, title: Message, edit: (
 
 export const markSafe = (fix: Fix, isSafe = true): Fix => (isSafe ? { ...fix, isSafe } : fix);
 
-/** Each user of an anchor reports its mistake, and all get the same edits. */
-const sharedFixes = new WeakMap<Slot, Map<string, Fix>>();
-
-/** Corrects a mistake where it is written. If that is an anchor, `edit` runs for each user, and the title names them. */
+/** Corrects a mistake at a path. If all users of an anchor have an equal `mistake`, `edit` runs for each of them. */
 export function correctionFix(
-  source: StackSource,
+  { name, document }: StackSource,
   path: Path,
   title: Message,
-  edit: (yaml: YamlEditor, path: Path) => void,
+  edit: PathEdit,
+  mistake = JSON.stringify(title),
 ): Fix {
-  const outline = readOutline(source.document);
-  const slot = outline.find(path);
-  if (!slot) return { title, edits: [] };
-
-  const known = sharedFixes.get(slot) ?? new Map<string, Fix>();
-  const key = JSON.stringify([source.name, title]);
-  const made = known.get(key);
-  if (made) return made;
-
-  const sharers = outline.findSharers(path);
-  const changed: Path[] = [];
-  const fix = editFix(source, title, (yaml) => {
-    for (const sharer of sharers) {
-      const before = yaml.get(sharer);
-      edit(yaml, sharer);
-      if (yaml.get(sharer) !== before) changed.push(sharer);
-    }
-  });
-
-  const named = nameServices(fix, changed);
-  if (sharers.length > 1) sharedFixes.set(slot, known.set(key, named));
-  return named;
-}
-
-/** Adds the services of these paths to the title, if they are several. */
-export function nameServices(fix: Fix, paths: readonly Path[]): Fix {
-  const services = new Set(paths.flatMap(([section, name]) => (section === 'services' ? String(name) : [])));
-  return services.size > 1 ? { ...fix, title: say('{0} for {1}', [fix.title], [...services].join(', ')) } : fix;
+  return { title, edits: editOnePath(document, path, mistake, edit), file: name };
 }
 
 export function removalFix(view: StackView, path: Path, title = say('Remove "{0}"', String(path.at(-1)))): Fix {
@@ -73,5 +46,15 @@ export function replacementFix(view: StackView, path: Path, title: Message, valu
   const old = valueAt(source.raw, path) ?? null;
   if (losesVariable(JSON.stringify(old, withBigints), JSON.stringify(value, withBigints))) return { title, edits: [] };
 
-  return correctionFix(source, path, title, (yaml, at) => isSameYaml(yaml.get(at), old) && yaml.set(at, value));
+  const edit: PathEdit = (yaml, at) => isSameYaml(yaml.get(at), old) && yaml.set(at, value);
+  return correctionFix(source, path, title, edit, JSON.stringify([title, value], withBigints));
+}
+
+/** Completes a fix that replaces characters of the value or key at `path`. */
+export function completeTextFix(fix: Fix, document: SourceDocument, path: Path): Fix[] {
+  const { text } = document;
+  if (fix.edits.some((edit) => losesVariable(text.slice(edit.start, edit.end), edit.text))) return [];
+
+  const edits = confineEdits(document, [path], fitEdits(text, fix.edits));
+  return edits.length > 0 ? [{ ...fix, edits }] : [];
 }

@@ -10,6 +10,7 @@ import { mountTarget } from '../compose/short-forms';
 import { flowYaml } from '../yaml/flow';
 import type { Path, YamlMap, YamlValue } from '../yaml/values';
 import { isMap, isSameYaml } from '../yaml/values';
+import type { PathEdit } from './anchors';
 import { correctionFix, markSafe } from './fix';
 import type { YamlEditor } from './yaml/editor';
 import { toItems } from './yaml/editor';
@@ -142,11 +143,13 @@ export function translationFixes(view: StackView, path: Path): Fix[] {
   if (lost.length > 0) title = say('{0}, without {1}', [title], lost.join(', '));
   if (isTooOld) title = say('{0}. {1}', [title], [say('Raise the version to {0}', `3.${since}`)]);
 
-  const fix = correctionFix(source, path, title, (yaml, at) => {
+  const translate: PathEdit = (yaml, at) => {
     const own = translationAt(at);
     if (own) translateKey(yaml, at, own);
     if (isTooOld) yaml.set(['version'], `3.${since}`);
-  });
+  };
+  // A service that overrides the anchor's value has the same mistake.
+  const fix = correctionFix(source, path, title, translate, `translate ${key}`);
 
   const keepsMeaning = (at: Path) => {
     const own = translationAt(at);

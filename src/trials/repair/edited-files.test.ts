@@ -86,9 +86,22 @@ describe('a misspelt host', () => {
     });
   });
 
-  it('is corrected at the anchor of an alias', async () => {
+  it('is corrected at an anchor that has no other user', async () => {
     const text = `x-host: &host dbb\n${stack('environment: {DB_HOST: *host}')}`;
     expect(await editedStack(step, text)).toBe(text.replace('dbb', 'db'));
+  });
+
+  it.each([
+    ['an alias of the value', 'x-host: &host dbb\n', '{DB_HOST: *host, NAME: *host}', '{DB_HOST: db, NAME: *host}'],
+    ['the anchor itself', '', '{DB_HOST: &host dbb, NAME: *host}', '{DB_HOST: &host db, NAME: dbb}'],
+  ])('is corrected only in its own variable, if that is %s', async (_, top, before, after) => {
+    const text = (variables: string) => top + stack(`environment: ${variables}`);
+    expect(await editedStack(step, text(before))).toBe(text(after));
+  });
+
+  it('is corrected only in its own service, if another has the same variables', async () => {
+    const text = (own: string) => `x-env: &env {DB_HOST: dbb, A: b}\n${stack(own, '  job: {environment: *env}')}`;
+    expect(await editedStack(step, text('environment: *env'))).toBe(text('environment:|  <<: *env|  DB_HOST: db'));
   });
 
   it("stays if the shell's variable holds it", async () => {

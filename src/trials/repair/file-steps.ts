@@ -5,6 +5,7 @@ import { StackView, valueAt } from '../../stack/checks/stack-view';
 import type { StackSource } from '../../stack/compose/load';
 import { toAbsolutePath } from '../../stack/compose/paths';
 import { shortName } from '../../stack/convert/namespace';
+import { confineEdits } from '../../stack/fixes/anchors';
 import { moveRouteLabels, setPair } from '../../stack/fixes/labels';
 import { findJoinSource, joinNetwork, renameNetwork } from '../../stack/fixes/networks';
 import { renameRouterIn } from '../../stack/fixes/routers';
@@ -94,6 +95,8 @@ interface WrittenSetting extends Setting {
   readonly file: string;
   readonly whole: string;
   readonly start: number;
+  /** Set for a setting in a stack file. */
+  readonly path?: Path;
 }
 
 async function correct(step: Correction, files: StackFiles, key: string): Promise<FileChange[]> {
@@ -107,13 +110,16 @@ async function correct(step: Correction, files: StackFiles, key: string): Promis
   const last = new Map(all.map((setting) => [setting.name ?? setting, setting]));
   const found = correctSettings(step, [...last.values()]);
 
-  return [...new Map(found.map(({ setting }) => [setting.file, setting.whole]))].map(([file, before]) => {
-    const edits = found
-      .filter(({ setting }) => setting.file === file)
-      .flatMap(({ setting: { start }, edits }) =>
-        edits.map((edit) => ({ ...edit, start: start + edit.start, end: start + edit.end })),
-      );
-    return { file, before, after: applyEdits(before, edits) };
+  return [...new Map(found.map(({ setting }) => [setting.file, setting.whole]))].flatMap(([file, before]) => {
+    const own = found.filter(({ setting }) => setting.file === file);
+    const edits = own.flatMap(({ setting: { start }, edits }) =>
+      edits.map((edit) => ({ ...edit, start: start + edit.start, end: start + edit.end })),
+    );
+
+    const document = files.loaded.sources.find(({ name }) => name === file)?.document;
+    const paths = own.flatMap(({ setting: { path } }) => (path ? [path] : []));
+    const after = applyEdits(before, document ? confineEdits(document, paths, edits) : edits);
+    return after === before ? [] : { file, before, after };
   });
 }
 
@@ -147,7 +153,7 @@ function written({ name: file, document }: StackSource, path: Path): WrittenSett
   const { text: whole } = document;
   const slot = readOutline(document).find(path);
   const { valueStart: start = 0, end = 0 } = slot?.target ?? slot ?? {};
-  return { file, whole, start, text: whole.slice(start, end) };
+  return { file, whole, start, path, text: whole.slice(start, end) };
 }
 
 /** In `80:80`, only the last number is the port in the container. */

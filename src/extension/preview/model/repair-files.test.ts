@@ -150,17 +150,23 @@ describe('a repair of stack files is not offered', () => {
   });
 
   it('if the edit would break another connection', async () => {
-    const stack = `x-port: &port "6380"
-services:
-  web: {image: acme/web, environment: {CACHE_HOST: cache, CACHE_PORT: *port}}
-  worker: {image: acme/worker, environment: {QUEUE_HOST: queue, QUEUE_PORT: *port}}
+    const files = (worker: string) => ({
+      'shop.yml': `services:
+  web: {image: acme/web, env_file: all.env, environment: {CACHE_HOST: cache}}
   cache: {image: "redis:7"}
   queue: {image: "redis:7", command: redis-server --port 6380}
-`;
-    expect(await repaired({ 'shop.yml': stack })).toBe('no repair');
-    expect(await repaired({ 'shop.yml': stack.replace(/ {2}worker.*\n/, '') })).toMatchObject({
-      'shop.yml': expect.stringContaining('&port "6379"'),
+${worker}`,
+      'all.env': 'CACHE_PORT=6380\n',
     });
+    const worker = '  worker: {image: acme/worker, env_file: all.env, environment: {CACHE_HOST: queue}}';
+
+    expect(await repaired(files(worker))).toBe('no repair');
+    expect(await repaired(files(''))).toMatchObject({ 'all.env': 'CACHE_PORT=6379\n' });
+  });
+
+  it('if it would send HTTPS to a plain port', async () => {
+    const stack = 'services:\n  web: {image: "nginx:1.27", ports: ["443:443"]}\n';
+    expect(await repaired({ 'shop.yml': stack })).toMatch(/^no /);
   });
 
   it('if Traefik reads the labels of containers', async () => {

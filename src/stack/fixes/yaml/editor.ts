@@ -111,7 +111,7 @@ export class YamlEditor {
   }
 }
 
-const startsWith = (path: Path, start: Path): boolean => start.every((part, index) => path[index] === part);
+export const startsWith = (path: Path, start: Path): boolean => start.every((part, index) => path[index] === part);
 
 export function toItems(value: YamlValue | undefined): readonly YamlValue[] {
   if (value === undefined || value === null) return [];
