@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { stackOf } from '../../observation/observation';
 import type { LoadedStack } from '../../stack';
 import type { FileProblem, Message } from '../../stack/checks';
 import { formatMessage, groupDiagnostics } from '../../stack/checks';
@@ -235,12 +236,19 @@ export class StackDiagnostics implements vscode.Disposable {
 
   /** A real swarm says more than the project's description, and that says more than the simulation. */
   async #clusterFor(document: vscode.TextDocument, stack: LoadedStack, project: Project | undefined) {
-    const compares = setting('stackFiles.compareWithCluster', document);
+    const compares = setting('stackFiles.compareWithCluster', document) && this.#isMeantForSwarm(document.uri);
     const active = compares ? await activeClusterView(this.#app, stack) : undefined;
     const isReal = active && !this.#app.model.simulated;
 
     const nodes = isReal ? undefined : await projectNodes(project, this.#readerFor(document));
     return nodes ? { ...active, nodes } : active;
+  }
+
+  /** A file may be meant for any swarm, so the simulated one counts only while it runs the file's stack. */
+  #isMeantForSwarm(file: vscode.Uri): boolean {
+    const { model } = this.#app;
+    const stack = this.#documents.names.of(file);
+    return !model.simulated || model.objects.services.values().some((service) => stackOf(service) === stack);
   }
 
   #show(document: vscode.TextDocument, { stacks }: Analysis): void {
