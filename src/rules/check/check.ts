@@ -61,6 +61,20 @@ import type { LoadedStack } from '../../stack/compose/load';
 import { misspeltNetworks } from '../../stack/project/proxy-networks';
 import { combinedConfig } from '../../stack/project/together';
 import { traefikSetupOf } from '../../stack/proxies/traefik-setup';
+import type { DotEnv } from '../compose/dotenv';
+import type { LoadedStack } from '../compose/load';
+import { shareFixes } from '../fixes/anchors';
+import { misspeltNetworks } from '../project/proxy-networks';
+import { combinedConfig } from '../project/together';
+import { traefikSetupOf } from '../proxies/traefik-setup';
+import { reportBaseFile } from './base-file';
+import type { ClusterView } from './cluster/cluster-view';
+import type { FileProblem } from './diagnostic';
+import { checkDiscovery } from './discovery/check';
+import { StackNames } from './discovery/names';
+import { Neighbours } from './discovery/neighbours';
+import { checkSharedNames } from './discovery/shared-names';
+import { traefiksOf } from './discovery/traefik';
 import { Report } from './report';
 import { silencedCodes, silencerOf } from './silencing';
 
@@ -231,7 +245,10 @@ export function* checkEachStack(
     const isSilenced = (finding: FileProblem) => ignored.has(finding.code) || silencers.get(finding.file)?.(finding);
     const found = report.found.slice(refusals.length).filter((finding) => !dependsOnUnreadEntries(view, finding));
     const shown = [...refusals, ...found.filter((finding) => !isSilenced(finding))];
-    results.push({ diagnostics: distinctFindings(sorted(view, shown)), silenced: found.filter(isSilenced) });
+    results.push({
+      diagnostics: distinctFindings(sorted(view, shareFixes(shown))),
+      silenced: found.filter(isSilenced),
+    });
   }
   return results;
 }

@@ -11,6 +11,14 @@ import { fitEdits } from '../../stack/fixes/text-edits';
 import { readOutline } from '../../stack/fixes/yaml/outline';
 import type { SourceDocument } from '../../stack/yaml/source';
 import type { Path } from '../../stack/yaml/values';
+import { unsetText } from '../compose/interpolate';
+import type { StackSource } from '../compose/load';
+import { scopedName } from '../convert/namespace';
+import { completeTextFix } from '../fixes/fix';
+import type { Path } from '../yaml/values';
+import type { FileProblem, Fix, Message, MessageValue, TextRange } from './diagnostic';
+import { english } from './diagnostic';
+import type { StackView } from './stack-view';
 
 export interface Details {
   /** If true, the diagnostic underlines the entry's key instead of its value. */
@@ -74,17 +82,4 @@ export class Report {
       isAboutCluster: details.isAboutCluster ?? false,
     });
   }
-}
-
-/** Completes a fix that replaces characters of the value at `path`, which several services may share. */
-function completeTextFix(fix: Fix, document: SourceDocument, path: Path): Fix[] {
-  const { text } = document;
-  if (fix.edits.some((edit) => losesVariable(text.slice(edit.start, edit.end), edit.text))) return [];
-
-  const fitted = { ...fix, edits: fitEdits(text, fix.edits) };
-  if (path.length === 0 || !text.includes('*')) return [fitted];
-
-  const outline = readOutline(document);
-  const slot = outline.find(path);
-  return [nameServices(fitted, slot ? outline.findUsers(slot) : [])];
 }
