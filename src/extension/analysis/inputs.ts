@@ -6,22 +6,22 @@ import { timers } from '../cluster/simulation';
 import type { StackDocuments } from '../stack-files/documents';
 import { projectDiskOf } from '../stack-files/projects';
 import { simulationIdentity } from '../stack-files/variables';
-import type { ChosenStack } from '../stacks/choose-stack';
 import { pathOfUri, placeOf, readerFor } from '../stacks/files';
 import type { EditorInputs, EditorStack } from './model/request';
+import type { StackAround } from './open';
 
 /** Gives stacks the variables that they have for the simulated swarm. Throws for a wrong file of variables. */
-export function sourcesOf({ variables }: StackDocuments, stacks: readonly ChosenStack[]): Promise<EditorStack[]> {
+export function sourcesOf({ variables }: StackDocuments, stacks: readonly StackAround[]): Promise<EditorStack[]> {
   return Promise.all(
     stacks.map(async (chosen) => sourceOf(chosen, await variables.usable(chosen, simulationIdentity))),
   );
 }
 
 export function sourceOf(
-  { stack, files, project, declared }: ChosenStack,
+  { stack, files, project, declared, isNeighbour }: StackAround,
   { env, variableFiles }: Pick<EditorStack, 'env' | 'variableFiles'>,
 ): EditorStack {
-  return { stack, files: files.map(pathOfUri), env, variableFiles, project, evidence: declared?.evidence };
+  return { stack, files: files.map(pathOfUri), env, variableFiles, project, evidence: declared?.evidence, isNeighbour };
 }
 
 /** `near` is any file or folder on the stacks' file system. */

@@ -8,14 +8,19 @@ import type { StackDocuments } from '../stack-files/documents';
 import { openInWorkspace, originInProject } from '../stack-files/projects';
 import type { ChosenStack } from '../stacks/choose-stack';
 import { withBase } from '../stacks/choose-stack';
-import { fileBeside, pathOfUri } from '../stacks/files';
+import { fileBeside, pathOfUri, placeOf } from '../stacks/files';
+
+export interface StackAround extends ChosenStack {
+  /** True for a stack outside the opened folders, which the editor doesn't report. */
+  readonly isNeighbour?: boolean;
+}
 
 /** Returns a file's stack, and then all others. `name` chooses among those that share the file. */
 export async function openAroundFile(
   documents: StackDocuments,
   file: vscode.Uri,
   name?: string,
-): Promise<readonly [ChosenStack, ...ChosenStack[]]> {
+): Promise<readonly [ChosenStack, ...StackAround[]]> {
   const { names } = documents;
   const { stacks, neighbours } = await openInWorkspace(file, { files: [pathOfUri(file)] });
   const opened = stacks.find((stack) => stack.name === (name ?? names.known(file))) ?? stacks[0];
@@ -25,8 +30,11 @@ export async function openAroundFile(
       ? asChosen(documents, opened, file)
       : { file, files: await withBase(file), project: opened?.project, stack: name ?? names.of(file) };
   const others = [...stacks, ...neighbours].filter((other) => other !== opened);
-  return [own, ...chooseAmong(documents, others, file, own).chosen];
+  const { chosen } = chooseAmong(documents, others, file, own);
+  return [own, ...chosen.map((other) => ({ ...other, isNeighbour: !other.files.some(isInWorkspace) }))];
 }
+
+const isInWorkspace = (file: vscode.Uri): boolean => vscode.workspace.getWorkspaceFolder(placeOf(file)) !== undefined;
 
 /** Finds the stacks in all folders of the workspace, with a sentence for whatever it leaves out. */
 export async function workspaceStacks(documents: StackDocuments, signal: AbortSignal) {

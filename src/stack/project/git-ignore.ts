@@ -3,7 +3,8 @@ import ignore from 'ignore';
 import { decodeTextFile } from '../../formats/text';
 import { toAbsolutePath } from '../compose/paths';
 import type { ProjectDisk } from './disk';
-import { foldersUpFrom, isInFolder, relativePath } from './disk';
+import { foldersUpFrom, isInFolder, relativePath, repositoryOf } from './disk';
+import { readTrackedNames } from './git-index';
 
 /** Patterns in the syntax of `.gitignore`, with the folder that they are relative to. */
 export interface IgnoreRules {
@@ -56,3 +57,15 @@ export function rulesInside(rules: readonly IgnoreRules[], path: string): Ignore
 /** True if a `.gitignore` in `root` or below covers a file, which needn't exist. */
 export const isIgnoredByGit = async (root: string, file: string, disk: ProjectDisk): Promise<boolean> =>
   isIgnoredBy(await gitRulesAbove(root, file, disk), file);
+
+/** True if Git ignores a folder, and tracks nothing in it. Such a folder isn't a part of the repository around it. */
+export async function isIgnoredFolder(folder: string, disk: ProjectDisk): Promise<boolean> {
+  const root = await repositoryOf(folder, disk);
+  if (root === undefined || !isIgnoredBy(await gitRulesAbove(root, folder, disk), folder, true)) return false;
+
+  return !(await readTrackedNames(root, disk)).has(relativePath(root, folder));
+}
+
+/** Returns the top folder of the repository that a folder is a part of. */
+export const findOwningRepository = async (folder: string, disk: ProjectDisk): Promise<string | undefined> =>
+  (await isIgnoredFolder(folder, disk)) ? undefined : repositoryOf(folder, disk);

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { OpenedStack, OpenRequest } from './open';
 import { isGuess, openProject } from './open';
 import { memoryDisk } from './testing/memory-disk';
@@ -117,4 +117,25 @@ it('a stack that the user names is no guess', async () => {
 it('a wrong project file elsewhere in the repository stops no named file', async () => {
   const files = { '.git/HEAD': '', 'a.txt': stack('web'), 'b/swarmscope.yml': 'stakcs: {}' };
   expect(await open({ files: ['/repo/a.txt'] }, files)).toEqual([['undefined a.txt'], []]);
+});
+
+describe('a folder that Git ignores', () => {
+  const files = { ...repository, '.gitignore': 'tmp/', 'tmp/demo/stack.yml': stack('demo') };
+  const demo = 'demo tmp/demo/stack.yml';
+
+  it.each<OpenRequest>([
+    { folders: ['/repo/tmp/demo'] },
+    { files: ['/repo/tmp/demo/stack.yml'], workspace: ['/repo/tmp/demo'] },
+  ])('has no neighbours from the repository for %j', async (request) => {
+    expect(await open(request, files)).toEqual([[demo], []]);
+    expect((await open(request, { ...files, '.gitignore': 'other/' }))[1]).toHaveLength(2);
+  });
+
+  it('belongs to a project file above it only if that lists one of its stacks', async () => {
+    const listing = (more: string) => ({ ...files, 'swarmscope.yml': `stacks: {edge: edge/stack.yml${more}}` });
+    const request = { folders: ['/repo/tmp/demo'] };
+
+    expect(await open(request, listing(''))).toEqual([[demo], []]);
+    expect(await open(request, listing(', demo: tmp/demo/stack.yml'))).toEqual([[demo], [edge]]);
+  });
 });

@@ -1,7 +1,8 @@
 // Opens the project that paths belong to. The paths choose which stacks are reported, not which exist or their names.
 import { folderOf } from '../compose/paths';
 import type { ProjectDisk } from './disk';
-import { isInFolder, repositoryOf } from './disk';
+import { isInFolder } from './disk';
+import { findOwningRepository } from './git-ignore';
 import { stacksOfFiles } from './given-files';
 import { subjectOf } from './names';
 import { projectOfFile, projectOfFolder, stacksWithFiles } from './project';
@@ -215,7 +216,8 @@ class ProjectFinder {
 
     // A pipe has no place in a repository.
     const isFile = (await this.disk.stat(file))?.kind === 'file';
-    const repository = isFile ? await this.#searchAbove(await repositoryOf(folderOf(file), this.disk)) : undefined;
+    const root = isFile ? await findOwningRepository(folderOf(file), this.disk) : undefined;
+    const repository = await this.#searchAbove(root);
     if (repository && stacksWithFiles(repository, [file]).length > 0) return repository;
 
     return (await this.#searchAbove(this.workspace.find((folder) => isInFolder(folder, file)))) ?? repository;

@@ -8,6 +8,7 @@ import { findFileUses } from './deployments';
 import type { ProjectDisk } from './disk';
 import { foldersUpFrom, isInFolder, isSubmodule, relativePath, repositoryOf, staysInRepository } from './disk';
 import { toProjectStack } from './evidence';
+import { findOwningRepository, isIgnoredFolder } from './git-ignore';
 import { helperJobs } from './helper-jobs';
 import { nameFromPath, nameStacks } from './names';
 import type { ProjectFile } from './project-file';
@@ -42,6 +43,8 @@ export async function projectOfFolder(folder: string, disk: ProjectDisk): Promis
   if (isInFolder(folder, home)) return project;
 
   const isAsked = ({ files }: ProjectStack) => files.some((path) => isInFolder(folder, path));
+  if (!project.stacks.some(isAsked) && (await isIgnoredFolder(folder, disk))) return searchProject(folder, disk);
+
   return {
     ...project,
     stacks: project.stacks.filter(isAsked),
@@ -90,7 +93,7 @@ async function findWithin(root: string, file: ProjectFile, asked: string, disk: 
 
 /** Finds a folder's stacks without regard to a project file in or above it. */
 export async function searchProject(folder: string, disk: ProjectDisk): Promise<Project> {
-  const root = (await repositoryOf(folder, disk)) ?? folder;
+  const root = (await findOwningRepository(folder, disk)) ?? folder;
   const { listable: _, ...found } = await findStacks({ root, folder, exclude: [] }, disk);
   return { root, ...found, neighbours: [], variables: [], ignore: [] };
 }

@@ -225,35 +225,12 @@ it('a named stack is tried beside those that can affect it, and those that these
     'needed/stack.yml': file('c: {image: nginx}', 'networks: {default: {name: shared}}'),
     'subnet/stack.yml': file('d: {image: nginx, cpus: 1}', subnet(9)),
     'apart/stack.yml': file('e: {image: nginx, ports: ["81"]}'),
+    'deploy.sh': ['own', 'port', 'subnet'].map((name) => `docker stack deploy -c ${name}/stack.yml ${name}`).join('\n'),
   };
   const { trial, stacks } = await analysed(texts, {}, { files: ['/repo/own/stack.yml'] });
 
   expect(trial?.completed.map(({ stack }) => stack).sort()).toEqual(['needed', 'own', 'port', 'subnet']);
   expect(stacks[0]?.plan?.assumed?.join()).toContain('the stack subnet is absent');
-});
-
-describe('a neighbour with the port of a named stack', () => {
-  const web = 'web: {image: nginx, ports: ["90:80"]}';
-  const own = file(web, 'networks: {default: {name: shared}}');
-  const deploy = 'docker stack deploy -c own/stack.yml own\ndocker stack deploy -c other/stack.yml other';
-  const planned = (texts: Files) =>
-    analysed({ 'own/stack.yml': own, ...texts }, {}, { files: ['/repo/own/stack.yml'] });
-
-  it('is only mentioned if that is all they share', async () => {
-    const { trial, stacks } = await planned({ 'other/stack.yml': file(web) });
-
-    expect(trial?.completed.map(({ stack }) => stack)).toEqual(['own']);
-    expect(stacks[0]?.plan?.assumed).toEqual([
-      '# the stacks own and other never run together, because both publish port 90',
-    ]);
-  });
-
-  it.each<[string, Files]>([
-    ['they share a network', { 'own/stack.yml': file(web, joins('x')), 'other/stack.yml': file(web, joins('x')) }],
-    ['a script deploys both', { 'other/stack.yml': file(web), 'deploy.sh': deploy }],
-  ])('is deployed if %s', async (_, texts) => {
-    expect((await planned(texts)).trial?.completed).toHaveLength(2);
-  });
 });
 
 it('only the connection to a container’s name fails for it', async () => {

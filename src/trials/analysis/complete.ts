@@ -6,8 +6,6 @@ import { beforeDeploy } from '../../stack/deploy/read';
 import { OwnImages } from '../../stack/images/own-images';
 import type { OpenedProject } from '../../stack/project/open';
 import { filesOfProject } from '../../stack/project/project';
-import type { NamedStack } from '../../stack/project/together';
-import { sharedObjects } from '../../stack/project/together';
 import type { Project } from '../../stack/project/types';
 import { writtenByScripts } from '../../stack/project/written-files';
 import type { Assumption } from '../complete/fitting/assumption';
@@ -17,8 +15,7 @@ import { completeStack } from '../complete/fitting/complete-stack';
 import { translateDesktopPaths } from '../complete/fitting/desktop-paths';
 import { completeInRepository } from '../complete/repository/complete-in-repository';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
-import { apartAssumption, rivalAssumption } from '../complete/repository/rival-stacks';
-import { traefikServicesOf } from '../complete/repository/traefik-services';
+import { rivalAssumption } from '../complete/repository/rival-stacks';
 import type { AnalysisRequest, CompletedStack, TrialRequest } from './analysis';
 import { findSurroundings, readFootprints } from './influence';
 import type { ReadStack } from './read-stacks';
@@ -26,6 +23,7 @@ import { readStacks } from './read-stacks';
 import type { Round } from './rules';
 import { isIgnoredFile } from './rules';
 import { readSettings } from './settings';
+import { findNeighboursOnNodes, findTiedNeighbours } from './ties';
 
 export type RequestWithTrial = AnalysisRequest & { readonly trial: TrialRequest };
 
@@ -110,50 +108,10 @@ async function joinProjects({ stacks, neighbours }: Round, request: AnalysisRequ
   };
 }
 
-/** A swarm that lists its services has its own neighbours. On an invented one, only those matter that touch a stack. */
+/** A swarm that lists its services has its own neighbours. */
 function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: AnalysisRequest): readonly ReadStack[] {
-  if (cluster) return cluster.services ? [] : neighbours;
-
-  const named = ({ stack, written }: ReadStack): NamedStack => ({ stack, loaded: written });
-  const touching = findTouching(stacks.map(named), neighbours.map(named));
-  return neighbours.filter(({ stack }) => touching.has(stack));
-}
-
-/** Returns the names of the neighbours that share something with a stack or have a Traefik, and of those they need. */
-function findTouching(stacks: readonly NamedStack[], neighbours: readonly NamedStack[]): Set<string> {
-  const touched = new Set(stacks.flatMap(contactsOf));
-  const chosen = new Set(
-    neighbours.filter(
-      (other) =>
-        traefikServicesOf(other.loaded).length > 0 || contactsOf(other).some((contact) => touched.has(contact)),
-    ),
-  );
-
-  for (const user of chosen) {
-    const needed = sharedObjects(user, 'needs');
-    for (const other of neighbours)
-      if (sharedObjects(other, 'creates').some((object) => needed.includes(object))) chosen.add(other);
-  }
-  return new Set([...chosen].map(({ stack }) => stack));
-}
-
-/** Leaves out the neighbours that shared only a port with a reported stack, and so are assumed never to run with it. */
-function dropAlternatives(completion: Completion): Completion {
-  const { stacks, rivalries, assumptions } = completion;
-  const reported = stacks.filter(({ isNeighbour }) => !isNeighbour);
-  const neighbours = stacks.filter(({ isNeighbour }) => isNeighbour);
-  const isReported = (name: string) => reported.some(({ stack }) => stack === name);
-
-  const touching = findTouching(reported, neighbours);
-  const apart = rivalries.filter(({ stack, rival }) => isReported(rival) && !isReported(stack) && !touching.has(stack));
-  const isKept = (name: string) => apart.every(({ stack }) => stack !== name);
-
-  return {
-    ...completion,
-    stacks: stacks.filter(({ stack }) => isKept(stack)),
-    rivalries: rivalries.filter(({ stack }) => isKept(stack)),
-    assumptions: [...apart.map(apartAssumption), ...assumptions.filter(({ name }) => isKept(name))],
-  };
+  if (!cluster) return findTiedNeighbours(stacks, neighbours);
+  return cluster.services ? [] : findNeighboursOnNodes(stacks, neighbours);
 }
 
 /** Returns the stacks that the touched ones can affect, and all that those depend on. Described nodes tie all stacks. */
@@ -171,10 +129,9 @@ export async function findNear({ stacks }: Completion, touched: ReadonlySet<stri
 const fewNeighbours = 30;
 
 /** Leaves out the neighbours that share something with a reported stack, but can't change its result. */
-export async function dropDistantNeighbours(whole: Completion, request: RequestWithTrial): Promise<Completion> {
-  if (request.cluster) return whole;
+export async function dropDistantNeighbours(completion: Completion, request: RequestWithTrial): Promise<Completion> {
+  if (request.cluster) return completion;
 
-  const completion = dropAlternatives(whole);
   const reported = completion.stacks.flatMap(({ stack, isNeighbour }) => (isNeighbour ? [] : stack));
   if (completion.stacks.length - reported.length <= fewNeighbours) return completion;
 
@@ -184,15 +141,6 @@ export async function dropDistantNeighbours(whole: Completion, request: RequestW
     stacks: completion.stacks.filter(({ stack }) => near.has(stack)),
     assumptions: completion.assumptions.filter(({ kind, name }) => kind !== 'neighbour' || near.has(name)),
   };
-}
-
-/** Returns what a stack can share with another: networks, secrets, configs, published ports and the address space. */
-function contactsOf(named: NamedStack): string[] {
-  const { services, networks } = named.loaded.config;
-  const ports = Object.values(services).flatMap(({ ports = [] }) => ports.flatMap(({ published }) => published || []));
-  const subnets = Object.values(networks).some(({ ipam }) => ipam?.config?.length) ? ['subnets'] : [];
-
-  return [...sharedObjects(named, 'needs'), ...sharedObjects(named, 'creates'), ...ports.map(String), ...subnets];
 }
 
 export const absentStack = ({ stack, error }: UnreadStack): Assumption =>

@@ -32,6 +32,8 @@ export interface ReadStack {
   readonly isBaseAssumed: boolean;
   /** True if a search has found the stack, so that the user hasn't said where its uncommitted inputs are. */
   readonly isSearched: boolean;
+  /** True if the base of a comparison has the stack too, and so runs it beside its other stacks. */
+  readonly isInBase?: boolean;
   /** The example values that a trial must use, by variable. */
   readonly exampleValues?: ReadonlyMap<string, string>;
   readonly dotEnv?: DotEnv | undefined;

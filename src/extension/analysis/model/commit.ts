@@ -34,8 +34,8 @@ export async function planAgainstCommit(
 
   // The user has chosen the commit in place of the project's snapshot.
   const hasSnapshot = (await readSettings(own.project, requestFor(inputs)[1])).cluster?.tasks;
-  const [{ stacks: all }, request] = requestFor(hasSnapshot ? withoutDescribedSwarm(inputs) : inputs);
-  const opened = { stacks: all.slice(0, 1), neighbours: all.slice(1), folders: [] };
+  const [all, request] = requestFor(hasSnapshot ? withoutDescribedSwarm(inputs) : inputs);
+  const opened = { ...all, stacks: all.stacks.slice(0, 1), neighbours: [...all.stacks.slice(1), ...all.neighbours] };
 
   const variablesOf = ({ files }: OpenedStack) =>
     readEarlierVariables(sources.find((source) => source.files[0] === files[0]) ?? own, read, disk.read);

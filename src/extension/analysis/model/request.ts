@@ -16,6 +16,8 @@ export interface EditorStack extends Pick<OpenedStack, 'evidence'> {
   /** The files that `env` has values from. The last one wins. */
   readonly variableFiles?: readonly string[] | undefined;
   readonly project?: Project | undefined;
+  /** If true, the stack isn't reported, and is deployed only if something ties it to one that is. */
+  readonly isNeighbour?: boolean | undefined;
 }
 
 export interface EditorInputs extends TrialRequest, Pick<AnalysisRequest, 'cluster' | 'ignore'> {
@@ -33,9 +35,13 @@ const emptyDisk = { list: async () => [], stat: async () => undefined, realPath:
 export function requestFor(inputs: EditorInputs, mounted = new Set<string>()): [OpenedProject, RequestWithTrial] {
   const { sources, read, projectDisk = emptyDisk, unsaved, cluster, ignore, ...trial } = inputs;
   const variables = new Map<OpenedStack, Variables>();
-  for (const { stack, files, env, project, evidence } of sources) {
+  const stacks: OpenedStack[] = [];
+  const neighbours: OpenedStack[] = [];
+  for (const { stack, files, env, project, evidence, isNeighbour } of sources) {
     const [first = '', ...overrides] = files;
-    variables.set({ name: stack, files: [first, ...overrides], variables: [], project, evidence }, env);
+    const opened: OpenedStack = { name: stack, files: [first, ...overrides], variables: [], project, evidence };
+    variables.set(opened, env);
+    (isNeighbour ? neighbours : stacks).push(opened);
   }
 
   const files = {
@@ -44,7 +50,7 @@ export function requestFor(inputs: EditorInputs, mounted = new Set<string>()): [
     variablesOf: (stack: OpenedStack) => variables.get(stack) ?? {},
   };
   return [
-    { stacks: [...variables.keys()], neighbours: [], folders: [] },
+    { stacks, neighbours, folders: [] },
     { files, cluster, ignore, trial: { ...trial, readsDotEnv: false, disk: unsaved && editedDisk(unsaved, mounted) } },
   ];
 }

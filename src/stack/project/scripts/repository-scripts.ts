@@ -54,6 +54,8 @@ function kindOf(path: string): Kind | undefined {
   return anyKind.test(name) ? kinds.find(([, pattern]) => pattern.test(name))?.[0] : undefined;
 }
 
+export const isManual = (path: string): boolean => kindOf(path) === 'manual';
+
 interface ScriptFile {
   readonly path: string;
   readonly kind: Kind;

@@ -105,16 +105,9 @@ function portList(ports: Iterable<number>): string {
   return `${all.length > 1 ? 'ports' : 'port'} ${all.slice(0, maxNamedPorts).join(', ')}${more}`;
 }
 
-const neverTogether = ({ stack, rival, moved }: Rivalry): string =>
-  `the stacks ${rival} and ${stack} never run together, because both publish ${portList(moved.keys())}`;
-
-/** The assumption about a stack that the trial leaves out. */
-export const apartAssumption = (rivalry: Rivalry): Assumption =>
-  statedAssumption('rival', rivalry.stack, neverTogether(rivalry));
-
-export function rivalAssumption(rivalry: Rivalry): Assumption {
-  const { stack, moved } = rivalry;
-  return statedAssumption('rival', stack, `${neverTogether(rivalry)}; here ${stack} gets ${portList(moved.values())}`);
+export function rivalAssumption({ stack, rival, moved }: Rivalry): Assumption {
+  const apart = `the stacks ${rival} and ${stack} never run together, because both publish ${portList(moved.keys())}`;
+  return statedAssumption('rival', stack, `${apart}; here ${stack} gets ${portList(moved.values())}`);
 }
 
 export const rivalWarning = ({ stack, rival, services, moved }: Rivalry) => ({

@@ -1,0 +1,24 @@
+// Plans our own examples as a newcomer would in a checkout, where many unrelated stacks lie around them.
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { plan } from '../plan';
+import { run } from '../testing/run';
+
+const examples = fs
+  .readdirSync('examples', { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('stack.yml'))
+  .map((name) => path.join('examples', name));
+
+it('finds the examples', () => {
+  expect(examples).toContain(path.join('examples', 'talk', 'stack.yml'));
+});
+
+it.each(examples)('%s passes, and its report names no unrelated stack', async (file) => {
+  const { status, out, err } = await run(plan, '--verbose', file);
+  const mayBeTied = fs.readFileSync(file, 'utf8').includes('external') || file.includes('repository');
+
+  expect(status, out + err).toBe(0);
+  expect(out).not.toContain('never run together');
+  if (!mayBeTied) expect(out).not.toContain('docker stack deploy -c');
+});
