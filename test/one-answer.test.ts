@@ -188,7 +188,7 @@ async function answersFor(from: string, to: string) {
         .filter(({ severity }) => severity !== 'note')
         .map(({ code, places }) => `${code} stack.yml:${places?.[0]?.line}`),
     },
-    codes: planData(await planForPage(editor)).brokenConnections?.flatMap(({ codes }) => codes) ?? [],
+    codes: (await analyse(opened, request)).stacks.flatMap(({ problems }) => problems.filter(isBrokenConnection)).flatMap(codesOf),
     runAll: [...(await rehearse(editor)).faults.keys()],
     doctor: (await connectionsIn({ cluster, host: nodeTimers })).tried.filter(isFailing).map(({ code }) => code),
   };

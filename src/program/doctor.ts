@@ -17,21 +17,22 @@ import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { logReader } from '../trials/connections/logs/read';
 import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
-import { reportData, reportMarkdown, reportText } from '../trials/doctor/formats';
 import type { Excuse } from '../trials/doctor/known-faults';
 import type { Report } from '../trials/doctor/report';
 import {
   applyGate,
+  dropSilenced,
   reportOfSnapshot,
   withFailure,
   withoutIgnored,
   withProbe,
   withWhatIf,
 } from '../trials/doctor/report';
-import { dropSilenced } from '../trials/doctor/silences';
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { whatIf } from '../trials/doctor/what-if';
+import { reportOfSwarm } from '../trials/report/of-swarm';
+import { swarmData, swarmMarkdown, swarmText } from '../trials/report/swarm-formats';
 import { parseDurationOption } from './arguments';
 import { readProjectSilences } from './doctor-project';
 import { waitWithProgress } from './doctor-wait';
@@ -47,9 +48,9 @@ import { isUsageError, printError, UsageError } from './usage';
 type Values = OptionValues<'doctor'>;
 
 const printers = {
-  text: (report: Report) => reportText(report, paletteOf()),
-  markdown: reportMarkdown,
-  json: (report: Report) => `${JSON.stringify(reportData(report), null, 2)}\n`,
+  text: (report: Report) => swarmText(reportOfSwarm(report), paletteOf()),
+  markdown: (report: Report) => swarmMarkdown(reportOfSwarm(report)),
+  json: (report: Report) => `${JSON.stringify(swarmData(report), null, 2)}\n`,
 };
 
 export async function doctor(args: readonly string[]): Promise<number> {

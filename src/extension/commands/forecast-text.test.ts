@@ -308,8 +308,7 @@ it('the dialog promises nothing about a service outside its copy, and Enter does
   expect(forecastText(whole)).toContain('No service goes down.');
   expect(isDangerous(whole)).toBe(false);
 
-  const uncopied = { kind: 'specific', code: 'uncopied', services: ['web'], message: 'what happens to web' } as const;
-  const partial = { ...whole, forecast: { ...forecast, notChecked: [uncopied] } };
+  const partial = { ...whole, forecast: { ...forecast, problems: [doubt('uncopied', 'what happens to web')] } };
   expect(forecastText(partial)).not.toMatch(/No service goes down|No data stays behind/);
   expect(isDangerous(partial)).toBe(true);
 });

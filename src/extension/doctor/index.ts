@@ -1,4 +1,4 @@
-import { reportData } from '../../trials/doctor/formats';
+import { swarmData } from '../../trials/report/swarm-formats';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { registerAll } from '../commands/command';
@@ -15,7 +15,7 @@ export function registerDoctor(app: App): void {
       opens: false,
       async run() {
         const report = await tab.show().diagnose();
-        return report && reportData(report);
+        return report && swarmData(report);
       },
     },
   ]);

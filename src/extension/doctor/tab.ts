@@ -7,11 +7,12 @@ import { LeftBehind } from '../../diagnosis/probe/temporary';
 import type { Message } from '../../formats/message';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import { logReader } from '../../trials/connections/logs/read';
-import { reportMarkdown } from '../../trials/doctor/formats';
 import { readForReport } from '../../trials/doctor/read-for-report';
 import type { Report } from '../../trials/doctor/report';
 import { withProbe, withWhatIf } from '../../trials/doctor/report';
 import type { WhatIf } from '../../trials/doctor/what-if';
+import { reportOfSwarm } from '../../trials/report/of-swarm';
+import { swarmMarkdown } from '../../trials/report/swarm-formats';
 import { outageTexts } from '../../views/model/connection';
 import { t } from '../../views/model/l10n';
 import { pageHtml } from '../../views/page-html';
@@ -135,7 +136,10 @@ export class DoctorTab implements Tab {
           this.#runExclusive(async (signal) => ({ ...results, probe: (await this.#probe(signal)) ?? results.probe }))
         );
       case 'copy':
-        return results && vscode.commands.executeCommand(remedyCommand, { copy: reportMarkdown(this.#report!) });
+        return (
+          results &&
+          vscode.commands.executeCommand(remedyCommand, { copy: swarmMarkdown(reportOfSwarm(this.#report!)) })
+        );
     }
     const link = typeof id === 'string' ? this.#shown?.links.get(id) : undefined;
     return link && vscode.commands.executeCommand(link.command, link.argument);

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
+import { stackOf } from '../../observation/observation';
 import { distinctFindings } from '../../rules/check/check';
 import { groupDiagnostics } from '../../rules/check/grouping';
-import { stackOf } from '../../observation/observation';
 import type { LoadedStack } from '../../stack';
 import type { FileProblem, Message } from '../../stack/checks';
 import { formatMessage } from '../../stack/checks';

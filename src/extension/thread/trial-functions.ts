@@ -1,12 +1,13 @@
 import { convertCompose } from '../../from-compose/convert';
 import { openProject } from '../../stack/project/open';
 import { forecastRequests } from '../../trials/analysis/judge';
+import { silenceConnections } from '../../trials/analysis/project-silences';
 import { recordImages } from '../../trials/analysis/recording/record-images';
 import { copySwarm } from '../../trials/copy/copy-swarm';
 import { fullReport } from '../../trials/doctor/examine';
 import { expectedAnswers } from '../../trials/doctor/expected';
 import { probeCopy } from '../../trials/doctor/probe-copy';
-import { silenceConnections, silenceReport } from '../../trials/doctor/silences';
+import { silenceReport } from '../../trials/doctor/report';
 import { withTriedRepairs } from '../../trials/doctor/try-repairs';
 import { whatIf } from '../../trials/doctor/what-if';
 import { tryChaos } from '../../trials/exercises/chaos/stack-chaos';

@@ -6,19 +6,8 @@ import type { StackView } from '../../stack/checks/stack-view';
 import { unsetText } from '../../stack/compose/interpolate';
 import type { StackSource } from '../../stack/compose/load';
 import { scopedName } from '../../stack/convert/namespace';
-import { losesVariable, nameServices } from '../../stack/fixes/fix';
-import { fitEdits } from '../../stack/fixes/text-edits';
-import { readOutline } from '../../stack/fixes/yaml/outline';
-import type { SourceDocument } from '../../stack/yaml/source';
+import { completeTextFix } from '../../stack/fixes/fix';
 import type { Path } from '../../stack/yaml/values';
-import { unsetText } from '../compose/interpolate';
-import type { StackSource } from '../compose/load';
-import { scopedName } from '../convert/namespace';
-import { completeTextFix } from '../fixes/fix';
-import type { Path } from '../yaml/values';
-import type { FileProblem, Fix, Message, MessageValue, TextRange } from './diagnostic';
-import { english } from './diagnostic';
-import type { StackView } from './stack-view';
 
 export interface Details {
   /** If true, the diagnostic underlines the entry's key instead of its value. */

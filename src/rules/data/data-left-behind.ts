@@ -1,10 +1,6 @@
 import type { Node, Service, Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Cause, Description } from '../cause';
-import type { ChangeFacts } from '../on-copy';
-import type { DataProblem } from './left-data';
-import { findLeftData } from './left-data';
 import { quoteIfNeeded } from '../../formats/words';
 import { isPerSlot } from '../../observation/data/mounts';
 import { hasWrittenData } from '../../observation/data/writers';
@@ -28,6 +24,9 @@ import { isLive, nodeMeetsConstraints, serviceViewOf } from '../../observation/s
 import { storedDataOf } from '../../stack/data/stored-data';
 import type { Cause } from '../cause';
 import type { ExaminedSwarm } from '../in-swarm';
+import type { ChangeFacts } from '../on-copy';
+import type { DataProblem } from './left-data';
+import { findLeftData } from './left-data';
 
 export const dataLeftBehind: Cause = {
   code: 'data-left-behind',

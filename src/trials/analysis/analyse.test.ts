@@ -6,10 +6,10 @@ import type { OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { silenceConnections } from '../doctor/silences';
 import { planData } from '../report/plan-json';
 import { analyse } from './analyse';
 import type { Analysis, AnalysisRequest } from './analysis';
+import { silenceConnections } from './project-silences';
 
 type Files = Record<string, string>;
 const trial = { host: nodeTimers, listsConnections: true };
@@ -64,7 +64,7 @@ describe('silencing', () => {
       await analysed({ ...shop('front'), 'swarmscope.yml': `ignore: [${code}]` }),
     ]) {
       expect(blocking(result)).toEqual([]);
-      expect(result.stacks).toMatchObject([{ plan: { silencedCount: 1 }, silenced: [{ code: 'no-shared-network' }] }]);
+      expect(result.stacks).toMatchObject([{ plan: { silenced: { length: 1 } }, silenced: [{ code: 'no-shared-network' }] }]);
       expect(result.trial?.connections).toMatchObject({ connections: [], silencedCount: 1 });
     }
   });
@@ -82,7 +82,7 @@ describe('silencing', () => {
     ]);
 
     const { stacks } = await analysed(edited, { cluster: await swarmWith(shop('front')) });
-    expect(stacks[0]?.plan).toMatchObject({ brokenConnections: [], silencedCount: 1 });
+    expect(planData(stacks[0]!.plan!)).toMatchObject({ brokenConnections: [], silencedCount: 1 });
   });
 
   it('passes a new service that fails, but not a running one that the change stops', async () => {

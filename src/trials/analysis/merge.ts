@@ -22,10 +22,10 @@ import { failingServices } from '../plan/verdict';
 
 /** True if a mistake in the files is the cause of a connection's result. */
 export function explainsConnection(mistake: Problem, connection: TriedConnection): boolean {
-  const { kind, code, service, host, fault, leadsTo = [] } = connection;
+  const { kind, code, preciseCode, service, host, fault, leadsTo = [] } = connection;
   const cause = causeOf(mistake);
-  const isCause =
-    connectionCodes(connection).includes(mistake.code) || (code !== undefined && cause?.leadsTo?.code === code);
+  const leadsToIt = code !== undefined && preciseCode === undefined && cause?.leadsTo?.code === code;
+  const isCause = leadsToIt || connectionCodes(connection).includes(mistake.code);
   if (!isCause || (kind !== 'port' && kind !== 'route' && !isAboutHost(mistake, host))) return false;
 
   const owner = firstService(mistake) ?? '';
@@ -33,7 +33,7 @@ export function explainsConnection(mistake: Problem, connection: TriedConnection
   return owner === service || isCulprit || (cause === ambiguousName && leadsTo.includes(owner));
 }
 
-const isAboutHost = (mistake: Problem, host = ''): boolean =>
+export const isAboutHost = (mistake: Problem, host = ''): boolean =>
   mistake.host !== undefined && bareName(mistake.host.toLowerCase()) === bareName(host.toLowerCase());
 
 /** Words a mistake's fix for a report, so that every command names the edit that the underline offers. */
@@ -100,7 +100,7 @@ function explains(mistake: FileProblem, problem: Problem): boolean {
 }
 
 /** A problem of several causes takes none of their codes, so that accepting one doesn't pass the others. */
-export function preciseCodes(problem: Problem, mistakes: readonly Problem[]): string[] {
+function preciseCodes(problem: Problem, mistakes: readonly Problem[]): string[] {
   const codes = new Set(mistakes.map(({ code }) => code));
   return [...new Set([...(problem.otherCodes ?? []), ...(codes.size === 1 ? codes : [])])];
 }

@@ -70,6 +70,8 @@ export interface Outcome {
   readonly result: Result;
   /** The cause's code. `unsettled` and `untried` mark results that the editor still waits for, and no report prints them. */
   readonly code?: string | undefined;
+  /** The code of the mistake behind a proxy's refusal, if the proxy names one that `check` knows. */
+  readonly preciseCode?: string | undefined;
   /** The cause of a failure, the reason for "not checked", or a note about a working connection. */
   readonly cause?: Message;
   readonly fix?: Message | undefined;

@@ -4,6 +4,11 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
+import type { Cause } from '../../rules/cause';
+import { copiedRouter } from '../../rules/routes/copied-router';
+import { routeNotEnabled } from '../../rules/routes/route-not-enabled';
+import { unknownTraefikName } from '../../rules/routes/traefik-name';
+import { unknownEntryPoint } from '../../rules/routes/unknown-entry-point';
 import type { DroppedRoute } from '../../simulation/daemon/proxy-routes';
 import type { Fault, Outcome, Subject } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';
@@ -14,16 +19,21 @@ const refuses = (cause: Message, fix: Message, subject: Subject, fault?: Fault):
   fault,
 });
 
+const because = ({ code }: Cause, outcome: Outcome): Outcome => ({ ...outcome, preciseCode: code });
+
 export function droppedOutcome(copy: CopyView, listed: ListedRoute, dropped: DroppedRoute): Outcome {
   const proxy = listed.proxy.service;
   const service = listed.route.owner ?? proxy;
 
   switch (dropped.reason) {
     case 'not enabled':
-      return refuses(
-        say("The proxy {0} ignores {1}, because the service isn't enabled for Traefik.", proxy, service),
-        say('Add the label traefik.enable=true below "deploy".'),
-        { service, name: 'enable' },
+      return because(
+        routeNotEnabled,
+        refuses(
+          say("The proxy {0} ignores {1}, because the service isn't enabled for Traefik.", proxy, service),
+          say('Add the label traefik.enable=true below "deploy".'),
+          { service, name: 'enable' },
+        ),
       );
     case 'no access':
       return refuses(
@@ -81,16 +91,19 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
 
   if (errors.doubledRouter.test(error)) {
     const owners = copy.routesOf(proxy).flatMap((other) => (other.route.id === route.id && other.route.owner) || []);
-    return refuses(
-      say(
-        'The proxy {0} drops the router "{1}", because these services define it differently: {2}.',
-        proxy,
-        route.name,
-        shortList(owners.sort()),
+    return because(
+      copiedRouter,
+      refuses(
+        say(
+          'The proxy {0} drops the router "{1}", because these services define it differently: {2}.',
+          proxy,
+          route.name,
+          shortList(owners.sort()),
+        ),
+        say('Give the router a different name in each service.'),
+        { name: `routers.${route.name}` },
+        { kind: 'definition' },
       ),
-      say('Give the router a different name in each service.'),
-      { name: `routers.${route.name}` },
-      { kind: 'definition' },
     );
   }
 
@@ -103,7 +116,7 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
   const [, missing] = errors.missingName.exec(error) ?? [];
   if (missing) {
     const fix = say('Define {0}, or correct its name or its provider in the routers that use it.', missing);
-    return refuses(cause, fix, { name: missing }, { kind: 'definition' });
+    return because(unknownTraefikName, refuses(cause, fix, { name: missing }, { kind: 'definition' }));
   }
 
   const [, entryPoint] = errors.missingEntryPoint.exec(error) ?? [];
@@ -113,7 +126,10 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
       entryPoint,
       proxy,
     );
-    return refuses(cause, fix, { service: proxy, name: `entrypoints.${entryPoint}` }, { kind: 'definition' });
+    return because(
+      unknownEntryPoint,
+      refuses(cause, fix, { service: proxy, name: `entrypoints.${entryPoint}` }, { kind: 'definition' }),
+    );
   }
 
   if (errors.missingPort.test(error)) {

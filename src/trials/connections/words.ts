@@ -141,9 +141,13 @@ export function connectionNotes(connections: readonly TriedConnection[]): Messag
 }
 
 /** Returns the codes of the causes that a broken connection is known to have. */
-export function connectionCodes({ code, fault }: Pick<TriedConnection, 'code' | 'fault'>): readonly string[] {
+export function connectionCodes({
+  code,
+  preciseCode,
+  fault,
+}: Pick<TriedConnection, 'code' | 'preciseCode' | 'fault'>): readonly string[] {
   const ofFault = fault && causesOfFaults[fault.kind];
-  return [...new Set([...(ofFault ? [ofFault.code] : []), ...(code ? codesMeantBy(code) : [])])];
+  return [...new Set([ofFault?.code ?? [], preciseCode ?? [], code ? codesMeantBy(code) : []].flat())];
 }
 
 const causesOfFaults: Readonly<Partial<Record<string, Cause>>> = {

@@ -5,8 +5,8 @@ import { intercepted, testSwarm } from '../../diagnosis/testing/swarm';
 import { english } from '../../formats/message';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import '../../imitations/guests/install';
+import { doctorText } from '../report/testing/drawn';
 import { gate } from '../report/testing/plans';
-import { reportText } from './formats';
 import { applyGate } from './report';
 import { waitForStack } from './wait';
 
@@ -71,7 +71,7 @@ async function wait(
       },
     }),
   });
-  return { report, text: reportText(report), crashes, examinations, took: now };
+  return { report, text: doctorText(report), crashes, examinations, took: now };
 }
 
 describe('a wait whose tasks are steady', () => {
@@ -81,8 +81,8 @@ describe('a wait whose tasks are steady', () => {
 
     expect(examinations).toBe(1);
     expect(text).toMatch(/^The tasks of shop are steady .* doesn't work as it should.*warning: worker.*exit status 0/s);
-    expect(reportText(gated().report)).toMatch(/^error: worker/m);
-    expect(reportText(gated().report)).not.toContain('exit status 0');
+    expect(doctorText(gated().report)).toMatch(/^error: worker/m);
+    expect(doctorText(gated().report)).not.toContain('exit status 0');
     expect(gated('login-refused:worker').report.findings).toMatchObject([{ severity: 'warning' }]);
     expect(gated('broken-connection:cache')).toMatchObject({
       report: { findings: [{ severity: 'error' }] },

@@ -9,6 +9,7 @@ import { editFix, joinSentences } from '../../observation/fixes';
 import { stackOf } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
 import { describeBrokenConnection } from '../../rules/connections/broken-connection';
+import { failuresByService } from '../analysis/merge-running';
 import type { CauseGroup } from '../connections/causes';
 import { groupByCause } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
@@ -22,8 +23,6 @@ import {
   reasonLines,
 } from '../connections/words';
 import type { Connections, ReportedFinding } from './report';
-import type { Risk } from './risks';
-import { failuresByService } from './risks';
 
 /** Adds a warning for each cause of broken connections. The connection of a failing client goes into that client's finding. */
 export function withBrokenConnections(
@@ -117,26 +116,6 @@ function affectedLine(titles: readonly Message[]): Message {
 }
 
 const copyNote = say('This result comes from a simulated copy. No request was sent to your running services.');
-
-/** Drops the findings of `check` that a broken connection already reports. */
-export function withoutConnectionRisks(risks: readonly Risk[], connections: readonly TriedConnection[]): Risk[] {
-  const broken = groupBy(
-    connections.filter(({ result }) => result === 'fails'),
-    ({ service }) => service,
-  );
-  // A broken connection also covers check's `unknown-name` for the same host, which the copy may resolve because it
-  // contains all stacks.
-  const shows = (connection: TriedConnection, { code, host }: Risk) =>
-    connection.kind === 'reference'
-      ? [...connectionCodes(connection), 'unknown-name'].includes(code) && host === connection.host
-      : connectionCodes(connection).includes(code);
-  const faults = new Set(
-    connections.flatMap(({ result, fault }) => (result === 'fails' && fault ? `${fault.kind} ${fault.service}` : [])),
-  );
-  const isShown = (risk: Risk) =>
-    faults.has(`${risk.code} ${risk.name}`) || broken.get(risk.name)?.some((connection) => shows(connection, risk));
-  return risks.filter((risk) => !isShown(risk));
-}
 
 /** Returns one line for each reason why connections weren't checked, and for each doubt that a partial result names. */
 export function uncheckedConnections(connections: readonly TriedConnection[]): Message[] {

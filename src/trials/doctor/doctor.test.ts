@@ -5,8 +5,9 @@ import { testSwarm } from '../../diagnosis/testing/swarm';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { readCluster as readFile } from '../../stack/checks';
 import { readCluster, readSnapshot } from '../../stack/snapshot/read-swarm';
+import { swarmData } from '../report/swarm-formats';
+import { doctorMarkdown, doctorText } from '../report/testing/drawn';
 import { expectedAnswers } from './expected';
-import { reportData, reportMarkdown, reportText } from './formats';
 import { probeCopy } from './probe-copy';
 import { reportOf, reportOfSnapshot, withProbe, withWhatIf } from './report';
 import { whatIf } from './what-if';
@@ -26,16 +27,16 @@ describe("the doctor's report", () => {
     const seen = await readObservation(swarm.client);
     const report = reportOf(seen);
     expect(codes(report)).toEqual(['crash-loop', 'split-volume', 'single-manager', 'local-data']);
-    expect(reportText(report)).toMatch(
+    expect(doctorText(report)).toMatch(
       /Log: error +<b>.*#\\u0023.*Notes\n.*shop_a: .*The same problem affects shop_b\.\n\nNot checked/s,
     );
-    expect(reportMarkdown(report)).toMatch(/- `` Log: error +<b>\|`x/);
-    expect(reportText(report) + reportMarkdown(report)).not.toMatch(/[^\P{Cc}\n]/u);
+    expect(doctorMarkdown(report)).toMatch(/- `` Log: error +<b>\|`x/);
+    expect(doctorText(report) + doctorMarkdown(report)).not.toMatch(/[^\P{Cc}\n]/u);
     expect(codes(reportOf(seen, 'shop'))).toEqual(['split-volume', 'single-manager', 'local-data']);
     expect(() => reportOf(seen, 'shpo')).toThrow('It has blog, shop');
     expect(codes(reportOfSnapshot(readFile(JSON.stringify(await readSnapshot(swarm.client)))))).toEqual(codes(report));
     expect(() => reportOfSnapshot(readFile('nodes: 3'))).toThrow('no tasks');
-    expect(reportText(reportOf({ ...seen, tasks: undefined }))).toMatch(/^The diagnosis is incomplete/);
+    expect(doctorText(reportOf({ ...seen, tasks: undefined }))).toMatch(/^The diagnosis is incomplete/);
   });
 
   it("the doctor's report hides a service's password in its health check command", async () => {
@@ -43,7 +44,7 @@ describe("the doctor's report", () => {
     const Healthcheck = { Test: ['CMD', 'false', 'tr0ub4dor-horse'], Interval: 1e9, Retries: 1 };
     await swarm.create('db', { container: { Env: ['DB_PASSWORD=tr0ub4dor-horse'], Healthcheck } });
     await swarm.pass(30);
-    const text = reportText(reportOf(await readObservation(swarm.client)));
+    const text = doctorText(reportOf(await readObservation(swarm.client)));
     expect(text).toContain('Health check: false ');
     expect(text).not.toContain('tr0ub4dor');
   });
@@ -58,7 +59,7 @@ describe("the doctor's report", () => {
       await probeCopy({ host, plan: planProbe(seen), state: await client.lab.state() }),
     );
     expect(codes(report)).toEqual(['gossip-blocked', 'single-manager']);
-    expect(reportText(report)).toMatch(/swarm-1 +✓✓✓ +✗\?\? +✓✓✓/);
+    expect(doctorText(report)).toMatch(/swarm-1 +✓✓✓ +✗\?\? +✓✓✓/);
   });
 });
 
@@ -79,7 +80,7 @@ describe('the what-if analysis of node failures', () => {
       await whatIf({ host, cluster: await readCluster(swarm.client) }),
     );
     const moved = expect.toSatisfy((seconds: number) => seconds > 10 && seconds < 70);
-    expect(reportData(report).whatIf).toEqual([
+    expect(swarmData(report).whatIf).toEqual([
       {
         node: 'swarm-1',
         quorumHolds: managers > 1,
@@ -102,7 +103,7 @@ describe('the what-if analysis of node failures', () => {
         dataLeft: [],
       },
     ]);
-    expect(reportText(report)).toMatch(
+    expect(doctorText(report)).toMatch(
       /swarm-2 +holds +db is down until the node is back +db: waits for swarm-2 +db: data/,
     );
   });

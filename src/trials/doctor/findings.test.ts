@@ -6,14 +6,13 @@ import { aboutService } from '../../observation/finding';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import { managerWith, serviceOf } from '../connections/manager/testing/facts';
+import { doctorText } from '../report/testing/drawn';
 import { broken, gate } from '../report/testing/plans';
 import { completeWaitReport } from './after-wait';
-import { withBrokenConnections, withoutConnectionRisks } from './broken';
-import { reportText } from './formats';
+import { withBrokenConnections } from './broken';
 import { withRivals } from './repair-scope';
 import type { Report } from './report';
 import { applyGate, reportOf } from './report';
-import type { Risk } from './risks';
 
 const finding = (
   code: SwarmProblem['code'],
@@ -72,13 +71,11 @@ describe('broken connections', () => {
   });
 
   it("replace check's finding about the service at fault, but only if they fail", () => {
-    const risks = [
-      { code: 'old-client', name: 'gate' },
-      { code: 'old-client', name: 'other' },
-    ] as Risk[];
-    const one = broken('shop_web', 'db', { fault });
-    expect(withoutConnectionRisks(risks, [one])).toEqual(risks.slice(1));
-    expect(withoutConnectionRisks(risks, [{ ...one, result: 'not checked' }])).toEqual(risks);
+    const mistakes = ['gate', 'other'].map((name) => ({ code: 'old-client', severity: 'warning', services: [name], message: say('') }) as const);
+    const one = broken('shop_web', 'db', { kind: 'route', fault });
+    const left = (tried: TriedConnection) => mergeRunningMistakes([], mistakes, [tried], []).flatMap(({ services }) => services);
+    expect(left(one)).toEqual(['other']);
+    expect(left({ ...one, result: 'not checked' })).toEqual(['gate', 'other']);
   });
 });
 
@@ -101,9 +98,9 @@ describe('the report of a wait with steady tasks', () => {
   const harm = finding('old-task', 'shop_web');
 
   it('says "well" only after a whole examination without harm', () => {
-    expect(reportText(examined([]))).toMatch(/^It is well/);
-    expect(reportText(examined([harm]))).toMatch(/^The tasks of shop are steady after 30s, but the stack doesn't work/);
-    expect(reportText(examined([], false))).toMatch(/but the rest couldn't be examined/);
+    expect(doctorText(examined([]))).toMatch(/^It is well/);
+    expect(doctorText(examined([harm]))).toMatch(/^The tasks of shop are steady after 30s, but the stack doesn't work/);
+    expect(doctorText(examined([], false))).toMatch(/but the rest couldn't be examined/);
   });
 
   it('has each harm once, as a warning', () => {
@@ -127,7 +124,7 @@ describe('the report of a wait with steady tasks', () => {
   });
 
   it('prints the command of a fix on a line of its own', () => {
-    expect(reportText({ ...steady, findings: [{ ...harm, command: 'docker stop a' }] })).toContain(
+    expect(doctorText({ ...steady, findings: [{ ...harm, command: 'docker stop a' }] })).toContain(
       'Solve it.\n    docker stop a\n',
     );
   });

@@ -8,10 +8,10 @@ import type { PlainContainer } from '../../stack/checks/cluster/manager-facts';
 import { StackNames } from '../../stack/checks/discovery/names';
 import { dependenciesOf } from '../../stack/checks/rules/health';
 import { StackView } from '../../stack/checks/stack-view';
+import type { RunningStack } from '../analysis/running';
 import { hasMountedSettings } from '../connections/manager/proxy-files';
 import { proxyFamilyOf, readsLabels } from '../connections/manager/proxy-settings';
 import { isFileProxy } from '../connections/roles';
-import type { RunningStack } from './risks';
 
 export const findEdgeProxies = ({ onManager, services = [] }: ExaminedSwarm): ReportScope['proxies'] => ({
   containers: onManager?.containers.filter(isProxyContainer) ?? [],

@@ -12,19 +12,22 @@ import { attachmentsOf, byID, stackOf } from '../../observation/observation';
 import { probeLabel } from '../../observation/probed';
 import type { Gate } from '../../problems/gate';
 import { idleAcceptances, isBlocking } from '../../problems/gate';
+import type { Problem } from '../../problems/problem';
 import { codesMeantBy, withLevel } from '../../rules/codes';
-import { codesMeantBy } from '../../rules/codes';
 import type { ExaminedSwarm, ReportScope } from '../../rules/in-swarm';
 import { describeProbeFailed } from '../../rules/unchecked/probe-failed';
 import { describeWhatIfFailed } from '../../rules/unchecked/what-if-failed';
 import type { ClusterView } from '../../stack/checks';
+import type { OpenedProject } from '../../stack/project/open';
+import type { AnalysisRequest } from '../analysis/analysis';
+import { failuresByService, mergeRunningMistakes } from '../analysis/merge-running';
+import { readSilences } from '../analysis/project-silences';
+import { checkRunningSpecs, runningStacks } from '../analysis/running';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
-import { uncheckedConnections, withBrokenConnections, withoutConnectionRisks } from './broken';
+import { uncheckedConnections, withBrokenConnections } from './broken';
 import { findEdgeProxies, readDeclaredWaits } from './report-scope';
-import type { Risk } from './risks';
-import { failuresByService, runningSpecRisks, runningStacks, withRisks } from './risks';
 import type { PowerLoss, WhatIf } from './what-if';
 
 /** A finding with its parts, each of which a comment in a stack file can silence. */
@@ -89,11 +92,11 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     ...unread,
   ];
   const unchecked = [...diagnosis.unchecked, ...open];
-  let risks: Risk[] = [];
+  let mistakes: Problem[] = [];
   let awaitedBy: ReportScope['awaitedBy'];
   try {
     const stacks = services && networks ? runningStacks(swarm, services) : [];
-    risks = withoutConnectionRisks(runningSpecRisks(swarm, stacks), tried);
+    mistakes = checkRunningSpecs(swarm, stacks);
     if (stacks.length > 0) awaitedBy = readDeclaredWaits(swarm, stacks);
   } catch (error) {
     // A spec that no stack file can express must not abort the diagnosis.
@@ -130,7 +133,12 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     networks &&
     tasks && { nodes: nodes.length, services: services.length, networks: networks.length };
   return {
-    findings: withRisks(withBrokenConnections(findings, connections, swarm), risks).sort(bySeverity),
+    findings: mergeRunningMistakes(
+      withBrokenConnections(findings, connections, swarm),
+      mistakes,
+      tried,
+      swarm.services ?? [],
+    ).sort(bySeverity),
     unchecked,
     examined,
     connections: {
@@ -161,6 +169,22 @@ export function withoutIgnored(report: Report, spellings: readonly string[], { k
 
   return hideFindings(report, isIgnored, (count) => say('Number of findings that --ignore hides: {0}.', count));
 }
+
+export async function dropSilenced(
+  report: Report,
+  isSilenced: (finding: ReportedFinding) => Promise<boolean>,
+): Promise<Report> {
+  const silenced = await Promise.all(report.findings.map(isSilenced));
+  return hideFindings(
+    report,
+    (_, index) => silenced[index] === true,
+    (count) => say('Number of findings that the project silences: {0}.', count),
+  );
+}
+
+/** Takes both steps in one call, for a caller in another thread. */
+export const silenceReport = async (report: Report, opened: OpenedProject, request: AnalysisRequest): Promise<Report> =>
+  dropSilenced(report, await readSilences(opened, request));
 
 export function hideFindings(
   report: Report,

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { deploy, swarmWithShell, take } from '../../diagnosis/testing/fixes';
 import { troubles } from '../../diagnosis/testing/swarm';
-import { reportData, reportMarkdown, reportText } from './formats';
+import { swarmData } from '../report/swarm-formats';
+import { doctorMarkdown, doctorText } from '../report/testing/drawn';
 import { readForReport } from './read-for-report';
 import { reportOf } from './report';
 
@@ -27,7 +28,7 @@ it('prints the standing limits in one line, and keeps their sentences in JSON', 
   const line =
     '- The root certificate; traffic between nodes (--probe); the loss of a node (--what-if); free disk space.\n';
 
-  expect(reportText(report).split('Not checked\n  ')[1]).toBe(line);
-  expect(reportMarkdown(report)).toContain(line);
-  expect(reportData(report).unchecked).toHaveLength(4);
+  expect(doctorText(report).split('Not checked\n  ')[1]).toBe(line);
+  expect(doctorMarkdown(report)).toContain(line);
+  expect(swarmData(report).unchecked).toHaveLength(4);
 });

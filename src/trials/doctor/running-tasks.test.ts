@@ -7,8 +7,8 @@ import { testSwarm, troubles } from '../../diagnosis/testing/swarm';
 import { colourPalette } from '../../formats/palette';
 import { errorLine } from '../../observation/failures';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
+import { doctorText } from '../report/testing/drawn';
 import { fullReport, readForReport } from './examine';
-import { reportText } from './formats';
 
 const reportOn = async ({ client }: Pick<TestSwarm, 'client'>) =>
   fullReport({ swarm: await readForReport(client), host });
@@ -39,8 +39,8 @@ it('reports all routes of a proxy that the engine refuses as one problem, in col
       /^warning broken-connection s_gate: 3 connections fail.*Affects: Route . → s_.; Route . → s_.; Route/,
     ),
   ]);
-  expect(reportText(report, colourPalette)).toContain(colourPalette.warn('warning:'));
-  expect(reportText(report)).not.toContain('\x1b');
+  expect(doctorText(report, colourPalette)).toContain(colourPalette.warn('warning:'));
+  expect(doctorText(report)).not.toContain('\x1b');
 });
 
 it.each([

@@ -4,7 +4,7 @@ import type { ServiceOptions, TestSwarm } from '../../diagnosis/testing/swarm';
 import { intercepted, testSwarm } from '../../diagnosis/testing/swarm';
 import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';
-import { reportText } from './formats';
+import { doctorText } from '../report/testing/drawn';
 import { waitForStack } from './wait';
 
 const Labels = { 'com.docker.stack.namespace': 'shop' };
@@ -27,7 +27,7 @@ async function wait(swarm: TestSwarm, client: EngineClient = swarm.client, each?
     hint,
   });
   return {
-    text: [...hints, reportText(report)].join('\n'),
+    text: [...hints, doctorText(report)].join('\n'),
     fails: report.findings.some(({ severity }) => severity === 'error'),
     seconds,
   };
@@ -182,7 +182,7 @@ describe("waiting for a stack's deployment", () => {
       await client.lab.setClock({ paused: false, speed: 50 });
     };
     const report = await waitForStack(client, 'shop', { timeout: 600_000, clock: { now: () => polls * 1_000, sleep } });
-    expect(reportText(report)).toMatch(
+    expect(doctorText(report)).toMatch(
       /^The stack shop is well[^\n]*\n\nNot checked\n[^\n]*finished with exit code 0 \(app\)\.\n$/,
     );
     expect(await leaderOf(client)).not.toBe(old);
@@ -200,7 +200,7 @@ describe("waiting for a stack's deployment", () => {
     const client = intercepted(swarm.client, () => isLost && now > 0 && Promise.reject(new Error('socket hang up')));
     const clock = { now: () => now, sleep: async (time: number) => (now += time) };
     const report = await waitForStack(client, 'shop', { timeout: 1_000, minUptime: 600_000, clock });
-    expect(reportText(report)).toMatch(pattern);
+    expect(doctorText(report)).toMatch(pattern);
     expect(report.findings.some(({ severity }) => severity === 'error')).toBe(isLost);
   });
 

@@ -98,8 +98,8 @@ describe('how plan judges the settings of a service', () => {
     const cluster = await swarmWith(stack({}));
     const found = await plan(stack(changed), cluster);
     expect(found.notChecked!.map(({ kind, code }) => `${kind} ${code}`)).toEqual([
-      'standing programs',
       'standing moved-tags',
+      'standing programs',
     ]);
     const other = await plan(stack({ user: '1000' }), cluster);
     expect([other.doubts[0], isCertain(other)]).toEqual([

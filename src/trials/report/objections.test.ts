@@ -12,7 +12,18 @@ import { objectionsTo, planReport } from './plan-json';
 import { planText } from './plan-text';
 import { headlineOf, planMarkdown } from './testing/drawn';
 import type { Sketch } from './testing/plans';
-import { broken, connection, doubt, effect, failing, failure, flaw, leftData, planWith, withConnections } from './testing/plans';
+import {
+  broken,
+  connection,
+  doubt,
+  effect,
+  failing,
+  failure,
+  flaw,
+  leftData,
+  planWith,
+  withConnections,
+} from './testing/plans';
 
 const about = { services: ['shop_db'], message: verbatim('The trouble.') };
 const sound = { objects: [{ kind: 'service', name: 'shop_db', change: 'update' }] } as const;

@@ -1,8 +1,8 @@
-// What people read about a trial. A report decides the order and what is folded, and a presenter only draws it.
+// What people read about files, a trial or a swarm. A report decides the order and what is folded, and a presenter only draws it.
 
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
-import type { Level, Problem } from '../../problems/problem';
+import type { Level, Problem, Severity } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
 import type { ConnectionQuestion } from '../connections/connection';
 import type { ArrowStatus } from '../connections/map/connection-map';
@@ -26,6 +26,10 @@ export interface Entry {
   /** The result, if the entry is a connection in a list of results. */
   readonly status?: ArrowStatus;
   readonly isCommand?: boolean;
+  /** A command that applies the fix. */
+  readonly command?: string | undefined;
+  /** Set in the reports of `check` and `doctor`, whose released lines name it. */
+  readonly severity?: Severity;
   /** The service in whose containers the paths in the texts are. */
   readonly service?: string | undefined;
   readonly question?: ConnectionQuestion | undefined;
@@ -66,7 +70,7 @@ export interface ReportedProblem extends Entry {
 }
 
 export function entryOf(problem: Problem, words: Words): Entry {
-  const { code, message, places, evidence, fix } = problem;
+  const { code, message, places = [], evidence, fix } = problem;
   const question = isConnectionProblem(problem) ? (problem.change ?? problem.connection).question : undefined;
   const service = firstService(problem);
   return {
@@ -103,6 +107,14 @@ export interface Section {
   readonly entries: readonly Entry[];
 }
 
+export interface ReportTable {
+  readonly title: string;
+  readonly header: readonly string[];
+  /** Each cell has its lines. */
+  readonly rows: readonly (readonly (readonly string[])[])[];
+  readonly legend: string;
+}
+
 export interface ChangeRow {
   readonly change: 'create' | 'update' | 'remove' | 'none';
   /** The kind of object, such as `service`. */
@@ -123,6 +135,7 @@ export interface Report {
   readonly problems: readonly ReportedProblem[];
   /** Sentences that count what needs no attention. */
   readonly counts: readonly string[];
+  readonly tables?: readonly ReportTable[];
   readonly sections: readonly Section[];
   readonly changes?: { readonly rows: readonly ChangeRow[]; readonly note: string | undefined } | undefined;
   /** The lines that show each task of a rollout. */

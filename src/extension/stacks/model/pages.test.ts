@@ -30,7 +30,7 @@ describe("the deployment plan's page", () => {
     });
     const page = planPage(plan, { ...options, ask: ({ name }) => `ask:${name}` });
     expect(page).toMatch(
-      /verdict bad">The tasks would start, but a connection would fail.*&#60;true.*Already failing: &#60;false.*1 connection works.*→ mail/s,
+      /verdict bad">The tasks would start, but a connection would fail.*&#60;true.*Already failing: [^<]*&#60;false.*1 connection works.*→ mail/s,
     );
     expect(page.match(/href="ask:db"/g)).toHaveLength(3);
     expect(planPage(plan, options)).not.toContain('Compare with the running swarm');

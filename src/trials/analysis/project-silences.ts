@@ -1,17 +1,15 @@
-// Applies a project's `ignore` and the comments in its stack files to the doctor's findings.
+// Applies a project's `ignore` and the comments in its stack files to the problems of a running swarm.
 
 import { say } from '../../formats/message';
 import { decodeTextFile } from '../../formats/text';
 import { brokenConnection } from '../../rules/connections/broken-connection';
 import type { OpenedProject } from '../../stack/project/open';
-import { analyse } from '../analysis/analyse';
-import type { AnalysisRequest } from '../analysis/analysis';
-import { PlaceFinder } from '../analysis/places';
-import { Silencer } from '../analysis/silence';
 import type { TriedConnection } from '../connections/connection';
 import { notChecked } from '../connections/outcomes';
-import type { Report, ReportedFinding } from './report';
-import { hideFindings } from './report';
+import { analyse } from './analyse';
+import type { AnalysisRequest } from './analysis';
+import { PlaceFinder } from './places';
+import { Silencer } from './silence';
 
 export type SilenceTest = (problem: Parameters<Silencer['silencesRunning']>[0]) => Promise<boolean>;
 
@@ -33,18 +31,6 @@ export async function readSilences(opened: OpenedProject, request: AnalysisReque
   return (problem) => silencer.silencesRunning(problem);
 }
 
-export async function dropSilenced(
-  report: Report,
-  isSilenced: (finding: ReportedFinding) => Promise<boolean>,
-): Promise<Report> {
-  const silenced = await Promise.all(report.findings.map(isSilenced));
-  return hideFindings(
-    report,
-    (_, index) => silenced[index] === true,
-    (count) => say('Number of findings that the project silences: {0}.', count),
-  );
-}
-
 /** A silenced failure stays in a running swarm's list, but without a verdict. */
 export async function withdrawSilenced(tried: readonly TriedConnection[], isSilenced: SilenceTest) {
   const withdrawn = { ...notChecked(say('The project silences the problem of this connection.')), fix: undefined };
@@ -57,12 +43,9 @@ export async function withdrawSilenced(tried: readonly TriedConnection[], isSile
   return connections;
 }
 
-/** This function and the next take both steps in one call, for a caller in another thread. */
+/** Takes both steps in one call, for a caller in another thread. */
 export const silenceConnections = async (
   tried: readonly TriedConnection[],
   opened: OpenedProject,
   request: AnalysisRequest,
 ) => withdrawSilenced(tried, await readSilences(opened, request));
-
-export const silenceReport = async (report: Report, opened: OpenedProject, request: AnalysisRequest): Promise<Report> =>
-  dropSilenced(report, await readSilences(opened, request));
