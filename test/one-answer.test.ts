@@ -5,6 +5,7 @@ import { planForPage } from '../src/extension/analysis/model/plan';
 import { requestFor } from '../src/extension/analysis/model/request';
 import { rehearse } from '../src/extension/preview/model/rehearse';
 import { tryPreview } from '../src/extension/preview/model/try-preview';
+import { codesOf } from '../src/problems/problem';
 import { check } from '../src/program/check';
 import { connections } from '../src/program/connections/command';
 import { plan } from '../src/program/plan';
@@ -17,6 +18,7 @@ import { readCluster } from '../src/stack/snapshot/read-swarm';
 import { analyse } from '../src/trials/analysis/analyse';
 import type { TrialCluster } from '../src/trials/copy/trial-cluster';
 import { connectionsIn } from '../src/trials/doctor/examine';
+import { isBrokenConnection } from '../src/trials/plan/connections';
 import { planData, planReport } from '../src/trials/report/plan-json';
 
 const project = {
@@ -188,7 +190,9 @@ async function answersFor(from: string, to: string) {
         .filter(({ severity }) => severity !== 'note')
         .map(({ code, places }) => `${code} stack.yml:${places?.[0]?.line}`),
     },
-    codes: (await analyse(opened, request)).stacks.flatMap(({ problems }) => problems.filter(isBrokenConnection)).flatMap(codesOf),
+    codes: (await analyse(opened, request)).stacks
+      .flatMap(({ problems }) => problems.filter(isBrokenConnection))
+      .flatMap(codesOf),
     runAll: [...(await rehearse(editor)).faults.keys()],
     doctor: (await connectionsIn({ cluster, host: nodeTimers })).tried.filter(isFailing).map(({ code }) => code),
   };

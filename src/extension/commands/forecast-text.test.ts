@@ -12,6 +12,7 @@ import { lowestCapacity, RolloutRecorder } from '../../trials/copy/rollout';
 import type { TrialOptions } from '../../trials/copy/trial-cluster';
 import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { forecastRequests } from '../../trials/report/testing/planned';
+import { doubt } from '../../trials/report/testing/plans';
 import { changesOf, deploymentChanges } from '../../trials/run/prepared/changes';
 import { prepareDeployment } from '../../trials/run/prepared/deployment';
 import type { Write } from '../../trials/run/prepared/prepare';

@@ -64,7 +64,9 @@ describe('silencing', () => {
       await analysed({ ...shop('front'), 'swarmscope.yml': `ignore: [${code}]` }),
     ]) {
       expect(blocking(result)).toEqual([]);
-      expect(result.stacks).toMatchObject([{ plan: { silenced: { length: 1 } }, silenced: [{ code: 'no-shared-network' }] }]);
+      expect(result.stacks).toMatchObject([
+        { plan: { silenced: { length: 1 } }, silenced: [{ code: 'no-shared-network' }] },
+      ]);
       expect(result.trial?.connections).toMatchObject({ connections: [], silencedCount: 1 });
     }
   });

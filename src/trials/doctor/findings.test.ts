@@ -3,6 +3,7 @@ import type { ServiceSpec } from '../../api';
 import type { SwarmProblem } from '../../diagnosis';
 import { english, say } from '../../formats/message';
 import { aboutService } from '../../observation/finding';
+import { mergeRunningMistakes } from '../analysis/merge-running';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import { managerWith, serviceOf } from '../connections/manager/testing/facts';
@@ -71,9 +72,12 @@ describe('broken connections', () => {
   });
 
   it("replace check's finding about the service at fault, but only if they fail", () => {
-    const mistakes = ['gate', 'other'].map((name) => ({ code: 'old-client', severity: 'warning', services: [name], message: say('') }) as const);
+    const mistakes = ['gate', 'other'].map(
+      (name) => ({ code: 'old-client', severity: 'warning', services: [name], message: say('') }) as const,
+    );
     const one = broken('shop_web', 'db', { kind: 'route', fault });
-    const left = (tried: TriedConnection) => mergeRunningMistakes([], mistakes, [tried], []).flatMap(({ services }) => services);
+    const left = (tried: TriedConnection) =>
+      mergeRunningMistakes([], mistakes, [tried], []).flatMap(({ services }) => services);
     expect(left(one)).toEqual(['other']);
     expect(left({ ...one, result: 'not checked' })).toEqual(['gate', 'other']);
   });
