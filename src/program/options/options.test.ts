@@ -21,7 +21,7 @@ it.each([
   ['--format', '--format needs a value: text, json or markdown'],
   ['--host --strict', '--host needs a value'],
   ['--strict=no', '--strict takes no value'],
-  ['--fail-on warning', "--fail-on must be failure, harm or doubt, not 'warning'"],
+  ['--fail-on all', "--fail-on must be failure, harm, doubt, warning or error, not 'all'"],
 ])('plan %s is refused with "%s"', (line, message) => {
   expect(() => readCommandLine('plan', line.split(' '))).toThrow(message);
 });
@@ -89,7 +89,7 @@ it.runIf(process.platform === 'linux').each([
   ['ch', 'check\nchaos'],
   ['plan --fa', '--fail-on'],
   ['plan --fail-on h', 'harm'],
-  ['check --fail-on h', ''],
+  ['check --fail-on x', ''],
   ['check --format = s', 'sarif'],
   ['doctor --ignore lo', 'local-data'],
   ['diff -c m', 'my stack.yml'],
