@@ -51,4 +51,6 @@ export interface RolloutDelays {
   readonly allHealthChecks: number;
   /** True if tasks start, and neither their spec nor the known facts of their image have a health check. */
   readonly lacksHealthCheck: boolean;
+  /** The time in which such a task runs but doesn't answer yet, if the user has described it. */
+  readonly startTime?: number | undefined;
 }

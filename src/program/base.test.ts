@@ -116,7 +116,7 @@ describe('plan --base', () => {
       'an update of a database that could always move',
       one(shop),
       one(edited('UTC', 'CET')),
-      /would work.*Not checked:\n.*\[data-left-behind\]/s,
+      /would work.*1 piece of advice.*shop_db: variable TZ/s,
     ],
     ['an old crash', one(crashing('a')), one(`# Moved\n${crashing('b')}`), /would work.*1 older problem remains/s],
     ['a repaired crash', one(crashing('a')), one(web()), /1 problem is repaired\..*Repaired:\n.*shop_web/s],

@@ -49,3 +49,11 @@ export const withLevel = <One extends Problem>(problem: One): One => ({ ...probl
 
 /** True for a problem that makes steady tasks useless: requests that fail or go astray, or data that is out of reach. */
 export const isHarm = (problem: Problem): boolean => problem.severity !== 'note' && causeOf(problem)?.level === 'harm';
+
+/** Says what is wrong with a word in a list of codes, or returns undefined for a code. */
+export function faultOfCode(word: string): string | undefined {
+  if (byCode.has(word)) return undefined;
+
+  const meant = closestSpelling(word, allCodes);
+  return `"${word}" isn't a code. ${meant ? `Did you mean "${meant}"?` : 'Each message ends with its code in brackets'}`;
+}

@@ -21,10 +21,14 @@ export function checkProjectFiles(): vscode.Disposable {
     const { uri, version } = document;
     const disk = projectDiskOf(uri);
     const root = (await repositoryOf(folderOf(document), disk)) ?? folderOf(document);
-    const { problems } = await readProjectFile(pathOfUri(uri), document.getText(), root, disk);
+    const { problems, ignore } = await readProjectFile(pathOfUri(uri), document.getText(), root, disk);
     if (document.version !== version || document.isClosed) return;
 
-    const diagnostics = problems.map(({ place, message }) => new vscode.Diagnostic(rangeOf(document, place), message));
+    const wrongCodes = ignore.flatMap(({ code, place }) => {
+      const message = faultOfCode(code);
+      return message ? { place, message } : [];
+    });
+    const diagnostics = [...problems, ...wrongCodes].map(({ place, message }) => new vscode.Diagnostic(rangeOf(document, place), message));
     for (const diagnostic of diagnostics) diagnostic.source = 'swarmscope';
     collection.set(uri, diagnostics);
   }

@@ -27,7 +27,8 @@ export interface ProjectFile {
   readonly images?: string;
   readonly copies: Readonly<Record<string, string>>;
   readonly exclude: readonly string[];
-  readonly ignore: readonly string[];
+  /** Only the rules know which codes exist, so their places are kept for a later message. */
+  readonly ignore: readonly { readonly code: string; readonly place: ReadProblem['place'] }[];
   /** The named files that are missing, which is no mistake because `.gitignore` covers them. */
   readonly absent: ReadonlySet<string>;
   readonly problems: readonly ReadProblem[];
@@ -55,7 +56,7 @@ export async function readProjectFile(
 
   const optional = <T>(value: ValueReader, read: (value: ValueReader) => T) =>
     value.isPresent ? readOrReport(document, problems, () => read(value)) : undefined;
-  const list = (value: ValueReader, read: (item: ValueReader) => string) =>
+  const list = <Item>(value: ValueReader, read: (item: ValueReader) => Item) =>
     value.items().flatMap((item) => optional(item, read) ?? []);
   const checkKeys = (value: ValueReader, known: readonly string[]) => {
     for (const [key, entry] of optional(value, () => value.entries()) ?? [])
@@ -87,7 +88,7 @@ export async function readProjectFile(
     cluster: optional(top.at('cluster'), readPath),
     images: optional(top.at('images'), readPath),
     exclude: list(top.at('exclude'), (value) => value.text().trim().replaceAll('\\', '/').replace(/^\.\//, '/')),
-    ignore: list(top.at('ignore'), readCode),
+    ignore: list(top.at('ignore'), (value) => ({ code: value.text().trim(), place: value.place })),
   };
 
   const absent = new Set<string>();
@@ -129,23 +130,15 @@ function relativePathIn(value: ValueReader): string {
   return text;
 }
 
-function readCode(value: ValueReader): string {
-  const code = value.text().trim();
-  if (allCodes.includes(code)) return code;
-
-  const meant = closestSpelling(code, allCodes);
-  const advice = meant ? `Did you mean "${meant}"?` : 'Each message ends with its code in brackets';
-  throw new Unreadable(value.path, `"${code}" isn't a code. ${advice}`);
+/** Returns a place in a project file as `FILE:LINE:COLUMN`. */
+export function placeInProjectFile({ path, document }: Pick<ProjectFile, 'path' | 'document'>, { start }: ReadProblem['place']): string {
+  const { line, column } = document.position(start);
+  return `${path}:${line}:${column}`;
 }
 
 /** The mistakes of a project file. Each line of the message starts with `FILE:LINE:COLUMN`. */
 export class ProjectFileError extends Error {
   constructor(readonly file: Pick<ProjectFile, 'path' | 'document' | 'problems' | 'images'>) {
-    const { path, document, problems } = file;
-    const lines = problems.map(({ place, message }) => {
-      const { line, column } = document.position(place.start);
-      return `${path}:${line}:${column}: ${message}`;
-    });
-    super(lines.join('\n'));
+    super(file.problems.map(({ place, message }) => `${placeInProjectFile(file, place)}: ${message}`).join('\n'));
   }
 }

@@ -182,7 +182,6 @@ describe('the project file', () => {
     ['stacks: {"a b": a.yml}', "can't be a stack's name"],
     ['stacks: {b: {}}', 'needs "files"'],
     ['stacks: [a.yml]', 'must be a mapping'],
-    ['ignore: [idle-conection]', 'Did you mean "idle-connection"'],
   ])('refuses %s with its line', async (text, message) => {
     await expect(open(`# Ours\n${text}\n`)).rejects.toThrow(new RegExp(`^/repo/swarmscope.yml:2:\\d+: .*${message}`));
   });

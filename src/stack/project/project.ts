@@ -215,7 +215,7 @@ function withSettings(root: string, file: ProjectFile, searched: Found): Project
     variables,
     cluster,
     images,
-    ignore,
+    ignore: ignore.map(({ code, place }) => ({ code, place: placeInProjectFile(file, place) })),
   };
 }
 

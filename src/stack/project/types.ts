@@ -73,5 +73,6 @@ export interface Project {
   readonly cluster?: string;
   readonly images?: string;
   /** The codes to leave out, as they are written. */
-  readonly ignore: readonly string[];
+  /** The codes to silence, each with its place as `FILE:LINE:COLUMN`. */
+  readonly ignore: readonly { readonly code: string; readonly place: string }[];
 }

@@ -71,6 +71,11 @@ describe('silencing', () => {
     }
   });
 
+  it('a word in the project file that is no code is refused with its line', async () => {
+    const files = { ...shop('front'), 'swarmscope.yml': '# Ours\nignore: [idle-conection]' };
+    await expect(analysed(files)).rejects.toThrow(/swarmscope.yml:2:10: .*Did you mean "idle-connection"/);
+  });
+
   it('another code silences nothing', async () => {
     const result = await analysed(shop('front', '# swarmscope-ignore-line port-not-served'));
     expect(blocking(result)).toEqual(['broken-connection']);

@@ -17,7 +17,7 @@ const silencingComment = /swarmscope-ignore/i;
 
 /** A finding about several connections or services is silenced only if each of them is. */
 export async function readSilences(opened: OpenedProject, request: AnalysisRequest): Promise<SilenceTest> {
-  const ignore = [...(request.ignore ?? []), ...opened.folders.flatMap((project) => project.ignore ?? [])];
+  const ignore = [...(request.ignore ?? []), ...opened.folders.flatMap(readIgnoredByProject)];
   const { read } = request.files.disk;
 
   // Most projects have no such comment, and needn't wait for the rules.

@@ -24,7 +24,19 @@ async function readAnew(project: Project | undefined, request: AnalysisRequest):
   const cluster = request.cluster ?? (await parseFile(project?.cluster, files, readCluster));
   const imagesFile = request.imagesFile ?? (await parseFile(project?.images, files, checkImagesFile));
 
-  return { ...request, cluster, imagesFile, ignore: [...ignore, ...(project?.ignore ?? [])] };
+  return { ...request, cluster, imagesFile, ignore: [...ignore, ...readIgnoredByProject(project)] };
+}
+
+/** Throws if the project file lists a word that is no code. */
+export function readIgnoredByProject(project: Project | undefined): string[] {
+  const listed = project?.ignore ?? [];
+  const faults = listed.flatMap(({ code, place }) => {
+    const fault = faultOfCode(code);
+    return fault ? `${place}: ${fault}` : [];
+  });
+  if (faults.length > 0) throw new Error(faults.join('\n'));
+
+  return listed.map(({ code }) => code);
 }
 
 /** Throws if the text is too large, or has a mistake. */

@@ -16,8 +16,9 @@ import type { LoadedStack } from '../../stack/compose/load';
 import type { Side } from '../analysis/earlier';
 import { compareSides } from '../analysis/earlier';
 import { ratePlan } from '../analysis/rate';
+import { isBrokenConnection } from '../plan/connections';
 import type { JudgedPlan, Plan } from '../plan/plan';
-import { excuseServices, failingServices } from '../plan/verdict';
+import { excuseServices, failingServices, triedConnections } from '../plan/verdict';
 
 export interface ComparedPlan {
   readonly plan: JudgedPlan;
@@ -73,9 +74,20 @@ function countEarlier(kept: readonly Problem[], gone: readonly Problem[], after:
   // What doesn't run shows no repair.
   const failing = failingServices(after);
   const isShown = (problem: Problem) =>
-    isFileProblem(problem) || (after.refusal === undefined && !failing.has(firstService(problem)));
+    isFileProblem(problem) ||
+    (after.refusal === undefined && !failing.has(firstService(problem)) && !isStillOpen(problem, after));
   const repaired = counted.filter((problem) => gone.includes(problem) && isShown(problem));
   return { repaired, olderCount: counted.length - repaired.length };
+}
+
+/** True for a broken connection that the files still declare, and that still isn't shown to work. */
+function isStillOpen(problem: Problem, after: Plan): boolean {
+  if (!isBrokenConnection(problem)) return false;
+
+  const { kind, service, host } = problem.connection;
+  return triedConnections(after).some(
+    (now) => now.kind === kind && now.service === service && now.host === host && now.result !== 'works',
+  );
 }
 
 /** True if the server refuses to start with the base's mount, so that it can't have stored anything through it. */

@@ -133,6 +133,8 @@ async function resolve(
   return Platforms.length > 0 ? withImageOf({ ...pinned.TaskTemplate, Placement: { Platforms } }, pinned) : pinned;
 }
 
+const runsArm = /^(?:arm|aarch64)/;
+
 /** Returns the platforms that the images file records. They decide nothing on nodes that are only invented. */
 function findRecordedPlatforms(image: string, { images, cluster, isPresumedWorking }: PlanOptions) {
   if (!cluster || isPresumedWorking) return [];
@@ -141,12 +143,15 @@ function findRecordedPlatforms(image: string, { images, cluster, isPresumedWorki
   const current = records.filter(({ isHint }) => !isHint);
   if (described?.platforms || current.some(({ dockerfile }) => dockerfile)) return [];
 
+  // Nodes report 32-bit ARM under other names, so Docker lets any node take such a task. Only one with ARM can pull it.
+  const armNode = cluster.nodes
+    ?.map(({ Description }) => Description?.Platform?.Architecture ?? '')
+    .find((name) => runsArm.test(name));
   return current
     .flatMap(({ platforms = [] }) => platforms)
     .map((platform) => {
       const [OS, architecture] = platform.split('/');
-      // Docker leaves out 32-bit ARM, because nodes report it under other names.
-      return { OS, Architecture: architecture === 'arm' ? '' : architecture };
+      return { OS, Architecture: architecture === 'arm' ? (armNode ?? architecture) : architecture };
     });
 }
 

@@ -20,7 +20,7 @@ export interface Outage {
 
 export function outagesOf({ rollouts, pending }: Pick<Plan, 'rollouts' | 'pending'>): Outage[] {
   return rollouts
-    .filter(({ before, lowest, isJob, delays }) => before > 0 && (lowest === 0 || delays?.proxy) && !isJob)
+    .filter((rollout) => rollout.before > 0 && !rollout.isJob && (hasGap(rollout) || rollout.delays?.proxy))
     .flatMap((rollout) => {
       const { service, capacity, tasks, lowest } = rollout;
       // A crash-looping task may happen to be running at the end, so it doesn't count as recovered.
@@ -32,14 +32,20 @@ export function outagesOf({ rollouts, pending }: Pick<Plan, 'rollouts' | 'pendin
     });
 }
 
+/** Without a health check, an update goes on while its new tasks are still starting. */
+const hasGap = ({ lowest, tasks, delays }: PlannedRollout): boolean =>
+  lowest === 0 || (delays?.startTime !== undefined && downtime(tasks, acceptsAfterStop, delays.startTime) > 0);
+
 const second = 1_000;
 /** Real engines replace a task about this much faster or slower than the copy. */
 const margin = second;
 
-function measureOutage({ service, tasks, lowest, delays }: PlannedRollout): Outage {
-  const simulated = lowest === 0 ? downtime(tasks, acceptsAfterStop) : 0;
-  const milliseconds = lowest === 0 ? simulated + (delays?.firstHealthCheck ?? 0) : 0;
-  const keepsConnections = simulated - downtime(tasks, Infinity) > promptStopTime;
+function measureOutage(rollout: PlannedRollout): Outage {
+  const { service, tasks, lowest, delays } = rollout;
+  const startTime = delays?.startTime;
+  const simulated = hasGap(rollout) ? downtime(tasks, acceptsAfterStop, startTime) : 0;
+  const milliseconds = simulated + (lowest === 0 ? (delays?.firstHealthCheck ?? 0) : 0);
+  const keepsConnections = simulated - downtime(tasks, Infinity, startTime) > promptStopTime;
 
   // The proxy may read the tasks just after the new one is ready, or just before.
   const rounded = Math.round(milliseconds / second) * second;
@@ -50,7 +56,7 @@ function measureOutage({ service, tasks, lowest, delays }: PlannedRollout): Outa
     milliseconds,
     minMilliseconds: Math.max(0, rounded - margin),
     maxMilliseconds: rounded + margin + refresh,
-    ...(delays?.lacksHealthCheck && { addsStartTime: true }),
+    ...(delays?.lacksHealthCheck && startTime === undefined && { addsStartTime: true }),
     ...(keepsConnections && { keepsConnections }),
   };
 }
@@ -78,12 +84,16 @@ const promptStopTime = 3_000;
 
 /**
  * Returns the downtime in milliseconds, assuming that each task keeps serving for `lasts` milliseconds after it is
- * asked to stop.
+ * asked to stop, and that a new one answers `startTime` milliseconds after it runs.
  */
-function downtime(tasks: readonly RolloutTask[], lasts: number): number {
+function downtime(tasks: readonly RolloutTask[], lasts: number, startTime = 0): number {
   const spans = tasks.flatMap(({ states, stopAt = Infinity, lostAt = Infinity }) => {
     const at = states.findIndex(({ state }) => state === 'running');
-    return at < 0 ? [] : { from: states[at]!.at, to: Math.min(states[at + 1]?.at ?? Infinity, stopAt + lasts, lostAt) };
+    if (at < 0) return [];
+
+    const from = states[at]!.at + (at > 0 ? startTime : 0);
+    const to = Math.min(states[at + 1]?.at ?? Infinity, stopAt + lasts, lostAt);
+    return from <= to ? { from, to } : [];
   });
   let [sum, served] = [0, 0];
   for (const { from, to } of spans.sort((a, b) => a.from - b.from)) {

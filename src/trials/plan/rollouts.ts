@@ -55,6 +55,7 @@ function findDelays(copy: CopyView, { service: name, tasks, updates }: Rollout):
   const interval = check?.startPeriod ? check.startInterval : (check?.interval ?? 0);
   const firstHealthCheck = task.container.health ? 0 : interval / millisecond;
 
+  const { startTime } = task.container.definition;
   const started = tasks.filter((other) => !ranBefore(other)).length;
   const parallelism = updates.length > 0 ? Number(UpdateConfig?.Parallelism ?? 1) : 0;
   const batches = parallelism > 0 ? Math.ceil(started / parallelism) : Math.min(1, started);
@@ -64,6 +65,7 @@ function findDelays(copy: CopyView, { service: name, tasks, updates }: Rollout):
     firstHealthCheck,
     allHealthChecks: batches * firstHealthCheck,
     lacksHealthCheck: started > 0 && !check,
+    startTime: started > 0 && !check && startTime !== undefined ? startTime / millisecond : undefined,
   };
 }
 

@@ -5,6 +5,7 @@ import { client, postgres, traefik } from '../connections/testing/stacks';
 import type { ListedPlan } from '../report/testing/planned';
 import { planStack } from '../report/testing/planned';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
+import { outagesOf } from './outages';
 import type { PlanOptions } from './plan';
 
 useShellLibrary();
@@ -113,7 +114,7 @@ it('a failing service has data to lose if it is presumed to work', async () => {
 
 it('an image needs a recorded platform that the nodes have, unless they are invented', async () => {
   const recorded = {
-    'acme/arm:1': { platforms: ['linux/arm64/v8'] },
+    'acme/arm:1': { platforms: ['linux/arm64/v8', 'linux/arm/v7'] },
     'acme/both:1': { platforms: ['linux/arm64', 'linux/amd64'] },
   };
   const images = JSON.stringify({ recorded });
@@ -131,4 +132,17 @@ it('an own image with "invalid" in its name can be pulled', async () => {
 
   expect(plan.failures).toMatchObject([{ service: 'shop_official' }]);
   expect(plan.assumedImages).toEqual(own);
+});
+
+it('replicas without a health check have an outage if their described start is slower than their update', async () => {
+  const outagesWith = async (startTime: string) => {
+    const images = JSON.stringify([{ name: 'acme/slow', ports: [80], startTime }]);
+    const api = (tag: number) => ({
+      api: { image: `acme/slow:${tag}`, deploy: { replicas: 2, update_config: { delay: '5s' } } },
+    });
+    return outagesOf(await planChange(api(1), api(2), { images }));
+  };
+
+  expect((await outagesWith('45s'))[0]?.milliseconds).toBeGreaterThan(30_000);
+  expect(await outagesWith('1s')).toEqual([]);
 });

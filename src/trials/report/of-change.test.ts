@@ -1,17 +1,20 @@
 import { expect, it } from 'vitest';
+import type { FieldChange } from '../../stack/compare/compare-stack';
 import type { Difference } from '../compare/comparison';
 import type { ChangeReportOptions } from './of-change';
 import { reportOfChange } from './of-change';
 import { reportOfPlan } from './of-plan';
 import type { Sketch } from './testing/plans';
-import { doubt, failing, failure, flaw, gate, leftData, planWith, service } from './testing/plans';
+import { briefOutage, doubt, effect, failing, failure, flaw, gate, leftData, planWith, service } from './testing/plans';
+import { reportText } from './text';
 
 function report(plans: Sketch[], more: Partial<Difference> = {}, options: Partial<ChangeReportOptions> = {}) {
   const difference = { stackCount: 2, olderCount: 0, repaired: [], removed: [], assumptions: [], ...more };
   return reportOfChange(plans.map(planWith), { difference, skipped: [], ...options });
 }
-const titlesOf = ({ sections }: ReturnType<typeof report>) => sections.map(({ title }) => title);
-const mayMove = { leftData: [leftData({ level: 'doubt' })] };
+const titlesOf = ({ sections }: ReturnType<typeof report>) =>
+  sections.map(({ title }) => title).filter((title) => title !== 'What changes');
+const mayMove = { leftData: [leftData({ level: 'doubt' })], services: [service('db')] };
 const unchanged = { services: [service('web', 'none')] };
 
 it.each<[string, Sketch[], Partial<Difference>?]>([
@@ -58,4 +61,21 @@ it('general limits, the changes and many assumptions need --verbose', () => {
 it('the command and the editor both show a new note', () => {
   const plan = { flaws: [flaw('restart-gives-up', { severity: 'note' })] };
   expect([report([plan]), reportOfPlan(planWith(plan))].map(titlesOf)).toEqual([['Notes'], ['Notes']]);
+});
+
+it('an ordinary new image takes at most eight lines, because advice that held before is only counted', () => {
+  const withFields = (...fields: FieldChange[]) => {
+    const plan = {
+      services: [{ service: 'db', change: 'replace', fields } as const],
+      rollouts: [briefOutage('db')],
+      leftData: [leftData({ level: 'doubt' })],
+      warnings: [{ ...effect('update-outage', 'Start first.'), services: ['db'] }],
+    };
+    return reportText(report([plan], {}, { basis: { swarm: ['Compared with main.'], stacks: [] } }));
+  };
+
+  const ordinary = withFields({ path: ['image'], old: 'db:1.4', new: 'db:1.5' });
+  expect(ordinary.trimEnd().split('\n').length).toBeLessThanOrEqual(8);
+  expect(ordinary).toMatch(/2 pieces of advice.*db: image 1.4 → 1.5. db is down for about/s);
+  expect(withFields({ path: ['deploy', 'replicas'], old: 2, new: 1 })).toMatch(/Start first.*another node/s);
 });

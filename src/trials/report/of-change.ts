@@ -9,12 +9,14 @@ import type { JudgedPlan } from '../plan/plan';
 import { countSilenced, hasChanges, planFails } from '../plan/verdict';
 import { changesOf } from './changes';
 import { assumptionSentences, counted, olderSentence, silencedSentence } from './counts';
+import { briefOutages } from './effects';
 import type { ReportOptions } from './of-plan';
 import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, noteSection, warningEntries } from './of-plan';
 import { openQuestions, specificDoubts } from './open-questions';
 import { problemsOf } from './problems';
 import type { Report, ReportedProblem, Verdict } from './report';
 import { entriesOf, entryOf, noBasis, remarkOf, withEntries } from './report';
+import { serviceLines } from './service-lines';
 
 export interface ChangeReportOptions extends ReportOptions {
   readonly difference: Difference;
@@ -33,6 +35,13 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
   const moves = found.filter((problem) => problem.rank === 'data' && problem.level === 'doubt' && !problem.gate);
   const problems = found.filter((problem) => !moves.includes(problem));
 
+  // How a service is updated, and where its data is, are news only if the change touches those settings.
+  const isAsBefore = (service = '') => !isVerbose && !plans.some((plan) => touchesRollout(plan, service));
+  const usualOutages = plans.flatMap(briefOutages).filter(({ service }) => isAsBefore(service));
+  const newMoves = moves.filter(({ service }) => !isAsBefore(service));
+  const oldAdvice = usualOutages.filter(({ advice }) => advice).length + moves.length - newMoves.length;
+  const outages = new Map(usualOutages.map(({ service, text }) => [service, english(text)]));
+
   const doubts = plans.flatMap((plan) => [
     ...specificDoubts(plan, gate, english),
     ...(plan.isUntried ? plan.limits.map((limit) => remarkOf(limit, english)) : []),
@@ -40,17 +49,23 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
   const listsAssumptions = isVerbose || assumptions.length <= maxAssumptions;
   const sections = [
     { title: 'Removed', entries: entriesOf(removed.map(removalSentence)) },
-    ...effectSections(plans, english),
+    { title: 'What changes', entries: isVerbose ? [] : plans.flatMap((plan) => serviceLines(plan, outages)) },
+    ...effectSections(plans, english, (service) => !outages.has(service)),
     { title: 'Warnings', entries: plans.flatMap((plan) => warningEntries(plan, gate, english)) },
     noteSection(plans, english, isVerbose),
-    { title: 'Not checked', entries: [...moves, ...(isVerbose ? openQuestions(plans, gate, english) : doubts)] },
+    { title: 'Not checked', entries: [...newMoves, ...(isVerbose ? openQuestions(plans, gate, english) : doubts)] },
     assumedSection(listsAssumptions ? assumedLines(assumptions) : []),
     { title: 'Repaired', entries: repaired.map((problem) => entryOf(problem, english)) },
     { title: 'Skipped', entries: entriesOf(skipped) },
   ];
 
   const isUnchanged = plans.length + removed.length + repaired.length === 0;
-  const counts = [serviceSentence(plans), olderSentence(difference), silencedSentence(countSilenced(plans))];
+  const counts = [
+    serviceSentence(plans),
+    olderSentence(difference),
+    oldAdviceSentence(oldAdvice),
+    silencedSentence(countSilenced(plans)),
+  ];
   const rows = isVerbose ? plans.flatMap((plan) => changesOf(plan, english)?.rows ?? []) : [];
   const share = plans.length > 0 && plans.length < stackCount ? `${plans.length} of ` : '';
   return {
@@ -64,6 +79,31 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
     advice: [...(listsAssumptions ? [] : assumptionSentences(assumptions)), ...acceptAdvice(problems)],
   };
 }
+
+const rolloutSettings = new Set<unknown>([
+  'endpoint_mode',
+  'healthcheck',
+  'labels',
+  'mode',
+  'placement',
+  'ports',
+  'replicas',
+  'stop_grace_period',
+  'update_config',
+  'volume',
+  'volumes',
+]);
+
+const touchesRollout = ({ services = [] }: JudgedPlan, name: string): boolean =>
+  services.some(
+    ({ service, change, fields }) =>
+      service === name &&
+      (change === 'create' ||
+        fields.some(({ path: [key, next] }) => rolloutSettings.has(key === 'deploy' ? next : key))),
+  );
+
+const oldAdviceSentence = (count: number): string | undefined =>
+  count > 0 ? `--verbose has ${counted(count, 'piece', 'pieces')} of advice that held before too.` : undefined;
 
 const removalSentence = (stack: string): string =>
   `The stack ${stack} is no longer in the project. It runs until you remove it, and its data stays in its volumes.`;

@@ -97,9 +97,14 @@ const deletionProblem = (message: string): ReportedProblem => ({
 });
 
 /** Returns the effects that are no problems, but that the user may not expect. */
-export function effectSections(plans: readonly JudgedPlan[], words: Words): Section[] {
+export function effectSections(
+  plans: readonly JudgedPlan[],
+  words: Words,
+  listsOutageOf = (_service: string) => true,
+): Section[] {
   const outages = plans
     .flatMap(briefOutages)
+    .filter(({ service }) => listsOutageOf(service))
     .map(({ text, advice }) => ({ message: words(text), code: advice?.code, fix: advice && words(advice.message) }));
   const managers = plans.filter((plan) => !losesQuorum(plan)).flatMap(quorumTexts);
   const changed = plans.flatMap(harmlessConnectionChanges).map((change) => remarkOf(change, words));

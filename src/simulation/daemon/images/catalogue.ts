@@ -192,7 +192,8 @@ export class Catalogue {
     if (!('fields' in added)) return added;
     this.#resolving.add(added);
     try {
-      return { ...this.describe(added, repository, tag, this.#undescribed(repository, tag)), described: added.fields };
+      const image = this.describe(added, repository, tag, this.#undescribed(repository, tag));
+      return { ...image, described: added.fields, startTime: added.behaviour.readyAfter };
     } finally {
       this.#resolving.delete(added);
     }

@@ -190,6 +190,8 @@ export interface ImageDefinition {
   readonly software?: Software | undefined;
   /** The fields that the user's own description sets. */
   readonly described?: Partial<ImageDefinition>;
+  /** The time from its start until it answers, if the user has described that. */
+  readonly startTime?: Micros | undefined;
   /** The image's records from the manager, a registry and a Dockerfile, the strongest first. */
   readonly records?: readonly MatchedRecord[];
   /** For an image that is read from its Dockerfile, the image in its FROM, if that is known. */
