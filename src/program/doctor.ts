@@ -11,6 +11,7 @@ import { oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
 import type { Gate } from '../problems/gate';
 import { isAccepted } from '../problems/gate';
+import { dataLeftBehind } from '../rules/data/data-left-behind';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { ClusterView } from '../stack/checks';
@@ -121,7 +122,7 @@ async function wait(
   const report = await waitWithProgress(values, stack, { ...limits, excuses }, urls);
   return dropSilenced(
     report,
-    async (finding) => finding.severity !== 'error' && finding.code !== 'data-left-behind' && isSilenced(finding),
+    async (finding) => finding.severity !== 'error' && finding.code !== dataLeftBehind.code && isSilenced(finding),
   );
 }
 

@@ -37,7 +37,7 @@ export async function explain(args: readonly string[]): Promise<number> {
     return 0;
   }
 
-  const page = all.get(code) ?? explainSymptom(asked, all);
+  const page = all.get(code) ?? explainSymptom(asked);
   if (!page && code.includes(' ')) throw new UsageError('give one code at most');
   if (!page)
     throw new UsageError(

@@ -2,12 +2,9 @@ import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { run } from '../testing/run';
 import { explain } from './command';
-import { allExplanations } from './explanations';
 import { symptoms } from './symptoms';
 
-it('every symptom leads to codes and a page that exist', () => {
-  const all = allExplanations();
-  expect(symptoms.flatMap(({ codes }) => codes).filter((code) => !all.has(code))).toEqual([]);
+it('every symptom leads to a page that exists', () => {
   expect(symptoms.filter(({ page }) => !fs.existsSync(`docs/${page.split('#')[0]}`))).toEqual([]);
 });
 

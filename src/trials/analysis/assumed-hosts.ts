@@ -1,5 +1,6 @@
 import { commentLine } from '../../formats/words';
 import { checkStacks } from '../../rules/check/check';
+import { unknownName } from '../../rules/names/unknown-name';
 import type { ClusterView, FileProblem } from '../../stack/checks';
 import type { LoadedStack } from '../../stack/compose/load';
 import type { Plan } from '../plan/plan';
@@ -11,7 +12,7 @@ export function assumedHosts(stack: LoadedStack, { stack: name, refusal, assumed
   const { services, networks } = stack.config;
   if (refusal !== undefined || !Object.values(networks).some(({ external }) => external)) return [];
   const unknown = (cluster?: ClusterView) =>
-    checkStacks([{ stack, name }], { ...(cluster && { cluster }) }).filter(({ code }) => code === 'unknown-name');
+    checkStacks([{ stack, name }], { ...(cluster && { cluster }) }).filter(({ code }) => code === unknownName.code);
   const faults = new Set(unknown().map(placeOf));
   // Checking against an empty swarm reveals every name expected from other stacks.
   const lines = unknown({ services: [] }).flatMap((diagnostic) => {

@@ -3,6 +3,7 @@ import type { Observation, ServiceState } from '../../diagnosis';
 import { stateOf } from '../../diagnosis';
 import { english } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
+import { updatePaused } from '../../rules/updates/update-paused';
 import type { ServiceNameFilter } from './settled';
 import type { TrialCluster } from './trial-cluster';
 
@@ -71,7 +72,7 @@ export const isAtRest = ({ kind, isVerifying, findings, running, wanted }: Servi
   kind === 'well' ||
   kind === 'unknown' ||
   isVerifying === true ||
-  (findings[0]?.code === 'update-paused' && running >= wanted);
+  (findings[0]?.code === updatePaused.code && running >= wanted);
 
 /** Maps the name of each sick or unsettled service to a short reason. */
 export async function sickServices(trial: TrialCluster): Promise<Map<string, string>> {

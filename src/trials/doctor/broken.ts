@@ -8,7 +8,11 @@ import { aboutService, theSwarm } from '../../observation/finding';
 import { editFix, joinSentences } from '../../observation/fixes';
 import { stackOf } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
+import { codeIn } from '../../rules/cause';
 import { describeBrokenConnection } from '../../rules/connections/broken-connection';
+import { noTask } from '../../rules/connections/no-task';
+import { gossipPortClosed } from '../../rules/networks/gossip-port-closed';
+import { mutualWait } from '../../rules/tasks/mutual-wait';
 import { failuresByService } from '../analysis/merge-running';
 import type { CauseGroup } from '../connections/causes';
 import { groupByCause } from '../connections/causes';
@@ -36,8 +40,12 @@ export function withBrokenConnections(
   const isReported = (connection: TriedConnection) => {
     const servers = (connection.leadsTo ?? []).flatMap((name) => byName.get(name) ?? []);
     // If the server has replicas but no running task, another finding already reports that.
-    if (connection.code === 'no-task') return servers.some((server) => replicasOf(server) > 0);
-    if (connection.code === 'gossip-port-closed' && findings.some(({ code }) => code === 'gossip-blocked')) return true;
+    if (connection.code === noTask.code) return servers.some((server) => replicasOf(server) > 0);
+    if (
+      connection.code === gossipPortClosed.code &&
+      findings.some(({ code }) => code === codeIn('doctor', gossipPortClosed))
+    )
+      return true;
     return connectionCodes(connection).some((code) => servers.some(({ ID }) => reported.has(`${code} ${ID}`)));
   };
   const failureOf = ({ kind, service }: TriedConnection) =>
@@ -46,12 +54,12 @@ export function withBrokenConnections(
   const broken = connections.filter((connection) => connection.result === 'fails' && !isReported(connection));
   const byClient = groupBy(broken, failureOf);
   const unserved = groupBy(
-    connections.filter((connection) => connection.code === 'no-task' && isReported(connection)),
+    connections.filter((connection) => connection.code === noTask.code && isReported(connection)),
     failureOf,
   );
   const explained = findings.map((finding): SwarmProblem => {
     const own = distinctBrokenConnections(byClient.get(finding) ?? []);
-    const down = finding.code === 'mutual-wait' ? [] : (unserved.get(finding) ?? []);
+    const down = finding.code === mutualWait.code ? [] : (unserved.get(finding) ?? []);
     if (own.length + down.length === 0) return finding;
     const evidence = [
       ...finding.evidence,
@@ -119,7 +127,7 @@ const copyNote = say('This result comes from a simulated copy. No request was se
 
 /** Returns one line for each reason why connections weren't checked, and for each doubt that a partial result names. */
 export function uncheckedConnections(connections: readonly TriedConnection[]): Message[] {
-  const open = connections.filter(({ result, code }) => result === 'not checked' && code !== 'no-task');
+  const open = connections.filter(({ result, code }) => result === 'not checked' && code !== noTask.code);
   const partial = connections.filter(({ isPartial, code }) => isPartial && code);
 
   return [

@@ -15,6 +15,7 @@ import { idleAcceptances, isBlocking } from '../../problems/gate';
 import type { Problem } from '../../problems/problem';
 import { codesMeantBy, withLevel } from '../../rules/codes';
 import type { ExaminedSwarm, ReportScope } from '../../rules/in-swarm';
+import { tasksMissing } from '../../rules/tasks/tasks-missing';
 import { describeProbeFailed } from '../../rules/unchecked/probe-failed';
 import { describeWhatIfFailed } from '../../rules/unchecked/what-if-failed';
 import type { ClusterView } from '../../stack/checks';
@@ -238,7 +239,7 @@ export function reportOfSnapshot(
     connections,
   );
   // Without the task history, a one-shot service and a crashing service look alike.
-  const unknown = report.findings.filter(({ code }) => lacksHistory && code === 'tasks-missing');
+  const unknown = report.findings.filter(({ code }) => lacksHistory && code === tasksMissing.code);
   const open = [
     ...(unknown.length > 0
       ? [

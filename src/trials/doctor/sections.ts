@@ -8,6 +8,7 @@ import { say } from '../../formats/message';
 import { verbatim } from '../../observation/finding';
 import { isHarm } from '../../rules/codes';
 import { unlessShared } from '../../rules/data/separation';
+import { siteFailed } from '../../rules/routes/site-failed';
 import type { Report } from './report';
 import type { PowerLoss } from './what-if';
 import type { Downtime } from './what-if-clients';
@@ -25,7 +26,7 @@ export interface Table {
 }
 
 export function headlineOf({ findings, examined, headline, steady }: Report): Message {
-  if (steady && findings.some((finding) => isHarm(finding) || finding.code === 'site-failed'))
+  if (steady && findings.some((finding) => isHarm(finding) || finding.code === siteFailed.code))
     return say(
       "The tasks of {0} are steady after {1}, but the stack doesn't work as it should.",
       steady.stack,

@@ -8,6 +8,9 @@ import { verbatim } from '../../observation/finding';
 import { isJob } from '../../observation/observation';
 import type { Rollout } from '../../observation/rollout';
 import type { Problem } from '../../problems/problem';
+import { tasksMissing } from '../../rules/tasks/tasks-missing';
+import { updatePaused } from '../../rules/updates/update-paused';
+import { updateStuck } from '../../rules/updates/update-stuck';
 import { isFailure, precedentFor } from '../../simulation/swarm/precedent';
 import type { ServiceNameFilter } from '../copy/settled';
 import { statesOf } from '../copy/sick-services';
@@ -47,9 +50,9 @@ export async function outcomeOf(
     const name = service.Spec.Name;
     const rollout = courses.get(name);
     const waiting = pending.find((task) => task.service === name);
-    const findings = state.findings.filter(({ code }) => code !== 'rolled-back' || !rolledBack.has(name));
+    const findings = state.findings.filter(({ code }) => code !== rolledBack.code || !rolledBack.has(name));
     const stopped = rollout?.updates.length
-      ? findings.find(({ code }) => code === 'update-paused' || code === 'rolled-back')
+      ? findings.find(({ code }) => code === updatePaused.code || code === rolledBack.code)
       : undefined;
     const finding = stopped ?? (state.kind === 'sick' ? state.findings[0] : undefined);
     // A job may run for days, so a job that still runs is listed as unchecked, not as failed.
@@ -80,8 +83,8 @@ export async function outcomeOf(
 function unready({ Spec: { Name }, UpdateStatus }: Service, { reason }: ServiceState): Omit<Failure, 'service'> {
   const evidence = reason ? [reason] : [];
   return /updating|started/.test(UpdateStatus?.State ?? '')
-    ? { code: 'update-stuck', message: say('The update of {0} doesn’t finish.', Name), evidence }
-    : { code: 'tasks-missing', message: say('Not all tasks of {0} would run.', Name), evidence };
+    ? { code: updateStuck.code, message: say('The update of {0} doesn’t finish.', Name), evidence }
+    : { code: tasksMissing.code, message: say('Not all tasks of {0} would run.', Name), evidence };
 }
 
 /** Returns the error of a rollout's first ended task that is still in the history, or else the first recorded error. */

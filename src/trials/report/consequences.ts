@@ -5,6 +5,7 @@ import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import { defaultGate } from '../../problems/gate';
+import { wrongService } from '../../rules/routes/wrong-service';
 import { imitatedPrograms } from '../../rules/unchecked/programs';
 import { outagesOf } from '../plan/outages';
 import type { JudgedPlan } from '../plan/plan';
@@ -78,7 +79,7 @@ export function consequencesOf(plan: JudgedPlan, { problems, verdict }: PlanRepo
 
 /** The message of a failure names only the first of its services. */
 function factsOf({ rank, code, message, summary = message, services }: ReportedProblem): Fact[] {
-  const isShared = rank === 'failure' && code !== 'wrong-service' && services.length > 1;
+  const isShared = rank === 'failure' && code !== wrongService.code && services.length > 1;
   return (isShared ? services : [services[0]]).map((service) => ({ text: summary, service }));
 }
 

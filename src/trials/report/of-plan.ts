@@ -6,6 +6,7 @@ import { shortList } from '../../observation/finding';
 import type { Gate } from '../../problems/gate';
 import { defaultGate } from '../../problems/gate';
 import type { Problem } from '../../problems/problem';
+import { programSettings } from '../../rules/unchecked/program-settings';
 import { connectionLine, sharedNameConnections } from '../connections/words';
 import type { JudgedPlan } from '../plan/plan';
 import {
@@ -64,7 +65,7 @@ export function reportOfPlan(plan: JudgedPlan, options: PlanReportOptions = {}):
 
   const warnings = warningEntries(plan, gate, words);
   // Good and bad changes alike give a program new settings.
-  const questions = openQuestions([plan], gate, words).filter(({ code }) => isVerbose || code !== 'program-settings');
+  const questions = openQuestions([plan], gate, words).filter(({ code }) => isVerbose || code !== programSettings.code);
   const sections = [
     ...effectSections([plan], words),
     { title: words(say('Not checked')), entries: questions },

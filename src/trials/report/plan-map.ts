@@ -1,3 +1,4 @@
+import { noTask } from '../../rules/connections/no-task';
 import type { ChangedConnection } from '../connections/map/change-map';
 import { changeMap, markChanges } from '../connections/map/change-map';
 import type { ConnectionMap } from '../connections/map/connection-map';
@@ -15,5 +16,5 @@ export function touchedMap(plans: readonly Pick<Plan, 'compared'>[]): Connection
 /** A connection that worked is also lost if one of its ends no longer runs, as when a proxy can't start. */
 function withLostTask(connection: ChangedConnection): ChangedConnection {
   const { change, before, code } = connection;
-  return !change && before === 'works' && code === 'no-task' ? { ...connection, change: 'lost' } : connection;
+  return !change && before === 'works' && code === noTask.code ? { ...connection, change: 'lost' } : connection;
 }

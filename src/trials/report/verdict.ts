@@ -7,6 +7,7 @@ import type { Gate } from '../../problems/gate';
 import { clauseOf, isBlocking } from '../../problems/gate';
 import { worstLevelFirst } from '../../problems/problem';
 import { isDataProblem } from '../../rules/data/left-data';
+import { emptiedValue } from '../../rules/variables/emptied-value';
 import type { JudgedPlan } from '../plan/plan';
 import {
   brokenConnectionsOf,
@@ -113,7 +114,7 @@ function problemSentence(worst: ReportedProblem, problems: readonly ReportedProb
       return say('{0} would stay down.', shortList(down));
     }
     case 'value':
-      return worst.code === 'emptied-value'
+      return worst.code === emptiedValue.code
         ? say('Unset variables would replace values of the running services with empty strings.')
         : say('Some variables aren’t set, so their defaults would overwrite values that the running services use now.');
     case 'connection': {

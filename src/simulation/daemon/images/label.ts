@@ -57,6 +57,7 @@ function described(text: string, image: ImageDefinition): ImageDefinition {
   return {
     ...new Catalogue().describe(description, image.name, '', image),
     described: { ...image.described, ...description.fields },
+    startTime: description.behaviour.readyAfter ?? image.startTime,
     ...(image.records && { records: image.records }),
   };
 }

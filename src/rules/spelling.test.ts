@@ -1,0 +1,58 @@
+// What Swarmscope knows about a code stands in its cause's file. Other code imports the cause, or asks for a trait.
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { releasedCodes } from './cause';
+import { allCodes, causesWithCode } from './codes';
+import { causes } from './list';
+
+const source = path.resolve(import.meta.dirname, '..');
+
+/** These folders lie below the rules or imitate other software, so their words only look like codes. */
+const otherWords = /^(api|client|simulation|imitations|terminal)\//;
+const ofTests = /\.(test|examples)\.ts$|(^|\/)testing\//;
+
+/** A trouble's kind in the API under /lab is a code too, and TypeScript needs its spelling to tell the kinds apart. */
+const troubleKinds = new Set(causes.filter(({ onTrace }) => onTrace).map(({ code }) => code));
+
+/** Captures a quoted word, and what stands before it if that makes it a code. */
+const quotedWord = /(\bcode(?::| [!=]==) )?'([a-z][a-z\d-]*)'(?!\s+from)/g;
+const importLine = /\bfrom '[^']*'/g;
+
+function findSpeltCodes(text: string): string[] {
+  const own = [...text.matchAll(/: Cause = \{\s+code: '([^']+)'/g)].flatMap(([, code = '']) =>
+    causesWithCode(code)
+      .filter((cause) => cause.code === code)
+      .flatMap(releasedCodes),
+  );
+
+  return [...text.replace(importLine, '').matchAll(quotedWord)].flatMap(([, asCode, word = '']) => {
+    // A code of one word, such as "name", has other meanings.
+    const isCode = allCodes.includes(word) && (asCode !== undefined || (word.includes('-') && !troubleKinds.has(word)));
+    return isCode && !own.includes(word) ? word : [];
+  });
+}
+
+it('no code is spelt outside its cause’s file', () => {
+  const files = fs.readdirSync(source, { recursive: true, encoding: 'utf8' }).map((file) => file.replaceAll('\\', '/'));
+  const spelt = files
+    .filter((file) => file.endsWith('.ts') && !otherWords.test(file) && !ofTests.test(file))
+    .flatMap((file) =>
+      findSpeltCodes(fs.readFileSync(path.join(source, file), 'utf8')).map((code) => `${file}: ${code}`),
+    );
+
+  expect(spelt).toEqual([]);
+});
+
+it.each([
+  ["if (one.code === 'job') return;", ['job']],
+  ["const known = ['no-task', 'shared-name'];", ['no-task', 'shared-name']],
+  ["return { code: 'no-ipvs' };", ['no-ipvs']],
+  [
+    "export const x: Cause = {\n  code: 'idle-timeout',\n  codeIn: { check: 'idle-connection' }, is: 'no-task'",
+    ['no-task'],
+  ],
+  ["if (kind === 'job' || trouble.kind === 'no-ipvs') return;", []],
+])('in %j, the search finds %j', (text, codes) => {
+  expect(findSpeltCodes(text)).toEqual(codes);
+});
