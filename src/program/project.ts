@@ -3,10 +3,12 @@
 import type { Dirent, Stats } from 'node:fs';
 import fs from 'node:fs';
 import path from 'node:path';
+import { breakLongLines, maxLineLength } from '../formats/long-lines';
 import { english } from '../formats/message';
 import { oneLineIn } from '../formats/one-line';
 import { quoteIfNeeded } from '../formats/words';
 import { findComposeFile } from '../from-compose/compose-file';
+import { shortList } from '../observation/finding';
 import type { FolderEntry, ProjectDisk } from '../stack/project/disk';
 import type { OpenedStack } from '../stack/project/open';
 import { leftOutLines } from '../stack/project/text';
@@ -90,6 +92,8 @@ export function foundText(project: Project, stacks: readonly OpenedStack[] = pro
   const count = stacks.length === 1 ? '1 stack' : `${stacks.length} stacks`;
   const source = file === undefined ? '' : ` with ${shownPath(file)}`;
   const list = stacks.map(({ name, files }) => `${name} (${files.map(shownPath).join(' + ')})`).join(', ');
-  const found = oneLineIn(`Found ${count}${source}${list && ': '}${list}.`);
-  return `${[found, ...leftOutText(project), ...convertAdvice(project)].join('\n')}\n`;
+  const sentence = (items: string) => oneLineIn(`Found ${count}${source}${items && ': '}${items}.`);
+  const found =
+    sentence(list).length > maxLineLength ? sentence(shortList(stacks.map(({ name = '' }) => name))) : sentence(list);
+  return breakLongLines(`${[found, ...leftOutText(project), ...convertAdvice(project)].join('\n')}\n`);
 }

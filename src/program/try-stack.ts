@@ -1,5 +1,6 @@
 // The steps that the commands share which try stacks on a simulated swarm.
 
+import { breakLongLines } from '../formats/long-lines';
 import { english } from '../formats/message';
 import { escapeCiCommands } from '../formats/one-line';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
@@ -109,7 +110,9 @@ export async function printTrial({ format }: TrialValues, attempt: () => Promise
   useShellLibrary();
   try {
     const { report, text, status, tried = [] } = await attempt();
-    process.stdout.write(format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : escapeCiCommands(text));
+    // A script that reads a pipe finds each entry on one line.
+    const shown = format === 'text' && process.stdout.isTTY ? breakLongLines(text) : text;
+    process.stdout.write(format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : escapeCiCommands(shown));
     if (tried.some(({ missing }) => hasMissingInputs(missing))) process.stderr.write(missingHelp);
     return status;
   } catch (error) {

@@ -92,5 +92,5 @@ export const pullRequest = {
 export const failOn = {
   value: 'LEVEL',
   choices: ['failure', 'harm', 'doubt', 'warning', 'error'],
-  text: 'Exit with 1 for problems of this level or worse. The default is failure, which error means too',
+  text: 'Exit with 1 for problems of this level or worse',
 } as const;

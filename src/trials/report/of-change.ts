@@ -11,7 +11,7 @@ import { changesOf } from './changes';
 import { assumptionSentences, counted, olderSentence, silencedSentence } from './counts';
 import { briefOutages } from './effects';
 import type { ReportOptions } from './of-plan';
-import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, noteSection, warningEntries } from './of-plan';
+import { acceptAdvice, adviceSections, assumedSection, effectSections, maxAffectedFor } from './of-plan';
 import { openQuestions, specificDoubts } from './open-questions';
 import { problemsOf } from './problems';
 import type { Report, ReportedProblem, Verdict } from './report';
@@ -51,8 +51,7 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
     { title: 'Removed', entries: entriesOf(removed.map(removalSentence)) },
     { title: 'What changes', entries: isVerbose ? [] : plans.flatMap((plan) => serviceLines(plan, outages)) },
     ...effectSections(plans, english, (service) => !outages.has(service)),
-    { title: 'Warnings', entries: plans.flatMap((plan) => warningEntries(plan, gate, english)) },
-    noteSection(plans, english, isVerbose),
+    ...adviceSections(plans, options),
     { title: 'Not checked', entries: [...newMoves, ...(isVerbose ? openQuestions(plans, gate, english) : doubts)] },
     assumedSection(listsAssumptions ? assumedLines(assumptions) : []),
     { title: 'Repaired', entries: repaired.map((problem) => entryOf(problem, english)) },

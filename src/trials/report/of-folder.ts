@@ -11,12 +11,11 @@ import { rolloutLines } from './changes';
 import { assumptionSentences, connectionCount, counted, silencedSentence, withFirstStacks } from './counts';
 import { briefOutages } from './effects';
 import type { ReportOptions } from './of-plan';
-import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, warningEntries } from './of-plan';
+import { acceptAdvice, adviceSections, assumedSection, effectSections, maxAffectedFor } from './of-plan';
 import { openQuestionSummary, openQuestions } from './open-questions';
 import { problemsOf } from './problems';
 import type { Report, ReportedProblem, Section, Verdict } from './report';
 import { entriesOf, noBasis, withEntries } from './report';
-import { foldWarnings } from './warnings';
 
 /** What a search has found beside the stacks. */
 export interface SkippedFiles {
@@ -49,7 +48,6 @@ export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderRepo
     return row ? { ...row, note: noteOn(plan, troubled.includes(plan)) } : [];
   });
 
-  const warnings = plans.flatMap((plan) => warningEntries(plan, gate, english));
   const counts = [
     [serviceCount(plans), connectionCount(plans.flatMap(triedConnections)), silencedSentence(countSilenced(plans))]
       .filter(Boolean)
@@ -70,7 +68,7 @@ export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderRepo
       ...effects,
       { title: 'Not checked', entries: openQuestions(plans, gate, english) },
       assumedSection(assumedIn(plans)),
-      { title: 'Warnings', entries: warnings },
+      ...adviceSections(plans, options),
       skippedSection(skipped),
     ];
     const steps = plans.flatMap((plan) => plan.rollouts.flatMap((rollout) => rolloutLines(rollout, plan)));
@@ -91,7 +89,7 @@ export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderRepo
   return {
     ...report,
     basis: withFirstStacks({ ...basis, stacks }),
-    sections: withEntries([...effects, { title: 'Warnings', entries: foldWarnings(warnings, english) }]),
+    sections: withEntries([...effects, ...adviceSections(plans, options)]),
     advice: [
       ...(skipped.undecided ?? []),
       ...openQuestionSummary(plans, gate),

@@ -36,6 +36,8 @@ export interface ReportOptions {
   readonly words?: Words;
   /** If true, nothing is folded. */
   readonly isVerbose?: boolean | undefined;
+  /** True if nothing suggests that the swarm has several nodes. */
+  readonly isOneNode?: boolean | undefined;
 }
 
 export interface PlanReportOptions extends ReportOptions {
@@ -63,15 +65,13 @@ export function reportOfPlan(plan: JudgedPlan, options: PlanReportOptions = {}):
     silencedSentence(plan.silenced?.length),
   ];
 
-  const warnings = warningEntries(plan, gate, words);
   // Good and bad changes alike give a program new settings.
   const questions = openQuestions([plan], gate, words).filter(({ code }) => isVerbose || code !== programSettings.code);
   const sections = [
     ...effectSections([plan], words),
     { title: words(say('Not checked')), entries: questions },
     assumedSection(plan.assumed ?? []),
-    { title: words(say('Warnings')), entries: isVerbose ? warnings : foldWarnings(warnings, words) },
-    noteSection([plan], words, isVerbose),
+    ...adviceSections([plan], options),
     { title: words(say('Tasks that would not run')), entries: waitingEntries(unexplainedTasks(plan), words) },
   ];
   if (plan.withExamples) sections.push(exampleSection(plan.withExamples));
@@ -119,10 +119,18 @@ export function effectSections(
   ];
 }
 
-/** Only a comparison with a commit gives a plan notes. */
-export function noteSection(plans: readonly JudgedPlan[], words: Words, isVerbose = false): Section {
-  const notes = plans.flatMap((plan) => fileProblemsOf(plan, 'note')).map((note) => entryOf(note, words));
-  return { title: words(say('Notes')), entries: isVerbose ? notes : foldWarnings(notes, words) };
+/** Returns the warnings that are no problems, and the notes. Only a comparison with a commit gives a plan notes. */
+export function adviceSections(plans: readonly JudgedPlan[], options: ReportOptions): Section[] {
+  const { gate = defaultGate, words = english, isVerbose, isOneNode } = options;
+  const fold = (entries: Entry[]) => (isVerbose ? entries : foldWarnings(entries, words, isOneNode));
+
+  const warnings = fold(plans.flatMap((plan) => warningEntries(plan, gate, words)));
+  const notes = fold(plans.flatMap((plan) => fileProblemsOf(plan, 'note')).map((note) => entryOf(note, words)));
+  const isNote = ({ severity }: Entry) => severity === 'note';
+  return [
+    { title: words(say('Warnings')), entries: warnings.filter((entry) => !isNote(entry)) },
+    { title: words(say('Notes')), entries: [...warnings.filter(isNote), ...notes] },
+  ];
 }
 
 export const assumedSection = (lines: readonly string[]): Section => ({
@@ -130,8 +138,7 @@ export const assumedSection = (lines: readonly string[]): Section => ({
   entries: lines.map((message) => ({ message, isCommand: true })),
 });
 
-/** Returns the warnings that are no problems. */
-export function warningEntries(plan: JudgedPlan, gate: Gate, words: Words): Entry[] {
+function warningEntries(plan: JudgedPlan, gate: Gate, words: Words): Entry[] {
   const isListed = (problem: Problem) => rankOf(problem, gate) === undefined;
   const besideOutages = new Set(briefOutages(plan).map(({ advice }) => advice));
   const remarks = plan.problems.filter((one) => one.kind === 'effect' && isListed(one) && !besideOutages.has(one));

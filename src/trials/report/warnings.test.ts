@@ -9,18 +9,31 @@ const folded = (...codes: Entry['code'][]) =>
     english,
   );
 
-it('shows a few warnings of a kind in full, and the places of more', () => {
-  expect(folded('held-port', 'held-port', 'held-port')).toHaveLength(3);
-  expect(folded('held-port', 'held-port', 'held-port', 'held-port', 'bad-image')).toMatchObject([
-    { affects: [{ message: '… and 3 more: s.yml:2, s.yml:3, s.yml:4' }] },
+it('gives a cause one entry, with its other places below it', () => {
+  expect(folded('held-port', 'held-port', 'bad-image')).toMatchObject([
+    { affects: [{ message: '… and 1 more: s.yml:2' }] },
     { code: 'bad-image' },
   ]);
 });
 
-it('makes one problem of the data on nodes, which ends with the setting for one node', () => {
-  expect(folded('local-data', 'bad-image', 'local-path').map(({ message }) => message)).toEqual([
-    'Text.',
-    expect.stringMatching(/s\.yml:1, s\.yml:3.*only one node.*swarmscope\.yml\.$/),
+it('keeps warnings apart that have no place, or that name another value', () => {
+  const two = (code: string, places: Entry['places']) => ['A.', 'B.'].map((message) => ({ code, message, places }));
+  expect(foldWarnings(two('held-port', []), english)).toHaveLength(2);
+  expect(foldWarnings(two('unknown-name', [{ file: 's.yml', line: 1 }]), english)).toHaveLength(2);
+});
+
+it('makes one entry of the data on nodes, which ends with the setting for one node', () => {
+  expect(folded('local-data', 'bad-image', 'local-path')).toMatchObject([
+    { code: 'bad-image' },
+    {
+      affects: [{ message: '… and 1 more: s.yml:3' }, { message: expect.stringContaining('[local-data, local-path]') }],
+    },
   ]);
-  expect(folded('local-data')[0]?.message).toMatch(/^Text\. If your swarm has only one node/);
+});
+
+it('makes a note of it if nothing suggests a second node', () => {
+  const warnings = ['local-data', 'local-path'].map((code) => ({ code, message: 'Text.' }));
+  expect(foldWarnings(warnings, english, true)).toMatchObject([
+    { severity: 'note', message: expect.stringMatching(/^Nothing .* second node.*: 2\.$/) },
+  ]);
 });

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { breakLongLines } from './long-lines';
+
+const words = (count: number) => Array.from({ length: count }, () => 'abcd').join(' ');
+
+it('breaks a long line between words, and loses none', () => {
+  const lines = breakLongLines(`short\n  ${words(90)}`).split('\n');
+
+  expect(lines.map(({ length }) => length)).toEqual([5, 196, 200, 65]);
+  expect(lines.slice(1).join(' ').trim().split(/ +/)).toHaveLength(90);
+});
+
+it('leaves a line alone that fits without its colours, and a word that can’t be broken', () => {
+  for (const line of [`\x1b[31m${words(40)}\x1b[39m`, 'a'.repeat(300)]) expect(breakLongLines(line)).toBe(line);
+});

@@ -1,0 +1,27 @@
+import { escapeSequences } from './cells';
+
+/** In characters. People lose their place in a longer line. */
+export const maxLineLength = 200;
+
+const indentation = /^ */;
+
+/** Breaks longer lines between words, and indents their rest. Colours take no room, and a longer word stays whole. */
+export function breakLongLines(text: string): string {
+  return text.split('\n').flatMap(breakLine).join('\n');
+}
+
+function breakLine(line: string): string[] {
+  if (line.length <= maxLineLength) return [line];
+
+  const [indent = ''] = indentation.exec(line) ?? [];
+  const [first = '', ...words] = line.slice(indent.length).split(' ');
+  const lines: string[] = [];
+  let current = indent + first;
+  for (const word of words) {
+    const longer = `${current} ${word}`;
+    const fits = longer.replace(escapeSequences, '').length <= maxLineLength;
+    if (!fits && word) lines.push(current.trimEnd());
+    current = fits || !word ? longer : `${indent}    ${word}`;
+  }
+  return [...lines, current];
+}

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { readCluster } from '../../stack/checks';
+import { loadStack } from '../../stack/compose/load';
+import { seemsOneNode } from './one-node';
+
+function judge(service: string, volume = '', nodes?: string) {
+  const text = `services: {db: {image: x, ${service}}}\nvolumes: {rows: {${volume}}}`;
+  const loaded = loadStack({ files: [{ name: 's.yml', text }], folder: '/', env: {} });
+  return seemsOneNode({
+    loaded: [{ stack: 's', loaded }],
+    cluster: nodes ? readCluster(`nodes: [${nodes}]`) : undefined,
+  });
+}
+
+const placed = (text: string) => `deploy: {placement: {${text}}}`;
+
+it('takes a project for one node unless its placement or storage suggests more', () => {
+  expect([
+    judge(''),
+    judge(placed('constraints: [node.role == manager]')),
+    judge('', 'driver_opts: {type: none}'),
+  ]).not.toContain(false);
+  expect([
+    judge(placed('constraints: [node.labels.db == true]')),
+    judge(placed('max_replicas_per_node: 1')),
+    judge('', 'driver_opts: {type: nfs4}'),
+    judge('', 'driver: rexray'),
+  ]).not.toContain(true);
+});
+
+it('believes a known swarm more than the files', () => {
+  expect(judge(placed('max_replicas_per_node: 1'), '', '{name: a, role: manager}')).toBe(true);
+  expect(judge('', '', '{name: a, role: manager}, {name: b}')).toBe(false);
+});

@@ -1,0 +1,27 @@
+// Many swarms have a single node, where no task can move away from its data.
+import type { ComposeService } from '../../stack/compose/types';
+import type { Analysis } from './analysis';
+
+/** Every single node is a manager, and most run Linux, so people write these constraints without a second node. */
+const holdsOnOneNode = /^\s*node\.(?:role\s*==\s*manager|platform\.os\s*==\s*linux)\s*$/i;
+
+function isPlaced({ deploy }: ComposeService): boolean {
+  const { constraints = [], preferences = [], max_replicas_per_node } = deploy?.placement ?? {};
+  return (
+    preferences.length > 0 || Boolean(max_replicas_per_node) || constraints.some((text) => !holdsOnOneNode.test(text))
+  );
+}
+
+/** True if neither the known swarm nor any placement or shared storage suggests a second node. */
+export function seemsOneNode({ loaded, cluster }: Pick<Analysis, 'loaded' | 'cluster'>): boolean {
+  if (cluster?.nodes) return cluster.nodes.length === 1;
+
+  return loaded.every(({ loaded: { config } }) => {
+    const hasSharedStorage = Object.values(config.volumes).some(
+      ({ driver = 'local', driver_opts }) => driver !== 'local' || networkTypes.test(String(driver_opts?.type)),
+    );
+    return !hasSharedStorage && !Object.values(config.services).some(isPlaced);
+  });
+}
+
+const networkTypes = /^(?:nfs|cifs|smb|ceph|glusterfs)/i;
