@@ -19,6 +19,7 @@ const titles: Readonly<Record<keyof typeof families, string>> = {
   updates: 'Updates',
   tasks: 'Tasks',
   nodes: 'Nodes',
+  commands: 'Errors of Docker’s commands',
   unchecked: 'What Swarmscope couldn’t check',
 };
 

@@ -71,10 +71,10 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
 }
 
 function reportOne(found: JudgedPlan, call: Call): Outcome {
-  const { gate, plans, basis } = call;
+  const { gate, plans, basis, isOneNode } = call;
   return {
     report: planReport(found, gate),
-    ...drawn((isVerbose) => reportOfPlan(found, { gate, basis, isVerbose }), plans, call),
+    ...drawn((isVerbose) => reportOfPlan(found, { gate, basis, isOneNode, isVerbose }), plans, call),
     status: passGate(plans, call),
   };
 }
@@ -89,7 +89,7 @@ function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly Judge
 }
 
 function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outcome {
-  const { values, gate, plans, unread, basis, cluster, base, difference } = call;
+  const { values, gate, plans, unread, basis, cluster, base, difference, isOneNode } = call;
   const filesAt = (index: number) => basis.stacks[index]?.files ?? [];
   const all = [...plans, ...unread.map((stack, index) => refusedPlan(stack, filesAt(plans.length + index)[0]))];
   const stacks = all.map((plan, index) => ({ plan, files: filesAt(index) }));
@@ -97,10 +97,10 @@ function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outco
   const withFile = new Set([...all.map(({ stack }) => stack), ...neighbours.map(({ name }) => name)]);
   const running = new Set(cluster?.services?.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []));
   const runningWithoutFile = [...running].filter((name) => !withFile.has(name)).sort();
-  const options = { gate, basis, skipped: skippedFiles(folders), runningWithoutFile };
+  const options = { gate, basis, isOneNode, skipped: skippedFiles(folders), runningWithoutFile };
   const reportWith = (isVerbose: boolean) =>
     base && difference
-      ? reportOfChange(all, { gate, basis, difference, skipped: base.skipped, isVerbose })
+      ? reportOfChange(all, { gate, basis, isOneNode, difference, skipped: base.skipped, isVerbose })
       : reportOfFolder(all, { ...options, isVerbose });
 
   const repaired = difference?.repaired.map(({ code, message }) => ({ code, message: english(message) }));

@@ -8,6 +8,7 @@ import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import { analyse } from '../trials/analysis/analyse';
 import type { TrialRequest } from '../trials/analysis/analysis';
 import type { RequestWithTrial } from '../trials/analysis/complete';
+import { seemsOneNode } from '../trials/analysis/one-node';
 import { profileOf } from '../trials/analysis/trial';
 import type { CompleteStack } from '../trials/complete/fitting/complete-stack';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
@@ -94,6 +95,7 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
   return {
     ...(await outside.hiddenIn(result, { stacks: change?.loaded ?? completed, project, known: cluster })),
     cluster,
+    isOneNode: seemsOneNode(analysis),
     base: change?.base,
     tried: completed,
     /** Lists the stacks of `plans` in their order, and then those of `unread`. */

@@ -41,6 +41,8 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
   /** The other codes that commands were released with. Outputs keep them, and inputs take all. */
   readonly codeIn?: { readonly check?: string; readonly doctor?: string };
   readonly page: Page;
+  /** What Docker, a proxy or a client library says about it. */
+  readonly errorTexts?: readonly RegExp[];
 
   /** The level of a problem that is new and sure. Without one, an error is a failure, and a warning at most a doubt. */
   readonly level?: Level;

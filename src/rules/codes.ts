@@ -2,6 +2,7 @@
 import type { Trouble } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
+import { closestSpelling } from '../formats/spelling';
 import type { Level, Problem } from '../problems/problem';
 import type { Cause } from './cause';
 import { releasedCodes } from './cause';
@@ -56,4 +57,13 @@ export function faultOfCode(word: string): string | undefined {
 
   const meant = closestSpelling(word, allCodes);
   return `"${word}" isn't a code. ${meant ? `Did you mean "${meant}"?` : 'Each message ends with its code in brackets'}`;
+}
+
+/** In characters. The start of a longer text decides. */
+const maxErrorLength = 2_000;
+
+/** Returns the causes whose error texts a message or a line of a log has. */
+export function causesOfError(text: string): Cause[] {
+  const start = text.slice(0, maxErrorLength).replace(/\s+/g, ' ');
+  return causes.filter(({ errorTexts }) => errorTexts?.some((pattern) => pattern.test(start)));
 }

@@ -1,5 +1,15 @@
 // The one list of all causes.
 import type { Cause } from './cause';
+import {
+  concurrentUpdate,
+  fixedSetting,
+  nameTaken,
+  notAManager,
+  notAttachable,
+  nothingToRollBack,
+  objectInUse,
+  unknownObject,
+} from './commands/refusals';
 import { brokenConnection } from './connections/broken-connection';
 import { idleTimeout } from './connections/idle-timeout';
 import { loggedError } from './connections/logged-error';
@@ -442,6 +452,16 @@ export const families = {
     certificateExpiry,
     singleManager,
     twoManagers,
+  ],
+  commands: [
+    notAttachable,
+    notAManager,
+    nameTaken,
+    unknownObject,
+    objectInUse,
+    concurrentUpdate,
+    fixedSetting,
+    nothingToRollBack,
   ],
   unchecked: [
     programSettings,

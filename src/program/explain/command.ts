@@ -3,7 +3,7 @@ import { readCommandLine } from '../options/read';
 import { didYouMean } from '../options/words';
 import { UsageError } from '../usage';
 import type { Explanation } from './explanations';
-import { allExplanations } from './explanations';
+import { allExplanations, explainError } from './explanations';
 import { explainSymptom } from './symptoms';
 
 const json = (value: unknown): string => JSON.stringify(value, null, 2);
@@ -37,8 +37,9 @@ export async function explain(args: readonly string[]): Promise<number> {
     return 0;
   }
 
-  const page = all.get(code) ?? explainSymptom(asked);
-  if (!page && code.includes(' ')) throw new UsageError('give one code at most');
+  const page = all.get(code) ?? explainError(asked) ?? explainSymptom(asked);
+  if (!page && code.includes(' '))
+    throw new UsageError('give one code at most, or an error whose cause Swarmscope knows');
   if (!page)
     throw new UsageError(
       `'${code}' isn't a code${didYouMean(code, [...all.keys()])}\nRun 'swarmscope explain' for a list of codes`,

@@ -33,6 +33,11 @@ it('explain prints a page as text, Markdown or JSON, with the other codes of its
   );
 });
 
+it('explain takes a pasted error, and invents no cause for another text', async () => {
+  expect((await run(explain, 'desc = network shop not manually attachable.')).out).toContain('--attachable');
+  await expect(explain(['the quick brown fox'])).rejects.toThrow('an error whose cause');
+});
+
 it('explain refuses a word that is no code, and suggests one', async () => {
   await expect(explain(['crashloop'])).rejects.toThrow("Did you mean 'crash-loop'?");
   await expect(explain(['constructor'])).rejects.toThrow("isn't a code\n");

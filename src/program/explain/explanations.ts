@@ -1,4 +1,4 @@
-import { allCodes, causeOf, causesWithCode } from '../../rules/codes';
+import { allCodes, causeOf, causesOfError, causesWithCode } from '../../rules/codes';
 import { fullPageText } from '../../rules/page';
 
 export interface Explanation {
@@ -15,4 +15,11 @@ export function allExplanations(): ReadonlyMap<string, Explanation> {
     markdown: causesWithCode(code).map(fullPageText).join('\n\n'),
   });
   return new Map(allCodes.map((code) => [code, explain(code)]));
+}
+
+/** Returns the pages of the causes behind a pasted error. */
+export function explainError(text: string): Explanation | undefined {
+  const found = causesOfError(text);
+  const [first] = found;
+  return first && { code: first.code, title: first.page.title, markdown: found.map(fullPageText).join('\n\n') };
 }

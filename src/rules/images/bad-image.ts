@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const badImage: Cause = {
   code: 'bad-image',
+  errorTexts: [/invalid reference format|is not a valid repository\/tag/i],
   isAboutFile: true,
   whileRunning: 'settled',
   page: {

@@ -20,6 +20,7 @@ import { withRestart } from '../tasks/given-up';
 
 export const imageMissing: Cause = {
   code: 'image-missing',
+  errorTexts: [/No such image|manifest unknown|no matching manifest for/i],
   page: {
     title: 'A node can’t pull an image',
     what: 'A node rejects tasks because it can’t get their image. Since Docker 29.7, the task has the registry’s own error. Earlier engines report "No such image" for a wrong name, for a missing login and for an unreachable registry alike.',

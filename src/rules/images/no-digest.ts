@@ -9,6 +9,7 @@ import { limitOf, namesOf } from '../on-copy';
 
 export const noDigest: Cause = {
   code: 'no-digest',
+  errorTexts: [/could not be accessed on a registry to record/i],
   isRemark: true,
   isUsualDoubt: true,
   page: {

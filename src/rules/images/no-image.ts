@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const noImage: Cause = {
   code: 'no-image',
+  errorTexts: [/no image specified|image reference must be provided/i],
   isAboutFile: true,
   whileRunning: 'settled',
   page: {

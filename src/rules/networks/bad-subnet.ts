@@ -2,6 +2,9 @@ import type { Cause } from '../cause';
 
 export const badSubnet: Cause = {
   code: 'bad-subnet',
+  errorTexts: [
+    /ipam configuration: |invalid CIDR address|no matching subnet for gateway|must have a corresponding subnet/i,
+  ],
   stopsTasks: {},
   whileRunning: 'settled',
   page: {

@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const localNetwork: Cause = {
   code: 'local-network',
+  errorTexts: [/cannot be used with services|is declared as external, but it is not in the right scope/i],
   stopsTasks: {},
   whileRunning: 'settled',
   page: {

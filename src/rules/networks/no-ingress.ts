@@ -6,6 +6,7 @@ import type { Sign } from '../in-swarm';
 
 export const noIngress: Cause = {
   code: 'no-ingress',
+  errorTexts: [/no ingress network is present/i],
   page: {
     title: 'The ingress network is missing',
     what: 'The routing mesh needs an ingress network, and this swarm has none.',

@@ -10,6 +10,7 @@ import { networkReplacementFix } from './replacement';
 
 export const subnetFull: Cause = {
   code: 'subnet-full',
+  errorTexts: [/could not find an available IP|no available (?:IPv4 )?addresses/i],
   page: {
     title: 'A network runs out of addresses',
     what: 'Each task, each virtual IP and each node on a network needs an address. None is left, so additional tasks stay in the state "new".',

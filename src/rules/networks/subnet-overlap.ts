@@ -3,6 +3,7 @@ import type { Cause, TroubleOf } from '../cause';
 
 export const subnetOverlap: Cause = {
   code: 'subnet-overlap',
+  errorTexts: [/Pool overlaps with other one/i],
   stopsTasks: {},
   whileRunning: 'settled',
   page: {

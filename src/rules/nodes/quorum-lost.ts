@@ -6,6 +6,7 @@ import type { Sign } from '../in-swarm';
 
 export const quorumLost: Cause = {
   code: 'quorum-lost',
+  errorTexts: [/swarm does not have a leader/i],
   page: {
     title: 'Too few managers reach each other',
     what: 'The managers can elect a leader only while more than half of them reach each other. This majority is called the quorum.',

@@ -6,6 +6,7 @@ import type { Sign } from '../in-swarm';
 
 export const swarmLocked: Cause = {
   code: 'swarm-locked',
+  errorTexts: [/Swarm is encrypted and needs to be unlocked/i],
   page: {
     title: 'A manager waits for its unlock key',
     what: 'The swarm has autolock turned on, so a manager that restarts can’t read its data until you unlock it.',

@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const badConstraint: Cause = {
   code: 'bad-constraint',
+  errorTexts: [/constraint expected one operator/i],
   page: {
     title: 'The engine can’t read this constraint',
     what: 'The engine refuses the service.',

@@ -3,6 +3,7 @@ import { findPendingTasks } from './no-suitable-node.in-swarm';
 
 export const noSuitableNode: Cause = {
   code: 'no-suitable-node',
+  errorTexts: [/no suitable node/i],
   stopsTasks: {},
   differsByValue: true,
   whileRunning: 'settled',

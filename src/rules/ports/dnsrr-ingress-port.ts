@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const dnsrrIngressPort: Cause = {
   code: 'dnsrr-ingress-port',
+  errorTexts: [/ingress mode can't be used with dnsrr mode/i],
   page: {
     title: 'The endpoint mode dnsrr does not allow ports on the routing mesh',
     what: 'The engine refuses the service.',

@@ -7,6 +7,7 @@ import { effectOf } from '../on-copy';
 
 export const heldPort: Cause = {
   code: 'held-port',
+  errorTexts: [/port is already allocated|bind: address already in use/i],
   isRemark: true,
   page: {
     title: 'A container holds a port that a service publishes',

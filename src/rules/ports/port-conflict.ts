@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const portConflict: Cause = {
   code: 'port-conflict',
+  errorTexts: [/port '\d+' is already in use by service|duplicate published ports provided/i],
   whileRunning: 'settled',
   page: {
     title: 'Another service already publishes this port',

@@ -3,6 +3,7 @@ import { proxyError } from './proxy-error';
 
 export const copiedRouter: Cause = {
   code: 'copied-router',
+  errorTexts: [/router defined multiple times/i],
   leadsTo: proxyError,
   whileRunning: 'harms-requests',
   page: {

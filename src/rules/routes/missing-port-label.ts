@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const missingPortLabel: Cause = {
   code: 'missing-port-label',
+  errorTexts: [/port is missing/i],
   connectionResult: 'fails',
   page: {
     title: 'Traefik does not know the port of the service',

@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const oldClient: Cause = {
   code: 'old-client',
+  errorTexts: [/client version \S+ is too old/i],
   mayExplainFailure: true,
   page: {
     title: 'The engine refuses this client’s API version',

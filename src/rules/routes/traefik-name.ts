@@ -3,6 +3,7 @@ import { proxyError } from './proxy-error';
 
 export const unknownTraefikName: Cause = {
   code: 'traefik-name',
+  errorTexts: [/(?:middleware|the service) \\?"[^"]+" does not exist/i],
   leadsTo: proxyError,
   whileRunning: 'harms-requests',
   page: {

@@ -3,6 +3,7 @@ import { proxyError } from './proxy-error';
 
 export const unknownEntryPoint: Cause = {
   code: 'unknown-entry-point',
+  errorTexts: [/entry ?point (?:"[^"]*" )?doesn't exist/i],
   leadsTo: proxyError,
   page: {
     title: 'Traefik doesn’t have this entry point',

@@ -3,6 +3,7 @@ import type { Cause } from '../cause';
 
 export const fixedContents: Cause = {
   code: 'fixed-contents',
+  errorTexts: [/only updates to Labels are allowed/i],
   whileRunning: 'settled',
   page: {
     title: 'You can’t change the contents of secrets and configs',

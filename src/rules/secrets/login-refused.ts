@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const loginRefused: Cause = {
   code: 'login-refused',
+  errorTexts: [/password authentication failed|Access denied for user|\bWRONGPASS\b|\bNOAUTH\b/i],
   connectionResult: 'fails',
   page: {
     title: 'The server refuses the client’s login',

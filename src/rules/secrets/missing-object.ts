@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const missingObject: Cause = {
   code: 'missing-object',
+  errorTexts: [/is declared as external, but could not be found|\b(?:secrets?|configs?) not found: /i],
   whileRunning: 'settled',
   page: {
     title: 'The swarm lacks an object that the stack needs',

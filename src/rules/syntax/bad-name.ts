@@ -2,6 +2,9 @@ import type { Cause } from '../cause';
 
 export const badName: Cause = {
   code: 'bad-name',
+  errorTexts: [
+    /name must be (?:valid as a DNS name component|63 characters or fewer|provided)|invalid name, only 64|invalid stack name/i,
+  ],
   isAboutFile: true,
   whileRunning: 'settled',
   page: {

@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const badValue: Cause = {
   code: 'bad-value',
+  errorTexts: [/\bservices\.\S+ must be (?:an? |one of)/i],
   isAboutFile: true,
   differsByValue: true,
   whileRunning: 'settled',

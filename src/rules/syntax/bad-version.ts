@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const badVersion: Cause = {
   code: 'bad-version',
+  errorTexts: [/unsupported Compose file version|version mismatched between two composefiles/i],
   isAboutFile: true,
   whileRunning: 'settled',
   page: {

@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const ignoredKey: Cause = {
   code: 'ignored-key',
+  errorTexts: [/Ignoring (?:unsupported|deprecated) options/i],
   isAboutFile: true,
   whileRunning: 'settled',
   page: {

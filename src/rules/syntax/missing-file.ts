@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const missingFile: Cause = {
   code: 'missing-file',
+  errorTexts: [/data must be larger than 0/i],
   level: 'harm',
   page: {
     title: 'A file that the stack needs is missing or empty',

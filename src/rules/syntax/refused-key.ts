@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const refusedKey: Cause = {
   code: 'refused-key',
+  errorTexts: [/Configuration contains forbidden properties|Compose file contains unsupported options/i],
   isAboutFile: true,
   differsByValue: true,
   whileRunning: 'settled',

@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const undeclaredObject: Cause = {
   code: 'undeclared',
+  errorTexts: [/undefined (?:network|volume|secret|config) /i],
   isAboutFile: true,
   whileRunning: 'settled',
   page: {

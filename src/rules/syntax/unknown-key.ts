@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const unknownKey: Cause = {
   code: 'unknown-key',
+  errorTexts: [/Additional property \S+ is not allowed/i],
   isAboutFile: true,
   differsByValue: true,
   whileRunning: 'settled',

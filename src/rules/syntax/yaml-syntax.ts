@@ -2,6 +2,7 @@ import type { Cause } from '../cause';
 
 export const yamlSyntax: Cause = {
   code: 'yaml-syntax',
+  errorTexts: [/\byaml: (?:line \d+|unmarshal errors)/i, /top-level object must be a mapping/i],
   isAboutFile: true,
   differsByValue: true,
   whileRunning: 'settled',

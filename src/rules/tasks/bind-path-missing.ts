@@ -15,6 +15,7 @@ import { withRestart } from './given-up';
 
 export const bindPathMissing: Cause = {
   code: 'bind-path-missing',
+  errorTexts: [/bind source path does not exist/i],
   page: {
     title: 'A node lacks the path of a bind mount',
     what: 'A service mounts a file or folder of its node, but the node doesn’t have that path. A swarm neither creates nor copies it.',

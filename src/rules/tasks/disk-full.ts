@@ -7,6 +7,7 @@ import { withRestart } from './given-up';
 
 export const diskFull: Cause = {
   code: 'disk-full',
+  errorTexts: [/no space left on device/i],
   page: {
     title: 'A node’s disk is full',
     what: 'A node can’t start containers, and reports "no space left on device".',

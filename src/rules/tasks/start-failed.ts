@@ -16,6 +16,7 @@ import { withRestart } from './given-up';
 
 export const startFailed: Cause = {
   code: 'start-failed',
+  errorTexts: [/executable file not found in \$PATH|exec format error/i],
   isTaskFailure: true,
   page: {
     title: 'A container can’t start',

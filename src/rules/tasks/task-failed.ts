@@ -7,6 +7,7 @@ import { explainCrash, explainPrunedEnds } from './crash';
 
 export const taskFailed: Cause = {
   code: 'task-failed',
+  errorTexts: [/task: non-zero exit \(\d+\)(?!: dockerexec)/i],
   isTaskFailure: true,
   page: {
     title: 'A task has failed',

@@ -15,6 +15,7 @@ import { withRestart } from './given-up';
 
 export const failingHealthCheck: Cause = {
   code: 'unhealthy',
+  errorTexts: [/dockerexec: unhealthy container/i],
   isTaskFailure: true,
   page: {
     title: 'A health check fails',

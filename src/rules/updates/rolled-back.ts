@@ -11,6 +11,7 @@ import { healthCheckFix } from '../tasks/unhealthy';
 
 export const rolledBack: Cause = {
   code: 'rolled-back',
+  errorTexts: [/rolled back due to failure|rollback completed/i],
   page: {
     title: 'An update was rolled back',
     what: 'The swarm or an operator has undone the last update of a service. The service doesn’t run the version that was deployed last.',

@@ -3,6 +3,7 @@ import type { Cause } from '../cause';
 
 export const badVariable: Cause = {
   code: 'bad-variable',
+  errorTexts: [/invalid interpolation format/i],
   isAboutFile: true,
   whileRunning: 'settled',
   page: {

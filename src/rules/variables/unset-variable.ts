@@ -3,6 +3,7 @@ import type { Cause } from '../cause';
 
 export const unsetVariable: Cause = {
   code: 'unset-variable',
+  errorTexts: [/required variable \S+ is missing a value/i],
   isAboutFile: true,
   whileRunning: 'settled',
   page: {

@@ -1,0 +1,88 @@
+// The errors of Docker's commands that no stack file shows. Only `explain` names these causes.
+import type { Cause } from '../cause';
+
+export const notAttachable: Cause = {
+  code: 'not-attachable',
+  errorTexts: [/not manually attachable/i],
+  page: {
+    title: 'A standalone container can’t join an overlay network',
+    what: 'Only the tasks of services may join an overlay network, unless it was created as attachable. That can’t be changed later.',
+    fix: 'Create the network again with `--attachable`, or with `attachable: true` in the stack file.',
+  },
+};
+
+export const notAManager: Cause = {
+  code: 'not-a-manager',
+  errorTexts: [/This node is not a swarm manager/i],
+  page: {
+    title: 'The engine isn’t a manager',
+    what: 'Only a manager answers the commands for services, stacks, secrets and nodes. This engine is a worker, or in no swarm.',
+    fix: 'Run the command on a manager, or point `--host` or `--context` to one. `docker swarm init` starts a new swarm.',
+  },
+};
+
+export const nameTaken: Cause = {
+  code: 'name-taken',
+  errorTexts: [
+    /name conflicts with an existing object|(?:network with name|secret|config) \S+ already exists|ingress network \(\w+\) is already present/i,
+  ],
+  page: {
+    title: 'An object with that name exists',
+    what: 'A swarm has one service, network, secret or config of each name, and one ingress network.',
+    fix: 'Choose another name, or update or remove the existing object. A stack uses an existing network, secret or config if you declare it as `external`.',
+  },
+};
+
+export const unknownObject: Cause = {
+  code: 'unknown-object',
+  errorTexts: [
+    /no such (?:task or )?service|\b(?:service|network|node|secret|config|plugin) \S+ not found|nothing found in stack/i,
+  ],
+  page: {
+    title: 'No object has that name',
+    what: 'The command names something that this engine doesn’t have. In a stack, a name starts with the stack’s name, as in `shop_web`. A deployment right after `docker stack rm` can also miss a network that is still being removed.',
+    fix: 'List the objects, as with `docker service ls`, and use the full name. Check which engine your Docker context points to.',
+  },
+};
+
+export const objectInUse: Cause = {
+  code: 'object-in-use',
+  errorTexts: [/is in use by (?:service|task|the following)|has active endpoints|ingress network cannot be removed/i],
+  page: {
+    title: 'An object is still in use',
+    what: 'Docker doesn’t remove a network, secret or config while a service or a container uses it. A removed service’s tasks keep their networks until they have stopped.',
+    fix: 'Remove it from the services that the error names. If you have just removed them, wait until their tasks are gone.',
+  },
+};
+
+export const concurrentUpdate: Cause = {
+  code: 'concurrent-update',
+  errorTexts: [/update out of sequence/i],
+  page: {
+    title: 'The object has changed meanwhile',
+    what: 'An update names the version that it was made from. Another client or the swarm itself has written a newer one since.',
+    fix: 'Run the command again. Don’t let two jobs deploy the same stack at once.',
+  },
+};
+
+export const fixedSetting: Cause = {
+  code: 'fixed-setting',
+  errorTexts: [
+    /service mode change is not allowed|renaming services is not supported|can only be used with replicated/i,
+  ],
+  page: {
+    title: 'A service’s name and mode can’t change',
+    what: 'A service keeps its name, and stays replicated or global. A global service has no number of replicas.',
+    fix: 'Remove the service, and create it again. To avoid an outage, create it under another name first.',
+  },
+};
+
+export const nothingToRollBack: Cause = {
+  code: 'nothing-to-roll-back',
+  errorTexts: [/does not have a previous spec/i],
+  page: {
+    title: 'A service has no earlier version',
+    what: 'Docker keeps only the spec from before the latest update. A new service has none, and an automatic rollback uses it up.',
+    fix: 'Deploy or update the service with the settings that you want.',
+  },
+};
