@@ -17,7 +17,7 @@ const stack = `services:
     deploy: {placement: {constraints: [node.hostname == swarm-1]}}
   far:
     image: nginx:alpine
-    deploy: {placement: {constraints: [node.hostname == swarm-2]}}
+    deploy: {endpoint_mode: dnsrr, placement: {constraints: [node.hostname == swarm-2]}}
   bad:
     image: alpine
     command: a-program-that-is-not-in-the-image
@@ -58,6 +58,7 @@ describe.skipIf(!has('docker') || !has('script'))(
         expect(await run('drls')).toMatch(new RegExp(`${web} +replicated +1/1`));
         expect(await run(`drstack ${shell}`)).toContain(`${shell}_far.1`);
         expect(await run(`drvip ${web}`)).toMatch(/^10\.0\.\d+\.\d+\/24/);
+        expect(await run(`drvip ${shell}_far`)).toContain(`${shell}_far has no virtual IP`);
 
         // `script` provides a terminal for the shell. The keys are typed once the program has printed `awaited`.
         const typing = (awaited: string, keys: string) =>
@@ -67,6 +68,7 @@ describe.skipIf(!has('docker') || !has('script'))(
         expect(await run(`drlogs ${web}`, typing('@swarm-1', '\\003'))).toMatch(/@swarm-1 +\|[\s\S]*\^C/);
 
         expect(await run(`drscale ${web} 2 -d; ${spec('Mode.Replicated.Replicas')}`)).toContain('<2>');
+        expect(await run(`drscale ${web}=1 -d; ${spec('Mode.Replicated.Replicas')}`)).toContain('<1>');
         expect(await run(`drscale nothing 2`)).toMatch(/service nothing not found/);
         const image = spec('TaskTemplate.ContainerSpec.Image');
         const settled = () =>

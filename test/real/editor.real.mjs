@@ -165,7 +165,7 @@ async function compareArrows(swarm, workbench) {
   // The servers have no pages, so a 404 response proves that the connection works.
   const answers = (host) => workbench.until(async () => /404/.test(await request(host)), `an answer from ${host}`);
 
-  await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+  await workbench.runCommand('Swarmscope: Show Map');
   const map = await workbench.webview('#counts');
   await map.locator('[data-view="connections"]').click();
   const arrow = (host, status) =>

@@ -72,7 +72,7 @@ export default async function test(swarm, step, workbench) {
     await swarm.replicas('shop_web', '2/2');
     await workbench.openContainer('Swarmscope');
     await connect(workbench, manager.socket);
-    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+    await workbench.runCommand('Swarmscope: Show Map');
     const [busy] = (await swarm.docker('service', 'ps', '--format', '{{.Node}}', 'shop_web')).split('\n');
     const cpus = Number(await swarm.docker('info', '--format', '{{.NCPU}}'));
     assert.match(await hover('Nodes', busy), new RegExp(`CPUs: 0.25 of ${cpus} reserved.*Memory: 256MiB of `, 's'));
@@ -115,7 +115,7 @@ export default async function test(swarm, step, workbench) {
     await workbench.reload();
     await workbench.statusItem('No quorum · no data yet');
     await workbench.row('Nodes', 'no data yet');
-    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+    await workbench.runCommand('Swarmscope: Show Map');
     await (await banner()).waitFor();
     await workbench.shot('reloaded-dark');
     await (await workbench.row('Services', 'No quorum')).click();
@@ -125,7 +125,7 @@ export default async function test(swarm, step, workbench) {
       .waitFor();
     await workbench.themeOfShots('light');
     await workbench.shot('diagnosis-light');
-    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+    await workbench.runCommand('Swarmscope: Show Map');
     await Promise.all(others.map((node) => node.powerOn()));
     await recovers();
     await workbench.row('Services', 'shop');

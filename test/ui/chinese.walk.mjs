@@ -75,7 +75,7 @@ export default async function walk(workbench, step) {
     await frame.locator('#name').press('Enter');
     await frame.locator('#history li').first().waitFor();
     assert.match(await frame.locator('#trace').innerText(), /容器/);
-    assert.equal((await frame.locator('button.ask.primary').innerText()).trim(), '查询');
+    assert.equal((await frame.locator('#form > button[data-text=ask]').innerText()).trim(), '查询');
     await workbench.shot('dns');
   });
 

@@ -56,7 +56,7 @@ async function ask(workbench, frame, { from, node, name, type = 'A' }) {
   await frame.locator('#name').fill(name);
   await frame.locator('#type').selectOption(type);
   const before = await frame.locator('#history li').count();
-  await frame.locator('#form button.primary').click();
+  await frame.locator('#form > button[data-text=ask]').click();
   await workbench.until(async () => (await frame.locator('#history li').count()) > before, `the answer to ${name}`);
   return frame.locator('#answer').innerText();
 }

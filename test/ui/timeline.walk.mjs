@@ -57,7 +57,7 @@ export default async function walk(workbench, step) {
     await page.locator('#only', { hasText: 'web.1' }).waitFor();
     assert.equal(await page.locator('tr', { hasText: 'web.2' }).count(), 0);
     await workbench.row('Services', /^Task 1.*Starting/);
-    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+    await workbench.runCommand('Swarmscope: Show Map');
     await workbench.activeTab('Map · PAST');
     await workbench.shot('topology');
     await page.locator('#now').click();

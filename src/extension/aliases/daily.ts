@@ -20,6 +20,7 @@ const container = (service: string) =>
   `docker ps -q -n 1 -f status=running -f "label=com.docker.swarm.service.name=${service}"`;
 const notHere = `'No task of this service runs on this node. Its tasks:'`;
 const places = `docker service ps -f desired-state=running --format '{{.Name}}  {{.Node}}'`;
+const noVirtualIp = '{{.Spec.Name}} has no virtual IP: it uses dnsrr, or is on no overlay network.';
 
 export function dailyAliases(): DailyAlias[] {
   const alias = (usage: string, about: string, text: string, bodies?: DailyAlias['bodies']): DailyAlias => {
@@ -50,7 +51,11 @@ export function dailyAliases(): DailyAlias[] {
     alias(
       'drscale SERVICE NUMBER',
       t('Sets the number of replicas of a service'),
-      'docker service scale "${@:3}" "$1=$2"',
+      'case "$1" in *=*) docker service scale "$@" ;; *) docker service scale "${@:3}" "$1=$2" ;; esac',
+      {
+        fish: `if string match -q -- '*=*' $argv[1]; docker service scale $argv; else; docker service scale $argv[3..] "$argv[1]=$argv[2]"; end`,
+        powershell: `if ($args[0] -like '*=*') { docker service scale @args } else { docker service scale @($args | Select-Object -Skip 2) "$($args[0])=$($args[1])" }`,
+      },
     ),
     alias(
       'drimage SERVICE IMAGE',
@@ -61,7 +66,7 @@ export function dailyAliases(): DailyAlias[] {
     alias(
       'drvip SERVICE',
       t('Prints the virtual IPs of a service'),
-      `docker service inspect --format '{{range .Endpoint.VirtualIPs}}{{.Addr}} {{end}}' "$@"`,
+      `docker service inspect --format '{{range .Endpoint.VirtualIPs}}{{.Addr}} {{else}}${noVirtualIp}{{end}}' "$@"`,
     ),
     alias(
       'drdeploy FILE STACK',

@@ -38,6 +38,12 @@ describe('TALK-23: the shell aliases from the talk', () => {
     expect(aliasText(['drmai'], 'bash')).toContain('# Keep the -q: docker images -a alone');
   });
 
+  it('drscale takes a service and a number in either form', () => {
+    const text = aliasText(['drscale'], 'bash');
+    expect(inBash(text, 'drscale web 2 -d')).toBe('docker service scale -d web=2');
+    expect(inBash(text, 'drscale web=2 api=3')).toBe('docker service scale web=2 api=3');
+  });
+
   it('every alias has a definition for each shell, and only the selected aliases are written', () => {
     for (const shell of shells) {
       const text = aliasText(names, shell);

@@ -20,7 +20,7 @@ export function dnsHtml(options: PageOptions): string {
 <label class="wide"><span data-text="name">Name</span><input id="name" list="names" autocomplete="off" spellcheck="false" maxlength="300" data-hint="nameHint"></label>
 <datalist id="names"></datalist>
 <label><span class="unseen" data-text="type">Type</span><select id="type">${recordTypes.map((type) => `<option>${type}</option>`).join('')}</select></label>
-<button class="ask primary" data-text="ask">Ask</button>
+<button class="ask" data-text="ask">Ask</button>
 <button type="button" id="watch-toggle" data-text="watch">Watch</button>
 <button class="ask" type="button" id="every-service" data-text="everyService">Ask from Everywhere</button>
 <details id="more"><summary data-text="more">More</summary>
@@ -43,12 +43,15 @@ export function dnsHtml(options: PageOptions): string {
 <div id="start" hidden></div>
 <p id="age" hidden><span id="age-text"></span><button type="button" class="small" id="age-again" data-text="again">Ask again</button></p>
 <div id="everywhere"></div>
+<div id="answered">
+<button type="button" id="to-steps" data-text="trace" hidden>Steps of the lookup</button>
 <div id="findings"></div>
+</div>
 <ul id="resolvers" hidden></ul>
 <div id="details" hidden>
 <p id="note" hidden></p><div id="spread"></div>
 <div class="pair">
-<div id="trace-column"><h2 data-text="trace">Steps of the lookup</h2><ol id="trace"></ol></div>
+<div id="trace-column" tabindex="-1"><h2 data-text="trace">Steps of the lookup</h2><ol id="trace"></ol></div>
 <div id="dig-column"><h2 data-text="dig">Output in dig’s format</h2><pre id="answer"></pre></div>
 </div>
 </div>

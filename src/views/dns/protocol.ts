@@ -31,7 +31,7 @@ export interface Asker {
 
 export interface Target {
   readonly address: string;
-  readonly kind: 'vip' | 'task' | 'container' | 'gone' | 'unknown';
+  readonly kind: 'vip' | 'old-vip' | 'task' | 'container' | 'gone' | 'unknown';
   readonly owner: string;
   readonly node?: string;
   /** A VIP's network, and the tasks behind the VIP. */
@@ -58,6 +58,8 @@ export interface Cause {
   /** The failure's cause in a few words, for the history list. */
   readonly brief?: string;
   readonly advice?: string;
+  /** Explains a term that the text rests on. */
+  readonly hover?: string;
   readonly fixes?: readonly Fix[];
   /** True if this is only a note, and nothing fails. */
   readonly isNote?: boolean;

@@ -1,4 +1,5 @@
 import { t } from '../model/l10n';
+import { termHovers } from '../model/terms';
 
 export function pageStrings(): Record<string, string> {
   return {
@@ -22,6 +23,9 @@ export function pageStrings(): Record<string, string> {
     createService: t('Create Service'),
     askedFrom: t('from {0}', '{0}'),
     virtual: t('virtual IP on {0}', '{0}'),
+    tasks: t('tasks'),
+    taskHover: termHovers.task(),
+    ingressHover: termHovers.ingress(),
     noAddress: t('no address'),
     noTask: t('no task'),
     showAll: t('Show all {0}', '{0}'),

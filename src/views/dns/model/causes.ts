@@ -94,6 +94,12 @@ function explainFromSpecs(question: string, asker: Asker, directory: Directory):
     };
   if (container && !tasks) return whyContainerUnknown(container, asker, directory);
 
+  if (directory.network(name)?.Name === name)
+    return {
+      text: t('{0} is a network, and only services and containers have names in the DNS.', name),
+      brief: t('a network'),
+    };
+
   const spelled = name.replace(/[._-]\d+$/, '').replace(/[.-]/g, '_');
   const prefixed =
     ranked.find(({ service: { Spec }, service }) => {

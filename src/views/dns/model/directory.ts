@@ -98,16 +98,34 @@ export class Directory {
     );
   }
 
-  /** Describes an address that belongs to no service or container. */
-  placeOf(address: string): string {
-    const node = this.state.nodes.values().find(({ Status }) => Status.Addr === address);
-    if (node) return t('the node {0}', hostname(node));
+  /** Finds the service that a name or alias means for a container, also as `NAME.NETWORK`. */
+  serviceNamed(name: string, asker: Asker): Service | undefined {
+    const wanted = name.toLowerCase().replace(/\.$/, '');
+    const answers = ({ network, names }: Membership) =>
+      asker.networks.includes(network.Name) &&
+      names.some((own) => [own, `${own}.${network.Name}`].some((form) => form.toLowerCase() === wanted));
+
+    return this.services.find((service) => this.memberships(service).some(answers));
+  }
+
+  /** Finds the network whose subnet has an address. `among` limits the search to the networks with these names. */
+  networkWith(address: string, among?: readonly string[]): NetworkResource | undefined {
     const isIn = ({ Subnet = '' }) =>
       ipaddr.isValid(address) &&
       ipaddr.isValidCIDR(Subnet) &&
       addressRecordType(Subnet) === addressRecordType(address) &&
       ipaddr.parse(address).match(ipaddr.parseCIDR(Subnet));
-    const network = this.state.networks.values().find(({ IPAM }) => IPAM?.Config?.some(isIn));
+
+    return this.state.networks
+      .values()
+      .find(({ Name, IPAM }) => (among?.includes(Name) ?? true) && IPAM?.Config?.some(isIn));
+  }
+
+  /** Describes an address that belongs to no service or container. */
+  placeOf(address: string): string {
+    const node = this.state.nodes.values().find(({ Status }) => Status.Addr === address);
+    if (node) return t('the node {0}', hostname(node));
+    const network = this.networkWith(address);
     return network ? t('an address on {0} that belongs to no known container', network.Name) : t('outside the swarm');
   }
 

@@ -8,6 +8,7 @@ import { questionName } from './dig';
 import type { Directory } from './directory';
 import { dnsOutcome } from './distribution';
 import { shortName } from './names';
+import { markOldVip, oldVipCause } from './old-vip';
 import { isAddress } from './query-input';
 
 export type Reply = Pick<DnsReply, 'silent' | 'rcode' | 'answers'>;
@@ -80,7 +81,10 @@ async function success(
   const { asker, directory } = view;
   const targets: Target[] = [];
   const causes: Cause[] = [];
-  for (const target of await findAddressOwners(data.filter(isAddress), view)) {
+  for (const found of await findAddressOwners(data.filter(isAddress), view)) {
+    const target = markOldVip(found, name, view);
+    if (target.kind === 'old-vip') causes.push(oldVipCause(target, name, view));
+
     const owner = target.kind === 'vip' && directory.owners([target.address], asker.networks).get(target.address);
     if (!owner) {
       targets.push(target);
@@ -97,13 +101,18 @@ async function success(
   }
   const sentence =
     targets.length > 0 ? sentenceOf(name, targets) : t('{0} has the {1} record {2}', name, type, data.join(', '));
-  return { sentence, targets, causes };
+  const service = directory.network(name)?.Name === name && directory.serviceNamed(name, asker);
+  const meaning = service && t('This is the service {0}, and not the network of the same name.', service.Spec.Name);
+  return { sentence: meaning ? `${sentence} ${meaning}` : sentence, targets, causes };
 }
 
 const ownerText = ({ owner, node }: Target): string => (node === undefined ? owner : t('{0} on {1}', owner, node));
 
 function sentenceOf(name: string, targets: readonly Target[]): string {
   if (targets.length > 1) {
+    if (targets.filter(({ kind }) => kind === 'old-vip').length === 1)
+      return t('{0} resolves to {1} addresses, one of which is an old virtual IP.', name, targets.length);
+
     return targets.every(({ kind }) => kind === 'task')
       ? t('{0} resolves directly to the addresses of {1} tasks, and the client picks one.', name, targets.length)
       : t('{0} resolves to {1} addresses, and the client picks one.', name, targets.length);

@@ -1,6 +1,7 @@
 import type { LabHttpResponse } from '../../../api';
 import { outcomeText } from '../../model/http-outcome';
 import { t } from '../../model/l10n';
+import { termHovers } from '../../model/terms';
 import type { Cause, Finding, Question } from '../protocol';
 import { troubleCauses } from './causes';
 import type { QueryContext } from './finding';
@@ -36,6 +37,7 @@ export function withPort(
   if (inner && response?.outcome !== 'answer' && !ports.some(({ TargetPort }) => TargetPort === port)) {
     causes.push({
       text: t('{0} is the port that the nodes publish. Other services use the container’s port, {1}.', port!, inner),
+      hover: termHovers.routingMesh(),
       fixes: [
         {
           kind: 'ask',

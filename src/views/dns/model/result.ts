@@ -14,6 +14,7 @@ export function resultText({ finding, outcome, stale, real, question }: Answer):
     return cause ? (cause.brief ?? t('not found')) : t('not checked');
   }
   const ends = finalTargets(finding);
+  if (ends.some(({ kind }) => kind === 'old-vip')) return t('old virtual IP');
   if (finding && !finding.isGood) return ends.length === 0 ? t('no task') : t('has a problem');
   if (ends.length === 0 || question.type === 'PTR') return t('found');
   if (ends.every(({ kind }) => kind === 'task')) return ends.length === 1 ? t('1 task') : t('{0} tasks', ends.length);

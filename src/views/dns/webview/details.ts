@@ -6,8 +6,17 @@ import { createTableElement } from './extras';
 import type { Owners } from './finding';
 import { ownersIn, withOwners } from './finding';
 
+const ingressName = /(?<![\w.-])ingress(?![\w.-])/;
+
+/** Scrolls to the lookup's steps, which a panel of the default height shows only below the answer. */
+export function revealSteps(): void {
+  element('trace-column').scrollIntoView({ block: 'start' });
+  element('trace-column').focus({ preventScroll: true });
+}
+
 export function showDetails(answer: Answer | undefined): void {
   element('details').hidden = !answer?.asker;
+  element('to-steps').hidden = !answer?.asker;
   if (!answer) return;
   const owners = ownersIn(answer.finding);
   element('dig-column').hidden = answer.text === '';
@@ -25,6 +34,7 @@ export function showDetails(answer: Answer | undefined): void {
     place = line.place ?? place;
     const item = make('li', line.outcome);
     item.append(make('strong', '', line.title), withOwners(make('span'), line.detail, owners));
+    if (ingressName.test(`${line.title} ${line.detail}`)) item.title = say('ingressHover');
     trace.append(item);
   }
   showDistribution(answer.distribution, owners);

@@ -62,15 +62,28 @@ export function findingView(
   return view;
 }
 
-export function causeView({ text, advice, fixes = [], isNote }: Cause, fixer: FixRunner): HTMLElement {
+export function causeView({ text, advice, hover, fixes = [], isNote }: Cause, fixer: FixRunner): HTMLElement {
   const words = box('', make('p', '', text), ...(advice ? [make('p', 'quiet', advice)] : []));
+  if (hover) words.title = hover;
   const buttons = fixes.map((fix) => {
-    const made = button(fix.label, () => fixer.run(fix), 'primary');
+    const made = button(fix.label, () => fixer.run(fix));
+    made.dataset.fix = fix.kind;
     const changes = fix.kind === 'command' ? fix.command !== 'showLogs' : fix.kind !== 'ask';
     if (changes && fixer.readOnly) Object.assign(made, { disabled: true, title: say('readOnly') });
     return made;
   });
   return box(isNote ? 'cause note' : 'cause', words, ...buttons);
+}
+
+/** Highlights the first fix, unless the fault is on the map, whose own button for the same repair is highlighted. */
+export function markPrimaryFix(result: HTMLElement): void {
+  if (!result.querySelector('[data-fix="repair"]'))
+    result.querySelector('[data-fix]:enabled')?.classList.add('primary');
+}
+
+function taskLabel(targets: readonly Target[]): HTMLElement[] {
+  if (!targets.some(({ kind }) => kind === 'task')) return [];
+  return [Object.assign(make('small', 'term', say('tasks')), { title: say('taskHover') })];
 }
 
 function diagram({ name, from, targets }: Finding, added: ReadonlySet<Target>): HTMLElement {
@@ -85,6 +98,7 @@ function diagram({ name, from, targets }: Finding, added: ReadonlySet<Target>): 
       tasks.length > 0
         ? box(
             'stage tasks',
+            ...taskLabel(tasks),
             truncatedList(tasks, 8, (some) => some.map(taskView)),
           )
         : box('stage none', say(none)),
@@ -104,7 +118,7 @@ function diagram({ name, from, targets }: Finding, added: ReadonlySet<Target>): 
 }
 
 export function targetView({ address, owner, kind }: Target, detail = ''): HTMLElement {
-  const view = box(kind === 'gone' ? 'target gone' : 'target', make('code', '', address), ' ', make('span', '', owner));
+  const view = box(`target ${kind}`, make('code', '', address), ' ', make('span', '', owner));
   if (detail) view.append(' ', make('span', 'quiet', detail));
   return view;
 }

@@ -4,10 +4,10 @@ import { applyStrings, element, make, say, showOutage } from '../../webview/dom'
 import { shortName } from '../model/names';
 import { formatQueryInput, isAddress, parseQueryInput } from '../model/query-input';
 import type { Answer, Asker, FromPage, Question, ToPage } from '../protocol';
-import { showDetails } from './details';
+import { revealSteps, showDetails } from './details';
 import { answerTableView, showResolvers, showWatch } from './extras';
 import type { FixRunner } from './finding';
-import { answerView, button, causeView, findingView, ownersIn, withOwners } from './finding';
+import { answerView, button, causeView, findingView, markPrimaryFix, ownersIn, withOwners } from './finding';
 import '../../webview/page.css';
 import './style.css';
 import './finding.css';
@@ -161,6 +161,7 @@ function showResult(): void {
   views[0]?.querySelector('.sentence')?.setAttribute('id', 'summary');
   element('findings').replaceChildren(...views);
   element('everywhere').replaceChildren(...(everywhere ? [answerTableView(everywhere, real, fixer)] : []));
+  markPrimaryFix(element('result'));
   showDetails(answer);
   element('history-column').hidden = watch !== undefined;
   element('start').hidden = question !== undefined;
@@ -382,6 +383,7 @@ element('watched').addEventListener('click', () => {
   bringToFront('watch');
   if (state?.watch) fillWith(state.watch.question);
 });
+element('to-steps').addEventListener('click', revealSteps);
 element('copy-dig').addEventListener('click', () => sendQuestion('copyDig'));
 element('open-resolver').addEventListener('click', () => sendQuestion('openResolver'));
 watchToggle.addEventListener('click', () => {
