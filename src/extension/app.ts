@@ -1,4 +1,5 @@
 import type * as vscode from 'vscode';
+import type { ProfileName } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import type { LiveConnections } from '../views/connections/live-connections';
 import type { ClusterModel } from '../views/model/cluster-model';
@@ -35,8 +36,8 @@ export interface App {
    * retries a failed start.
    */
   start(again?: boolean): Promise<void>;
-  /** Replaces the simulation with a new one, built from the current settings. */
-  startOver(): Promise<void>;
+  /** Replaces the simulation with a new one, built from the current settings or with another version of Docker. */
+  startOver(profile?: ProfileName): Promise<void>;
   /** Reopens a simulation that crashed. With `undo`, its last change is dropped. */
   openAgain(undo: boolean): Promise<void>;
   /** The active real swarm's context or host name; undefined for the simulation. */

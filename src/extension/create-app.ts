@@ -88,8 +88,8 @@ export function createApp(context: vscode.ExtensionContext): App {
     onDidChangeLab: labChanged.event,
     onWillSwitch: switching.event,
     start: (again) => active.start(again),
-    async startOver() {
-      await active.startOver();
+    async startOver(profile) {
+      await active.startOver(profile);
       labChanged.fire('/lab/reset'); // Fire the same event as when a program resets the swarm.
     },
     openAgain: (undo) => active.openAgain(undo),

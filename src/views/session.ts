@@ -1,4 +1,4 @@
-import type { SystemInfo } from '../api';
+import type { ProfileName, SystemInfo } from '../api';
 import { EngineClient } from '../client/engine-client';
 import type { RequestHandler } from '../client/in-process';
 import { wallTime } from '../client/node/wall-time';
@@ -40,6 +40,8 @@ export interface OpenOptions {
   readonly fresh: boolean;
   /** True to open the saved cluster as it was before its last change. */
   readonly undo?: boolean;
+  /** The version of Docker for a new cluster, in place of the settings' one. */
+  readonly profile?: ProfileName | undefined;
 }
 
 export interface ClientOptions {
@@ -147,8 +149,8 @@ export class Session {
   }
 
   /** Closes the simulation and opens an empty one. */
-  async startOver(): Promise<void> {
-    await this.#replace({ fresh: true });
+  async startOver(profile?: ProfileName): Promise<void> {
+    await this.#replace({ fresh: true, ...(profile && { profile }) });
   }
 
   /** Reopens the simulation as another window left it, or with `undo` as it was before its last change. */

@@ -1,4 +1,5 @@
 import type * as vscode from 'vscode';
+import type { ProfileName } from '../../api';
 import type { SimulationEnded } from '../../client/background/simulation-ended';
 import { EngineClient } from '../../client/engine-client';
 import type { ClusterModel } from '../../views/model/cluster-model';
@@ -94,7 +95,7 @@ export class ActiveSwarm {
   }
 
   /** Opens a new, empty simulation. Throws while a real cluster is active. */
-  async startOver(): Promise<void> {
+  async startOver(profile?: ProfileName): Promise<void> {
     const { session, model, travel } = this.#options;
     await this.#resuming;
     if (this.#file !== undefined) await this.#switchTo(undefined, {});
@@ -102,7 +103,7 @@ export class ActiveSwarm {
       throw new Error(t('The editor is connected to a real swarm. Return to the simulation first.'));
     model.opening();
     travel.forget();
-    this.#started = session.startOver().then(() => model.start());
+    this.#started = session.startOver(profile).then(() => model.start());
     this.#started.catch((error: unknown) => model.fail(error));
     await this.#started;
   }

@@ -55,7 +55,7 @@ export function simulationOpener(host: OpenerHost): Opener {
   /** The write requests that the previous simulation left unanswered. */
   let unanswered: readonly string[] = [];
   const takeover: PendingTakeover = { lost: () => {} };
-  return async ({ fresh, undo }) => {
+  return async ({ fresh, undo, profile }) => {
     const began = performance.now();
     const memory = setting('memoryLimit');
     let simulation: HostedSimulation | undefined;
@@ -84,7 +84,7 @@ export function simulationOpener(host: OpenerHost): Opener {
     const saved = place !== undefined && !fresh && (await hasContent(place.file));
     const pace = (saved && (await readPace(context, place.file))) || { speed: setting('speed'), paused: false };
     const options: BackgroundOptions = {
-      config: configFromSettings(),
+      config: { ...configFromSettings(), ...(profile && { profile }) },
       ...pace,
       ...(place?.release && { file: place.file, fence: place.release.fence }),
       ...(memory !== null && { memory }),

@@ -1,3 +1,4 @@
+import * as vscode from 'vscode';
 import type { Service, ServiceSpec } from '../../api';
 import { isSameValue, repeatEdit } from '../../trials/run/prepared/edits';
 import type { Write } from '../../trials/run/prepared/prepare';
@@ -5,6 +6,7 @@ import { checkCount, checkImage } from '../../views/model/forms/checks';
 import { mainSettings } from '../../views/model/forms/service-settings';
 import { isGlobal, replaceNetworks, replicas, withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
+import { previousImage } from '../../views/model/rollback';
 import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
@@ -30,8 +32,21 @@ async function send(
   title: string,
   how: Pick<SendOptions, 'resolvesImage'> = {},
 ): Promise<void> {
-  const after = () => trackChange(app, input, [service.ID], title);
+  const after = () => {
+    watchRollout(app, input, service);
+    return trackChange(app, input, [service.ID], title);
+  };
   await sendService(app, app.session.clientForCommand(), spec, { ...input.sender, ...how, service, after });
+}
+
+/** Shows the picture of the update that a person's change starts on a simulated swarm, if it starts one. */
+function watchRollout(app: App, input: CommandInput, before: Service): void {
+  if (input.form || !app.model.simulated) return;
+
+  const call = { service: before.ID, after: before.UpdateStatus?.StartedAt ?? 'never' };
+  vscode.commands
+    .executeCommand('swarmscope.showRollout', call)
+    .then(undefined, (error) => app.log.warn(String(error)));
 }
 
 /** Tracks changed services: with a progress notification, or by waiting if a program asked to. */
@@ -224,6 +239,7 @@ export async function restartService(app: App, input: CommandInput): Promise<{ s
   const names = joinObjectNames(objects);
   return sendWrite(app, client, input.asking(t('Restart all tasks of {0}?', names)), restart, () => {
     for (const id of ids) app.model.touch(id);
+    if (seen[0]) watchRollout(app, input, seen[0]);
     return trackChange(app, input, ids, t('Restarting the tasks of {0}', names));
   });
 }
@@ -247,7 +263,13 @@ export async function rollbackService(app: App, input: CommandInput): Promise<{ 
   };
   return sendWrite(app, client, input.asking(t('Roll back the service {0}?', object.name)), write, () => {
     app.model.touch(object.id);
-    return trackChange(app, input, [object.id], t('Rolling back {0}', object.name), { isRollback: true });
+    if (first) watchRollout(app, input, first);
+
+    const image = first && previousImage(first);
+    const title = image
+      ? t('Rolling back {0} to {1}', object.name, image)
+      : t('Rolling back {0} to its previous settings', object.name);
+    return trackChange(app, input, [object.id], title, { isRollback: true });
   });
 }
 

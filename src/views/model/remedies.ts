@@ -2,6 +2,7 @@ import type { Service } from '../../api';
 import type { Finding } from '../../diagnosis';
 import { splitWords } from '../../formats/words';
 import { t } from './l10n';
+import { rollbackLabel } from './rollback';
 
 /** A button that fixes a diagnosed problem by running one of the editor's commands. */
 export interface Remedy {
@@ -41,7 +42,7 @@ export function remediesOf(
   const isImage = update && (update.includes('--image ') || code === 'image-missing');
   const isRestart = update?.startsWith('--force ');
   const offers: readonly (readonly [unknown, string, string])[] = [
-    [isRollback, 'rollbackService', t('Roll Back')],
+    [isRollback, 'rollbackService', service ? rollbackLabel(service) : ''],
     [isRollback || isImage, 'updateImage', t('Update Image…')],
     [isRestart, 'restartService', t('Restart All Tasks')],
     [update && !isImage && !isRestart, 'updateService', t('Update Service…')],
