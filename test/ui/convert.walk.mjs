@@ -33,15 +33,16 @@ export default async function walk(workbench, step) {
   const at = (name) => path.join(workbench.folder, name);
   const read = (name) => fs.readFileSync(at(name), 'utf8');
   const line = (hasText) => page.locator('.view-line', { hasText }).first().waitFor();
+  const showsSteps = async () =>
+    (await workbench.webview('ol pre')).locator('pre', { hasText: 'docker stack deploy' }).waitFor();
   for (const name of fs.readdirSync(workbench.folder)) fs.rmSync(at(name), { recursive: true });
   fs.writeFileSync(at('compose.yaml'), compose);
 
-  await step('the welcome view opens the converted file beside the original, with the steps', async () => {
+  await step('the welcome view opens the converted file beside a page with the steps', async () => {
     await workbench.openContainer('Swarmscope');
     await page.getByText('Convert Your Compose File').click();
     await line(/memory:\s300m/);
-    await line(/mem_limit/);
-    await line(/docker\sstack\sdeploy/);
+    await showsSteps();
     assert.deepEqual(fs.readdirSync(workbench.folder), ['compose.yaml']);
 
     await workbench.shot('converted');
@@ -54,6 +55,17 @@ export default async function walk(workbench, step) {
       () => fs.existsSync(at('stack.yml')) && read('stack.yml').includes('# the sessions'),
       'the file',
     );
+  });
+
+  await step('an open Compose file offers Convert', async () => {
+    await workbench.runCommand('View: Close All Editors');
+    await workbench.openFile('compose.yaml');
+    await workbench.until(async () => (await workbench.lenses()).join().includes('Convert'), 'the lens');
+    await workbench.shot('compose');
+    await workbench.lens(/^Convert/);
+    await workbench.activeTab('stack-2.yml');
+    await showsSteps();
+    await workbench.runCommand('File: Save');
   });
 
   await step('Fix All applies only the safe fixes of the open file', async () => {

@@ -93,7 +93,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     initSwarm: 'Runs `docker swarm init` on an engine that isn’t part of a swarm.',
   },
   'Inspecting a swarm': {
-    showTopology: 'Draws the swarm’s connections, nodes, tasks and networks.',
+    showTopology: 'Opens the map of the running swarm, and selects the object of a row’s menu.',
     diagnose: 'Lists the swarm’s problems with their causes and fixes, as `swarmscope doctor` does.',
     explainTask: 'Explains why the scheduler chose a task’s node, or why no node suits the task.',
     inspect: 'Opens the JSON that `docker inspect` prints for an object.',

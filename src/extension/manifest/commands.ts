@@ -113,7 +113,7 @@ export const commands = {
   },
   deployStack: { title: ['Deploy Stack (as written)', '部署堆栈（按文件原样）'], icon: 'rocket', changes: 'swarm' },
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
-  showConnections: { title: ['Show Map', '显示连接图'], icon: 'map' },
+  showConnections: { title: ['Show Map', '显示连接图'], icon: 'map', key: 'g' },
   previewConnections: { title: ['Preview Map', '预览连接图'], icon: 'open-preview', palette: false },
   repairConnection: { title: ['Repair Connection…', '修复连接…'], icon: 'wrench', palette: false },
   convertComposeFile: {
@@ -174,7 +174,7 @@ export const commands = {
     changes: 'swarm',
   },
   powerOnNode: { title: ['Power Node On', '打开节点电源'], icon: 'plug', enablement: whenSimulated, changes: 'swarm' },
-  showTopology: { title: ['Show Map of the Swarm', '显示集群的连接图'], icon: 'map', key: 'g', palette: false },
+  showTopology: { title: ['Show Map', '显示连接图'], icon: 'map', palette: false },
   inspect: { title: ['Inspect', '检视'], icon: 'json' },
   showLogs: { title: ['Show Logs', '显示日志'], icon: 'output' },
   explainTask: {

@@ -74,13 +74,15 @@ function listLinks(...links: readonly (readonly [icon: string, label: Text, comm
   return [inLanguage(0), inLanguage(1)];
 }
 
+const tutorialLink = 'command:workbench.action.openWalkthrough?%22swarmscope.swarmscope%23start%22';
+
 const welcomes: readonly { readonly view: string; readonly when: string; readonly contents: Text }[] = [
   {
     view: 'services',
     when: `${isEmptySimulation} && !swarmscope.foundStacks`,
     contents: [
-      'No services yet. See a small web app start on your simulated swarm:\n[Start with an Example](command:swarmscope.startExample?%22demo%22)',
-      '还没有服务。看一个小型 Web 应用在模拟集群中启动：\n[从示例开始](command:swarmscope.startExample?%22demo%22)',
+      `No services yet. Learn in ten minutes how services find each other:\n[Start the Tutorial](${tutorialLink})`,
+      `还没有服务。用十分钟了解服务如何互相发现：\n[开始教程](${tutorialLink})`,
     ],
   },
   {
@@ -199,6 +201,11 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
   },
   {
     view: 'services',
+    when: `${isEmptySimulation} && swarmscope.foundStacks`,
+    contents: [`$(book) [Start the Tutorial](${tutorialLink})`, `$(book) [开始教程](${tutorialLink})`],
+  },
+  {
+    view: 'services',
     when: `${isEmptySimulation} && swarmscope.hasOnlyComposeFile`,
     contents: listLinks(['arrow-swap', ['Convert Your Compose File', '转换你的 Compose 文件'], 'convertComposeFile']),
   },
@@ -219,6 +226,7 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
     view: 'services',
     when: `${isEmptySimulation} && !swarmscope.foundStacks`,
     contents: listLinks(
+      ['rocket', ['Start with an Example', '从示例开始'], 'startExample?%22demo%22'],
       ['mortar-board', ['Start a Lesson', '开始课程'], 'startLesson?%2201-first-service%22'],
       ['new-file', ['New Stack File', '新建堆栈文件'], 'newStack'],
     ),
