@@ -65,7 +65,7 @@ export default async function walk(workbench, step) {
     await workbench.lens(/^Convert/);
     await workbench.activeTab('stack-2.yml');
     await showsSteps();
-    await workbench.runCommand('File: Save');
+    await workbench.runCommand('View: Revert and Close Editor');
   });
 
   await step('Fix All applies only the safe fixes of the open file', async () => {

@@ -53,7 +53,7 @@ async function createServices(workbench, step) {
     await workbench.question('Add the image, such as nginx.');
 
     await workbench.quickInput.fill('postgress');
-    await workbench.question('Type the image after the name, as in "postgress nginx"');
+    await workbench.question(/Type the image after the name.*--name postgress .*IMAGE/);
     await workbench.quickRow('image with a similar name').waitFor();
     await workbench.shot('misspelt');
     await workbench.press('Escape');

@@ -234,6 +234,9 @@ export async function withFields(
   return keys.reduce((made, key) => lists[key].write([form[key]].flat().map(String), made), applyForm(spec, form));
 }
 
+const withImageOrPlaceholder = (spec: ServiceSpec): ServiceSpec =>
+  withContainerFields(spec, { Image: serviceContainerSpec(spec).Image || 'IMAGE' });
+
 /** Returns the questions of *Create Service*. A name and an image suffice; *More…* opens all other settings. */
 export function createQuestions(app: App) {
   const { services } = app.model.objects;
@@ -310,7 +313,7 @@ export function createQuestions(app: App) {
     command: (spec: ServiceSpec) =>
       chainCommands([
         ...newNetworks(spec).map((name) => dockerCommand('network create', [['driver', 'overlay']], name)),
-        createCommand(spec, (id) => networkName(app.model, id)),
+        createCommand(withImageOrPlaceholder(spec), (id) => networkName(app.model, id)),
       ]),
     newNetworks,
     resolvesImage: () => accepted?.resolvesImage !== false,
