@@ -2,6 +2,7 @@
 import type { Trouble } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
+import type { Level, Problem } from '../problems/problem';
 import type { Cause } from './cause';
 import { releasedCodes } from './cause';
 import { causes } from './list';
@@ -37,3 +38,14 @@ export function describeTrouble(trouble: Trouble): { readonly cause: Message; re
 
   return { cause: words.explain(trouble as never), fix: words.fix(trouble as never) };
 }
+
+/** Returns the level of a problem that no change is compared for: an error is a failure, and a warning may be harm. */
+export function levelOf(problem: Problem): Level | undefined {
+  if (problem.severity === 'error') return 'failure';
+  return isHarm(problem) ? 'harm' : undefined;
+}
+
+export const withLevel = <One extends Problem>(problem: One): One => ({ ...problem, level: levelOf(problem) });
+
+/** True for a problem that makes steady tasks useless: requests that fail or go astray, or data that is out of reach. */
+export const isHarm = (problem: Problem): boolean => problem.severity !== 'note' && causeOf(problem)?.level === 'harm';

@@ -1,0 +1,66 @@
+import { groupBy } from '../../formats/collections';
+import type { FileProblem, Fix } from '../../stack/checks/diagnostic';
+import { english, say } from '../../stack/checks/diagnostic';
+import { causeOf } from '../codes';
+
+/** A diagnostic that stands for all findings with the same cause. */
+export interface MergedDiagnostic extends FileProblem {
+  readonly repeats: readonly FileProblem[];
+}
+
+/** Merges a file's findings that share a cause into one diagnostic, at the first finding's position. */
+export function groupDiagnostics(found: readonly FileProblem[]): MergedDiagnostic[] {
+  const groups = groupBy(found, (finding) =>
+    [finding.file, finding.code, finding.severity, finding.isAboutCluster, reasonOf(finding)].join('\0'),
+  );
+  return [...groups.values()].map(([first, ...repeats]) =>
+    repeats.length > 0 ? mergeDiagnostics(first!, repeats) : { ...first!, repeats },
+  );
+}
+
+function reasonOf({ code, group, message, entry }: FileProblem): string {
+  if (group) return group.key;
+  if (!causeOf({ code })?.differsByValue) return message.text;
+  return english({ ...message, values: message.values.map((value) => (value === entry ? '' : value)) });
+}
+
+function mergeDiagnostics(first: FileProblem, repeats: readonly FileProblem[]): MergedDiagnostic {
+  const all = [first, ...repeats];
+  const names = [...new Set(all.flatMap(({ group }) => group?.name ?? []))];
+  const places = [...new Set(repeats.map((repeat) => placeOf(repeat, first)))];
+  const some = places.slice(0, 5).join(', ') + (places.length > 5 ? ', …' : '');
+  const sum = names.length > 1 ? first.group?.sum?.(names) : undefined;
+  return {
+    ...first,
+    message: sum ?? say('{0} The same applies to {1} more: {2}.', [first.message], repeats.length, some),
+    fixes: first.fixes.flatMap((fix) => [...fixForAll(fix, all), fix]),
+    related: [...first.related, ...repeats.map(({ file, range, message }) => ({ file, range, message }))],
+    repeats,
+  };
+}
+
+/** Labels a repeated finding by its entry and the first message value that differs: `api (./api.env)`. */
+function placeOf({ entry, message, file }: FileProblem, first: FileProblem): string {
+  const detail = message.values.find(
+    (value): value is string =>
+      typeof value === 'string' && value !== entry && !first.message.values.includes(value) && /^\S{1,60}$/.test(value),
+  );
+  if (entry === undefined) return detail ?? file.replace(/^.*[/\\]/, '');
+  return detail === undefined ? entry : `${entry} (${detail})`;
+}
+
+/** Combines the fixes with the same title. Returns none if only one finding has the fix, or if two edits touch. */
+function fixForAll(fix: Fix, all: readonly FileProblem[]): Fix[] {
+  const title = english(fix.title);
+  const same = all.flatMap(({ fixes }) =>
+    fixes.filter((other) => english(other.title) === title && other.file === fix.file),
+  );
+  // Drop duplicate edits, which occur when findings need the same declaration or come from one YAML anchor.
+  const distinct = new Map(same.flatMap(({ edits }) => edits).map((edit) => [JSON.stringify(edit), edit]));
+  const edits = [...distinct.values()].sort((a, b) => a.start - b.start);
+  const touch = edits.some((edit, index) => index > 0 && edit.start <= edits[index - 1]!.end);
+  if (touch || edits.length <= fix.edits.length) return [];
+
+  const isSafe = same.every((other) => other.isSafe);
+  return [{ ...fix, title: say('{0} in {1} places', [fix.title], same.length), edits, isSafe }];
+}
