@@ -18,7 +18,7 @@ import { readCluster } from '../src/stack/snapshot/read-swarm';
 import { analyse } from '../src/trials/analysis/analyse';
 import type { TrialCluster } from '../src/trials/copy/trial-cluster';
 import { connectionsIn } from '../src/trials/doctor/examine';
-import { isBrokenConnection } from '../src/trials/plan/connections';
+import { isBrokenConnection } from '../src/trials/plan/connection-problem';
 import { planData, planReport } from '../src/trials/report/plan-json';
 
 const project = {

@@ -12,7 +12,7 @@ import { isFileProblem } from '../../stack/checks/diagnostic';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { exportStack, stackText } from '../../stack/export/export-stack';
-import { isBrokenConnection } from '../plan/connections';
+import { isBrokenConnection } from '../plan/connection-problem';
 import type { Plan, PlanOptions } from '../plan/plan';
 
 /** One state of a stack. Only a commit's side has a plan. */

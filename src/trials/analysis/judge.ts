@@ -1,7 +1,7 @@
 // Hands the facts of a trial to the rules.
 
 import { causes } from '../../rules/list';
-import { findConnectionProblems } from '../plan/connections';
+import { findConnectionProblems } from '../plan/connection-problem';
 import type { JudgedPlan, PlanOptions } from '../plan/plan';
 import type { TriedChange } from '../run/change/result';
 import type { ForecastOptions } from '../run/forecast/forecast-requests';

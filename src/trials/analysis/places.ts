@@ -10,7 +10,7 @@ import { scopedName, shortName } from '../../stack/convert/namespace';
 import type { NamedStack } from '../../stack/project/together';
 import type { Connection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
-import { isBrokenConnection, isConnectionProblem } from '../plan/connections';
+import { isBrokenConnection, isConnectionProblem } from '../plan/connection-problem';
 import { outagesOf } from '../plan/outages';
 import type { MountedLine } from '../plan/places';
 import type { JudgedPlan, Plan, PlanOptions } from '../plan/plan';

@@ -10,7 +10,7 @@ import type { FileProblem } from '../../stack/checks';
 import { causeKey } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
 import { connectionCodes } from '../connections/words';
-import { brokenProblem } from '../plan/connections';
+import { brokenProblem } from '../plan/connection-problem';
 import type { JudgedPlan, Plan } from '../plan/plan';
 import type { AnalysedStack, AnalysisRequest } from './analysis';
 import { explainsConnection, replaceConnections } from './merge';

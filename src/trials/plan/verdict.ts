@@ -7,8 +7,8 @@ import type { DataProblem } from '../../rules/data/left-data';
 import { isDataProblem } from '../../rules/data/left-data';
 import { serviceOrder } from '../../rules/ports/service-order';
 import type { TriedConnection } from '../connections/connection';
-import type { ConnectionProblem } from './connections';
-import { isBrokenConnection, isConnectionProblem } from './connections';
+import type { ConnectionProblem } from './connection-problem';
+import { isBrokenConnection, isConnectionProblem } from './connection-problem';
 import type { JudgedPlan, Plan } from './plan';
 
 /**

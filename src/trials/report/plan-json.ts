@@ -9,8 +9,8 @@ import { firstService, releasedSeverity, worstLevelFirst } from '../../problems/
 import type { DataProblem } from '../../rules/data/left-data';
 import { isDataProblem } from '../../rules/data/left-data';
 import { connectionData, connectionNotes } from '../connections/words';
-import type { ConnectionProblem } from '../plan/connections';
-import { isBrokenConnection, isConnectionProblem } from '../plan/connections';
+import type { ConnectionProblem } from '../plan/connection-problem';
+import { isBrokenConnection, isConnectionProblem } from '../plan/connection-problem';
 import { outagesOf } from '../plan/outages';
 import type { JudgedPlan } from '../plan/plan';
 import { allOfKind, doubtsAndLimits, planFails, planSucceeds } from '../plan/verdict';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { defaultGate } from '../../problems/gate';
 import type { TriedConnection } from '../connections/connection';
-import { brokenProblem } from '../plan/connections';
+import { brokenProblem } from '../plan/connection-problem';
 import { problemsOf } from './problems';
 import type { Sketch } from './testing/plans';
 import {

@@ -15,7 +15,7 @@ import { emptiedValue } from '../../rules/variables/emptied-value';
 import { causeKey, groupByCause } from '../connections/causes';
 import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
-import { isBrokenConnection } from '../plan/connections';
+import { isBrokenConnection } from '../plan/connection-problem';
 import { lineOfConnection, lineOfService } from '../plan/places';
 import type { JudgedPlan, Plan } from '../plan/plan';
 import { failingServices, fileProblemsOf, losesQuorum } from '../plan/verdict';

@@ -6,7 +6,7 @@ import type { Level, Problem, Severity } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
 import type { ConnectionQuestion } from '../connections/connection';
 import type { ArrowStatus } from '../connections/map/connection-map';
-import { isConnectionProblem } from '../plan/connections';
+import { isConnectionProblem } from '../plan/connection-problem';
 
 export type Mood = 'good' | 'warn' | 'bad';
 

@@ -13,7 +13,7 @@ import { doubtOf, effectOf, limitOf } from '../../../rules/on-copy';
 import { refusalProblem } from '../../../rules/syntax/refused';
 import type { TriedConnection } from '../../connections/connection';
 import { connectionKey } from '../../connections/connection';
-import { findConnectionProblems } from '../../plan/connections';
+import { findConnectionProblems } from '../../plan/connection-problem';
 import { failureOf } from '../../plan/outcome';
 import { lineOfService } from '../../plan/places';
 import type { JudgedPlan } from '../../plan/plan';

@@ -1,0 +1,76 @@
+// The problems of tried connections. Reports use them without the simulation, which `connections.ts` loads.
+
+import type { Problem } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
+import { brokenConnection } from '../../rules/connections/broken-connection';
+import { causeKey } from '../connections/causes';
+import type { ComparedConnections, ConnectionChange } from '../connections/compare';
+import type { TriedConnection } from '../connections/connection';
+import { connectionCodes, connectionLine, distinctBrokenConnections, isNewlyBroken } from '../connections/words';
+
+/** A connection that fails, or that a change affects in another way. */
+export interface ConnectionProblem extends Problem {
+  readonly kind: 'connection';
+  readonly connection: TriedConnection;
+  /** Absent if the connection didn't get worse. */
+  readonly change?: ConnectionChange | undefined;
+}
+
+export const isConnectionProblem = (problem: Problem): problem is ConnectionProblem => problem.kind === 'connection';
+
+export const isBrokenConnection = (problem: Problem): problem is ConnectionProblem =>
+  isConnectionProblem(problem) && problem.connection.result === 'fails';
+
+/** Returns one problem for each service and cause. Those of the change come first. */
+export function findConnectionProblems({
+  connections = [],
+  changes = [],
+}: Partial<ComparedConnections> = {}): ConnectionProblem[] {
+  const changesByConnection = new Map(changes.map((change) => [change.connection, change]));
+  const failing = distinctBrokenConnections([...changesByConnection.keys(), ...connections]);
+  const others = changes.filter(({ connection }) => connection.result !== 'fails');
+
+  return [
+    ...failing.map((connection) => brokenProblem(connection, changesByConnection.get(connection))),
+    ...others.map(changeProblem),
+  ];
+}
+
+function changeProblem(change: ConnectionChange): ConnectionProblem {
+  const { connection, code, level, message, fix } = change;
+  return {
+    kind: 'connection',
+    code,
+    severity: level ? 'warning' : 'note',
+    level,
+    clause: causeOf(change)?.clause,
+    services: [connection.service],
+    host: connection.host,
+    message,
+    fix,
+    connection,
+    change,
+  };
+}
+
+export function brokenProblem(connection: TriedConnection, change?: ConnectionChange): ConnectionProblem {
+  const culprit = connection.fault?.service;
+  const isOld = !isNewlyBroken(connection);
+  return {
+    kind: 'connection',
+    code: change?.code ?? brokenConnection.code,
+    otherCodes: connectionCodes(connection),
+    severity: 'warning',
+    level: isOld ? undefined : (change?.level ?? brokenConnection.level),
+    clause: 'a connection would fail',
+    isOld,
+    services: [connection.service],
+    subject: culprit === undefined ? undefined : { name: culprit },
+    host: connection.host,
+    cause: causeKey(connection),
+    message: connectionLine(connection),
+    fix: connection.fix,
+    connection,
+    change,
+  };
+}
