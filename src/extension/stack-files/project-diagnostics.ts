@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { faultOfCode } from '../../rules/codes';
 import { repositoryOf } from '../../stack/project/disk';
 import { readProjectFile } from '../../stack/project/project-file';
 import { pathOfUri } from '../stacks/files';
@@ -28,7 +29,9 @@ export function checkProjectFiles(): vscode.Disposable {
       const message = faultOfCode(code);
       return message ? { place, message } : [];
     });
-    const diagnostics = [...problems, ...wrongCodes].map(({ place, message }) => new vscode.Diagnostic(rangeOf(document, place), message));
+    const diagnostics = [...problems, ...wrongCodes].map(
+      ({ place, message }) => new vscode.Diagnostic(rangeOf(document, place), message),
+    );
     for (const diagnostic of diagnostics) diagnostic.source = 'swarmscope';
     collection.set(uri, diagnostics);
   }

@@ -1,10 +1,9 @@
 // Reads `swarmscope.yml`. It may come from a stranger, so it can't name an engine or a file outside its repository.
 import { closestSpelling } from '../../formats/spelling';
-import { allCodes } from '../../rules/codes';
 import { strayProblem } from '../checks/stray-characters';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import type { Place, ReadProblem } from '../yaml/reader';
-import { readOrReport, Unreadable, ValueReader } from '../yaml/reader';
+import { readOrReport, ValueReader } from '../yaml/reader';
 import { SourceDocument } from '../yaml/source';
 import type { ProjectDisk } from './disk';
 import { staysInRepository } from './disk';
@@ -131,7 +130,10 @@ function relativePathIn(value: ValueReader): string {
 }
 
 /** Returns a place in a project file as `FILE:LINE:COLUMN`. */
-export function placeInProjectFile({ path, document }: Pick<ProjectFile, 'path' | 'document'>, { start }: ReadProblem['place']): string {
+export function placeInProjectFile(
+  { path, document }: Pick<ProjectFile, 'path' | 'document'>,
+  { start }: ReadProblem['place'],
+): string {
   const { line, column } = document.position(start);
   return `${path}:${line}:${column}`;
 }

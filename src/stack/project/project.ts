@@ -12,7 +12,7 @@ import { findOwningRepository, isIgnoredFolder } from './git-ignore';
 import { helperJobs } from './helper-jobs';
 import { nameFromPath, nameStacks } from './names';
 import type { ProjectFile } from './project-file';
-import { ProjectFileError, readProjectFile } from './project-file';
+import { ProjectFileError, placeInProjectFile, readProjectFile } from './project-file';
 import { RepositoryScripts } from './scripts/repository-scripts';
 import type { SearchScope } from './search';
 import { filesAbove, SearchLimitError, searchFiles } from './search';

@@ -9,6 +9,7 @@ import { notChecked } from '../connections/outcomes';
 import { analyse } from './analyse';
 import type { AnalysisRequest } from './analysis';
 import { PlaceFinder } from './places';
+import { readIgnoredByProject } from './settings';
 import { Silencer } from './silence';
 
 export type SilenceTest = (problem: Parameters<Silencer['silencesRunning']>[0]) => Promise<boolean>;

@@ -1,6 +1,7 @@
 import { messageOf } from '../../api/errors';
 import { runToCompletion } from '../../formats/steps';
 import { decodeStrictText } from '../../formats/text';
+import { faultOfCode } from '../../rules/codes';
 import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
 import { readCluster } from '../../stack/checks';
 import type { Project } from '../../stack/project/types';

@@ -16,7 +16,7 @@ import type { LoadedStack } from '../../stack/compose/load';
 import type { Side } from '../analysis/earlier';
 import { compareSides } from '../analysis/earlier';
 import { ratePlan } from '../analysis/rate';
-import { isBrokenConnection } from '../plan/connections';
+import { isBrokenConnection } from '../plan/connection-problem';
 import type { JudgedPlan, Plan } from '../plan/plan';
 import { excuseServices, failingServices, triedConnections } from '../plan/verdict';
 

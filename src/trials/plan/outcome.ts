@@ -9,6 +9,7 @@ import { isJob } from '../../observation/observation';
 import type { Rollout } from '../../observation/rollout';
 import type { Problem } from '../../problems/problem';
 import { tasksMissing } from '../../rules/tasks/tasks-missing';
+import { rolledBack } from '../../rules/updates/rolled-back';
 import { updatePaused } from '../../rules/updates/update-paused';
 import { updateStuck } from '../../rules/updates/update-stuck';
 import { isFailure, precedentFor } from '../../simulation/swarm/precedent';
@@ -33,14 +34,14 @@ export interface Outcome {
 
 /**
  * Returns the failed services and the warnings about the others. A deployment succeeds only if every service is
- * in the state "well". `rolledBack` names the services whose rollback the user asked for.
+ * in the state "well". `askedBack` names the services whose rollback the user asked for.
  */
 export async function outcomeOf(
   trial: TrialCluster,
   isOwn: ServiceNameFilter,
   rollouts: readonly Rollout[],
   pending: readonly WaitingTask[],
-  rolledBack: ReadonlySet<string>,
+  askedBack: ReadonlySet<string>,
 ): Promise<Outcome> {
   const courses = new Map(rollouts.map((rollout) => [rollout.service, rollout]));
   const failures: Failure[] = [];
@@ -50,7 +51,7 @@ export async function outcomeOf(
     const name = service.Spec.Name;
     const rollout = courses.get(name);
     const waiting = pending.find((task) => task.service === name);
-    const findings = state.findings.filter(({ code }) => code !== rolledBack.code || !rolledBack.has(name));
+    const findings = state.findings.filter(({ code }) => code !== rolledBack.code || !askedBack.has(name));
     const stopped = rollout?.updates.length
       ? findings.find(({ code }) => code === updatePaused.code || code === rolledBack.code)
       : undefined;
