@@ -1,4 +1,5 @@
 import { messageOf } from '../../api/errors';
+import { breakLongLines } from '../../formats/long-lines';
 import { english } from '../../formats/message';
 import { escapeCiCommands } from '../../formats/one-line';
 import { isBlocking } from '../../problems/gate';
@@ -7,8 +8,10 @@ import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedProject, OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { analyse } from '../../trials/analysis/analyse';
+import { seemsOneNode } from '../../trials/analysis/one-node';
 import { findFixable, fixFiles } from '../../trials/repair/fix-files';
-import { annotateFindings } from '../annotations';
+import { fileEntryOf } from '../../trials/report/of-files';
+import { annotateReport } from '../annotations';
 import { engineOf, engineVersionOf, refuseSecondBase } from '../arguments';
 import { readIgnoredCodes } from '../explain/codes';
 import { readGate } from '../gate';
@@ -85,16 +88,20 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
 
   const { isTTY } = process.stdout;
   const style = {
-    hidesNotes: isTTY && !values.notes,
+    countsNotes: isTTY && !values.notes,
     showsLines: isTTY && !outside.hasOutsideStack,
-    joinsNodeData: isTTY,
+    foldsWarnings: isTTY && !values.notes,
+    isOneNode: values['fail-on'] !== 'warning' && seemsOneNode(analysis),
     silenced: isTTY ? distinctFindings(stacks.flatMap(({ silenced }) => silenced)).length : 0,
     palette: paletteOf(),
   };
   const summary = change ? `${change.base.summary}\n` : searchSummary(opened);
   remarks.write(escapeCiCommands(summary));
-  if (values.annotate) annotateFindings(found, documents);
-  process.stdout.write(checkFormats[values.format](found, documents, style));
+  if (values.annotate)
+    annotateReport({ problems: found.filter(({ severity }) => severity !== 'note').map(fileEntryOf), sections: [] });
+  const printed = checkFormats[values.format](found, documents, style);
+  // In a pipe, each entry keeps its one line.
+  process.stdout.write(isTTY && values.format === 'text' ? breakLongLines(printed) : printed);
   // Scripts may read the last line in a pipe.
   if (values.format === 'text')
     (isTTY ? process.stdout : process.stderr).write(countFixes(await findFixable(analysis, files)));

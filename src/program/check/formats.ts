@@ -1,10 +1,8 @@
-import { say } from '../../formats/message';
 import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
+import type { Severity } from '../../problems/problem';
 import { releasedSeverity } from '../../problems/problem';
-import { groupDiagnostics } from '../../rules/check/grouping';
-import { isAboutNodeData, nodeDataMessage, oneNodeAdvice } from '../../rules/check/node-data';
 import { causeOf } from '../../rules/codes';
 import { pageText } from '../../rules/page';
 import type { FileProblem, Fix } from '../../stack/checks';
@@ -13,18 +11,16 @@ import { redactedFix, redactedTitle } from '../../stack/checks/redacted-fix';
 import type { Checked } from '../../stack/fixes/fix-all';
 import { chooseFixes, isSafeFix } from '../../stack/fixes/fix-all';
 import type { SourceDocument } from '../../stack/yaml/source';
+import type { FileEntry, FilesReportOptions } from '../../trials/report/of-files';
+import { reportOfFiles } from '../../trials/report/of-files';
 import { excerptLines, newLines } from './excerpt';
 
 type Documents = ReadonlyMap<string, SourceDocument>;
 type Format = (found: readonly FileProblem[], files: Documents, style?: TextStyle) => string;
 
-export interface TextStyle {
-  /** If true, notes are only listed by code in a closing line. */
-  readonly hidesNotes?: boolean;
+export interface TextStyle extends FilesReportOptions {
   /** If true, each error shows its line of the file. */
   readonly showsLines?: boolean;
-  /** If true, the warnings about data on one node are one problem. */
-  readonly joinsNodeData?: boolean;
   /** The number of silenced findings to mention. */
   readonly silenced?: number;
   readonly palette?: Palette;
@@ -44,52 +40,38 @@ const severityStyles = { error: 'bad', warning: 'warn', note: 'quiet' } as const
 
 /** Formats each diagnostic on one line, as compilers do, followed by its first fix. */
 function text(all: readonly FileProblem[], files: Documents, style: TextStyle = {}): string {
-  const { hidesNotes = false, palette = plainPalette } = style;
-  const found = style.joinsNodeData ? joinNodeData(all, files) : groupDiagnostics(all);
-  const isHidden = ({ severity }: FileProblem) => hidesNotes && severity === 'note';
-  const lines = found.filter((one) => !isHidden(one)).flatMap((one) => diagnosticLines(one, files, style));
+  const { palette = plainPalette } = style;
+  const { problems, tally, counts } = reportOfFiles(all, style);
 
-  const count = (severity: FileProblem['severity'], word: string) => {
-    const number = found.filter((diagnostic) => diagnostic.severity === severity).length;
-    const counted = `${number} ${word}${number === 1 ? '' : 's'}`;
-    return number > 0 ? palette[severityStyles[severity]](counted) : counted;
+  const count = (severity: Severity) => {
+    const counted = `${tally[severity]} ${severity}${tally[severity] === 1 ? '' : 's'}`;
+    return tally[severity] > 0 ? palette[severityStyles[severity]](counted) : counted;
   };
   const where = `${files.size} file${files.size === 1 ? '' : 's'}`;
   const silenced = style.silenced ? ` (${style.silenced} silenced)` : '';
-  lines.push(
-    `${count('error', 'error')}, ${count('warning', 'warning')}, ${count('note', 'note')} in ${where}${silenced}`,
-  );
 
-  const codes = [...new Set(found.filter(isHidden).map(({ code }) => code))];
-  if (codes.length > 0) lines.push(`Notes: ${codes.join(', ')}. Add --notes to see them.`);
+  const lines = [
+    ...problems.flatMap((entry) => entryLines(entry, files, style)),
+    `${count('error')}, ${count('warning')}, ${count('note')} in ${where}${silenced}`,
+    ...counts,
+  ];
   return escapeCiCommands(`${lines.join('\n')}\n`);
 }
 
-function joinNodeData(all: readonly FileProblem[], files: Documents): FileProblem[] {
-  const isJoined = (finding: FileProblem) => finding.severity === 'warning' && isAboutNodeData(finding);
-  const others = groupDiagnostics(all.filter((finding) => !isJoined(finding)));
-  const joined = all.filter(isJoined);
-
-  const [first, second] = joined;
-  if (!first) return others;
-  if (!second) return [...others, { ...first, message: say('{0} {1}', [first.message], [oneNodeAdvice]) }];
-
-  const places = joined.map(({ file, range }) => `${file}:${region(files, file, range).line}`);
-  return [...others, { ...first, message: nodeDataMessage(places), fixes: [] }];
-}
-
-function diagnosticLines(diagnostic: FileProblem, files: Documents, style: TextStyle): string[] {
-  const { file, range, severity, code, message, fixes } = diagnostic;
+function entryLines(entry: FileEntry, files: Documents, style: TextStyle): string[] {
+  const { severity, code, message, affects = [], problem } = entry;
+  const { file, range } = problem;
+  const fixes = severity === problem.severity ? problem.fixes : [];
   const { showsLines = false, palette = plainPalette } = style;
   const document = files.get(file)!;
   const { line, column } = document.position(range.start);
 
   const place = palette.place(`${oneLine(file)}:${line}:${column}`);
   const level = palette.strong(palette[severityStyles[severity]](releasedSeverity(severity)));
-  const lines = [`${place}: ${level}: ${oneLine(english(message))} ${palette.quiet(`[${code}]`)}`];
+  const lines = [`${place}: ${level}: ${oneLine(message)} ${palette.quiet(`[${code}]`)}`];
 
   const excerpt = showsLines && severity === 'error' ? excerptLines(document, range, palette) : [];
-  lines.push(...excerpt);
+  lines.push(...excerpt, ...affects.map((other) => `    ${oneLine(other.message)}`));
 
   const [fix] = fixes;
   const title = fix ? oneLine(english(redactedTitle(document, fix.title))) : '';

@@ -154,7 +154,9 @@ export const commands = {
       format: shared.format('json', 'sarif'),
       'fail-on': shared.failOn,
       ignore: shared.ignore,
-      notes: { text: 'Print notes in full. Without this option, a terminal shows only their codes' },
+      notes: {
+        text: 'Print every note and warning. Without this option, a terminal counts notes, and folds the warnings of one cause',
+      },
       fix: { text: 'Apply the safe fixes to the files, and report what remains' },
       'unsafe-fixes': { text: 'With --fix or --diff: include the fixes that may change what you meant' },
       diff: { text: 'Only show the fixes as a diff, and exit with 1 if there are any' },
@@ -209,7 +211,9 @@ export const commands = {
     synopsis: '[OPTIONS] [CODE]',
     takes: 'code',
     options: { format: shared.format('json', 'markdown') },
-    notes: ['Without CODE, it lists all codes. A symptom in its place, such as 502, gets its usual causes.'],
+    notes: [
+      'Without CODE, it lists all codes. A symptom in its place, such as 502, gets its usual causes, and a pasted error gets the cause that prints it.',
+    ],
   },
 
   test: {

@@ -68,6 +68,7 @@ it.each<[string, string, string, object]>([
   ['a new wrong port', calling(6379), calling(1), { stops: ['broken-connection'] }],
   ['an old wrong port', calling(1), calling(1, level('a')), { stops: [], findings: [], olderCount: 1 }],
   ['a repaired port', calling(1), calling(6379), { olderCount: 0, repaired: ['port-not-served'] }],
+  ['another wrong port', calling(1), calling(2), { repaired: [] }],
   ['a new refusal', web(), web('cpus: 1'), { stops: expect.arrayContaining(['refused']), isUntried: false }],
   ['an old refusal', web('cpus: 1'), web('cpus: 2'), { stops: [], isUntried: true, olderCount: 1 }],
   ['another refusal', web('cpus: 1'), web('scale: 2'), { isUntried: false, findings: ['compose-only-key'] }],

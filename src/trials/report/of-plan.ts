@@ -28,7 +28,7 @@ import type { Basis, Entry, Report, ReportedProblem, Section, Words } from './re
 import { entriesOf, entryOf, noBasis, remarkOf, withEntries } from './report';
 import type { PlanVerdict } from './verdict';
 import { verdictOf } from './verdict';
-import { foldWarnings } from './warnings';
+import { foldWarnings, joinPlaces } from './warnings';
 
 export interface ReportOptions {
   readonly gate?: Gate;
@@ -143,24 +143,23 @@ function warningEntries(plan: JudgedPlan, gate: Gate, words: Words): Entry[] {
   const besideOutages = new Set(briefOutages(plan).map(({ advice }) => advice));
   const remarks = plan.problems.filter((one) => one.kind === 'effect' && isListed(one) && !besideOutages.has(one));
   const mistakes = fileProblemsOf(plan, 'warning').filter(isListed);
-  const texts = [
-    ...sharedNameConnections(plan.compared?.connections ?? []).map(connectionLine),
-    ...[...groupBy(unexplainedNames(plan), ({ from }) => from)].map(([from, lost]) =>
-      say(
-        '{0} can no longer resolve these names: {1}.',
-        from,
-        shortList(
-          lost.map(({ name }) => name),
-          maxNames,
-        ),
+  const sharedNames = sharedNameConnections(plan.compared?.connections ?? []).map(connectionLine);
+  const lostNames = [...groupBy(unexplainedNames(plan), ({ from }) => from)].map(([from, lost]) =>
+    say(
+      '{0} can no longer resolve these names: {1}.',
+      from,
+      shortList(
+        lost.map(({ name }) => name),
+        maxNames,
       ),
     ),
-  ];
+  );
 
   return [
     ...remarks.map((remark) => remarkOf(remark, words)),
     ...mistakes.map((mistake) => entryOf(mistake, words)),
-    ...entriesOf(texts.map(words)),
+    ...entriesOf(sharedNames.map(words)),
+    ...joinPlaces(entriesOf(lostNames.map(words)), words),
   ];
 }
 

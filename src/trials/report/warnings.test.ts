@@ -34,6 +34,6 @@ it('makes one entry of the data on nodes, which ends with the setting for one no
 it('makes a note of it if nothing suggests a second node', () => {
   const warnings = ['local-data', 'local-path'].map((code) => ({ code, message: 'Text.' }));
   expect(foldWarnings(warnings, english, true)).toMatchObject([
-    { severity: 'note', message: expect.stringMatching(/^Nothing .* second node.*: 2\.$/) },
+    { severity: 'note', message: expect.stringMatching(/^Nothing .* second node/) },
   ]);
 });

@@ -29,7 +29,8 @@ export function foldWarnings<One extends Entry>(warnings: readonly One[], words:
   ];
 }
 
-function joinPlaces<One extends Entry>([first, ...rest]: readonly One[], words: Words): One[] {
+/** Returns the first entry, which counts the others and names their places. */
+export function joinPlaces<One extends Entry>([first, ...rest]: readonly One[], words: Words): One[] {
   if (!first || rest.length === 0) return first ? [first] : [];
 
   const places = shortList(placesOf(rest), maxPlaces);
@@ -50,8 +51,7 @@ function joinNodeData<One extends Entry>(warnings: readonly One[], words: Words,
     return joinPlaces(warnings, words).map((entry) => ({ ...entry, affects: [...(entry.affects ?? []), advice] }));
 
   const message = say(
-    'Nothing in the project suggests a second node. If there is one, a task could move away from its data. Number of such mounts: {0}.',
-    warnings.length,
+    'Nothing in the project suggests a second node. If there is one, a task could move away from its data.',
   );
   return [{ ...first, severity: 'note', message: words(message), fix: undefined }];
 }

@@ -1,0 +1,77 @@
+// Builds the report of what the stack files alone show.
+
+import { groupBy } from '../../formats/collections';
+import { english } from '../../formats/message';
+import type { Severity } from '../../problems/problem';
+import { groupDiagnostics } from '../../rules/check/grouping';
+import type { FileProblem } from '../../stack/checks';
+import type { Report, ReportedProblem } from './report';
+import { noBasis } from './report';
+import { foldWarnings } from './warnings';
+
+export interface FileEntry extends ReportedProblem {
+  readonly severity: Severity;
+  /** Gives the exact range and the edits, which the released formats print. */
+  readonly problem: FileProblem;
+}
+
+export interface FilesReport extends Report {
+  readonly problems: readonly FileEntry[];
+  /** The number of entries of each severity, with the notes that are only counted. */
+  readonly tally: Readonly<Record<Severity, number>>;
+}
+
+export interface FilesReportOptions {
+  /** If true, each cause of warnings has one entry for the whole project. Otherwise it has one for each file. */
+  readonly foldsWarnings?: boolean;
+  /** If true, notes are only counted by their code. */
+  readonly countsNotes?: boolean;
+  /** True if nothing suggests that the swarm has several nodes. */
+  readonly isOneNode?: boolean;
+}
+
+export function fileEntryOf(problem: FileProblem): FileEntry {
+  const { code, severity, message, places, services = [] } = problem;
+  const isError = severity === 'error';
+  return {
+    code,
+    severity,
+    message: english(message),
+    places: places?.slice(0, 1),
+    services,
+    rank: isError ? 'failure' : 'doubt',
+    mood: isError ? 'bad' : 'warn',
+    problem,
+  };
+}
+
+export function reportOfFiles(found: readonly FileProblem[], options: FilesReportOptions = {}): FilesReport {
+  const entries = options.foldsWarnings ? foldEntries(found, options) : groupDiagnostics(found).map(fileEntryOf);
+  // A note that stands for warnings stays in view.
+  const isCounted = ({ problem }: FileEntry) => options.countsNotes && problem.severity === 'note';
+  const count = (wanted: Severity) => entries.filter(({ severity }) => severity === wanted).length;
+
+  return {
+    title: 'Check',
+    basis: noBasis,
+    problems: entries.filter((entry) => !isCounted(entry)),
+    tally: { error: count('error'), warning: count('warning'), note: count('note') },
+    counts: countNotes(entries.filter(isCounted)),
+    sections: [],
+    advice: [],
+  };
+}
+
+function foldEntries(found: readonly FileProblem[], { isOneNode }: FilesReportOptions): FileEntry[] {
+  const entriesOf = (wanted: Severity) =>
+    groupDiagnostics(found.filter(({ severity }) => severity === wanted)).map(fileEntryOf);
+
+  return [...entriesOf('error'), ...foldWarnings(entriesOf('warning'), english, isOneNode), ...entriesOf('note')];
+}
+
+function countNotes(notes: readonly FileEntry[]): string[] {
+  const codes = [...groupBy(notes, ({ code }) => code)].map(([code, { length }]) =>
+    length > 1 ? `${code} (${length})` : code,
+  );
+  return codes.length > 0 ? [`Notes: ${codes.join(', ')}. Add --notes to see them.`] : [];
+}
