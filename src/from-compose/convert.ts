@@ -5,7 +5,7 @@ import { quoteIfNeeded } from '../formats/words';
 import { checkStacks } from '../rules/check/check';
 import type { FileProblem } from '../stack/checks/diagnostic';
 import { redactedFix } from '../stack/checks/redacted-fix';
-import { readContents } from '../stack/checks/rules/files';
+import { readContents } from '../stack/checks/contents';
 import { folderOf } from '../stack/compose/paths';
 import { fixAll, isSafeFix } from '../stack/fixes/fix-all';
 import { baseName, relativePath } from '../stack/project/disk';

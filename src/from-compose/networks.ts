@@ -1,7 +1,7 @@
 // Keeps the names and networks by which services find each other.
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
-import { readContents } from '../stack/checks/rules/files';
+import { readContents } from '../stack/checks/contents';
 import { valueAt } from '../stack/checks/stack-view';
 import { wordsInSettings } from '../stack/fixes/container-names';
 import { addAlias } from '../stack/fixes/networks';

@@ -10,7 +10,7 @@ import {
 import { imageFacts } from '../simulation/daemon/images/facts';
 import { proxyVersionOf } from '../simulation/daemon/proxy-versions';
 import { isTraefik } from '../stack/checks/discovery/traefik';
-import { followsSwarm } from '../stack/checks/rules/watchers';
+import { followsSwarm } from '../stack/checks/watchers';
 import type { ComposeService } from '../stack/compose/types';
 import { isRouteLabel, moveRouteLabels, namePortLabel, setPair } from '../stack/fixes/labels';
 import { isList } from '../stack/yaml/values';

@@ -4,4 +4,4 @@ export type { ClusterView } from './cluster/cluster-view';
 export { readCluster } from './cluster/read-cluster';
 export type { FileProblem, Fix, Message } from './diagnostic';
 export { english, formatMessage } from './diagnostic';
-export { readContents } from './rules/files';
+export { readContents } from './contents';

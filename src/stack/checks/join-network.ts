@@ -13,7 +13,7 @@ import type { StackNames } from './discovery/names';
 import { bareName } from './discovery/names';
 import { referencesIn } from './discovery/references';
 import { serviceTexts } from './discovery/texts';
-import { followsSwarm } from './rules/watchers';
+import { followsSwarm } from './watchers';
 import type { StackView } from './stack-view';
 
 const findProxies = memoizeByObject(({ services }: StackView) =>

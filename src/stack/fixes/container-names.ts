@@ -4,7 +4,7 @@ import { fromBase64 } from '../../simulation/runtime/base64';
 import type { Fix } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import { serviceTexts } from '../checks/discovery/texts';
-import type { FileContents } from '../checks/rules/files';
+import type { FileContents } from '../checks/contents';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import { editFix, markSafe } from './fix';

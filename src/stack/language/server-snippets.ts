@@ -4,7 +4,7 @@
 import { traefikSettings } from '../../formats/proxies/traefik/table';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { say } from '../checks/diagnostic';
-import type { FileContents } from '../checks/rules/files';
+import type { FileContents } from '../checks/contents';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import { unsetText } from '../compose/interpolate';

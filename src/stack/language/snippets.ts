@@ -1,6 +1,6 @@
 import { load } from 'js-yaml';
 import type { Message, TextRange } from '../checks/diagnostic';
-import type { FileContents } from '../checks/rules/files';
+import type { FileContents } from '../checks/contents';
 import { StackView } from '../checks/stack-view';
 import { loadStack } from '../compose/load';
 import { cursorAt } from './cursor';

@@ -1,7 +1,7 @@
 // Decides how sure we are that the files of a search are a stack. A guess must never fail a command.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { isComposeOnlyEntry, isComposeOnlyForm } from '../checks/rules/compose-only';
+import { isComposeOnlyEntry, isComposeOnlyForm } from '../checks/compose-only';
 import type { LoadProblem } from '../compose/load';
 import { findTemplates, isUnreadTemplate } from '../compose/rendering';
 import { beforeDeploy } from '../deploy/read';

@@ -8,7 +8,7 @@ import { decodeTextFile } from '../../formats/text';
 import type { TextRange } from '../checks/diagnostic';
 import { Neighbours } from '../checks/discovery/neighbours';
 import { traefiksOf } from '../checks/discovery/traefik';
-import type { FileContents } from '../checks/rules/files';
+import type { FileContents } from '../checks/contents';
 import type { StackView } from '../checks/stack-view';
 import { toAbsolutePath } from '../compose/paths';
 import type { ProjectDisk } from '../project/disk';

@@ -18,7 +18,7 @@ import { fromBase64 } from '../../simulation/runtime/base64';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Traefik } from '../checks/discovery/traefik';
 import { isTraefik } from '../checks/discovery/traefik';
-import type { FileContents } from '../checks/rules/files';
+import type { FileContents } from '../checks/contents';
 import type { StackView } from '../checks/stack-view';
 import { toAbsolutePath } from '../compose/paths';
 import type { ComposeService } from '../compose/types';

@@ -10,7 +10,7 @@ import { runsNow, stackOf, tasksByService, timeInState } from '../../observation
 import { peersNamedIn } from '../../observation/peers';
 import { describeMutualWait } from '../../rules/tasks/mutual-wait';
 import { StackNames } from '../../stack/checks/discovery/names';
-import { dependenciesOf } from '../../stack/checks/rules/health';
+import { dependenciesOf } from '../../stack/checks/discovery/health';
 import { StackView } from '../../stack/checks/stack-view';
 import type { RunningStack } from './risks';
 import { failuresByService } from './risks';

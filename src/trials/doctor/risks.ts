@@ -11,7 +11,7 @@ import { checkStacks } from '../../rules/check/check';
 import { causeOf } from '../../rules/codes';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ClusterView } from '../../stack/checks';
-import type { FileContents } from '../../stack/checks/rules/files';
+import type { FileContents } from '../../stack/checks/contents';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { shortName } from '../../stack/convert/namespace';

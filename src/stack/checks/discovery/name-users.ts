@@ -3,7 +3,7 @@ import type { Service } from '../../../api';
 import { decodeUtf8File } from '../../../formats/text';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ClusterView } from '../cluster/cluster-view';
-import type { FileContents } from '../rules/files';
+import type { FileContents } from '../contents';
 import { settingFiles } from '../rules/proxy-paths';
 import type { StackView } from '../stack-view';
 import { bareName } from './names';

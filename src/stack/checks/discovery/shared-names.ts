@@ -3,7 +3,7 @@ import type { Details, Report } from '../../../rules/check/report';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
-import type { FileContents } from '../rules/files';
+import type { FileContents } from '../contents';
 import type { StackView } from '../stack-view';
 import { runningTextsOn, stackTextsOn, usesName } from './name-users';
 import type { Neighbours } from './neighbours';

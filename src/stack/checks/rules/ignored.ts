@@ -11,7 +11,7 @@ import { isList } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { StackView } from '../stack-view';
-import type { FileContents } from './files';
+import type { FileContents } from '../contents';
 
 /**
  * The ignored keys that would change a container's privileges or behaviour. They get a warning; other ignored keys get

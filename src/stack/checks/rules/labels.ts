@@ -9,7 +9,7 @@ import { hasContainerProvider, hasSwarmProvider } from '../../proxies/traefik-se
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
 import type { StackView } from '../stack-view';
-import { followsSwarm } from './watchers';
+import { followsSwarm } from '../watchers';
 
 export function isHiddenFromTraefik(view: StackView, service: string): boolean {
   return traefikPairsOf(view, service).some(disablesTraefik);

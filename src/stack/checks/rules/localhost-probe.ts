@@ -10,9 +10,9 @@ import { describedImage } from '../discovery/served-ports';
 import { serviceTexts } from '../discovery/texts';
 import { serviceFacts } from '../effective-service';
 import type { StackView } from '../stack-view';
-import type { FileContents } from './files';
+import type { FileContents } from '../contents';
 import { settingFiles } from './proxy-paths';
-import { commandAndEnvText } from './watchers';
+import { commandAndEnvText } from '../watchers';
 
 /**
  * Matches a server setting or a health check that implies IPv4 only. Caddy's admin port 2019 is open on 127.0.0.1 only.

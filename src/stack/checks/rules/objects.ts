@@ -6,7 +6,7 @@ import { fingerprint } from '../../snapshot/fingerprint';
 import type { ClusterView } from '../cluster/cluster-view';
 import { say } from '../diagnostic';
 import type { StackView } from '../stack-view';
-import type { FileContents } from './files';
+import type { FileContents } from '../contents';
 
 /**
  * Reports external objects that the cluster lacks, and existing secrets and configs that can't be changed. `project`

@@ -6,7 +6,7 @@ import type { StackNames } from '../discovery/names';
 import type { ServiceText } from '../discovery/texts';
 import { serviceTexts } from '../discovery/texts';
 import type { StackView } from '../stack-view';
-import { gatingHealthTest } from './health';
+import { gatingHealthTest } from '../discovery/health';
 
 /** Matches the settings whose host a server looks up before it answers: where it listens, and who forms its quorum. */
 const startSetting =

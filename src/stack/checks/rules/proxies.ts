@@ -11,7 +11,7 @@ import { serviceFacts } from '../effective-service';
 import { proxyJoinFixes } from '../join-network';
 import type { StackView } from '../stack-view';
 import { isHiddenFromTraefik } from './labels';
-import { followsSwarm } from './watchers';
+import { followsSwarm } from '../watchers';
 
 /**
  * Checks that a stack's Traefik can reach each labelled service: they share a network, and a label names a served port.

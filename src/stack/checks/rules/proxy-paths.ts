@@ -17,10 +17,10 @@ import type { Traefik } from '../discovery/traefik';
 import { traefiksOf, usesMesh } from '../discovery/traefik';
 import { serviceFacts } from '../effective-service';
 import type { StackView } from '../stack-view';
-import type { FileContents } from './files';
-import { mountedSettings } from './files';
+import type { FileContents } from '../contents';
+import { mountedSettings } from '../contents';
 import { isHiddenFromTraefik } from './labels';
-import { commandAndEnvText, followsSwarm } from './watchers';
+import { commandAndEnvText, followsSwarm } from '../watchers';
 
 /** Matches a provider's default network in Traefik's YAML or TOML. No other setting has this key. */
 const networkSetting = /(?<![\w-])network["']?[ \t]*[:=][ \t]*["']?\w/i;

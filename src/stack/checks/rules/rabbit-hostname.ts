@@ -7,7 +7,7 @@ import { changeTo } from '../change-to';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
 import type { StackView } from '../stack-view';
-import { commandAndEnvText } from './watchers';
+import { commandAndEnvText } from '../watchers';
 
 /** Reports RabbitMQ without a fixed hostname: it names its data folder after the host, which differs for each task. */
 export function checkRabbitHostnames(view: StackView, report: Report): void {

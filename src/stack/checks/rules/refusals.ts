@@ -19,7 +19,7 @@ import type { Path } from '../../yaml/values';
 import type { Fix, Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { StackView } from '../stack-view';
-import { isComposeOnlyEntry, isComposeOnlyForm } from './compose-only';
+import { isComposeOnlyEntry, isComposeOnlyForm } from '../compose-only';
 
 /** Reports the errors for which the docker command refuses to load a file. */
 export function checkRefusals(view: StackView, report: Report): void {

@@ -3,7 +3,7 @@ import { likelySoftware } from '../../../simulation/daemon/images/facts';
 import { say } from '../diagnostic';
 import { serviceFacts } from '../effective-service';
 import type { StackView } from '../stack-view';
-import type { FileContents } from './files';
+import type { FileContents } from '../contents';
 import { settingFiles } from './proxy-paths';
 
 /** Returns the host and port of a `proxy_pass`, or undefined for an IP address or an unresolved variable. */

@@ -7,7 +7,7 @@ import { traefikPairsOf } from '../../proxies/pairs';
 import { say } from '../diagnostic';
 import type { StackNames } from '../discovery/names';
 import type { StackView } from '../stack-view';
-import type { FileContents } from './files';
+import type { FileContents } from '../contents';
 import { settingFiles } from './proxy-paths';
 
 /** How a proxy's files write a group of servers, the setting that pins a client, and each server's host. */

@@ -15,7 +15,7 @@ import type { Message } from '../diagnostic';
 import { say } from '../diagnostic';
 import type { Neighbours } from '../discovery/neighbours';
 import type { StackView } from '../stack-view';
-import type { FileContents } from './files';
+import type { FileContents } from '../contents';
 
 /** The names that a reference may use. */
 interface KnownNames {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { CheckOptions } from '../../../rules/check/check';
-import { checkStacks } from '../../../rules/check/check';
-import { loadStack } from '../../compose/load';
-import { readCluster } from '../cluster/read-cluster';
+import type { CheckOptions } from '../check/check';
+import { checkStacks } from '../check/check';
+import { loadStack } from '../../stack/compose/load';
+import { readCluster } from '../../stack/checks/cluster/read-cluster';
 
 function isRefused(image: string, options: CheckOptions): boolean {
   const text = `services: {panel: {image: "${image}", volumes: ["/var/run/docker.sock:/var/run/docker.sock"]}}`;

@@ -1,16 +1,16 @@
-import { parseEnvFile } from '../../../formats/env-file';
-import { traefikFileName } from '../../../formats/proxies/traefik/file';
-import { decodeUtf8File } from '../../../formats/text';
-import type { Report } from '../../../rules/check/report';
-import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
-import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
-import type { LoadedStack } from '../../compose/load';
-import { toAbsolutePath } from '../../compose/paths';
-import type { ComposeService } from '../../compose/types';
-import type { Path } from '../../yaml/values';
-import { say } from '../diagnostic';
-import { isTraefik } from '../discovery/traefik';
-import type { StackView } from '../stack-view';
+import { parseEnvFile } from '../../formats/env-file';
+import { traefikFileName } from '../../formats/proxies/traefik/file';
+import { decodeUtf8File } from '../../formats/text';
+import type { Report } from '../../rules/check/report';
+import { imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
+import { fromBase64, toBase64 } from '../../simulation/runtime/base64';
+import type { LoadedStack } from '../compose/load';
+import { toAbsolutePath } from '../compose/paths';
+import type { ComposeService } from '../compose/types';
+import type { Path } from '../yaml/values';
+import { say } from './diagnostic';
+import { isTraefik } from './discovery/traefik';
+import type { StackView } from './stack-view';
 
 /** The base64 contents of the files that a stack refers to, by absolute path. Null means that the file is missing. */
 export type FileContents = ReadonlyMap<string, string | null>;

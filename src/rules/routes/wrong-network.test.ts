@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Surroundings } from '../../../rules/check/testing/findings';
-import { findingsOf, isReported } from '../../../rules/check/testing/findings';
+import type { Surroundings } from '../check/testing/findings';
+import { findingsOf, isReported } from '../check/testing/findings';
 
 const route = ['traefik.enable=true', 'traefik.http.routers.web.rule=Host(`a.test`)'];
 const ofService = { deploy: { labels: route } };

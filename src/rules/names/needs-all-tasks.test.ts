@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { checkStacks } from '../../../rules/check/check';
-import { loadStack } from '../../compose/load';
-import { english } from '../diagnostic';
+import { checkStacks } from '../check/check';
+import { loadStack } from '../../stack/compose/load';
+import { english } from '../../stack/checks/diagnostic';
 
 function findings(code: string, services: object, settings = '') {
   const text = JSON.stringify({ services, configs: { site: { file: 'site' } } });

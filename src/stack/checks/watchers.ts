@@ -1,13 +1,13 @@
-import type { Report } from '../../../rules/check/report';
-import { hasTrait, likelySoftware } from '../../../simulation/daemon/images/facts';
-import type { ComposeService } from '../../compose/types';
-import { editFix } from '../../fixes/fix';
-import type { Path } from '../../yaml/values';
-import type { ClusterView } from '../cluster/cluster-view';
-import type { Message } from '../diagnostic';
-import { say } from '../diagnostic';
-import { serviceFacts } from '../effective-service';
-import type { StackView } from '../stack-view';
+import type { Report } from '../../rules/check/report';
+import { hasTrait, likelySoftware } from '../../simulation/daemon/images/facts';
+import type { ComposeService } from '../compose/types';
+import { editFix } from '../fixes/fix';
+import type { Path } from '../yaml/values';
+import type { ClusterView } from './cluster/cluster-view';
+import type { Message } from './diagnostic';
+import { say } from './diagnostic';
+import { serviceFacts } from './effective-service';
+import type { StackView } from './stack-view';
 
 const socket = '/var/run/docker.sock';
 /** Matches settings that point a program at a remote engine. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { findingsOf, isReported } from '../../../rules/check/testing/findings';
+import { findingsOf, isReported } from '../check/testing/findings';
 
 const networks = { edge: { external: true }, apart: { external: true } };
 const strict = '--providers.swarm.exposedByDefault=false';

@@ -1,6 +1,6 @@
 // The settings that turn a rule on or off, or that change its fix.
 import { describe, expect, it } from 'vitest';
-import { findingsOf, isReported, severitiesOf } from '../../../rules/check/testing/findings';
+import { findingsOf, isReported, severitiesOf } from './testing/findings';
 
 const one = (web: object, rest = {}) => ({ services: { web: { image: 'acme/web', ...web } }, ...rest });
 const restart_policy = { condition: 'on-failure' };

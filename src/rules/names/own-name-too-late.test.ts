@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findingsOf } from '../../../rules/check/testing/findings';
+import { findingsOf } from '../check/testing/findings';
 
 const findings = (service: object, others: object = {}) =>
   findingsOf('own-name-too-late', {

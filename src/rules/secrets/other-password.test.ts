@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { hiddenValue } from '../../../formats/credentials';
-import { findingsOf, isReported } from '../../../rules/check/testing/findings';
+import { hiddenValue } from '../../formats/credentials';
+import { findingsOf, isReported } from '../check/testing/findings';
 
 const postgres = (environment: object = {}, more: object = {}) => ({
   image: 'postgres:16',

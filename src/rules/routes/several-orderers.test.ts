@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Surroundings } from '../../../rules/check/testing/findings';
-import { findingsOf } from '../../../rules/check/testing/findings';
+import type { Surroundings } from '../check/testing/findings';
+import { findingsOf } from '../check/testing/findings';
 
 const stackOf = (deploy: object, challenge = 'tlschallenge') => ({
   services: { proxy: { image: 'traefik:v3.6', command: [`--certificatesresolvers.le.acme.${challenge}`], deploy } },

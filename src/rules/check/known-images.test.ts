@@ -1,6 +1,6 @@
 // The rules that ask what is known about an image.
 import { describe, expect, it } from 'vitest';
-import { findingsOf, isReported, severitiesOf } from '../../../rules/check/testing/findings';
+import { findingsOf, isReported, severitiesOf } from './testing/findings';
 
 describe('localhost in a variable', () => {
   const meant = (environment: object, image: string) =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findingsOf } from '../../../rules/check/testing/findings';
+import { findingsOf } from '../check/testing/findings';
 
 const findWith = (service: object, environment: object = { LEVEL: 'debug' }) =>
   findingsOf('container-variable', { services: { app: { image: 'acme/app:1', environment, ...service } } });

@@ -2,10 +2,10 @@ import type { Report } from '../../../rules/check/report';
 import type { ComposeService } from '../../compose/types';
 import { changePartTo } from '../change-to';
 import { say } from '../diagnostic';
-import type { StackNames } from '../discovery/names';
-import { referencesIn } from '../discovery/references';
-import type { ServiceText } from '../discovery/texts';
-import { serviceTexts } from '../discovery/texts';
+import type { StackNames } from './names';
+import { referencesIn } from './references';
+import type { ServiceText } from './texts';
+import { serviceTexts } from './texts';
 import { serviceFacts } from '../effective-service';
 import type { StackView } from '../stack-view';
 

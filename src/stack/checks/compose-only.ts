@@ -1,6 +1,6 @@
-import type { Path } from '../../yaml/values';
-import type { FileProblem } from '../diagnostic';
-import type { StackView } from '../stack-view';
+import type { Path } from '../yaml/values';
+import type { FileProblem } from './diagnostic';
+import type { StackView } from './stack-view';
 
 /** The keys that `docker compose` accepts and `docker stack deploy` refuses, by their parent's path. */
 const entries: readonly (readonly [RegExp, ReadonlySet<string>])[] = [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { checkStacks } from '../../rules/check/check';
-import { findingsOf, isReported, severitiesOf } from '../../rules/check/testing/findings';
-import { loadStack } from '../compose/load';
+import { checkStacks } from './check';
+import { findingsOf, isReported, severitiesOf } from './testing/findings';
+import { loadStack } from '../../stack/compose/load';
 
 const app = { image: 'acme/app:1', env_file: ['a.env'] };
 const cache = { image: 'redis:7', container_name: 'store' };
