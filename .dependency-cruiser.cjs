@@ -59,11 +59,11 @@ const trialFloors = [
   'exercises',
 ].map((name) => `trials/${name}`);
 
-const TEST = '\\.test\\.ts$|/testing/';
+const TEST = '\\.(test|examples)\\.ts$|/testing/';
 // Every tool asks this one file about images, also from a folder that knows nothing else of the daemon.
 const IMAGE_FACTS = '^src/simulation/daemon/images/facts\\.ts$';
 // These files have yet to move above `rules`, or to stop importing from there.
-const MOVING = '^src/(problems/|stack/checks/|stack/project/project-file)';
+const MOVING = '^src/(problems/|stack/project/project-file)';
 const OUTER = '^src/imitations/';
 // Node's built-ins are allowed here, and in all tests.
 const NODE = '^src/(simulation/engine/listeners|client|imitations/tutorials/machines|program|extension)/';

@@ -83,7 +83,7 @@ describe('source files', () => {
   });
 
   it('only src/api/profile.ts compares or spells out the names of engine profiles', () => {
-    const elsewhere = sources.filter(({ file }) => !/^src\/api\/profile|\.test\.ts$|\/testing\//.test(file));
+    const elsewhere = sources.filter(({ file }) => !/^src\/api\/profile|\.(test|examples)\.ts$|\/testing\//.test(file));
     const names = profileNames.map((name) => name.replace('.', '\\.')).join('|');
     expect(lines(elsewhere, new RegExp(`['"\x60](?:${names})['"\x60]|\\bprofile\\.name\\s*[!=]==?`))).toEqual([]);
   });

@@ -4,10 +4,8 @@ import { expect, it } from 'vitest';
 import { isCollection, parseDocument, visit } from 'yaml';
 import { checkStacks } from '../src/rules/check/check';
 import { groupDiagnostics } from '../src/rules/check/grouping';
-import type { Case } from '../src/rules/check/testing/case';
-import { dataCases } from '../src/rules/check/testing/data-cases';
-import { discoveryCases } from '../src/rules/check/testing/discovery-cases';
-import { fileCases } from '../src/rules/check/testing/file-cases';
+import { loadExamples } from '../src/rules/check/testing/all-examples';
+import type { Example } from '../src/rules/check/testing/example';
 import { loadStack } from '../src/stack';
 import { english, readCluster } from '../src/stack/checks';
 import { stackCases } from './conformance/stacks';
@@ -21,9 +19,9 @@ services:
   redis: {image: redis, networks: [back], ports: ["6379:6379"], deploy: {endpoint_mode: dnsrr}}
 networks: {back: {external: {name: b}}}
 `;
-const fixtures: Pick<Case, 'bad' | 'cluster'>[] = [
+const fixtures: Pick<Example, 'bad' | 'cluster'>[] = [
   { bad: own },
-  ...Object.values<readonly Case[]>({ ...fileCases, ...discoveryCases, ...dataCases }).flat(),
+  ...[...(await loadExamples()).values()].flat(),
   ...stackCases().flatMap(({ files }) => Object.values(files).map((bad) => ({ bad }))),
 ];
 

@@ -10,7 +10,7 @@ const build = ['build.mjs', '--production', '--program', '--quiet'];
 const neededMegabytes = 200;
 
 /** Returns true for a source file that can be part of the program, unlike the extension, the site and the tests. */
-const isOwn = (file) => !/^src\/(extension|site)\/|\/testing\/|\.test\.ts$/.test(file);
+const isOwn = (file) => !/^src\/(extension|site)\/|\/testing\/|\.(test|examples)\.ts$/.test(file);
 
 /**
  * Returns the packages that the program's build needs, including the bundler, but not those of the tests and the

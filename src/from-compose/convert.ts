@@ -3,9 +3,10 @@ import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
 import { checkStacks } from '../rules/check/check';
+import { needsManager } from '../rules/routes/needs-manager';
+import { readContents } from '../stack/checks/contents';
 import type { FileProblem } from '../stack/checks/diagnostic';
 import { redactedFix } from '../stack/checks/redacted-fix';
-import { readContents } from '../stack/checks/contents';
 import { folderOf } from '../stack/compose/paths';
 import { fixAll, isSafeFix } from '../stack/fixes/fix-all';
 import { baseName, relativePath } from '../stack/project/disk';
@@ -121,7 +122,7 @@ async function fixRest(draft: Draft): Promise<FileProblem[]> {
   };
 
   // Under Compose, a proxy ran on the one node that knew all services.
-  const [fixed] = await fixAll(check, (one) => isSafeFix(one) || one.finding.code === 'needs-manager');
+  const [fixed] = await fixAll(check, (one) => isSafeFix(one) || one.finding.code === needsManager.code);
   for (const { finding, fix } of fixed?.applied ?? []) {
     const { title } = redactedFix(draft.yaml.document, { ...fix, edits: [] });
     draft.changes.add(finding.entry ? ['services', finding.entry] : [], say('Fixed: {0}.', [title]));

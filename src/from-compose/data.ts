@@ -3,11 +3,11 @@
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
 import { dataPlaceOf, isSystemPath } from '../observation/data/mounts';
-import { freeVolumeName } from '../stack/checks/rules/volumes';
+import { freeVolumeName } from '../rules/data/anonymous-volume';
 import type { StackView } from '../stack/checks/stack-view';
-import { unsetText } from '../stack/compose/interpolate';
 import { mountTarget, splitAtColons } from '../stack/compose/short-forms';
 import type { ComposeMount } from '../stack/compose/types';
+import { hasUnknownPart } from '../stack/compose/unknown';
 import { convertMount } from '../stack/convert/mounts';
 import { isInFolder, relativePath } from '../stack/project/disk';
 import type { YamlValue } from '../stack/yaml/values';
@@ -72,7 +72,7 @@ function findLocalMount(view: StackView, service: string, given: ComposeMount): 
   const { type, source } = given;
   if (!source || (type !== 'bind' && type !== 'volume')) return undefined;
 
-  const isFolder = type === 'bind' || source.includes(unsetText);
+  const isFolder = type === 'bind' || hasUnknownPart(source);
   if (isFolder) {
     const isOnAllNodes = isSystemPath(source) || dataPlaceOf({ Source: source, Target: '/data' }, {}) === 'shared';
     return isOnAllNodes && !isInFolder(view.loaded.folder, source)
@@ -153,7 +153,7 @@ const fileName = /[^/.]\.[a-z]\w{1,5}$|file$/i;
 /** Compose creates a missing folder, but a swarm rejects the task. */
 async function addFolderStep(draft: Draft, source: string): Promise<void> {
   const { folder, disk } = draft.around;
-  if (source.includes(unsetText)) {
+  if (hasUnknownPart(source)) {
     draft.addStep(say('On that node, create the folders that your variables name.'));
     return;
   }

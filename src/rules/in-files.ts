@@ -1,2 +1,58 @@
-/** How stack files show a cause. */
-export type FileRules = object;
+// How stack files show a cause.
+
+import type { ProfileName } from '../api';
+import type { ClusterView } from '../stack/checks/cluster/cluster-view';
+import type { FileContents } from '../stack/checks/contents';
+import type { StackNames } from '../stack/checks/discovery/names';
+import type { Neighbours } from '../stack/checks/discovery/neighbours';
+import type { StackView } from '../stack/checks/stack-view';
+import type { DotEnv } from '../stack/compose/dotenv';
+import type { ComposeConfig } from '../stack/compose/types';
+import type { TraefikSetup } from '../stack/proxies/traefik-setup';
+import type { Report } from './check/report';
+
+/** Everything that a rule may know about one stack. Rules share their work by memoizing it on this object. */
+export interface FileFacts {
+  readonly view: StackView;
+  readonly names: StackNames;
+  readonly neighbours: Neighbours;
+  /** The Traefiks of this stack, of the stacks beside it, and of the swarm. */
+  readonly traefiks: readonly TraefikSetup[];
+  /** The objects of all stacks that are deployed with this one, by their full names. */
+  readonly project: ComposeConfig | undefined;
+
+  readonly contents: FileContents;
+  readonly dotEnv: DotEnv | undefined;
+  /** The absolute paths of the missing files that `.gitignore` covers. */
+  readonly gitIgnored: ReadonlySet<string> | undefined;
+  /** True if the user named only the override file, and `baseFileOf` found its base. */
+  readonly isBaseAssumed: boolean;
+
+  readonly cluster: ClusterView | undefined;
+  /** The version of the engine that gets the stack, such as 29.1. */
+  readonly release: string;
+  readonly engine: ProfileName;
+  /** True if the user chose that version, so that it outweighs what the swarm says. */
+  readonly isEngineChosen: boolean;
+}
+
+type QuickRule = (facts: FileFacts, report: Report) => void;
+/** A rule that may take long yields regularly, so that the editor stays responsive. */
+type LongRule = (facts: FileFacts, report: Report) => Generator<void>;
+
+/** Adds the findings of one cause to its report. */
+export type FileRule = QuickRule | LongRule;
+
+export interface FileRules {
+  /** Runs on files that could be parsed. */
+  readonly inFiles?: FileRule;
+  /** Reports why Docker refuses to load the files. It runs first, on any file, and nothing silences its findings. */
+  readonly inRefusedFiles?: FileRule;
+
+  /** True if `inFiles` runs after all other rules, because it skips the services whose errors they explain. */
+  readonly runsLast?: true;
+  /** True if `inFiles` is slow enough to be skipped when the user ignores the cause. */
+  readonly isSlowInFiles?: true;
+  /** The key with which Compose may add what a finding misses. No rule follows it, so the finding is then left out. */
+  readonly mayBeSolvedBy?: 'include' | 'extends';
+}

@@ -4,19 +4,20 @@ import { english } from '../../stack/checks/diagnostic';
 import { readDotEnv } from '../../stack/compose/dotenv';
 import { loadStack } from '../../stack/compose/load';
 import { lookupIn } from '../../stack/compose/template';
-import { causeOf } from '../codes';
 import { pageText } from '../page';
 import { checkStacks } from './check';
 import { groupDiagnostics } from './grouping';
-import type { Case } from './testing/case';
-import { dataCases } from './testing/data-cases';
-import { discoveryCases } from './testing/discovery-cases';
-import { fileCases } from './testing/file-cases';
-import { proxyCases } from './testing/proxy-cases';
+import type { Example } from './testing/example';
 
 const env = { HOME: '/home/me', SET: 'value' };
 
-function diagnose(text: string, cluster?: string, dotEnv?: string, files: Case['files'] = {}, engine?: Case['engine']) {
+function diagnose(
+  text: string,
+  cluster?: string,
+  dotEnv?: string,
+  files: Example['files'] = {},
+  engine?: Example['engine'],
+) {
   const stack = loadStack({ files: [{ name: 'stack.yml', text }], folder: '/stack', env, keepUnset: true });
   const beside = dotEnv === undefined ? {} : { dotEnv: readDotEnv(dotEnv, lookupIn(env)) };
   const contents = new Map(Object.entries(files));
@@ -27,36 +28,11 @@ function diagnose(text: string, cluster?: string, dotEnv?: string, files: Case['
   });
 }
 
-/** Returns the source texts that the diagnostics with this code underline. */
-function marked(code: string, text: string, { cluster, dotEnv, files, engine }: Partial<Case> = {}): string[] {
-  const found = diagnose(text, cluster, dotEnv, files, engine).filter((one) => one.code === code);
-  return found.map(({ range }) => text.slice(range.start, range.end));
-}
-
-/** The codes that need two files are tested in `several-files.test.ts`. */
-const cases: Readonly<Record<string, readonly Case[]>> = {
-  ...fileCases,
-  ...discoveryCases,
-  ...dataCases,
-  ...proxyCases,
-};
-
 describe('the checks of a stack file', () => {
   it("check reports an error, and doesn't crash, if a service's name is commented out", () => {
     const text = 'services:\n#  web:\n    image: nginx\n    ports: ["80:80", {target: 1}]\n    networks: [[{a: 1}]]\n';
     expect(diagnose(text).some(({ severity }) => severity === 'error')).toBe(true);
   });
-
-  for (const [code, ofCode] of Object.entries(cases)) {
-    it(`check reports ${code} only for the faulty file: ${causeOf({ code })?.page.title}`, () => {
-      for (const { bad, marks, fine, ...beside } of ofCode) {
-        expect(marked(code, bad, beside)).toContain(marks);
-        expect(marked(code, fine, beside)).toEqual([]);
-        expect(diagnose(fine, beside.cluster).filter(({ severity }) => severity === 'error')).toEqual([]);
-      }
-      expect(pageText(code)).toContain(code);
-    });
-  }
 
   it("check parses .env as Compose does, and names a line that can't be parsed", () => {
     const told = (dotEnv: string) =>
@@ -189,7 +165,7 @@ describe('the checks of a stack file', () => {
   });
 
   it('check warns of "wget localhost" in a health check only if the server probably lacks IPv6', () => {
-    const severities = (more: string, engine?: Case['engine']) => {
+    const severities = (more: string, engine?: Example['engine']) => {
       const text = `services: {a: {image: "nginx:alpine", healthcheck: {test: wget localhost}, ${more}}}\nconfigs: {c: {file: c}}`;
       return diagnose(text, undefined, undefined, {}, engine).map(({ severity }) => severity);
     };
@@ -213,11 +189,5 @@ describe('the checks of a stack file', () => {
       'warning',
       'error',
     ]);
-  });
-
-  it('no message of check has an unfilled placeholder or the word "undefined"', () => {
-    for (const { bad, cluster } of Object.values(cases).flat()) {
-      for (const { message } of diagnose(bad, cluster)) expect(english(message)).not.toMatch(/\{\d\}|undefined/);
-    }
   });
 });

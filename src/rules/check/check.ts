@@ -1,66 +1,23 @@
-import { defaultProfile, profileFor, profiles } from '../../api';
+import { defaultProfile, profileFor } from '../../api';
 import { compareNatural } from '../../formats/natural';
 import { runToCompletion } from '../../formats/steps';
-import { reportBaseFile } from '../../stack/checks/base-file';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import type { FileContents } from '../../stack/checks/contents';
 import type { FileProblem } from '../../stack/checks/diagnostic';
-import { checkDiscovery } from '../../stack/checks/discovery/check';
 import { StackNames } from '../../stack/checks/discovery/names';
 import { Neighbours } from '../../stack/checks/discovery/neighbours';
-import { checkSharedNames } from '../../stack/checks/discovery/shared-names';
 import { traefiksOf } from '../../stack/checks/discovery/traefik';
-import { checkCertificateOrders } from '../../stack/checks/rules/certificate-orders';
-import { dependsOnUnreadEntries } from '../../stack/checks/compose-only';
-import { checkConstraints, checkPreferences } from '../../stack/checks/rules/constraints';
-import { checkDescriptions } from '../../stack/checks/rules/descriptions';
-import { checkEngine } from '../../stack/checks/rules/engine';
-import { checkEnvironment } from '../../stack/checks/rules/environment';
-import { checkFileModes } from '../../stack/checks/rules/file-modes';
-import type { FileContents } from '../../stack/checks/contents';
-import { checkFiles } from '../../stack/checks/contents';
-import { checkHealth } from '../../stack/checks/discovery/health';
-import { checkHealthCommands } from '../../stack/checks/rules/health-command';
-import { checkHiddenAddresses } from '../../stack/checks/rules/hidden-addresses';
-import { checkIgnored } from '../../stack/checks/rules/ignored';
-import { checkLabelPlaces, checkNetworkLabels } from '../../stack/checks/rules/labels';
-import { checkLocalData } from '../../stack/checks/rules/local-data';
-import { checkLocalImages } from '../../stack/checks/rules/local-image';
-import { checkLocalhostProbes } from '../../stack/checks/rules/localhost-probe';
-import { checkMerge } from '../../stack/checks/rules/merge';
-import { checkMisspeltNetworks } from '../../stack/checks/rules/misspelt-network';
-import { checkMovedData } from '../../stack/checks/rules/moved-data';
-import { checkNameServers, checkNames, checkObjectNames } from '../../stack/checks/rules/names';
-import { checkNetworkDrivers } from '../../stack/checks/rules/networks';
-import { checkObjects } from '../../stack/checks/rules/objects';
-import { checkOldClients } from '../../stack/checks/rules/old-clients';
-import { checkOldForms } from '../../stack/checks/rules/old-forms';
-import { checkOwnNames } from '../../stack/checks/rules/own-name';
-import { checkPlacement } from '../../stack/checks/rules/placement';
-import { checkPortConflicts, checkRoundRobin, checkTargetPorts } from '../../stack/checks/rules/ports';
-import { checkProxies } from '../../stack/checks/rules/proxies';
-import { checkAllowLists, checkProxyNetworks, checkUpstreams } from '../../stack/checks/rules/proxy-paths';
-import { checkRabbitHostnames } from '../../stack/checks/rules/rabbit-hostname';
-import { checkReferences } from '../../stack/checks/rules/references';
-import { checkRefusals } from '../../stack/checks/rules/refusals';
-import { checkRestartPolicies } from '../../stack/checks/rules/restart-policy';
-import { checkSecretPaths } from '../../stack/checks/rules/secret-paths';
-import { checkSharedUpstreams } from '../../stack/checks/rules/shared-upstream';
-import { checkStickiness } from '../../stack/checks/rules/sticky';
-import { checkStrayCharacters } from '../../stack/checks/rules/stray-characters';
-import { checkSubnets } from '../../stack/checks/rules/subnets';
-import { checkTraefikNames } from '../../stack/checks/rules/traefik-names';
-import { checkTraefikRouters } from '../../stack/checks/rules/traefik-routers';
-import { checkTraefikSettings } from '../../stack/checks/rules/traefik-settings';
-import { checkUpdates } from '../../stack/checks/rules/updates';
-import { checkVariables } from '../../stack/checks/rules/variables';
-import { checkVolumes } from '../../stack/checks/rules/volumes';
-import { checkWatchers } from '../../stack/checks/watchers';
 import { StackView } from '../../stack/checks/stack-view';
 import type { DotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
-import { misspeltNetworks } from '../../stack/project/proxy-networks';
 import { combinedConfig } from '../../stack/project/together';
 import { traefikSetupOf } from '../../stack/proxies/traefik-setup';
+import type { Cause } from '../cause';
+import { codeIn } from '../cause';
+import { causeOf } from '../codes';
+import type { FileFacts, FileRule } from '../in-files';
+import { causes } from '../list';
+import { isReadable } from '../syntax/refusals';
 import { Report } from './report';
 import { silencedCodes, silencerOf } from './silencing';
 
@@ -103,13 +60,13 @@ export function checkStacks(stacks: readonly StackToCheck[], options: CheckOptio
   return runToCompletion(checkStacksInSteps(stacks, options));
 }
 
-type Rule = (view: StackView, report: Report) => void;
-
 /** Runs `checkStacks` as a generator that yields after each rule, so that the editor stays responsive. */
 export function* checkStacksInSteps(stacks: readonly StackToCheck[], options: CheckOptions = {}) {
   const results = yield* checkEachStack(stacks, options);
   return distinctFindings(results.flatMap(({ diagnostics }) => diagnostics));
 }
+
+const causesInTurn = [...causes.filter(({ runsLast }) => !runsLast), ...causes.filter(({ runsLast }) => runsLast)];
 
 export interface StackFindings {
   readonly diagnostics: readonly FileProblem[];
@@ -143,97 +100,63 @@ export function* checkEachStack(
   const named = stacks.map(({ stack, name = '' }) => ({ stack: name, loaded: stack }));
   const project = isProject && stacks.length > 1 ? combinedConfig(named) : undefined;
   yield;
-  const misspelt = project && misspeltNetworks(project);
   const ignored = new Set(ignore.flatMap(silencedCodes));
   const results: StackFindings[] = [];
   for (const [index, view] of views.entries()) {
-    if (view.loaded.sources.length === 0 || stacks[index]?.isNeighbour) continue;
-    const report = new Report(stacks[index]?.shownName ?? view.name ?? '', showsNote);
-    const hasStrayCharacters = checkStrayCharacters(view, report);
-    if (!hasStrayCharacters) checkRefusals(view, report);
-    // An ignore comment can't silence the findings reported up to here, because Docker refuses such a file.
-    const refusals = report.found.map((finding) => ({ ...finding, isRefusal: true }));
-    // The rules skip a file with syntax errors, because a partly parsed file would mislead them.
-    const isReadable = !hasStrayCharacters && view.loaded.problems.every(({ kind }) => kind !== 'syntax');
-    const names = new StackNames(view);
-    const rules: readonly Rule[] = [
-      () => checkVariables(view, report, stacks[index]!.dotEnv),
-      () => stacks[index]!.isBaseAssumed && reportBaseFile(view, report),
-      checkMerge,
-      () => checkIgnored(view, report, contents),
-      checkOldForms,
-      checkDescriptions,
-      checkReferences,
-      () => checkLocalImages(view, report, cluster),
-      checkNames,
-      checkObjectNames,
-      checkNameServers,
-      checkRoundRobin,
-      checkTargetPorts,
-      () => checkPortConflicts(view, report, cluster),
-      checkConstraints,
-      checkPreferences,
-      () => checkPlacement(view, report, cluster),
-      () => checkUpdates(view, report, cluster),
-      checkNetworkDrivers,
-      () => checkSubnets(view, report, cluster),
-      () => checkHiddenAddresses(view, report, cluster),
-      checkVolumes,
-      checkMovedData,
-      checkRabbitHostnames,
-      () => checkLocalData(view, report, cluster),
-      () => checkWatchers(view, report, cluster),
-      () => checkOldClients(view, report, release, chosen === undefined ? cluster : undefined),
-      checkEnvironment,
-      checkSecretPaths,
-      checkRestartPolicies,
-      () => checkFiles(view, report, contents, gitIgnored),
-      checkFileModes,
-      // Health commands are checked per file, because merging joins their lists, which `checkMerge` reports.
-      ...view.layers.map((layer) => () => checkHealthCommands(layer, report)),
-      () => checkLocalhostProbes(view, report, profiles[engine], contents),
-      () => checkHealth(view, report, names),
-      () => checkOwnNames(view, report, names),
-      () => checkObjects(view, report, cluster, contents, project),
-      () => checkDiscovery(view, report, names, neighbours),
-      checkNetworkLabels,
-      () => cluster?.networks || checkMisspeltNetworks(view, report, misspelt),
-      () => checkProxies(view, report, names),
-      () => {
-        const setups = traefiksOf(view, neighbours).map((traefik) => traefikSetupOf(traefik, contents));
-        checkLabelPlaces(view, report, setups);
-        checkTraefikSettings(view, report, setups);
-        checkTraefikNames(view, report, setups, neighbours, contents);
-        checkTraefikRouters(view, report, setups, neighbours);
-        checkCertificateOrders(view, report, setups, cluster);
-      },
-      () => checkProxyNetworks(view, report, neighbours, contents),
-      () => checkUpstreams(view, report, names, contents),
-      () => checkSharedUpstreams(view, report, contents),
-      () => checkStickiness(view, report, names, contents),
-      () => checkAllowLists(view, report, neighbours, contents),
-    ];
-    if (isReadable) {
-      for (const rule of rules) {
-        rule(view, report);
-        yield;
-      }
-      if (!ignored.has('shared-name')) yield* checkSharedNames(view, report, neighbours, contents);
+    const { shownName = view.name ?? '', dotEnv, isBaseAssumed = false, isNeighbour } = stacks[index]!;
+    if (view.loaded.sources.length === 0 || isNeighbour) continue;
 
-      // The engine check runs last, because it skips mistakes that other rules reported. It has places only in stack files.
-      checkEngine(new StackView(view.loaded, view.name), report, engine);
-      yield;
+    const facts: FileFacts = {
+      view,
+      names: new StackNames(view),
+      neighbours,
+      traefiks: isReadable(view) ? traefiksOf(view, neighbours).map((one) => traefikSetupOf(one, contents)) : [],
+      project,
+      contents,
+      dotEnv,
+      gitIgnored,
+      isBaseAssumed,
+      cluster,
+      release,
+      engine,
+      isEngineChosen: chosen !== undefined,
+    };
+    yield;
+
+    const all: FileProblem[] = [];
+    const reportOf = (cause: Cause) => new Report(cause, all, shownName, showsNote);
+    for (const cause of causes) if (cause.inRefusedFiles) yield* runRule(cause.inRefusedFiles, facts, reportOf(cause));
+    const refusals = all.map((finding) => ({ ...finding, isRefusal: true }));
+
+    for (const cause of isReadable(view) ? causesInTurn : []) {
+      const isSkipped = cause.isSlowInFiles && ignored.has(codeIn('check', cause));
+      if (cause.inFiles && !isSkipped) yield* runRule(cause.inFiles, facts, reportOf(cause));
     }
 
     const silencers = new Map<string, (finding: FileProblem) => boolean>();
-    for (const { name, document } of isReadable ? view.loaded.sources : [])
+    for (const { name, document } of isReadable(view) ? view.loaded.sources : [])
       silencers.set(name, yield* silencerOf(document.text));
     const isSilenced = (finding: FileProblem) => ignored.has(finding.code) || silencers.get(finding.file)?.(finding);
-    const found = report.found.slice(refusals.length).filter((finding) => !dependsOnUnreadEntries(view, finding));
+    const found = all.slice(refusals.length).filter((finding) => !dependsOnUnreadEntries(view, finding));
     const shown = [...refusals, ...found.filter((finding) => !isSilenced(finding))];
     results.push({ diagnostics: distinctFindings(sorted(view, shown)), silenced: found.filter(isSilenced) });
   }
   return results;
+}
+
+function* runRule(rule: FileRule, facts: FileFacts, report: Report): Generator<void> {
+  const steps = rule(facts, report);
+  if (steps) yield* steps;
+  yield;
+}
+
+/** Returns true if a finding may be wrong because `include` or `extends` adds entries that the rules don't read. */
+function dependsOnUnreadEntries(view: StackView, finding: FileProblem): boolean {
+  const key = causeOf(finding)?.mayBeSolvedBy;
+  if (key === 'include') return view.has([key]);
+
+  const places = [finding, ...finding.related];
+  return key === 'extends' && places.some(({ entry = '' }) => view.has(['services', entry, key]));
 }
 
 /** Removes duplicates: an anchor repeats a mistake in several services, and a base file in several stacks. */

@@ -1,6 +1,6 @@
 import { groupBy } from '../../formats/collections';
 import type { FileProblem, Fix } from '../../stack/checks/diagnostic';
-import { english, say } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/diagnostic';
 import { causeOf } from '../codes';
 
 /** A diagnostic that stands for all findings with the same cause. */
@@ -21,7 +21,7 @@ export function groupDiagnostics(found: readonly FileProblem[]): MergedDiagnosti
 function reasonOf({ code, group, message, entry }: FileProblem): string {
   if (group) return group.key;
   if (!causeOf({ code })?.differsByValue) return message.text;
-  return english({ ...message, values: message.values.map((value) => (value === entry ? '' : value)) });
+  return JSON.stringify([message.text, message.values.map((value) => (value === entry ? '' : value))]);
 }
 
 function mergeDiagnostics(first: FileProblem, repeats: readonly FileProblem[]): MergedDiagnostic {
@@ -51,9 +51,9 @@ function placeOf({ entry, message, file }: FileProblem, first: FileProblem): str
 
 /** Combines the fixes with the same title. Returns none if only one finding has the fix, or if two edits touch. */
 function fixForAll(fix: Fix, all: readonly FileProblem[]): Fix[] {
-  const title = english(fix.title);
+  const title = JSON.stringify(fix.title);
   const same = all.flatMap(({ fixes }) =>
-    fixes.filter((other) => english(other.title) === title && other.file === fix.file),
+    fixes.filter((other) => JSON.stringify(other.title) === title && other.file === fix.file),
   );
   // Drop duplicate edits, which occur when findings need the same declaration or come from one YAML anchor.
   const distinct = new Map(same.flatMap(({ edits }) => edits).map((edit) => [JSON.stringify(edit), edit]));

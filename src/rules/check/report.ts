@@ -1,16 +1,19 @@
 import { shownText } from '../../formats/credentials';
 import type { Severity } from '../../problems/problem';
 import type { FileProblem, Fix, Message, MessageValue, TextRange } from '../../stack/checks/diagnostic';
-import { english } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
-import { unsetText } from '../../stack/compose/interpolate';
 import type { StackSource } from '../../stack/compose/load';
+import { findPlaceholder } from '../../stack/compose/rendering';
+import type { UnsetVariable } from '../../stack/compose/unknown';
+import { hasUnknownPart, readValue } from '../../stack/compose/unknown';
 import { scopedName } from '../../stack/convert/namespace';
 import { losesVariable, nameServices } from '../../stack/fixes/fix';
 import { fitEdits } from '../../stack/fixes/text-edits';
 import { readOutline } from '../../stack/fixes/yaml/outline';
 import type { SourceDocument } from '../../stack/yaml/source';
 import type { Path } from '../../stack/yaml/values';
+import type { Cause } from '../cause';
+import { codeIn } from '../cause';
 
 export interface Details {
   /** If true, the diagnostic underlines the entry's key instead of its value. */
@@ -31,21 +34,45 @@ export interface Details {
 const redacted = (value: MessageValue): MessageValue =>
   typeof value === 'string' && /[ =@]/.test(value) ? shownText(value) : value;
 
-export class Report {
-  readonly found: FileProblem[] = [];
-  /** The services that have an error, including errors that depend on an unset variable. */
-  readonly refused = new Set<string>();
+/** Shows each unknown part of a message's values as the file writes it, at best as it does at `path`. */
+function spellAsWritten(message: Message, { loaded }: StackView, path: Path): Message {
+  if (!hasUnknownPart(message.values)) return message;
 
+  const isHere = (use: UnsetVariable) => path.every((part, index) => use.path[index] === part);
+  const unset = [...loaded.unset.filter(isHere), ...loaded.unset].map((use) => ({
+    ...use,
+    written: findPlaceholder(loaded, use.name) ?? use.written,
+  }));
+  const spell = (inner: Message): Message => ({
+    ...inner,
+    values: inner.values.map((value) => {
+      if (typeof value === 'number') return value;
+      return typeof value === 'string' ? readValue(value, unset).written : value.map(spell);
+    }),
+  });
+  return spell(message);
+}
+
+/** Adds the findings of one cause to those of a stack. */
+export class Report {
   constructor(
+    private readonly cause: Cause,
+    private readonly found: FileProblem[],
     private readonly stack: string,
     private readonly showsNote: (code: string) => boolean = () => true,
   ) {}
 
-  add(view: StackView, path: Path, severity: Severity, code: string, message: Message, details: Details = {}): void {
-    if (severity === 'error' && path[0] === 'services') this.refused.add(String(path[1]));
+  /** Returns the keys of the services for which any rule has reported an error so far. */
+  servicesWithErrors(): ReadonlySet<string | undefined> {
+    const errors = this.found.filter(({ severity, services }) => severity === 'error' && services.length > 0);
+    return new Set(errors.map(({ entry }) => entry));
+  }
+
+  add(view: StackView, path: Path, severity: Severity, message: Message, details: Details = {}): void {
+    const code = codeIn('check', this.cause);
     if (severity === 'note' && !this.showsNote(code)) return;
-    // Drops findings that quote an unset variable, whose real value is unknown.
-    if (english(message).includes(unsetText)) return;
+
+    const shown = spellAsWritten(message, view, path);
     const range = details.range ?? (details.key ? view.keyRange(path) : view.rangeOf(path, details.part));
     const { name: file, document } = details.source ?? view.sourceOf(path);
     this.found.push({
@@ -56,17 +83,18 @@ export class Report {
       range,
       severity,
       code,
-      message: { ...message, values: message.values.map(redacted) },
+      message: { ...shown, values: shown.values.map(redacted) },
       ...(path.length > 1 && { entry: String(path[1]) }),
       ...(details.host && { host: details.host }),
       ...(details.group && { group: details.group }),
       fixes: (details.fixes ?? [])
-        .filter(({ edits }) => edits.length > 0)
+        .filter(({ edits }) => edits.length > 0 && !hasUnknownPart(edits))
+        .map((fix) => ({ ...fix, title: spellAsWritten(fix.title, view, path) }))
         .flatMap((fix) => (fix.file === undefined ? completeTextFix(fix, document, path) : fix)),
       related: (details.related ?? []).map(({ view: other = view, path: where, message: note }) => ({
         file: other.sourceOf(where).name,
         range: other.keyRange(where),
-        message: note,
+        message: spellAsWritten(note, other, where),
         entry: String(where[1]),
       })),
       isGeneral: details.isGeneral ?? false,

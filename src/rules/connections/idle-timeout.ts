@@ -1,9 +1,18 @@
 import { say } from '../../formats/message';
+import { hasTrait } from '../../simulation/daemon/images/facts';
+import { serviceFacts } from '../../stack/checks/effective-service';
+import type { StackView } from '../../stack/checks/stack-view';
+import type { ComposeService } from '../../stack/compose/types';
 import type { Cause, TroubleOf } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { Lookup } from '../names/lookups';
+import { listLookups } from '../names/lookups';
 
 export const idleTimeout: Cause = {
   code: 'idle-timeout',
   codeIn: { check: 'idle-connection' },
+  inFiles: checkIdleConnections,
   page: {
     title: 'An idle connection through a virtual IP is dropped',
     what: 'The first database query after 15 idle minutes hangs or fails with "connection reset".',
@@ -23,3 +32,28 @@ export const idleTimeout: Cause = {
       ),
   },
 };
+
+const keepsAlive = ({ sysctls, command, environment }: ComposeService): boolean =>
+  /keepalive/i.test(JSON.stringify([sysctls, command, environment]));
+
+/** Reports database connections through a virtual IP, whose load balancer drops them after 900 s of silence. */
+function checkIdleConnections(facts: FileFacts, report: Report): void {
+  for (const lookup of listLookups(facts, 'reached')) checkIdle(facts.view, report, lookup);
+}
+
+function checkIdle(view: StackView, report: Report, { client: name, reference, target }: Lookup<'reached'>): void {
+  const { services } = view.config;
+  const server = services[target.service]!;
+  const isSilent = hasTrait(serviceFacts(server), 'silent-when-idle');
+  if (!isSilent || name === target.service || reference.in.place === 'healthcheck') return;
+  const isDirect =
+    /^tasks\./i.test(reference.host) ||
+    target.kind === 'hostname' ||
+    server.deploy?.endpoint_mode?.toLowerCase() === 'dnsrr';
+  if (isDirect || keepsAlive(server) || keepsAlive(services[name]!)) return;
+  const message = say(
+    'A connection to this database through its virtual IP is dropped after 900 s without traffic. Use "endpoint_mode: dnsrr" or "tasks.{0}", or keep connections alive.',
+    target.service,
+  );
+  report.add(view, ['services', target.service], 'note', message, { key: true });
+}

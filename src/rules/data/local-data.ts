@@ -1,11 +1,19 @@
+import type { DataPlace } from '../../observation/data/mounts';
+import { say } from '../../stack/checks/diagnostic';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 import { dataLeftBehind } from './data-left-behind';
+import type { LocatedMount, NodeSpread } from './service-data';
+import { listServiceData } from './service-data';
 
 export const localData: Cause = {
   code: 'local-data',
   leadsTo: dataLeftBehind,
   isAboutNodeData: true,
   whileRunning: 'risks-data',
+  inFiles: checkLocalData,
+  mayBeSolvedBy: 'extends',
   page: {
     title: 'A service’s data doesn’t move with its task to another node',
     what: 'After a crash, an update or a drain, the swarm may start the new task on another node. There the task finds no data or different data. If a mounted folder is missing, the task doesn’t start.',
@@ -15,3 +23,90 @@ export const localData: Cause = {
       'services:\n  db:\n    deploy:\n      placement: {constraints: [node.hostname == swarm-2]}\nvolumes:\n  media:\n    driver_opts: {type: nfs, o: "addr=192.0.2.9,rw", device: ":/media"}',
   },
 };
+
+/** Reports data that a task leaves behind when it moves to another node. */
+function checkLocalData(facts: FileFacts, report: Report): void {
+  for (const { name, replicas, leftBehind, nodes } of listServiceData(facts)) {
+    const mountsOn = (wanted: DataPlace) => leftBehind.filter(({ place }) => place === wanted);
+    const losable = mountsOn('node');
+
+    if (replicas === undefined) checkGlobal(report, name, losable, nodes);
+    else if (losable.length > 0) reportMove(report, name, losable, nodes);
+    else reportUnknownStorage(report, name, mountsOn('unknown'));
+  }
+}
+
+/**
+ * Reports a global service's relative bind mounts. Per-node folders are intended, but a relative path exists on one
+ * machine only.
+ */
+function checkGlobal(report: Report, name: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
+  for (const { view, mount, path, source } of mounts) {
+    if (mount.Type !== 'bind' || !source.startsWith('.')) continue;
+    const message = say(
+      '"{0}" runs on every node, but "{1}" exists only on the machine that you deploy from. The other nodes reject its tasks. Use a config.',
+      name,
+      source,
+    );
+    report.add(view, path, nodes === 'perhaps' ? 'note' : 'warning', message);
+    return;
+  }
+}
+
+/** Reports all of a service's node-local mounts in one message, at the first mount. */
+function reportMove(report: Report, service: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
+  const sources = [...new Set(mounts.map(({ source }) => source))];
+  const [{ view, mount, path }] = mounts as [LocatedMount];
+  const group = { key: 'moves' };
+  const [source] = sources as [string];
+  const severity = nodes === 'perhaps' ? 'note' : 'warning';
+  if (sources.length > 1) {
+    const all = sources.map((mountSource) => `"${mountSource}"`).join(', ');
+    const message =
+      nodes === 'perhaps'
+        ? say(
+            'The data in {0} stays on one node. If the constraints of "{1}" allow several nodes, a task that moves to another node loses access to the data.',
+            all,
+            service,
+          )
+        : say(
+            'Each node has its own copy of {0}. A task of "{1}" that moves to another node finds different data there, or doesn’t start.',
+            all,
+            service,
+          );
+    report.add(view, path, severity, message, { group });
+    return;
+  }
+  const isVolume = mount.Type === 'volume';
+  const message =
+    nodes === 'perhaps'
+      ? say(
+          'The data in "{0}" stays on one node. If the constraints of "{1}" allow several nodes, a task that moves to another node loses access to the data.',
+          source,
+          service,
+        )
+      : isVolume
+        ? say(
+            'Each node has its own volume "{0}". A task of "{1}" that moves to another node starts with an empty one.',
+            source,
+            service,
+          )
+        : say(
+            'Each node has its own copy of "{0}". A task of "{1}" on another node finds different data there, or doesn’t start.',
+            source,
+            service,
+          );
+  report.add(view, path, severity, message, { group });
+}
+
+function reportUnknownStorage(report: Report, name: string, mounts: readonly LocatedMount[]): void {
+  const [first] = mounts;
+  if (!first) return;
+
+  const message = say(
+    'The file doesn’t show whether the nodes share {0}. If they don’t, a task of "{1}" that moves leaves its data behind.',
+    mounts.map(({ source }) => `"${source}"`).join(', '),
+    name,
+  );
+  report.add(first.view, first.path, 'note', message, { group: { key: 'unknown' } });
+}

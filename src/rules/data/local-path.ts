@@ -1,8 +1,14 @@
+import { say } from '../../stack/checks/diagnostic';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { LocatedMount } from './service-data';
+import { listServiceData } from './service-data';
 
 export const localPath: Cause = {
   code: 'local-path',
   isAboutNodeData: true,
+  inFiles: checkPaths,
   page: {
     title: 'The mounted path exists only on the machine that you deploy from',
     what: 'Other nodes reject the task: "bind source path does not exist".',
@@ -12,3 +18,21 @@ export const localPath: Cause = {
       'services:\n  web:\n    configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]\nconfigs:\n  site: {file: ./site.conf}',
   },
 };
+
+/** Returns true for a bind mount relative to the stack file, which exists only on the deploying machine. */
+const isRelativeBind = ({ mount, source }: LocatedMount): boolean => mount.Type === 'bind' && !source.startsWith('/');
+
+/** Reports relative bind mounts that risk no data, but make every node that lacks the path reject the task. */
+function checkPaths(facts: FileFacts, report: Report): void {
+  for (const { name, leftBehind, nodes } of listServiceData(facts)) {
+    const mounts = leftBehind.filter((mount) => mount.place === 'disposable' && isRelativeBind(mount));
+    for (const { view, path, source } of mounts) {
+      const message = say(
+        'The path "{0}" exists only on the machine that you deploy from. Other nodes reject the tasks of "{1}". Use a config or a volume.',
+        source,
+        name,
+      );
+      report.add(view, path, nodes === 'perhaps' ? 'note' : 'warning', message);
+    }
+  }
+}

@@ -1,8 +1,19 @@
+import type { ContainerSpec } from '../../api';
+import { isAppendOnlyRedis } from '../../observation/data/servers';
+import { say } from '../../stack/checks/diagnostic';
+import type { StackView } from '../../stack/checks/stack-view';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { mayHoldDatabase, unmountedDataFolder } from '../../stack/data/stored-data';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listServiceData } from './service-data';
 
 export const noVolume: Cause = {
   code: 'no-volume',
   whileRunning: 'risks-data',
+  inFiles: checkVolumes,
+  mayBeSolvedBy: 'extends',
   page: {
     title: 'The server saves its data, but no volume keeps it',
     what: 'The service loses its data after each update and each crash.',
@@ -10,3 +21,32 @@ export const noVolume: Cause = {
     fix: 'Mount a named volume at the folder that holds the data, and constrain the service to one node.',
   },
 };
+
+function checkVolumes(facts: FileFacts, report: Report): void {
+  for (const { name, container, isWhole } of listServiceData(facts))
+    if (isWhole) checkUnmountedData(facts.view, report, name, container);
+}
+
+function checkUnmountedData(view: StackView, report: Report, name: string, container: ContainerSpec): void {
+  const folder = unmountedDataFolder(container, view.sources?.images);
+  if (folder === undefined || hasUnknownPart(folder)) return;
+
+  if (isAppendOnlyRedis(container)) {
+    const message = say(
+      '"{0}" saves its data with --appendonly, but has no volume, so each new task starts empty. Mount a volume at {1}.',
+      name,
+      folder,
+    );
+    report.add(view, ['services', name, 'command'], 'warning', message, { key: true });
+    return;
+  }
+
+  // A database without any volume may be meant for tests. A volume at the wrong path shows that the data should last.
+  const severity = container.Mounts?.some(mayHoldDatabase) ? 'warning' : 'note';
+  const message = say(
+    '"{0}" keeps its data in {1}, but has no named volume at that path, so each new task starts empty. Mount one there.',
+    name,
+    folder,
+  );
+  report.add(view, ['services', name, 'image'], severity, message);
+}

@@ -1,9 +1,19 @@
+import { changeTo } from '../../stack/checks/change-to';
+import { say } from '../../stack/checks/diagnostic';
+import type { StackView } from '../../stack/checks/stack-view';
+import type { ComposeService } from '../../stack/compose/types';
+import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { LocatedMount } from './service-data';
+import { listServiceData } from './service-data';
 
 export const sharedData: Cause = {
   code: 'shared-data',
   level: 'doubt',
   mayExplainFailure: true,
+  inFiles: checkWriters,
   page: {
     title: 'Two tasks write to the same data',
     what: 'If two database servers open the same files, they corrupt the data, or the second server doesn’t start.',
@@ -15,3 +25,38 @@ export const sharedData: Cause = {
     example: 'services:\n  db:\n    volumes: [{type: volume, source: "db-{{.Task.Slot}}", target: /var/lib/mysql}]',
   },
 };
+
+/** Reports a database's files that two tasks write at once. */
+function checkWriters(facts: FileFacts, report: Report): void {
+  for (const { name, service, replicas = 0, commonFiles } of listServiceData(facts))
+    if (commonFiles) checkConcurrentWriters(facts.view, report, name, service, replicas, commonFiles);
+}
+
+function checkConcurrentWriters(
+  view: StackView,
+  report: Report,
+  name: string,
+  { deploy = {} }: ComposeService,
+  replicas: number,
+  { view: file, path, source }: LocatedMount,
+): void {
+  if (replicas > 1) {
+    const message = say(
+      'If the {0} tasks of "{1}" share a node or its storage, they write to the same files in "{2}". That corrupts a database.',
+      replicas,
+      name,
+      source,
+    );
+    report.add(file, path, 'warning', message);
+    return;
+  }
+  const order: Path = ['services', name, 'deploy', 'update_config', 'order'];
+  if (deploy.update_config?.order !== 'start-first') return;
+  const message = say(
+    'During an update, the new task of "{0}" opens "{1}" while the old one still writes to it. Use "stop-first".',
+    name,
+    source,
+  );
+  const fixes = [changeTo(view, order, 'stop-first')];
+  report.add(view, order, 'warning', message, { fixes });
+}

@@ -1,9 +1,14 @@
 import { say } from '../../formats/message';
+import { unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { Cause, Description } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listServiceData } from './service-data';
 
 export const splitData: Cause = {
   code: 'split-data',
   level: 'harm',
+  inFiles: checkReplicas,
   page: {
     title: 'Each replica of the database has its own data',
     what: 'Clients reach a different database server with each connection, so records seem to come and go.',
@@ -30,4 +35,19 @@ export function describeSplitData(service: string, nodes: string): Description {
       'Back up the data of each task, and merge it. Then run one replica, constrained to the node with the merged data.',
     ),
   };
+}
+
+function checkReplicas(facts: FileFacts, report: Report): void {
+  const { view, cluster } = facts;
+  for (const { name, replicas = 0, container, isWhole, hasUnknownPlace, commonFiles } of listServiceData(facts)) {
+    if (replicas < 2 || commonFiles || !isWhole || hasUnknownPlace) continue;
+    if (!unreplicatedDataOf(container, cluster?.volumes, view.sources?.images)) continue;
+
+    const message = say(
+      'Each of the {0} tasks of "{1}" is a database with its own data, so clients get different answers. Run one replica, or set up replication.',
+      replicas,
+      name,
+    );
+    report.add(view, ['services', name, 'deploy', 'replicas'], 'warning', message);
+  }
 }

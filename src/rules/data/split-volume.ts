@@ -1,8 +1,14 @@
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import { findCommonVolumes } from '../../stack/data/common-volumes';
 import type { Cause, Description } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { knownDemandOf, locateMount, nodeSpreadOf, programOf } from './service-data';
 
 export const splitVolume: Cause = {
   code: 'split-volume',
+  inFiles: checkCommonVolumes,
   page: {
     title: 'Services that share a volume may run on different nodes',
     what: 'One service doesn’t find the files that another has written, such as the uploads that it should process.',
@@ -28,4 +34,34 @@ export function describeSplitVolume(services: string, volume: string): Descripti
       'Copy the files to one node, and constrain all these services to it. Or use storage that all nodes share.',
     ),
   };
+}
+
+/** Reports each local volume whose services may run on different nodes. A global service is meant to have one on each. */
+function checkCommonVolumes({ view, cluster }: FileFacts, report: Report): void {
+  const uses = [...view.services].flatMap(([service, settings]) => {
+    const demand = settings.volumes?.length && !settings.deploy?.mode?.startsWith('global') && knownDemandOf(settings);
+    if (!demand) return [];
+
+    const container = programOf(settings);
+    const mounts = (settings.volumes ?? []).flatMap(
+      (mount) => locateMount(view, service, mount, container, cluster) ?? [],
+    );
+    return mounts.map((located) => ({ ...located, service, container, demand }));
+  });
+
+  for (const [, same] of findCommonVolumes(uses, cluster?.volumes)) {
+    const last = same.at(-1);
+    const nodes = nodeSpreadOf(
+      same.map(({ demand }) => demand),
+      cluster?.nodes,
+    );
+    if (!last || nodes === 'one') continue;
+
+    const message = say(
+      'The services {0} mount "{1}", but may run on different nodes, where they don’t see each other’s files. Constrain them to the same node.',
+      shortList(same.map(({ service }) => `"${service}"`)),
+      last.source,
+    );
+    report.add(last.view, last.path, nodes === 'perhaps' ? 'note' : 'warning', message);
+  }
 }

@@ -1,11 +1,24 @@
+import type { Service } from '../../api';
 import { say } from '../../formats/message';
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import type { FileContents } from '../../stack/checks/contents';
+import type { Message } from '../../stack/checks/diagnostic';
+import { runningTextsOn, stackTextsOn, usesName } from '../../stack/checks/discovery/name-users';
+import type { Neighbours } from '../../stack/checks/discovery/neighbours';
+import { ownServices } from '../../stack/checks/discovery/neighbours';
+import type { StackView } from '../../stack/checks/stack-view';
+import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause, TroubleOf } from '../cause';
+import type { Details, Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 
 export const ambiguousName: Cause = {
   code: 'ambiguous-name',
   codeIn: { check: 'shared-name' },
   level: 'harm',
   whileRunning: 'settled',
+  inFiles: checkSharedNames,
+  isSlowInFiles: true,
   page: {
     title: 'Two services on one network have the same name',
     what: 'When two services share a name, each request reaches one of them at random. This happens when several stacks share a network and each has a `db` or an `app` on it.',
@@ -33,3 +46,135 @@ export const ambiguousName: Cause = {
       ),
   },
 };
+
+interface SharedName extends Details {
+  readonly host: string;
+  readonly path: readonly string[];
+  readonly message: Message;
+}
+
+/**
+ * Reports names that two services have on the same network, which resolve to both (DISC-57). It is only a note while
+ * no service on that network uses the name.
+ */
+function* checkSharedNames({ view, neighbours, contents }: FileFacts, report: Report): Generator<void> {
+  for (const [name, service] of view.services) {
+    for (const network of view.networksOf(service)) {
+      const aliases = service.networks?.[network]?.aliases ?? [];
+      const inside = aliases.flatMap((alias) => sharedInStack(view, name, network, alias));
+      const outside = sharedWithNeighbours(view, name, network, aliases, neighbours);
+
+      const used = new Set<string>();
+      for (const host of new Set([...inside, ...outside].map((shared) => shared.host)))
+        if (yield* isUsedOn(view, network, host, neighbours, contents)) used.add(host);
+
+      const isUsed = ({ host }: SharedName) => used.has(host);
+      const add = (shared: SharedName) =>
+        report.add(view, shared.path, isUsed(shared) ? 'warning' : 'note', shared.message, shared);
+
+      for (const shared of inside) add(shared);
+      const worst = outside.find(isUsed) ?? outside[0];
+      if (worst) add(worst);
+    }
+  }
+}
+
+function sharedInStack(view: StackView, name: string, network: string, alias: string): SharedName[] {
+  const other = view.services.find(([key, service]) => {
+    return key !== name && key.toLowerCase() === alias.toLowerCase() && view.networksOf(service).includes(network);
+  });
+  if (!other) return [];
+
+  const message = say(
+    'Another service on the network "{1}" also has the name "{0}". Requests for that name may reach either service.',
+    alias,
+    network,
+  );
+  const related = [{ path: ['services', other[0]], message: say('"{0}" is defined here', other[0]) }];
+  return [{ host: alias, path: ['services', name, 'networks', network, 'aliases'], message, related }];
+}
+
+function sharedWithNeighbours(
+  view: StackView,
+  name: string,
+  network: string,
+  aliases: readonly string[],
+  neighbours: Neighbours,
+): SharedName[] {
+  const declared = view.config.networks[network];
+  const real = view.networkName(network);
+  if (real === undefined || (!declared?.external && !declared?.name)) return [];
+
+  // Each stack may be deployed with another value.
+  if (hasUnknownPart(real)) return [];
+
+  const others = neighbours.on(real, view);
+  return [name, ...aliases].flatMap((dnsName) => {
+    const host = dnsName.toLowerCase();
+    const other = others.find(({ names }) => names.includes(host));
+    if (!other || hasUnknownPart(host)) return [];
+
+    const message = say(
+      'On the network "{0}", a service of "{2}" also has the name "{1}". Requests for "{1}" may reach either service.',
+      real,
+      host,
+      other.from,
+    );
+    return [{ host, path: ['services', name], message, key: true }];
+  });
+}
+
+/** Whether each stack uses a name on a network. Many stacks on a proxy's network ask the same question. */
+const answers = new WeakMap<StackView, Map<string, boolean>>();
+
+function stackUses(view: StackView, network: string, host: string, contents: FileContents): boolean {
+  const known = answers.get(view) ?? new Map<string, boolean>();
+  const question = `${network} ${host}`;
+  const answer =
+    known.get(question) ?? usesName(stackTextsOn(view, network, contents), host, view.networkName(network) ?? network);
+
+  answers.set(view, known.set(question, answer));
+  return answer;
+}
+
+function* isUsedOn(
+  view: StackView,
+  network: string,
+  host: string,
+  neighbours: Neighbours,
+  contents: FileContents,
+): Generator<void, boolean> {
+  if (stackUses(view, network, host, contents)) return true;
+
+  const real = view.networkName(network);
+  if (real === undefined) return false;
+
+  for (const other of neighbours.stacksBeside(view)) {
+    const key = ['default', ...Object.keys(other.config.networks)].find((key) => other.networkName(key) === real);
+    if (key !== undefined && stackUses(other, key, host, contents)) return true;
+    yield;
+  }
+
+  // The file replaces the stack's own running services.
+  const { cluster } = neighbours;
+  const users = cluster ? runningUsers(cluster, real, host) : [];
+  if (users.length === 0) return false;
+
+  const own = ownServices(view, cluster);
+  return users.some((service) => !own.has(service));
+}
+
+/** The running services that use a name on a network. The doctor asks the same question for each stack. */
+const usersInSwarm = new WeakMap<ClusterView, Map<string, readonly Service[]>>();
+
+function runningUsers(cluster: ClusterView, network: string, host: string): readonly Service[] {
+  const known = usersInSwarm.get(cluster) ?? new Map<string, readonly Service[]>();
+  const question = `${network} ${host}`;
+  const uses = (services: readonly Service[]) =>
+    usesName(runningTextsOn({ ...cluster, services }, network), host, network);
+  const { services = [] } = cluster;
+  const users = known.get(question) ?? (uses(services) ? services.filter((service) => uses([service])) : []);
+
+  usersInSwarm.set(cluster, known.set(question, users));
+  return users;
+}

@@ -1,10 +1,19 @@
+import { say } from '../../stack/checks/diagnostic';
+import { bareName } from '../../stack/checks/discovery/names';
+import { isEnvFileEntry } from '../../stack/checks/stack-view';
+import { aliasFixes } from '../../stack/fixes/container-names';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { changeHostTo, reportAtHost, severityAtHost } from './host-findings';
+import { listLookups } from './lookups';
 import { unknownName } from './unknown-name';
 
 export const ignoredName: Cause = {
   code: 'ignored-name',
   leadsTo: unknownName,
   mayExplainFailure: true,
+  inFiles: checkIgnoredNames,
   page: {
     title: 'Only docker compose creates this host name',
     what: 'The name works with `docker compose up`, but it does not resolve in a swarm.',
@@ -13,3 +22,30 @@ export const ignoredName: Cause = {
     example: 'networks:\n  default:\n    aliases: [old-name]',
   },
 };
+
+function checkIgnoredNames(facts: FileFacts, report: Report): void {
+  const { view } = facts;
+  for (const { reference, dead, isDoubtful } of listLookups(facts, 'ignored')) {
+    const host = bareName(reference.host);
+    const message =
+      dead.by === 'container_name'
+        ? say(
+            '"{0}" doesn’t resolve, because a swarm ignores container_name. Use the name of the service: "{1}".',
+            host,
+            dead.service,
+          )
+        : say(
+            '"{0}" doesn’t resolve, because a swarm ignores links. Use the name of the service: "{1}".',
+            host,
+            dead.service,
+          );
+
+    const isOwn = dead.by === 'container_name' && dead.service in view.config.services;
+    const fixes = [...(isOwn ? aliasFixes(view, dead.service) : []), ...changeHostTo(view, reference, dead.service)];
+
+    // A container's name is wrong for every service that gets the env file.
+    const isWrongForAll = !isDoubtful && isEnvFileEntry(reference.in.path) && reference.certainty === 'sure';
+    const severity = isWrongForAll ? 'error' : severityAtHost(reference, isDoubtful);
+    reportAtHost(view, report, reference, severity, message, { fixes });
+  }
+}

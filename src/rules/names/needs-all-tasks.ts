@@ -1,8 +1,20 @@
+import { choosesVirtualIP, disablesTraefik, pinsClients } from '../../formats/proxies/traefik/labels';
+import { changePartTo } from '../../stack/checks/change-to';
+import { settingFiles } from '../../stack/checks/contents';
+import { say } from '../../stack/checks/diagnostic';
+import type { StackView } from '../../stack/checks/stack-view';
+import type { ComposeService } from '../../stack/compose/types';
+import { traefikPairsOf } from '../../stack/proxies/pairs';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { Lookup } from './lookups';
+import { listLookups } from './lookups';
 
 export const needsAllTasks: Cause = {
   code: 'needs-all-tasks',
   whileRunning: 'harms-requests',
+  inFiles: checkVirtualAddresses,
   page: {
     title: 'The service name reaches only one task at a time, but this client needs all tasks',
     what: 'The name of the service resolves to one virtual IP. A database that uses this name to find its peers may reach itself, and start a separate database cluster. A monitoring tool reaches a different task each time, and so does a client whom a proxy pins with a cookie or `ip_hash`.',
@@ -10,3 +22,124 @@ export const needsAllTasks: Cause = {
     fix: 'Use `tasks.NAME`, or `endpoint_mode: dnsrr`. With a sticky cookie in Traefik’s labels, remove the label `lbswarm`.',
   },
 };
+
+function checkVirtualAddresses(facts: FileFacts, report: Report): void {
+  for (const lookup of listLookups(facts, 'reached')) checkMembers(facts.view, report, lookup);
+  checkStickiness(facts, report);
+}
+
+/** Matches settings for peer discovery, which need each member's address and not a virtual IP. */
+const memberSettings =
+  /agent_cluster_addr|seeds?$|seed_hosts|retry-?join|start-?join|(^|[-_.])join$|unicast\.hosts|initial_cluster|(^|[-_.])routes?$|cluster_(members|nodes|peers|address)|wsrep_cluster|gcomm|peers?$/i;
+
+/** Matches settings that list monitoring targets. */
+const targetSettings =
+  /(scrape|prometheus|metrics|monitor|exporter)\w*[-_.]?(targets?|hosts?|endpoints?)$|(^|[-_.])targets$/i;
+
+/**
+ * Warns if a peer or monitoring setting uses a service's name, whose virtual IP leads to a single task, often the
+ * caller. `tasks.NAME` resolves to all tasks (DISC-51, DISC-53).
+ */
+function checkMembers(view: StackView, report: Report, { client: name, reference, target }: Lookup<'reached'>): void {
+  if (reference.host.toLowerCase().startsWith('tasks.') || target.kind === 'hostname') return;
+  const service = view.config.services[target.service]!;
+  if (service.deploy?.endpoint_mode?.toLowerCase() === 'dnsrr' || view.replicasOf(service) === 1) return;
+  const { in: text, start, host } = reference;
+  if (text.place !== 'environment' && text.place !== 'command') return;
+  const before = text.before + text.text.slice(0, start);
+  const flag = /-{1,2}([\w.-]+)[\s=]['"]?\S*$/.exec(before)?.[1] ?? '';
+  const looksForAll = (word: string) => (target.service === name ? memberSettings : targetSettings).test(word);
+  const isAgent = /^portainer\/agent(:|$)/.test(service.image ?? '');
+  if (!looksForAll(text.key) && !looksForAll(flag) && reference.scheme !== 'gcomm' && !isAgent) return;
+  const part = { offset: text.offset + start, length: host.length };
+  const wanted = `tasks.${host}`;
+  const fixes = changePartTo(text.layer ?? view, text.path, part, wanted);
+  const message = say(
+    '"{0}" resolves to one virtual IP, which forwards each connection to one of the tasks. Use "{1}" to reach each of them.',
+    host,
+    wanted,
+  );
+  report.add(text.layer ?? view, text.path, 'warning', message, { part, fixes });
+}
+
+/** How a proxy's files write a group of servers, the setting that pins a client, and each server's host. */
+interface Syntax {
+  readonly group: RegExp;
+  readonly pinning: RegExp;
+  readonly host: RegExp;
+}
+
+const syntaxes: Readonly<Record<string, Syntax>> = {
+  nginx: {
+    group: /\bupstream\s+\S+\s*\{[^}]*/g,
+    pinning: /(?<=[{;]\s*)(?:ip_hash|hash|sticky)\b/,
+    host: /(?<=\bserver\s+)[\w.-]+/g,
+  },
+  haproxy: {
+    group: /^[ \t]*(?:backend|listen)\b.*(?:\r?\n(?![ \t]*(?:backend|listen|frontend|defaults)\b).*)*/gm,
+    pinning: /(?<=^[ \t]*)(?:balance[ \t]+source|cookie|stick[ \t]+on)\b/m,
+    host: /(?<=^[ \t]*server(?:-template[ \t]+\S+)?[ \t]+\S+[ \t]+)[\w.-]+/gm,
+  },
+  caddy: {
+    group: /\breverse_proxy\b[^{\n]*\{[^}]*/g,
+    pinning: /\blb_policy[ \t]+(?:cookie|ip_hash|client_ip_hash|header|query)\b/,
+    host: /(?<=\b(?:reverse_proxy|to)[ \t](?:[^{\n]{0,200}[ \t])?(?:\w+:\/\/)?)[\w.-]+/g,
+  },
+  traefik: {
+    group: /\bloadBalancer:(?:(?!\bloadBalancer:).)*/gs,
+    pinning: /\bsticky(?=:)/,
+    host: /(?<=\burl:[ \t]*["']?\w+:\/\/)[\w.-]+/g,
+  },
+};
+
+/** Reports proxies that should keep a client on one task, but know only the service's virtual IP. */
+function checkStickiness({ view, names, contents }: FileFacts, report: Report): void {
+  for (const [name, service] of view.services) {
+    checkLabels(view, report, name, service);
+
+    const pinned = contents.size > 0 ? pinnedHosts(settingFiles(view, service, contents)) : [];
+    for (const [host, setting] of pinned) {
+      const [target] = names.find(host);
+      const server = target && target.kind !== 'hostname' && view.config.services[target.service];
+      if (!server || host.startsWith('tasks.') || !balancesTasks(view, server)) continue;
+
+      const message = say(
+        '"{0}" can’t keep a client on one task, because "{1}" resolves to one virtual IP, which forwards each connection to any task. Let the proxy look up "tasks.{1}" again and again.',
+        setting,
+        host,
+      );
+      report.add(view, ['services', name], 'warning', message, { key: true, host });
+    }
+  }
+}
+
+/** Returns the hosts in the groups of servers that pin their clients, each with the setting that does so. */
+function pinnedHosts(text: string): Map<string, string> {
+  const found = new Map<string, string>();
+
+  for (const { group, pinning, host } of Object.values(syntaxes)) {
+    for (const servers of text.match(group) ?? []) {
+      const [setting] = pinning.exec(servers) ?? [];
+      if (setting) for (const name of servers.match(host) ?? []) found.set(name, setting);
+    }
+  }
+
+  return found;
+}
+
+const balancesTasks = (view: StackView, service: ComposeService): boolean =>
+  service.deploy?.endpoint_mode?.toLowerCase() !== 'dnsrr' && (view.replicasOf(service) ?? Infinity) > 1;
+
+function checkLabels(view: StackView, report: Report, name: string, service: ComposeService): void {
+  if (!service.deploy?.labels || !balancesTasks(view, service)) return;
+
+  const labels = traefikPairsOf(view, name);
+  const virtual = labels.find(choosesVirtualIP);
+  if (!virtual || !labels.some(pinsClients) || labels.some(disablesTraefik)) return;
+
+  const message = say(
+    'The sticky cookie of "{0}" has no effect, because this label sends all requests to one virtual IP, which forwards each connection to any task. Remove the label.',
+    name,
+  );
+  report.add(virtual.view, virtual.path, 'warning', message);
+}

@@ -1,11 +1,23 @@
+import { say } from '../../stack/checks/diagnostic';
+import { joinFixes, proxyJoinFixes } from '../../stack/checks/join-network';
+import type { ComposeService } from '../../stack/compose/types';
+import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listProxiedServices } from '../routes/proxied-services';
 import { wrongNetwork } from '../routes/wrong-network';
+import { reportAtHost, severityAtHost } from './host-findings';
+import type { Lookup } from './lookups';
+import { listLookups } from './lookups';
 
 export const noSharedNetwork: Cause = {
   code: 'no-shared-network',
   connectionResult: 'fails',
   leadsTo: wrongNetwork,
   mayExplainFailure: true,
+  inFiles: checkSharedNetworks,
+  mayBeSolvedBy: 'extends',
   page: {
     title: 'Two services share no network',
     what: 'The service looks for another service that is on none of its networks. The connection fails with "no such host".',
@@ -17,3 +29,69 @@ export const noSharedNetwork: Cause = {
     example: 'services:\n  app:\n    networks: [front, back]\n  db:\n    networks: [back]',
   },
 };
+
+function checkSharedNetworks(facts: FileFacts, report: Report): void {
+  for (const lookup of listLookups(facts, 'unreachable')) reportUnreachable(facts, report, lookup);
+  checkProxies(facts, report);
+}
+
+function reportUnreachable(
+  { view, names }: FileFacts,
+  report: Report,
+  { client, reference, owners, isDoubtful }: Lookup<'unreachable'>,
+): void {
+  const service = view.config.services[client]!;
+  const target = owners[0]!;
+  const theirs = [...new Set(owners.map(({ network }) => network))];
+  const networks = view.networksOf(service);
+  // A variable may name a network of the other side.
+  if (hasUnknownPart([theirs, networks])) return;
+
+  const severity = severityAtHost(reference, isDoubtful || reference.certainty !== 'sure' || writesFile(service));
+  const related = [{ path: ['services', target.service], message: say('"{0}" is defined here', target.service) }];
+  const fixes = joinFixes(names, client, reference.host, severity === 'error');
+
+  const own = networks.join(', ');
+  const bothPublish = service.ports?.length && view.config.services[target.service]?.ports?.length;
+  const message = isDoubtful
+    ? say(
+        'This stack’s service "{0}" doesn’t resolve from "{1}", because they share no network. "{0}" is on {2}, "{1}" on {3}.',
+        reference.host,
+        client,
+        theirs.join(', '),
+        own,
+      )
+    : bothPublish
+      ? say(
+          '"{0}" doesn’t resolve from "{1}", because they share only the ingress network, which has no DNS names. "{0}" is on {2}, "{1}" on {3}.',
+          reference.host,
+          client,
+          theirs.join(', '),
+          own,
+        )
+      : say(
+          '"{0}" doesn’t resolve from "{1}", because they share no network. "{0}" is on {2}, "{1}" on {3}.',
+          reference.host,
+          client,
+          theirs.join(', '),
+          own,
+        );
+  reportAtHost(view, report, reference, severity, message, { fixes, related });
+}
+
+const fileWriting = /(?<![2&=-])>\s*(?!\/dev\/)["']?[\w./$]|\btee\s|\b(?:sed|yq)\s+-i/;
+
+/** A command that writes a file may only store the host name, and never connect. */
+const writesFile = ({ entrypoint = [], command = [] }: ComposeService): boolean =>
+  fileWriting.test([...entrypoint, ...command].join(' '));
+
+function checkProxies({ view, names }: FileFacts, report: Report): void {
+  for (const { name, service, proxy, proxyNetworks } of listProxiedServices(view)) {
+    const networks = view.networksOf(service);
+    if (networks.some((network) => proxyNetworks.includes(network)) || hasUnknownPart([networks, proxyNetworks]))
+      continue;
+
+    const message = say('"{0}" can’t reach "{1}", because they share no network.', proxy, name);
+    report.add(view, ['services', name], 'warning', message, { key: true, fixes: proxyJoinFixes(names, proxy, name) });
+  }
+}

@@ -1,9 +1,22 @@
+import type { Software } from '../../simulation/daemon/images/software';
+import { changePartTo } from '../../stack/checks/change-to';
+import { say } from '../../stack/checks/diagnostic';
+import { usualPorts } from '../../stack/checks/discovery/served-ports';
+import { findSharers } from '../../stack/checks/discovery/texts';
+import { serviceFacts } from '../../stack/checks/effective-service';
+import type { StackView } from '../../stack/checks/stack-view';
+import type { ComposeService } from '../../stack/compose/types';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { Lookup } from './lookups';
+import { listLookups } from './lookups';
 
 export const ownLocalhost: Cause = {
   code: 'own-localhost',
   connectionResult: 'fails',
   mayExplainFailure: true,
+  inFiles: checkLocalhost,
   page: {
     title: 'localhost is the container itself',
     what: 'The service connects to localhost, which is its own container, but the server that it needs doesn’t run in that container.',
@@ -13,3 +26,50 @@ export const ownLocalhost: Cause = {
     example: 'environment:\n  REDIS_URL: redis://redis:6379',
   },
 };
+
+const anyDatabaseVariable = /(^|_)(db|database)(_|$)/i;
+
+/** Returns true if a variable's name, such as `PGHOST` or `DB_HOST`, stands for a kind of server. */
+function namesServer(variable: string, { role, variableWords = [] }: Software): boolean {
+  if (role === 'database' && anyDatabaseVariable.test(variable)) return true;
+
+  // A short word must start a part of the name, or `pg` would match `JPG_HOST`.
+  const name = `_${variable.toLowerCase()}`;
+  return variableWords.some((word) => name.includes(word.length < 4 ? `_${word}` : word));
+}
+
+/**
+ * Warns if `localhost` clearly means another service: the stack's only server of the kind that the port or variable
+ * name implies.
+ */
+function checkLocalhost(facts: FileFacts, report: Report): void {
+  for (const lookup of listLookups(facts, 'loopback')) checkOwnHost(facts.view, report, lookup);
+}
+
+function checkOwnHost(view: StackView, report: Report, { client: name, reference }: Lookup<'loopback'>): void {
+  const { in: text, port, start, host } = reference;
+  const service = view.config.services[name]!;
+  const networks = view.networksOf(service);
+  if (text.place !== 'environment' && text.place !== 'command') return;
+  // A file that several services share may hold the server's own settings.
+  if (findSharers(view, text).length > 0) return;
+
+  const isMeant = (other: ComposeService) => {
+    const { software } = serviceFacts(other);
+    if (!software.variableWords) return false;
+    return port === undefined ? namesServer(text.key, software) : usualPorts(other)?.includes(port);
+  };
+  const meant = view.services.filter(([key, other]) => key !== name && isMeant(other));
+  const [target] = meant;
+  if (meant.length !== 1 || isMeant(service) || !target) return;
+  if (!view.networksOf(target[1]).some((network) => networks.includes(network))) return;
+  const part = { offset: text.offset + start, length: host.length };
+  const fixes = changePartTo(text.layer ?? view, text.path, part, target[0]);
+  const message = say(
+    '"{0}" points to the container of "{1}" itself. Did you mean the service "{2}"?',
+    host,
+    name,
+    target[0],
+  );
+  report.add(text.layer ?? view, text.path, 'warning', message, { part, fixes });
+}

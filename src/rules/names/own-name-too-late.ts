@@ -1,8 +1,18 @@
+import { say } from '../../stack/checks/diagnostic';
+import { gatingHealthTest } from '../../stack/checks/discovery/health';
+import type { ServiceText } from '../../stack/checks/discovery/texts';
+import { serviceTexts } from '../../stack/checks/discovery/texts';
+import type { ComposeService } from '../../stack/compose/types';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { editFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 
 export const ownNameTooLate: Cause = {
   code: 'own-name-too-late',
   whileRunning: 'harms-requests',
+  inFiles: checkOwnNames,
   page: {
     title: 'A server needs its own name before it is healthy',
     what: 'The server logs that it can’t resolve its own name, never becomes healthy, and is replaced again and again.',
@@ -11,3 +21,79 @@ export const ownNameTooLate: Cause = {
     example: 'hostname: kafka',
   },
 };
+
+/** Matches the settings whose host a server looks up before it answers: where it listens, and who forms its quorum. */
+const startSetting =
+  /voters|quorum|zoo_servers|initial[-_]cluster$|(?<!advertised[-_.])listen|(?:^|[-_.])bind|nodename|network[._]host|rpc_address/i;
+/** A client of Kafka asks any address for the advertised one, and then goes there. */
+const advertisedSetting = /advertised[-_.]listeners|advertise-kafka-addr/i;
+const kafkaClient = /\bkafka-[\w-]+|\bk(?:afka)?cat\b|\brpk\b/;
+/** Matches a host before a port, or after `@` or `//`. */
+const hostInAddress = /(?<![\w.-])[a-z][\w.-]*(?=:\d)|(?<=@|\/\/)[a-z][\w.-]*(?![\w.@:-])/gi;
+const hostSetting = /(?:host|addr|address|ip|bind)$/i;
+const flagWithValue = /--?([\w.-]+)[= ](?!-)(\S+)/g;
+
+/** Spares most services the search through their texts. */
+function mayHaveStartSetting({ environment = {}, entrypoint = [], command = [] }: ComposeService): boolean {
+  const words = [...Object.keys(environment), ...[...entrypoint, ...command].join(' ').split(/[\s=]+/)];
+  return words.some((word) => startSetting.test(word) || advertisedSetting.test(word));
+}
+
+/** Returns a text's settings, each with the offset of its value. A flag's name may be in the word before. */
+function settingsIn({ place, key, text, before }: ServiceText): (readonly [name: string, value: string, at: number])[] {
+  if (place === 'environment') return [[key, text, 0]];
+
+  const last = /(?:^| )(--?[\w.-]+ )$/.exec(before.slice(-100))?.[1] ?? '';
+  return [...(last + text).matchAll(flagWithValue)].map(({ 0: whole, 1: name = '', 2: value = '', index }) => [
+    name,
+    value,
+    index + whole.length - value.length - last.length,
+  ]);
+}
+
+/** Returns the hosts in a text that a server needs before it can pass the health check `test`. */
+function neededHosts(text: ServiceText, test: string): { readonly host: string; readonly offset: number }[] {
+  return settingsIn(text).flatMap(([name, value, at]) => {
+    if (!startSetting.test(name) && !(advertisedSetting.test(name) && kafkaClient.test(test))) return [];
+
+    const hosts = value.matchAll(hostSetting.test(name) ? /[\w.-]+/g : hostInAddress);
+    return [...hosts].map(({ 0: host, index }) => ({ host, offset: text.offset + at + index }));
+  });
+}
+
+/**
+ * Reports a server that needs its service's name in order to become healthy. That name resolves only once a task is
+ * healthy (DISC-53), whereas a container's own hostname resolves at once.
+ */
+function checkOwnNames({ view, names }: FileFacts, report: Report): void {
+  for (const [name, service] of view.services) {
+    const test = gatingHealthTest(service);
+    if (!test || !mayHaveStartSetting(service)) continue;
+
+    const early = [service.hostname, ...(service.extra_hosts ?? [])].map((entry) => entry?.split(/[:=]/)[0]);
+    const isLate = (host: string) =>
+      !early.includes(host) &&
+      !hasUnknownPart(host) &&
+      names.find(host).some((owner) => owner.service === name && owner.kind !== 'hostname');
+    const texts = [...serviceTexts(view, name, 'environment'), ...serviceTexts(view, name, 'command')];
+    const [first] = texts.flatMap((text) =>
+      neededHosts(text, test).flatMap((found) =>
+        isLate(found.host) ? { ...found, path: text.path, layer: text.layer } : [],
+      ),
+    );
+    // A template may give the task this very hostname.
+    if (!first || service.hostname?.includes('{{')) continue;
+
+    const { host, offset, path, layer = view } = first;
+    const message = say(
+      '"{0}" needs the name "{1}" to pass its health check, but that name resolves only after the task is healthy. Set "hostname: {1}".',
+      name,
+      host,
+    );
+    const setHostname = editFix(view.sourceOf(path), say('Set "hostname: {0}"', host), (yaml) =>
+      yaml.set([...path.slice(0, 2), 'hostname'], host),
+    );
+    const fixes = service.hostname === undefined ? [setHostname] : [];
+    report.add(layer, path, 'warning', message, { part: { offset, length: host.length }, fixes });
+  }
+}

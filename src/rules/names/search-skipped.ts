@@ -1,10 +1,16 @@
 import { say } from '../../formats/message';
+import { describedImage } from '../../stack/checks/discovery/served-ports';
 import type { Cause, TroubleOf } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { changeHostTo, reportAtHost } from './host-findings';
+import { listLookups } from './lookups';
 
 export const searchSkipped: Cause = {
   code: 'search-skipped',
   codeIn: { check: 'search-domain' },
   mayExplainFailure: true,
+  inFiles: checkSearch,
   page: {
     title: 'Alpine images ignore the DNS search domains',
     what: 'A short host name resolves in a Debian image, but not in an Alpine image.',
@@ -33,3 +39,20 @@ export const searchSkipped: Cause = {
       ),
   },
 };
+
+/** Warns Alpine services that rely on `dns_search`: with the engine's `ndots:0`, musl never tries a search domain. */
+function checkSearch(facts: FileFacts, report: Report): void {
+  const { view, names } = facts;
+  for (const { client, reference, fullNames } of listLookups(facts, 'searched')) {
+    const service = view.config.services[client]!;
+    if (!service.image?.includes('alpine') && describedImage(service)?.base !== 'alpine') continue;
+
+    const whole = fullNames.find((name) => names.isKnown(name)) ?? fullNames[0]!;
+    const message = say(
+      '"{0}" doesn’t resolve, because Alpine ignores "dns_search" when the engine sets ndots:0. Use the full name, such as "{1}".',
+      reference.host,
+      whole,
+    );
+    reportAtHost(view, report, reference, 'warning', message, { fixes: changeHostTo(view, reference, whole) });
+  }
+}

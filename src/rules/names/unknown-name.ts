@@ -1,10 +1,22 @@
+import { shortList } from '../../observation/finding';
+import { say } from '../../stack/checks/diagnostic';
+import { bareName } from '../../stack/checks/discovery/names';
+import type { StackView } from '../../stack/checks/stack-view';
+import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { changeHostTo, reportAtHost, severityAtHost } from './host-findings';
+import type { Lookup } from './lookups';
+import { listLookups } from './lookups';
 
 export const unknownName: Cause = {
   code: 'unknown-name',
   connectionResult: 'fails',
   differsByValue: true,
   mayExplainFailure: true,
+  inFiles: checkUnknownNames,
+  mayBeSolvedBy: 'include',
   page: {
     title: 'A host name matches no service',
     what: 'The engine forwards the query to the node’s DNS servers, but they don’t know the name either.',
@@ -16,3 +28,42 @@ export const unknownName: Cause = {
     fix: 'Use the name of the service exactly as the stack file spells it.',
   },
 };
+
+function checkUnknownNames(facts: FileFacts, report: Report): void {
+  for (const lookup of listLookups(facts, 'misspelt', 'missing')) {
+    if (lookup.kind === 'misspelt') reportMisspelt(facts.view, report, lookup);
+    else reportMissing(facts.view, report, lookup);
+  }
+}
+
+function reportMisspelt(
+  view: StackView,
+  report: Report,
+  { client, reference, meant, isDoubtful }: Lookup<'misspelt'>,
+): void {
+  const message = say(
+    'No service on the networks of "{0}" has the name "{1}". Did you mean "{2}"?',
+    client,
+    bareName(reference.host),
+    meant,
+  );
+  const fixes = changeHostTo(view, reference, meant);
+  reportAtHost(view, report, reference, severityAtHost(reference, isDoubtful), message, { fixes });
+}
+
+function reportMissing(view: StackView, report: Report, { client, reference, elsewhere }: Lookup<'missing'>): void {
+  // A variable may name one of the client's networks.
+  if (hasUnknownPart(elsewhere)) return;
+
+  const host = bareName(reference.host);
+  const message =
+    elsewhere.length > 0
+      ? say(
+          'No service on the networks of "{0}" has the name "{1}". That name exists on {2}.',
+          client,
+          host,
+          shortList(elsewhere),
+        )
+      : say('No service on the networks of "{0}" has the name "{1}".', client, host);
+  reportAtHost(view, report, reference, 'warning', message);
+}

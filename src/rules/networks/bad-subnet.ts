@@ -1,9 +1,14 @@
+import { say } from '../../stack/checks/diagnostic';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listCreatedNetworks } from './declared-networks';
 
 export const badSubnet: Cause = {
   code: 'bad-subnet',
   stopsTasks: {},
   whileRunning: 'settled',
+  inFiles: checkSubnets,
   page: {
     title: 'This is not a valid subnet',
     what: 'Docker refuses the network.',
@@ -11,3 +16,10 @@ export const badSubnet: Cause = {
     fix: 'Write the subnet in CIDR notation, such as `10.20.0.0/24`.',
   },
 };
+
+function checkSubnets({ view }: FileFacts, report: Report): void {
+  for (const { text, path } of listCreatedNetworks(view).flatMap(({ invalid }) => invalid)) {
+    const message = say('"{0}" isn’t a valid subnet. Use CIDR notation, such as 10.20.0.0/24.', text);
+    report.add(view, path, 'error', message);
+  }
+}

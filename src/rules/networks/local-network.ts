@@ -1,9 +1,16 @@
+import { changeTo } from '../../stack/checks/change-to';
+import { say } from '../../stack/checks/diagnostic';
+import { joinedNetworks } from '../../stack/convert/objects';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { hasLocalDriver } from './declared-networks';
 
 export const localNetwork: Cause = {
   code: 'local-network',
   stopsTasks: {},
   whileRunning: 'settled',
+  inFiles: checkNetworkDrivers,
   page: {
     title: 'This network exists on one node only',
     what: 'The engine creates the network, but refuses the first service on it: "The network cannot be used with services."',
@@ -12,3 +19,19 @@ export const localNetwork: Cause = {
     example: 'networks:\n  back:\n    driver: overlay',
   },
 };
+
+/** Reports networks with a local driver: the manager creates them, but refuses the first service on them. */
+function checkNetworkDrivers({ view }: FileFacts, report: Report): void {
+  for (const name of joinedNetworks(view.config)) {
+    const network = view.config.networks[name];
+    if (!hasLocalDriver(network)) continue;
+    const path = ['networks', name, 'driver'];
+    const message = say(
+      'The engine refuses services on "{0}", because a network with the driver "{1}" exists on one node only. Use the driver "overlay".',
+      name,
+      network!.driver!,
+    );
+    const fixes = [changeTo(view, path, 'overlay')];
+    report.add(view, path, 'error', message, { fixes });
+  }
+}

@@ -1,11 +1,22 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { cidrsOverlap, parsePrefix } from '../../simulation/network/ipam';
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import type { ServiceText } from '../../stack/checks/discovery/texts';
+import { serviceTexts } from '../../stack/checks/discovery/texts';
+import type { StackView } from '../../stack/checks/stack-view';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import type { Path } from '../../stack/yaml/values';
 import type { Cause, TroubleOf } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listRunningSubnets, listSwarmNetworks } from './declared-networks';
 
 export const subnetHidesAddress: Cause = {
   code: 'subnet-hides-address',
   codeIn: { check: 'hidden-address', doctor: 'subnet-overlap' },
   mayExplainFailure: true,
+  inFiles: checkHiddenAddresses,
   page: {
     title: 'The network’s subnet makes machines on your LAN unreachable',
     what: 'Tasks reach each other, but a connection to a machine of the LAN fails with "No route to host".',
@@ -35,4 +46,81 @@ export function fixSubnetHidesAddress({ network }: { network: string }): Message
     'To reach a machine in that subnet, recreate the network {0} with a subnet that your LAN doesn’t use.',
     network,
   );
+}
+
+const ipv4 = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?![\w.]|\/\d\d?\b(?<!:\/\/.*))/g;
+const covers = (subnet: string, address: string): boolean =>
+  Boolean(parsePrefix(`${address}/32`)) && cidrsOverlap(subnet, `${address}/32`);
+
+/** Reports overlay subnets that shadow outside addresses: those of nodes and of the LAN. */
+function checkHiddenAddresses({ view, cluster }: FileFacts, report: Report): void {
+  const ranges = new Map<string, readonly string[]>();
+  const overlays = cluster?.networks?.filter(({ Scope }) => Scope === 'swarm') ?? [];
+  const taken = overlays.flatMap(listRunningSubnets);
+  const hasUsualPool = overlays.every(
+    (overlay) => !overlay.Ingress || listRunningSubnets(overlay).includes('10.0.0.0/24'),
+  );
+  let next = 0;
+  for (const { name, isExternal, subnets } of listSwarmNetworks(view)) {
+    for (const { path, text } of subnets) checkNodes(view, report, cluster, path, text);
+
+    const own = subnets.map(({ text }) => text);
+    const running = overlays.find(({ Name }) => Name === view.networkName(name));
+    if (own.length === 0 && !isExternal && !running && hasUsualPool) {
+      // A new network gets the next free range of the address pool (ALLOC-10).
+      do next++;
+      while (taken.includes(`10.0.${next}.0/24`));
+      if (next < 256) own.push(`10.0.${next}.0/24`);
+    }
+    ranges.set(name, running ? listRunningSubnets(running) : own);
+  }
+  const ingress = overlays.find(({ Ingress }) => Ingress);
+  for (const [name, service] of view.services) {
+    const { environment, command, entrypoint, extra_hosts, dns, ports = [] } = service;
+    if (!/\d\.\d+\.\d+\.\d/.test(JSON.stringify([environment, command, entrypoint, extra_hosts, dns]))) continue;
+    const joined = view.networksOf(service).map((key) => [key, ranges.get(key) ?? []] as const);
+    if (ports.some(({ mode }) => mode !== 'host'))
+      joined.push(['ingress', ingress ? listRunningSubnets(ingress) : ['10.0.0.0/24']]);
+    const texts: Pick<ServiceText, 'path' | 'text' | 'layer'>[] = [
+      ...serviceTexts(view, name, 'environment').filter(
+        ({ key }) => !/trust|allow|white|proxies|no_proxy|version|advertis/i.test(key),
+      ),
+      ...serviceTexts(view, name, 'command'),
+      ...(['extra_hosts', 'dns'] as const).map((key) => ({
+        path: ['services', name, key],
+        text: String(service[key] ?? ''),
+      })),
+    ];
+    for (const { path, text, layer = view } of texts)
+      for (const address of text.match(ipv4) ?? []) {
+        const [network] = joined.find(([, subnets]) => subnets.some((subnet) => covers(subnet, address))) ?? [];
+        if (!network || hasUnknownPart(network)) continue;
+        const message = say(
+          'The subnet of the network "{0}" will probably include {1}, so "{2}" can’t reach a machine with that address. Choose a subnet outside of your LAN.',
+          network,
+          address,
+          name,
+        );
+        report.add(layer, path, 'warning', message);
+      }
+  }
+}
+
+function checkNodes(
+  view: StackView,
+  report: Report,
+  cluster: ClusterView | undefined,
+  path: Path,
+  subnet: string,
+): void {
+  const node = cluster?.nodes?.find(({ Status }) => covers(subnet, Status?.Addr ?? ''));
+  if (node) {
+    const message = say(
+      'The subnet {0} includes the address {1} of the node {2}, so tasks on this network can’t reach the nodes and their LAN. Choose another subnet.',
+      subnet,
+      node.Status.Addr!,
+      node.Description.Hostname ?? node.ID,
+    );
+    report.add(view, path, 'warning', message, { isAboutCluster: true });
+  }
 }

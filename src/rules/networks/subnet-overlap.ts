@@ -1,10 +1,19 @@
 import { say } from '../../formats/message';
+import { cidrsOverlap, parsePrefix } from '../../simulation/network/ipam';
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import type { StackView } from '../../stack/checks/stack-view';
+import type { Path } from '../../stack/yaml/values';
 import type { Cause, TroubleOf } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { Subnet } from './declared-networks';
+import { listCreatedNetworks, listRunningSubnets, listSwarmNetworks } from './declared-networks';
 
 export const subnetOverlap: Cause = {
   code: 'subnet-overlap',
   stopsTasks: {},
   whileRunning: 'settled',
+  inFiles: checkOverlaps,
   page: {
     title: 'The subnets of two networks overlap',
     what: 'The engine creates the network, but can’t assign any addresses in it. Tasks on this network stay in the state "new", without an error message.',
@@ -30,3 +39,78 @@ export const subnetOverlap: Cause = {
       say('Recreate the network {0} or {1} with a different subnet.', network, bridge),
   },
 };
+
+/** The default subnet of the ingress network (ALLOC-11). */
+const ingress: Subnet = { network: 'ingress', text: '10.0.0.0/24', prefix: parsePrefix('10.0.0.0/24')! };
+
+/** The default bridges of each node, with their default subnets. */
+const usualBridges = [
+  ['docker0', '172.17.0.0/16'],
+  ['docker_gwbridge', '172.18.0.0/16'],
+] as const;
+
+function checkOverlaps({ view, cluster }: FileFacts, report: Report): void {
+  const taken: Subnet[] = cluster?.networks ? runningSubnets(view, cluster) : [ingress];
+  for (const subnet of listCreatedNetworks(view).flatMap(({ subnets }) => subnets)) {
+    reportOverlap(view, report, subnet, taken);
+    taken.push(subnet);
+  }
+
+  for (const { path, text } of listSwarmNetworks(view).flatMap(({ subnets }) => subnets))
+    checkBridges(view, report, cluster, path, text);
+}
+
+function runningSubnets(view: StackView, cluster: ClusterView): Subnet[] {
+  const own = new Set(Object.keys(view.config.networks));
+  return cluster.networks!.flatMap((network) => {
+    // Skip the stack's own networks from an earlier deployment.
+    const isOwn = [...own].some((name) => view.networkName(name) === network.Name || network.Name.endsWith(`_${name}`));
+    if (network.Scope !== 'swarm' || isOwn) return [];
+    return (network.IPAM?.Config ?? []).flatMap(({ Subnet: text = '' }): Subnet[] => {
+      const prefix = parsePrefix(text);
+      return prefix ? [{ network: network.Name, text, prefix }] : [];
+    });
+  });
+}
+
+/** Reports an overlapping subnet. The network is still created, but no task on it ever starts (ALLOC-15). */
+function reportOverlap(view: StackView, report: Report, subnet: Subnet, taken: readonly Subnet[]): void {
+  const other = taken.find((candidate) => cidrsOverlap(candidate.text, subnet.text));
+  if (!other) return;
+  const message = say(
+    'The subnet {0} overlaps the subnet {1} of the network "{2}", so services on "{3}" never start. Choose another subnet.',
+    subnet.text,
+    other.text,
+    other.network,
+    subnet.network,
+  );
+  const related = other.path ? [{ path: other.path, message: say('The overlapping subnet is here') }] : [];
+  const isAboutCluster = other !== ingress && !other.path;
+  report.add(view, subnet.path!, other === ingress ? 'warning' : 'error', message, {
+    related,
+    isAboutCluster,
+  });
+}
+
+function checkBridges(
+  view: StackView,
+  report: Report,
+  cluster: ClusterView | undefined,
+  path: Path,
+  subnet: string,
+): void {
+  const known = (cluster?.networks ?? []).flatMap((network) =>
+    network.Driver === 'bridge' || network.Scope === 'local'
+      ? listRunningSubnets(network).map((range) => [network.Name, range] as const)
+      : [],
+  );
+  const bridge = (known.length > 0 ? known : usualBridges).find(([, range]) => cidrsOverlap(range, subnet));
+  if (!bridge) return;
+  const message = say(
+    'The subnet {0} overlaps the subnet {1} of the bridge "{2}". A node that has this bridge rejects the tasks: "Pool overlaps". Choose another subnet.',
+    subnet,
+    bridge[1],
+    bridge[0],
+  );
+  report.add(view, path, 'warning', message, { isAboutCluster: known.length > 0 });
+}

@@ -1,10 +1,17 @@
+import { say } from '../../stack/checks/diagnostic';
+import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { DeclaredNetwork } from './declared-networks';
+import { listCreatedNetworks } from './declared-networks';
 import { subnetFull } from './subnet-full';
 
 export const subnetTooSmall: Cause = {
   code: 'subnet-too-small',
   isCaseOf: subnetFull,
   stopsTasks: {},
+  inFiles: checkSizes,
   page: {
     title: 'The network has too few addresses',
     what: 'When the subnet is full, further tasks and services get no address, and stay in the state "new". A node that gets no address rejects its tasks.',
@@ -13,3 +20,47 @@ export const subnetTooSmall: Cause = {
     example: 'networks:\n  big:\n    ipam: {config: [{subnet: 10.200.0.0/22}]}',
   },
 };
+
+/** The prefix length of a network that specifies no subnet (ALLOC-10). */
+const usualSize = 24;
+
+/**
+ * Checks that a network has addresses for its virtual IPs, tasks and load balancers (ALLOC-21, ALLOC-30, ALLOC-40,
+ * ALLOC-42).
+ */
+function checkSizes(facts: FileFacts, report: Report): void {
+  for (const network of listCreatedNetworks(facts.view)) checkSize(facts, report, network);
+}
+
+function checkSize({ view, cluster }: FileFacts, report: Report, { name, subnets }: DeclaredNetwork): void {
+  // A variable may name a larger network.
+  if (hasUnknownPart(name)) return;
+
+  const nodes = cluster?.nodes?.length;
+  let [services, tasks] = [0, 0];
+  for (const [, service] of view.services) {
+    if (!view.networksOf(service).includes(name)) continue;
+    if (service.deploy?.endpoint_mode?.toLowerCase() !== 'dnsrr') services++;
+    tasks += view.replicasOf(service) ?? nodes ?? 1;
+  }
+  const balancers = Math.min(tasks, nodes ?? 1);
+  const sizes = subnets.length > 0 ? subnets.map(({ prefix }) => prefix.length) : [usualSize];
+  if (subnets.some(({ prefix }) => prefix.family === 6)) return;
+  const has = sizes.reduce((sum, length) => sum + Math.max(0, 2 ** (32 - length) - 3), 0);
+  const needs = services + tasks + balancers;
+  if (needs <= has) return;
+  const message = say(
+    'The network "{0}" has {1} addresses and needs {2}: {3} for services, {4} for tasks, {5} for nodes.',
+    name,
+    has,
+    needs,
+    services,
+    tasks,
+    balancers,
+  );
+  const path = subnets[0]?.path ?? ['networks', name];
+  const isDeclared = view.has(path);
+  report.add(view, isDeclared ? path : ['services'], 'error', message, {
+    key: subnets.length === 0,
+  });
+}

@@ -1,12 +1,17 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { NodeCapacity } from '../../stack/checks/cluster/capacity';
 import type { Cause, Description } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { findShortages } from './room';
 
 export const noSuitableNode: Cause = {
   code: 'no-suitable-node',
   stopsTasks: {},
   differsByValue: true,
   whileRunning: 'settled',
+  inFiles: checkNodes,
   page: {
     title: 'No node of this swarm can run the service',
     what: 'The engine creates the service, but its tasks stay pending until a suitable node is available. Swarmscope’s message in the stack file says why each node is unsuitable.',
@@ -30,4 +35,24 @@ export function describeNoSuitableNode(service: string, count: number, reason: M
         : say('A task of {0} is pending: {1}.', service, [reason]),
     fix: say("Add a node that meets the task's requirements."),
   };
+}
+
+function checkNodes(facts: FileFacts, report: Report): void {
+  const { view } = facts;
+  for (const { name, demand, rooms } of findShortages(facts).filter(({ room }) => room === 0)) {
+    const deploy = ['services', name, 'deploy'];
+    const placement = [...deploy, 'placement'];
+    const asksConstraint = demand.constraints.length > 0 && view.has([...placement, 'constraints']);
+    const resources = [...deploy, 'resources', 'reservations'];
+    const path = asksConstraint ? [...placement, 'constraints'] : view.has(resources) ? resources : ['services', name];
+    const message = say('No node can run "{0}": {1}.', name, reasonsByNode(rooms));
+    report.add(view, path, 'error', message, { key: true, isAboutCluster: true });
+  }
+}
+
+/** Returns the reason why each node can't run the service, cutting a long list after six nodes. */
+function reasonsByNode(rooms: readonly NodeCapacity[]): Message[] {
+  const reasons = rooms.map(({ hostname, why }) => why ?? say('{0} has too few resources', hostname));
+  const rest = reasons.length - 6;
+  return rest > 1 ? [...reasons.slice(0, 6), say('and {0} more', rest)] : reasons;
 }

@@ -1,8 +1,16 @@
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import { say } from '../../stack/checks/diagnostic';
+import { ownServices } from '../../stack/checks/discovery/neighbours';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { PublishedPort } from './published-ports';
+import { publishedPorts } from './published-ports';
 
 export const portConflict: Cause = {
   code: 'port-conflict',
   whileRunning: 'settled',
+  inFiles: checkPortConflicts,
   page: {
     title: 'Another service already publishes this port',
     what: 'The engine refuses the second service that publishes the same port.',
@@ -10,3 +18,48 @@ export const portConflict: Cause = {
     fix: 'Choose another published port, or leave it out to let the swarm choose one.',
   },
 };
+
+/** Reports ports that are published twice for one protocol. Only host-mode ports may share a number (ALLOC-53). */
+function checkPortConflicts({ view, cluster }: FileFacts, report: Report): void {
+  const taken = new Map<string, PublishedPort[]>();
+  for (const port of publishedPorts(view)) {
+    const key = `${port.number}/${port.protocol}`;
+    const others = taken.get(key) ?? [];
+    const other = others.find((earlier) => !(earlier.isHost && port.isHost) || isSame(earlier, port));
+    if (other) reportTwice(port, other, report);
+    else reportRunning(port, report, cluster);
+    taken.set(key, [...others, port]);
+  }
+}
+
+const isSame = (port: PublishedPort, other: PublishedPort) => port.service === other.service;
+
+function reportTwice(port: PublishedPort, other: PublishedPort, report: Report): void {
+  const { number, protocol, view, path } = port;
+  const related = [{ path: other.path, message: say('"{0}" publishes the same port here', other.service) }];
+  const message = isSame(port, other)
+    ? say('"{0}" publishes port {1}/{2} twice.', port.service, number, protocol)
+    : say('Port {0}/{1} is already published by "{2}".', number, protocol, other.service);
+  report.add(view, path, 'error', message, { related });
+}
+
+function reportRunning(port: PublishedPort, report: Report, cluster: ClusterView | undefined): void {
+  const own = ownServices(port.view, cluster);
+  const user = cluster?.services?.find((service) => {
+    if (own.has(service)) return false;
+    const ports = [...(service.Spec.EndpointSpec?.Ports ?? []), ...(service.Endpoint?.Ports ?? [])];
+    return ports.some((config) => {
+      const isIngress = config.PublishMode !== 'host';
+      const same = config.PublishedPort === port.number && (config.Protocol ?? 'tcp') === port.protocol;
+      return same && (isIngress || !port.isHost);
+    });
+  });
+  if (!user) return;
+  const message = say(
+    'Port {0}/{1} is in use by the running service "{2}".',
+    port.number,
+    port.protocol,
+    user.Spec.Name,
+  );
+  report.add(port.view, port.path, 'error', message, { isAboutCluster: true });
+}

@@ -1,9 +1,23 @@
+import { changePartTo } from '../../stack/checks/change-to';
+import { say } from '../../stack/checks/diagnostic';
+import { isServed, usualPorts } from '../../stack/checks/discovery/served-ports';
+import type { StackView } from '../../stack/checks/stack-view';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { valueOffsetOf } from '../../stack/proxies/pairs';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { Lookup } from '../names/lookups';
+import { listLookups } from '../names/lookups';
+import type { ProxiedService } from '../routes/proxied-services';
+import { listProxiedServices } from '../routes/proxied-services';
+import { publishedPorts } from './published-ports';
 
 export const portNotServed: Cause = {
   code: 'port-not-served',
   connectionResult: 'fails',
   mayExplainFailure: true,
+  inFiles: checkPorts,
   page: {
     title: 'The other service does not listen on this port',
     what: 'The name resolves, but the service refuses the connection.',
@@ -14,3 +28,75 @@ export const portNotServed: Cause = {
     fix: 'Use the container port, which is the number after the colon.',
   },
 };
+
+function checkPorts(facts: FileFacts, report: Report): void {
+  const { view } = facts;
+  checkTargetPorts(view, report);
+  for (const lookup of listLookups(facts, 'reached')) checkAddress(view, report, lookup);
+  for (const route of listProxiedServices(view)) checkPortLabel(report, route);
+}
+
+/** Reports published ports whose target the image doesn't listen on. */
+function checkTargetPorts(view: StackView, report: Report): void {
+  const known = view.services.filter(([, service]) => service.ports && usualPorts(service));
+  for (const { service: name, path, target, protocol } of publishedPorts(view, known)) {
+    const service = view.config.services[name]!;
+    // Skip a service with `build`, `entrypoint` or `env_file`, which may add settings that the file doesn't show.
+    // Ignore `ports` and `expose`, which don't prove that the image listens.
+    const isPlain = ['build', 'entrypoint', 'env_file'].every((key) => !view.has(['services', name, key]));
+    if (protocol !== 'tcp' || !isPlain || typeof target !== 'number') continue;
+    const served = isServed({ ...service, ports: [], expose: [] }, target);
+    if (served.answers || !served.inside || hasUnknownPart([service.command, service.environment])) continue;
+    const message = say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', name, target, served.inside);
+    report.add(view, path, 'warning', message);
+  }
+}
+
+function checkAddress(view: StackView, report: Report, { client, reference, target }: Lookup<'reached'>): void {
+  const service = view.config.services[target.service]!;
+  if (reference.port === undefined || target.service === client) return;
+  const served = isServed(service, reference.port);
+  if (served.answers) return;
+  const { host, port, in: text } = reference;
+  const offset = text.offset + reference.start + host.length + 1;
+  const part = { offset, length: String(port).length };
+  const fixes = changePartTo(text.layer ?? view, text.path, part, String(served.inside));
+  const message =
+    served.by === 'publishing'
+      ? say(
+          '{1} is the published port of "{0}", for clients outside the stack. Other services must use the container port {2}.',
+          host,
+          port,
+          served.inside,
+        )
+      : served.by === 'image'
+        ? say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', host, port, served.inside)
+        : say(
+            '"{0}" doesn’t listen on {1}. According to its settings in this file, the right port is {2}.',
+            host,
+            port,
+            served.inside,
+          );
+  report.add(text.layer ?? view, text.path, 'warning', message, { part, host, fixes });
+}
+
+function checkPortLabel(report: Report, { name, service, port }: ProxiedService): void {
+  if (!port) return;
+
+  // Omits the labels, so that the port label doesn't count as proof that the service listens on that port.
+  const { labels: _, deploy: __, ...rest } = service;
+  const served = /^\d+$/.test(port.value) ? isServed(rest, Number(port.value)) : { answers: true as const };
+  if (served.answers) return;
+  const message =
+    served.by === 'exposing'
+      ? say(
+          '"{0}" doesn’t listen on {1}. According to its settings in this file, the right port is {2}.',
+          name,
+          port.value,
+          served.inside,
+        )
+      : say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', name, port.value, served.inside);
+  const part = { offset: valueOffsetOf(port), length: port.value.length };
+  const fixes = changePartTo(port.view, port.path, part, String(served.inside));
+  report.add(port.view, port.path, 'warning', message, { part, fixes });
+}

@@ -1,9 +1,16 @@
 import { say } from '../../formats/message';
+import { likelySoftware } from '../../simulation/daemon/images/facts';
+import { settingFiles } from '../../stack/checks/contents';
+import { serviceFacts } from '../../stack/checks/effective-service';
+import type { StackView } from '../../stack/checks/stack-view';
 import type { Cause, TroubleOf } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 
 export const cachedAddress: Cause = {
   code: 'cached-address',
   codeIn: { check: 'stale-upstream' },
+  inFiles: checkNginx,
   page: {
     title: 'nginx keeps the address of a task that no longer exists',
     what: 'After an update or a crash of the backend service, nginx answers 502 or 504 until you restart nginx.',
@@ -24,3 +31,68 @@ export const cachedAddress: Cause = {
       say("Reload the proxy {0}, or let it look up the backend's name again at run time: {1}", proxy, setting),
   },
 };
+
+function checkNginx(facts: FileFacts, report: Report): void {
+  const { view, contents } = facts;
+  for (const [name, service] of contents.size > 0 ? view.services : []) {
+    if (likelySoftware(serviceFacts(service)).family !== 'nginx') continue;
+
+    const text = settingFiles(view, service, contents);
+    checkUpstreams(facts, report, name, text);
+    checkSharedUpstreams(view, report, name, text.replace(/["']/g, ''));
+  }
+}
+
+/**
+ * Reports nginx upstreams that resolve to task IPs. nginx resolves names once at startup, and only a virtual IP
+ * outlives the tasks.
+ */
+function checkUpstreams({ view, names }: FileFacts, report: Report, name: string, text: string): void {
+  const upstreams = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, upstream]) => upstream);
+  for (const [, directive, host = '', rest = ''] of text.matchAll(
+    /\b(\w+_pass|server)\s+(?:\w+:\/\/)?([\w.-]+)([^;{]*);/g,
+  )) {
+    const [target] = names.find(host);
+    if (!target || /\$|\bresolve\b/.test(rest) || (directive !== 'server' && upstreams.includes(host))) continue;
+    const mode = view.config.services[target.service]!.deploy?.endpoint_mode?.toLowerCase();
+    if (mode !== 'dnsrr' && !host.startsWith('tasks.') && target.kind !== 'hostname') continue;
+    const message = say(
+      'nginx looks up "{0}" once, and keeps the addresses of tasks that no longer exist. Use a virtual IP, or add "resolver 127.0.0.11" and put the name into a variable.',
+      host,
+    );
+    report.add(view, ['services', name], 'warning', message, { key: true, host });
+  }
+}
+
+/** Returns the host and port of a `proxy_pass`, or undefined for an IP address or an unresolved variable. */
+function upstreamOf(url: string): { readonly host: string; readonly key: string } | undefined {
+  const [, scheme, host, port] = /^(https?):\/\/([\w.-]+)(?::(\d+))?(?:$|\/|\$(?:request_)?uri)/.exec(url) ?? [];
+  if (host === undefined || /^[\d.]+$/.test(host)) return undefined;
+  return { host, key: `${host.toLowerCase()}:${port ?? (scheme === 'https' ? 443 : 80)}` };
+}
+
+/**
+ * Reports a `proxy_pass` variable that nginx never resolves again, because another `proxy_pass` names the same host and
+ * port directly (DISC-115).
+ */
+function checkSharedUpstreams(view: StackView, report: Report, name: string, text: string): void {
+  const groups = [...text.matchAll(/\bupstream\s+([\w.-]+)/g)].map(([, group]) => group);
+  const values = [...text.matchAll(/\bset\s+\$(\w+)\s+([^\s;]+)\s*;/g)];
+  const passes = [...text.matchAll(/\bproxy_pass\s+([^\s;]+)/g)];
+  const fixed = new Set(passes.flatMap(([, url = '']) => (url.includes('$') ? [] : (upstreamOf(url)?.key ?? []))));
+  const hosts = passes.flatMap(({ 1: url = '', index }) => {
+    const filled = url.replace(/\$\{(\w+)\}|\$(\w+)/g, (whole, braced, plain) => {
+      const given = values.filter(([, variable]) => variable === (braced ?? plain));
+      return (given.findLast((value) => value.index < index) ?? given[0])?.[2] ?? whole;
+    });
+    const place = upstreamOf(url) ? undefined : upstreamOf(filled);
+    return place && fixed.has(place.key) && !groups.includes(place.host) ? place.host : [];
+  });
+  for (const host of new Set(hosts)) {
+    const message = say(
+      'One proxy_pass uses the host name "{0}" instead of a variable, so nginx resolves that name only once, even for the lines that use a variable. Use the variable in each proxy_pass to "{0}".',
+      host,
+    );
+    report.add(view, ['services', name], 'warning', message, { key: true, host });
+  }
+}

@@ -1,8 +1,17 @@
+import { isTraefikKey } from '../../formats/proxies/traefik/labels';
+import { say } from '../../stack/checks/diagnostic';
+import { followsSwarm } from '../../stack/checks/watchers';
+import { editFix } from '../../stack/fixes/fix';
+import { moveRouteLabels } from '../../stack/fixes/labels';
+import { hasContainerProvider, hasSwarmProvider } from '../../stack/proxies/traefik-setup';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 
 export const misplacedLabels: Cause = {
   code: 'misplaced-labels',
   connectionResult: 'fails',
+  inFiles: checkLabelPlaces,
   page: {
     title: 'The labels are on the container, not on the service',
     what: 'Proxies in a swarm read the labels of services. They don’t see the labels of containers, so no request arrives.',
@@ -12,3 +21,26 @@ export const misplacedLabels: Cause = {
     example: 'deploy:\n  labels:\n    - traefik.enable=true',
   },
 };
+
+/** Reports proxy labels on containers: in a swarm, proxies read the labels of services. */
+function checkLabelPlaces({ view, traefiks: setups }: FileFacts, report: Report): void {
+  const follows = setups.some((setup) => hasSwarmProvider(setup) || followsSwarm(setup.traefik.service));
+  const readsContainers = setups.some(hasContainerProvider);
+
+  for (const [name, { labels = {}, deploy }] of view.services) {
+    const own = Object.keys(labels).find((key) => key.startsWith('com.df.') || isTraefikKey(key));
+    if (!own || Object.keys(deploy?.labels ?? {}).some((key) => key.startsWith(own.split('.')[0]!))) continue;
+    // Allow container labels if a Traefik outside swarm mode may read them, which works even for swarm tasks.
+    if (!own.startsWith('com.df.') && (readsContainers || (!follows && !deploy))) continue;
+    const severity = own.startsWith('com.df.') || follows ? 'warning' : 'note';
+    const message = say(
+      'The label "{0}" is on the containers of "{1}", but in a swarm, proxies read the labels of services. Move it to "deploy.labels".',
+      own,
+      name,
+    );
+    const path = ['services', name, 'labels'];
+    const title = say('Move the labels of {0} under "deploy"', name);
+    const move = editFix(view.sourceOf(path), title, (yaml) => moveRouteLabels(yaml, ['services', name]));
+    report.add(view, path, severity, message, { key: true, fixes: [move] });
+  }
+}

@@ -1,8 +1,16 @@
+import { say } from '../../stack/checks/diagnostic';
+import { serviceFacts } from '../../stack/checks/effective-service';
+import { labelFix, namePortLabel } from '../../stack/fixes/labels';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listProxiedServices } from './proxied-services';
 
 export const missingPortLabel: Cause = {
   code: 'missing-port-label',
   connectionResult: 'fails',
+  inFiles: checkPortLabels,
+  mayBeSolvedBy: 'extends',
   page: {
     title: 'Traefik does not know the port of the service',
     what: 'Traefik ignores the service, and answers "404 page not found".',
@@ -12,3 +20,18 @@ export const missingPortLabel: Cause = {
     example: 'deploy:\n  labels:\n    - traefik.http.services.shop.loadbalancer.server.port=80',
   },
 };
+
+function checkPortLabels({ view }: FileFacts, report: Report): void {
+  for (const { name, service, labels, route, port } of listProxiedServices(view)) {
+    if (port) continue;
+
+    const message = say(
+      'In a swarm, Traefik needs a label with the port of "{0}". Without it, no request arrives.',
+      name,
+    );
+    const key = namePortLabel(labels, route);
+    const ports = serviceFacts(service).ports?.value ?? [];
+    const fixes = key ? ports.map((one) => labelFix(route.view, route.path.slice(0, -1), key, String(one))) : [];
+    report.add(route.view, route.path, 'warning', message, { fixes });
+  }
+}

@@ -1,8 +1,16 @@
+import { say } from '../../stack/checks/diagnostic';
+import { mountsSocket, watchesSwarm } from '../../stack/checks/watchers';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { editFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 
 export const needsManager: Cause = {
   code: 'needs-manager',
   mayExplainFailure: true,
+  inFiles: checkPlacement,
+  mayBeSolvedBy: 'extends',
   page: {
     title: 'The service needs to run on a manager node',
     what: 'On a worker, the application can’t list the swarm’s services. For example, a proxy then has no routes, and a job scheduler starts no jobs.',
@@ -11,3 +19,26 @@ export const needsManager: Cause = {
     example: 'deploy:\n  placement: {constraints: [node.role == manager]}',
   },
 };
+
+/** Matches a constraint that may keep a service on the managers. */
+const choosesNodes = /node\.(role\s*==\s*manager|role\s*!=\s*worker|id|hostname|ip|labels)/i;
+
+function checkPlacement({ view, cluster }: FileFacts, report: Report): void {
+  if (cluster?.nodes?.every(({ Spec }) => Spec.Role === 'manager')) return;
+
+  for (const [name, service] of view.services) {
+    const constraints = service.deploy?.placement?.constraints ?? [];
+    const isPlaced = constraints.some((text) => choosesNodes.test(text) || hasUnknownPart(text));
+    if (!mountsSocket(service) || isPlaced || !watchesSwarm(service)) continue;
+
+    const path = ['services', name];
+    const message = say(
+      '"{0}" lists the swarm’s services, which works only on a manager. On a worker it finds no services.',
+      name,
+    );
+    const constrain = editFix(view.sourceOf(path), say('Run the service on managers only'), (yaml) =>
+      yaml.append([...path, 'deploy', 'placement', 'constraints'], 'node.role == manager'),
+    );
+    report.add(view, path, 'warning', message, { key: true, fixes: [constrain] });
+  }
+}

@@ -1,8 +1,16 @@
+import { say } from '../../stack/checks/diagnostic';
+import { commandAndEnvText, mountsSocket, watchesSwarm } from '../../stack/checks/watchers';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { editFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 
 export const noSocket: Cause = {
   code: 'no-socket',
   mayExplainFailure: true,
+  inFiles: checkSockets,
+  mayBeSolvedBy: 'extends',
   page: {
     title: 'The service can’t reach the engine',
     what: 'The application runs, but can’t list the swarm’s services. For example, a proxy then has no routes, and a job scheduler starts no jobs.',
@@ -11,3 +19,21 @@ export const noSocket: Cause = {
     example: 'volumes: ["/var/run/docker.sock:/var/run/docker.sock"]',
   },
 };
+
+const socket = '/var/run/docker.sock';
+/** Matches settings that point a program at a remote engine. */
+const otherEngine = /endpoint\s*=\s*(?!unix:)\S|docker_?(host|sock)/i;
+
+function checkSockets({ view }: FileFacts, report: Report): void {
+  for (const [name, service] of view.services) {
+    if (!watchesSwarm(service) || mountsSocket(service) || otherEngine.test(commandAndEnvText(service))) continue;
+    if (service.volumes?.some(({ source, target }) => target === socket && hasUnknownPart(source))) continue;
+
+    const path = ['services', name];
+    const message = say('"{0}" finds no services, because it doesn’t mount the Docker socket, {1}.', name, socket);
+    const mount = editFix(view.sourceOf(path), say('Mount the socket'), (yaml) =>
+      yaml.append([...path, 'volumes'], `${socket}:${socket}`),
+    );
+    report.add(view, path, 'warning', message, { key: true, fixes: [mount] });
+  }
+}

@@ -1,10 +1,20 @@
+import { isEnableLabel } from '../../formats/proxies/traefik/labels';
+import { say } from '../../stack/checks/diagnostic';
+import { labelFix } from '../../stack/fixes/labels';
+import { traefikPairsOf } from '../../stack/proxies/pairs';
+import { hasSwarmProvider, isRead, readersOf } from '../../stack/proxies/traefik-setup';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 import { proxyError } from './proxy-error';
+import type { RoutedService } from './routers';
+import { listRouted } from './routers';
 
 export const routeNotEnabled: Cause = {
   code: 'route-not-enabled',
   leadsTo: proxyError,
   whileRunning: 'harms-requests',
+  inFiles: checkEnabled,
   page: {
     title: 'The service lacks the label that makes Traefik read it',
     what: 'Traefik ignores the route, and answers "404 page not found".',
@@ -13,3 +23,20 @@ export const routeNotEnabled: Cause = {
     example: 'deploy:\n  labels:\n    - traefik.enable=true',
   },
 };
+
+function checkEnabled({ view, traefiks }: FileFacts, report: Report): void {
+  for (const own of listRouted(view)) {
+    const { setups, isNear } = readersOf(view, view.config.services[own.key] ?? {}, traefiks);
+    const isSure = isNear && setups.every((setup) => setup.source !== 'unread' && hasSwarmProvider(setup));
+    if (isSure && !isRead(own.labels, setups)) reportNotEnabled(own, report);
+  }
+}
+
+function reportNotEnabled({ view, key, rules: [rule] }: RoutedService, report: Report): void {
+  // A label on the containers has its own finding.
+  if (!rule || traefikPairsOf(view, key).some(isEnableLabel)) return;
+
+  const message = say('Traefik ignores "{0}", because it reads only services with the label traefik.enable=true.', key);
+  const fixes = [labelFix(rule.view, rule.path.slice(0, -1), 'traefik.enable', 'true')];
+  report.add(rule.view, rule.path, 'warning', message, { fixes });
+}

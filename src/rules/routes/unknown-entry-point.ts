@@ -1,9 +1,14 @@
+import { say } from '../../stack/checks/diagnostic';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { findBrokenReferences, reportReference } from './label-references';
 import { proxyError } from './proxy-error';
 
 export const unknownEntryPoint: Cause = {
   code: 'unknown-entry-point',
   leadsTo: proxyError,
+  inFiles: checkEntryPoints,
   page: {
     title: 'Traefik doesn’t have this entry point',
     what: 'Traefik ignores the route, and answers "404 page not found".',
@@ -12,3 +17,16 @@ export const unknownEntryPoint: Cause = {
     example: 'deploy:\n  labels:\n    - traefik.http.routers.shop.entrypoints=web',
   },
 };
+
+function checkEntryPoints(facts: FileFacts, report: Report): void {
+  for (const reference of findBrokenReferences(facts).filter(({ kind }) => kind === 'entrypoints')) {
+    const { name, service, known } = reference;
+    const message = say(
+      'Traefik has no entry point "{0}", so "{1}" gets no requests. Its entry points are {2}.',
+      name,
+      service,
+      known.join(', '),
+    );
+    reportReference(report, reference, message);
+  }
+}

@@ -1,9 +1,17 @@
+import { isNetworkLabel } from '../../formats/proxies/traefik/labels';
+import { changePartTo } from '../../stack/checks/change-to';
+import { say } from '../../stack/checks/diagnostic';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { isHiddenFromTraefik, traefikPairsOf, valueOffsetOf } from '../../stack/proxies/pairs';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 import { wrongNetwork } from './wrong-network';
 
 export const wrongNetworkLabel: Cause = {
   code: 'wrong-network-label',
   isCaseOf: wrongNetwork,
+  inFiles: checkNetworkLabels,
   page: {
     title: 'The Traefik label names a network that this service is not on',
     what: 'Traefik does not find the address of the service, and answers "Gateway Timeout".',
@@ -12,3 +20,33 @@ export const wrongNetworkLabel: Cause = {
     example: 'networks:\n  web:\n    name: web',
   },
 };
+
+/** Checks that Traefik's network label uses the network's full name in the cluster. */
+function checkNetworkLabels({ view }: FileFacts, report: Report): void {
+  for (const [name, service] of view.services) {
+    if (isHiddenFromTraefik(view, name)) continue;
+    for (const label of traefikPairsOf(view, name).filter(isNetworkLabel)) {
+      const text = label.value;
+      if (text === '' || hasUnknownPart(text)) continue;
+
+      const joined = view.networksOf(service);
+      const isNamed = joined.some((network) => {
+        const real = view.networkName(network);
+        // A variable may hold the name in the label.
+        if (hasUnknownPart(real ?? network)) return true;
+        return real === undefined ? text !== network && text.endsWith(`_${network}`) : real === text;
+      });
+      if (isNamed) continue;
+      const part = { offset: valueOffsetOf(label), length: text.length };
+      const message = joined.includes(text)
+        ? say(
+            'Docker adds the stack’s name as a prefix to this network’s name. Use "{0}".',
+            `${view.name ?? 'STACK'}_${text}`,
+          )
+        : say('This label names the network "{1}", but "{0}" isn’t on that network.', name, text);
+      const meant = joined.includes(text) && view.networkName(text);
+      const fixes = meant ? changePartTo(label.view, label.path, part, meant) : [];
+      report.add(label.view, label.path, 'warning', message, { part, fixes });
+    }
+  }
+}

@@ -1,9 +1,21 @@
 import { say } from '../../formats/message';
+import { isNetworkLabel, isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import type { FileContents } from '../../stack/checks/contents';
+import { settingFiles } from '../../stack/checks/contents';
+import type { Traefik } from '../../stack/checks/discovery/traefik';
+import { commandAndEnvText, followsSwarm } from '../../stack/checks/watchers';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { isHiddenFromTraefik } from '../../stack/proxies/pairs';
+import type { TraefikSetup } from '../../stack/proxies/traefik-setup';
+import { hasContainerProvider, settingOf } from '../../stack/proxies/traefik-setup';
 import type { Cause, TroubleOf } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 
 export const wrongNetwork: Cause = {
   code: 'wrong-network',
   codeIn: { check: 'proxy-network' },
+  inFiles: checkProxyNetworks,
   page: {
     title: 'Traefik may pick a network that it isn’t on',
     what: 'Some requests fail with "Gateway Timeout". After an update, different requests may fail.',
@@ -28,3 +40,53 @@ export const wrongNetwork: Cause = {
       ),
   },
 };
+
+/** Matches a provider's default network in Traefik's YAML or TOML. No other setting has this key. */
+const networkSetting = /(?<![\w-])network["']?[ \t]*[:=][ \t]*["']?\w/i;
+
+/**
+ * Reports routed services for which Traefik may pick a network that it isn't attached to, because neither a label nor a
+ * default names the network.
+ */
+function checkProxyNetworks({ view, traefiks: setups, contents }: FileFacts, report: Report): void {
+  const proxies = setups.map(({ traefik }) => traefik);
+  for (const [name, service] of view.services) {
+    const isOfContainers = !readTraefikLabels(service.deploy?.labels).some(isRuleLabel);
+    const labels = readTraefikLabels(isOfContainers ? service.labels : service.deploy?.labels);
+    if (!labels.some(isRuleLabel) || labels.some(isNetworkLabel)) continue;
+
+    const reader = setups.find((setup) =>
+      isOfContainers ? readsContainers(setup) : followsSwarm(setup.traefik.service),
+    );
+    const hasDefault = isOfContainers
+      ? !reader || settingOf(reader.settings, 'providers.docker.network') !== undefined
+      : proxies.some((proxy) => namesNetwork(proxy, contents));
+    if (hasDefault) continue;
+
+    const networks = view.networksOf(service);
+    const isNear = (key: string) =>
+      proxies.length > 0 ? proxies.some(({ isOn }) => isOn(key)) : view.config.networks[key]?.external;
+    const near = networks.find(isNear);
+    const far = networks.find((key) => !isNear(key));
+    if (!near || !far || hasUnknownPart([near, far]) || isHiddenFromTraefik(view, name)) continue;
+
+    const message = say(
+      'Traefik has no default network, so it may pick the network "{0}" to reach "{1}", and then answers 504. Add the label "traefik.{2}.network={3}".',
+      far,
+      name,
+      isOfContainers || /swarmmode/i.test(commandAndEnvText(reader?.traefik.service ?? {})) ? 'docker' : 'swarm',
+      view.networkName(near) ?? `STACK_${near}`,
+    );
+    // Only a hint if the Traefik is unknown or configured by a file, because it may have a default network.
+    const severity = reader ? 'warning' : 'note';
+    report.add(view, ['services', name, 'networks'], severity, message, { key: true });
+  }
+}
+
+const namesNetwork = ({ service, stack }: Traefik, contents: FileContents): boolean =>
+  /(?:docker|swarm)[._]network\b/i.test(commandAndEnvText(service)) ||
+  (stack !== undefined && networkSetting.test(settingFiles(stack, service, contents)));
+
+/** Returns true if a Traefik certainly has the Docker provider, which reads containers and has its own settings. */
+const readsContainers = (setup: TraefikSetup): boolean =>
+  setup.source !== 'unread' && !setup.isFirstVersion && hasContainerProvider(setup);

@@ -1,8 +1,18 @@
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import { say } from '../../stack/checks/diagnostic';
+import type { StackView } from '../../stack/checks/stack-view';
+import type { ComposeConfig } from '../../stack/compose/types';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { joinedNetworks } from '../../stack/convert/objects';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { findRunningObjects } from './running-objects';
 
 export const missingObject: Cause = {
   code: 'missing-object',
   whileRunning: 'settled',
+  inFiles: checkExternalObjects,
   page: {
     title: 'The swarm lacks an object that the stack needs',
     what: 'docker stack deploy stops with an error. If the missing object is a secret or config, Docker may already have deployed a part of the stack.',
@@ -10,3 +20,38 @@ export const missingObject: Cause = {
     fix: 'Create the missing object first: `docker network create -d overlay NAME`, `docker secret create NAME FILE`.',
   },
 };
+
+/** Reports external objects that the cluster lacks, and that no other stack of the project creates. */
+function checkExternalObjects(facts: FileFacts, report: Report): void {
+  const { view, cluster, project } = facts;
+  if (cluster?.networks) checkNetworks(view, report, cluster, project);
+
+  for (const { kind, key, object, name, existing } of findRunningObjects(facts)) {
+    if (!object.external || existing || name === undefined || isCreated(project?.[kind][name])) continue;
+
+    const message =
+      kind === 'secrets'
+        ? say('The swarm has no secret "{0}". Create it before you deploy the stack.', name)
+        : say('The swarm has no config "{0}". Create it before you deploy the stack.', name);
+    report.add(view, [kind, key], 'error', message, { key: true, isAboutCluster: true });
+  }
+}
+
+const isCreated = (object?: { readonly external?: boolean }): boolean => object !== undefined && !object.external;
+
+function checkNetworks(view: StackView, report: Report, cluster: ClusterView, project?: ComposeConfig): void {
+  for (const key of joinedNetworks(view.config)) {
+    if (!view.config.networks[key]?.external) continue;
+    const name = view.networkName(key)!;
+    if (['bridge', 'host', 'none', 'default'].includes(name) || hasUnknownPart(name)) continue;
+    const found = cluster.networks!.find((network) => network.Name === name);
+    if (found?.Scope === 'swarm' || (!found && isCreated(project?.networks[name]))) continue;
+    const message = found
+      ? say(
+          'The network "{0}" exists on one node only. Create one for the whole swarm: docker network create -d overlay.',
+          name,
+        )
+      : say('The swarm has no network "{0}". Create it before you deploy the stack.', name);
+    report.add(view, ['networks', key], 'error', message, { key: true, isAboutCluster: true });
+  }
+}

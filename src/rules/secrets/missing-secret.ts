@@ -1,9 +1,20 @@
+import { isAtOrBelow } from '../../formats/paths';
+import { say } from '../../stack/checks/diagnostic';
+import { findSharers, serviceTexts } from '../../stack/checks/discovery/texts';
+import type { StackView } from '../../stack/checks/stack-view';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { editFix } from '../../stack/fixes/fix';
+import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 
 export const missingSecret: Cause = {
   code: 'missing-secret',
   level: 'harm',
   mayExplainFailure: true,
+  inFiles: checkSecretFiles,
+  mayBeSolvedBy: 'extends',
   page: {
     title: 'The service doesn’t have this secret',
     what: 'The process doesn’t find the secret’s file and exits with an error, or it starts without a password.',
@@ -13,3 +24,36 @@ export const missingSecret: Cause = {
       'services:\n  db:\n    environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db-password}\n    secrets: [db-password]',
   },
 };
+
+/** Reports `NAME_FILE` variables, which images read at startup, that point to a secret the service doesn't mount. */
+function checkSecretFiles({ view }: FileFacts, report: Report): void {
+  for (const [name] of view.services) checkService(view, report, name);
+}
+
+function checkService(view: StackView, report: Report, name: string): void {
+  const service = view.config.services[name]!;
+  const files = new Set(
+    (service.secrets ?? []).map(({ source = '', target = source }) => target.replace(/^\/run\/secrets\//, '')),
+  );
+  const mounted = [...(service.configs ?? []), ...(service.volumes ?? [])].flatMap(({ target }) => target ?? []);
+
+  for (const variable of serviceTexts(view, name, 'environment')) {
+    const { key, text, path, layer = view } = variable;
+    const secret = /^\/run\/secrets\/([\w.-]+)$/.exec(text)?.[1];
+    if (secret === undefined || !key.toUpperCase().endsWith('_FILE') || files.has(secret)) continue;
+    // Either name may turn out to be the other.
+    if (hasUnknownPart([secret, ...files])) continue;
+    if (mounted.some((target) => isAtOrBelow(`/run/secrets/${secret}`, target))) continue;
+    if (findSharers(view, variable).some(({ secrets }) => secrets?.length)) continue;
+
+    const message = say(
+      '"{0}" refers to the secret "{1}", which the service doesn’t have. Add the secret to the service’s "secrets".',
+      key,
+      secret,
+    );
+    const list: Path = ['services', name, 'secrets'];
+    const add = editFix(layer.sourceOf(path), say('Add the secret'), (yaml) => yaml.append(list, secret));
+    const isCertain = Object.hasOwn(view.config.secrets, secret);
+    report.add(layer, path, 'warning', message, { fixes: isCertain ? [add] : [] });
+  }
+}

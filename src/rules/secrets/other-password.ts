@@ -1,9 +1,19 @@
+import { say } from '../../stack/checks/diagnostic';
+import { acceptedPasswords, loginFor } from '../../stack/checks/discovery/logins';
+import { serviceTexts } from '../../stack/checks/discovery/texts';
+import { serviceFacts } from '../../stack/checks/effective-service';
+import type { StackView } from '../../stack/checks/stack-view';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { Lookup } from '../names/lookups';
+import { listLookups } from '../names/lookups';
 
 export const otherPassword: Cause = {
   code: 'other-password',
   connectionResult: 'fails',
   mayExplainFailure: true,
+  inFiles: checkLogins,
   page: {
     title: 'The database server has a different password for this user',
     what: 'The database server refuses the login, so the service exits or runs without its database.',
@@ -16,3 +26,36 @@ export const otherPassword: Cause = {
       'services:\n  app:\n    environment:\n      DB_PASSWORD: $DB_PASSWORD\n  db:\n    environment:\n      POSTGRES_PASSWORD: $DB_PASSWORD',
   },
 };
+
+/** Warns if a service logs in to a server of its stack with a password other than the one that the server sets. */
+function checkLogins(facts: FileFacts, report: Report): void {
+  for (const lookup of listLookups(facts, 'reached')) checkLogin(facts.view, report, lookup);
+}
+
+function checkLogin(
+  view: StackView,
+  report: Report,
+  { client: name, reference, target: { service: target } }: Lookup<'reached'>,
+): void {
+  const server = view.config.services[target] ?? {};
+  const { environment = {}, command = [], configs = [], volumes = [] } = server;
+  const facts = serviceFacts(server);
+  if (target === name || !facts.family) return;
+
+  const login = loginFor(reference, () => serviceTexts(view, name, 'environment'));
+  const mayHaveMoreAccounts = configs.length > 0 || volumes.some(({ type }) => type === 'bind');
+  const accepted = login
+    ? acceptedPasswords({ facts, variables: environment, command, mayHaveMoreAccounts }, login)
+    : [];
+  if (!login || accepted.length === 0 || accepted.includes(login.password)) return;
+
+  const message = login.user
+    ? say(
+        '"{0}" logs in to "{1}" as "{2}", but "{1}" has a different password for that user.',
+        name,
+        target,
+        login.user,
+      )
+    : say('"{0}" logs in to "{1}", but "{1}" has a different password.', name, target);
+  report.add(login.in.layer ?? view, login.in.path, 'warning', message, { host: reference.host });
+}

@@ -1,10 +1,27 @@
+import { isComposeOnlyForm } from '../../stack/checks/compose-only';
+import type { Fix } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/diagnostic';
+import type { StackView } from '../../stack/checks/stack-view';
+import { valueAt } from '../../stack/checks/stack-view';
+import { hasUnknownPart } from '../../stack/compose/unknown';
+import { markSafe, replacementFix } from '../../stack/fixes/fix';
+import { retypeValue } from '../../stack/fixes/retype';
+import type { SchemaError } from '../../stack/schema/validate';
+import { fieldName } from '../../stack/schema/validate';
+import { flowYaml } from '../../stack/yaml/flow';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { readEnvFiles } from './referenced-files';
+import { listRefusals } from './refusals';
 
 export const badValue: Cause = {
   code: 'bad-value',
   isAboutFile: true,
   differsByValue: true,
   whileRunning: 'settled',
+  inRefusedFiles: checkValues,
+  inFiles: checkEnvFiles,
   page: {
     title: 'docker stack deploy refuses this value',
     what: 'Docker refuses the whole file because of this value, even if docker compose accepts it.',
@@ -12,3 +29,41 @@ export const badValue: Cause = {
     fix: 'Add or remove the quotes around the value, as the error message says.',
   },
 };
+
+function checkValues({ view }: FileFacts, report: Report): void {
+  // After a `oneOf` error, the next error has the details.
+  for (const { schema } of listRefusals(view, 'schema'))
+    if (schema && schema.kind !== 'oneOf' && schema.kind !== 'unknown') reportSchema(view, report, schema);
+
+  for (const { file, path, message } of listRefusals(view, 'value')) {
+    const value = valueAt(file.value, path);
+    if (typeof value !== 'string' || !hasUnknownPart(value)) report.add(view, path, 'error', say('{0}', message));
+  }
+}
+
+function reportSchema(view: StackView, report: Report, error: SchemaError): void {
+  const message = say('docker stack deploy refuses this value: {0} {1}', fieldName(error.path), error.text);
+  const fixes = error.kind === 'type' || error.kind === 'format' ? retypeFixes(view, error) : [];
+  report.add(view, error.path, 'error', message, {
+    fixes,
+    group: { key: `${error.path[2]} ${error.text}` },
+    isGeneral: !isComposeOnlyForm(error.path),
+  });
+}
+
+/**
+ * Returns a quick fix that adds or removes quotes, adds a duration's unit, or turns a mapping into a list of its keys.
+ */
+function retypeFixes(view: StackView, { path, text }: SchemaError): Fix[] {
+  const value = view.at(path);
+  const retyped = retypeValue(path, value, text);
+  if (!retyped) return [];
+
+  const title = say('Change to {0}', flowYaml(retyped.value));
+  return [markSafe(replacementFix(view, path, title, retyped.value), retyped.keepsMeaning)];
+}
+
+function checkEnvFiles(facts: FileFacts, report: Report): void {
+  for (const { path, refusal } of readEnvFiles(facts))
+    if (refusal !== undefined) report.add(facts.view, path, 'error', say('{0}', refusal));
+}

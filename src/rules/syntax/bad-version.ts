@@ -1,9 +1,15 @@
+import { say } from '../../stack/checks/diagnostic';
+import { markSafe, removalFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listRefusals } from './refusals';
 
 export const badVersion: Cause = {
   code: 'bad-version',
   isAboutFile: true,
   whileRunning: 'settled',
+  inRefusedFiles: checkVersions,
   page: {
     title: 'docker stack deploy does not support this file format version',
     what: 'Docker refuses the whole file. Versions 1 and 2 of the format are for docker compose only.',
@@ -11,3 +17,10 @@ export const badVersion: Cause = {
     fix: 'Remove the `version` line, or write `version: "3.8"`.',
   },
 };
+
+function checkVersions({ view }: FileFacts, report: Report): void {
+  for (const { path, message } of listRefusals(view, 'version')) {
+    const remove = removalFix(view, path, say('Remove "version" to use the newest file format'));
+    report.add(view, path, 'error', say('{0}', message), { fixes: [markSafe(remove, view.layers.length === 1)] });
+  }
+}

@@ -1,10 +1,17 @@
+import { say } from '../../stack/checks/diagnostic';
+import { removalFix } from '../../stack/fixes/fix';
+import { translationFixes } from '../../stack/fixes/translations';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listExtraKeys, reportComposed } from './refusals';
 
 export const composeOnlyKey: Cause = {
   code: 'compose-only-key',
   isAboutFile: true,
   differsByValue: true,
   whileRunning: 'settled',
+  inRefusedFiles: checkComposeKeys,
   page: {
     title: 'Only docker compose supports this key',
     what: 'The key is valid for `docker compose up`, but `docker stack deploy` refuses the whole file because of it.',
@@ -17,3 +24,16 @@ export const composeOnlyKey: Cause = {
     },
   },
 };
+
+function checkComposeKeys({ view }: FileFacts, report: Report): void {
+  for (const { path, entry } of listExtraKeys(view, 'of Compose')) {
+    if (entry === 'include' || entry === 'profiles') {
+      reportComposed(view, report, path);
+      continue;
+    }
+
+    const message = say('docker stack deploy refuses the file, because only docker compose supports "{0}".', entry);
+    const fixes = [...translationFixes(view, path), removalFix(view, path)];
+    report.add(view, path, 'error', message, { key: true, fixes });
+  }
+}

@@ -1,8 +1,13 @@
+import { say } from '../../stack/checks/diagnostic';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { locateFiles } from './referenced-files';
 
 export const missingFile: Cause = {
   code: 'missing-file',
   level: 'harm',
+  inFiles: checkFiles,
   page: {
     title: 'A file that the stack needs is missing or empty',
     what: 'docker stack deploy stops with an error. It doesn’t remove the networks that it has already created.',
@@ -10,3 +15,22 @@ export const missingFile: Cause = {
     fix: 'Create the file, or correct its path, which is relative to the folder of the stack file.',
   },
 };
+
+const missingFiles = (names: readonly string[]) =>
+  say('{0} files don’t exist here. Create them before you deploy the stack: {1}.', names.length, names.join(', '));
+
+/** Reports missing or empty files that would stop a deployment. */
+function checkFiles(facts: FileFacts, report: Report): void {
+  const { view, gitIgnored } = facts;
+  for (const { file, name, path, isEnvFile, data } of locateFiles(facts)) {
+    if (data === null) {
+      const message = say('The file "{0}" doesn’t exist here. Create it before you deploy the stack.', name);
+      // A file that git ignores is meant to be absent from a checkout.
+      const severity = gitIgnored?.has(file) ? 'note' : 'warning';
+      report.add(view, path, severity, message, { group: { key: '', name, sum: missingFiles } });
+    } else if (data === '' && !isEnvFile) {
+      const message = say('The file "{0}" is empty, and the engine refuses empty secrets and configs.', name);
+      report.add(view, path, 'error', message);
+    }
+  }
+}

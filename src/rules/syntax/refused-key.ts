@@ -1,10 +1,17 @@
+import { say } from '../../stack/checks/diagnostic';
+import { removalFix } from '../../stack/fixes/fix';
+import { translationFixes } from '../../stack/fixes/translations';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listRefusals, reportComposed } from './refusals';
 
 export const refusedKey: Cause = {
   code: 'refused-key',
   isAboutFile: true,
   differsByValue: true,
   whileRunning: 'settled',
+  inRefusedFiles: checkForbiddenKeys,
   page: {
     title: 'docker stack deploy refuses the file because of this key',
     what: 'The key comes from an older version of the file format. Docker stops with an error instead of ignoring it.',
@@ -18,3 +25,17 @@ export const refusedKey: Cause = {
     },
   },
 };
+
+function checkForbiddenKeys({ view }: FileFacts, report: Report): void {
+  for (const { path } of listRefusals(view, 'forbidden')) {
+    const key = String(path.at(-1));
+    if (key === 'extends') {
+      reportComposed(view, report, path);
+      continue;
+    }
+
+    const message = say('docker stack deploy refuses the whole file because of "{0}".', key);
+    const fixes = [...translationFixes(view, path), removalFix(view, path)];
+    report.add(view, path, 'error', message, { key: true, fixes });
+  }
+}

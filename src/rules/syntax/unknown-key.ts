@@ -1,10 +1,23 @@
+import { closestSpelling } from '../../formats/spelling';
+import type { Message } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/diagnostic';
+import type { StackView } from '../../stack/checks/stack-view';
+import { correctionFix, removalFix } from '../../stack/fixes/fix';
+import { findRightPlaces, moveFix, parentName } from '../../stack/fixes/misplaced-keys';
+import { knownEntries } from '../../stack/schema/lookup';
+import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import type { ExtraKey } from './refusals';
+import { listExtraKeys } from './refusals';
 
 export const unknownKey: Cause = {
   code: 'unknown-key',
   isAboutFile: true,
   differsByValue: true,
   whileRunning: 'settled',
+  inRefusedFiles: checkUnknownKeys,
   page: {
     title: 'docker stack deploy does not recognize this key',
     what: 'Docker refuses the whole file.',
@@ -12,3 +25,51 @@ export const unknownKey: Cause = {
     fix: 'Look for a spelling mistake, or for a key with the wrong indentation.',
   },
 };
+
+function checkUnknownKeys({ view }: FileFacts, report: Report): void {
+  for (const key of listExtraKeys(view, 'unknown')) reportUnknown(view, report, key);
+}
+
+function reportUnknown(view: StackView, report: Report, { parent, entry, path }: ExtraKey): void {
+  const remove = removalFix(view, path);
+  const meant = closestSpelling(entry, knownEntries('3.13', parent));
+  const rename =
+    meant &&
+    correctionFix(view.sourceOf(path), path, say('Change to "{0}"', meant), (yaml, at) =>
+      yaml.move(at, at.with(-1, meant)),
+    );
+
+  const places = findRightPlaces(view, path, meant === undefined);
+  if (places.length > 0) {
+    const moves = places.map((place) => moveFix(view, path, place)).filter(({ edits }) => edits.length > 0);
+    const fixes = [...(moves.length > 0 ? moves : [remove]), ...(rename ? [rename] : [])];
+    report.add(view, path, 'error', misplacedMessage(entry, places), {
+      key: true,
+      fixes,
+      isGeneral: true,
+    });
+    return;
+  }
+
+  const message = meant
+    ? say('docker stack deploy doesn’t recognize the key "{0}" here. Did you mean "{1}"?', entry, meant)
+    : say('docker stack deploy doesn’t recognize the key "{0}" here.', entry);
+  report.add(view, path, 'error', message, {
+    key: true,
+    fixes: rename ? [rename, remove] : [remove],
+    isGeneral: true,
+  });
+}
+
+function misplacedMessage(key: string, places: readonly Path[]): Message {
+  const meant = String(places[0]?.at(-1));
+  const where = places
+    .map((place) => say('"{0}"', parentName(place)))
+    .reduce((all, one) => say('{0} or {1}', [all], [one]));
+
+  return meant === key
+    ? say('docker stack deploy doesn’t recognize the key "{0}" here. It belongs under {1}.', key, [where])
+    : say('docker stack deploy doesn’t recognize the key "{0}" here. Did you mean "{1}" under {2}?', key, meant, [
+        where,
+      ]);
+}

@@ -1,10 +1,18 @@
+import { isUtf16 } from '../../formats/text';
+import type { Message } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/diagnostic';
+import type { LoadProblem } from '../../stack/compose/load';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { findStrayCharacters } from './refusals';
 
 export const yamlSyntax: Cause = {
   code: 'yaml-syntax',
   isAboutFile: true,
   differsByValue: true,
   whileRunning: 'settled',
+  inRefusedFiles: checkSyntax,
   page: {
     title: 'The file is not valid YAML',
     what: 'Docker deploys no part of the stack. The mistake is often one line before the line that the error message names.',
@@ -12,3 +20,42 @@ export const yamlSyntax: Cause = {
     fix: 'Compare the indentation with the lines around it, and look for a missing quote or colon.',
   },
 };
+
+function checkSyntax({ view }: FileFacts, report: Report): void {
+  const stray = findStrayCharacters(view);
+  if (stray) {
+    const { message, places, mend, source } = stray;
+    const fixes = mend ? [{ title: mend[0], edits: places.map((place) => ({ ...place, text: mend[1] })) }] : [];
+    report.add(view, [], 'error', message, { range: places[0], fixes, source });
+    return;
+  }
+
+  for (const problem of view.loaded.problems.filter(({ kind }) => kind === 'syntax')) {
+    report.add(view, problem.path, 'error', syntaxMessage(problem, problem.file.document.text), {
+      range: problem.range ?? { start: 0, end: 1 },
+      source: problem.file,
+      isGeneral: true,
+    });
+  }
+}
+
+function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
+  const summary = firstLine(message);
+  if (range && /^-\s/.test(text.slice(range.start)) && /did not find expected/.test(summary)) {
+    return say(
+      'This list item is indented differently from the other items, or it stands where YAML expects a key. ({0})',
+      summary,
+    );
+  }
+  if (range && /did not find expected key/.test(summary)) {
+    const before = text.slice(text.lastIndexOf('\n', range.start - 1) + 1, range.start);
+    // The error's position may be an empty line above the faulty line, so skip empty lines.
+    const line = `${before}${text.slice(range.start)}`.replace(/^(?: *\n)+/, '');
+    const isIndented = before.trim() === '' && line.startsWith(' ');
+    if (isIndented) return say('The indentation of this line matches none of the lines above. ({0})', summary);
+  }
+  if (isUtf16(text)) return say('{0}. The file is UTF-16 without a byte-order mark. Save it as UTF-8.', summary);
+  return /UTF-8/.test(summary) ? say('{0}. Save the file as UTF-8.', summary) : say('{0}', summary);
+}
+
+const firstLine = (text: string) => text.replace(/^yaml: unmarshal errors:\n\s*/, '').split('\n')[0]!;

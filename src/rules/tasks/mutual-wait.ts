@@ -1,5 +1,10 @@
 import { say } from '../../formats/message';
+import { changePartTo } from '../../stack/checks/change-to';
+import type { Dependency } from '../../stack/checks/discovery/health';
+import { dependenciesOf } from '../../stack/checks/discovery/health';
 import type { Cause, Description } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
 
 export const mutualWait: Cause = {
   code: 'mutual-wait',
@@ -7,6 +12,7 @@ export const mutualWait: Cause = {
   stopsTasks: { keys: [] },
   mayExplainFailure: true,
   isTaskFailure: true,
+  inFiles: checkHealth,
   page: {
     title: 'Services wait for each other',
     what: 'No task becomes ready. If health checks wait for each other, Docker kills each task after its retries, and starts it again.',
@@ -29,4 +35,50 @@ export function describeMutualWait(services: string): Description {
       "A service's name resolves only while one of its tasks runs and is healthy. Let one of the two services start and pass its health check without the other.",
     ),
   };
+}
+
+/**
+ * Reports health checks that wait for each other's service names, or their own. They never pass, because a name
+ * resolves only once a task is healthy (DISC-53, DISC-60).
+ */
+function checkHealth({ view, names }: FileFacts, report: Report): void {
+  const needs = new Map(view.services.map(([name]) => [name, dependenciesOf(view, name, names)]));
+  const reported = new Set<string>();
+  for (const [name] of view.services) {
+    const cycle = cycleFrom(name, needs);
+    if (!cycle || cycle.some((need) => reported.has(need.target))) continue;
+    for (const need of cycle) reported.add(need.target);
+    const { text, offset, host } = cycle[0]!;
+    const part = { offset: text.offset + offset, length: host.length };
+    if (cycle.length === 1) {
+      const message = say(
+        'The health check of "{0}" uses "{1}", but that name resolves only after "{0}" is healthy. Use localhost.',
+        name,
+        host,
+      );
+      const fixes = changePartTo(view, text.path, part, 'localhost');
+      report.add(view, text.path, 'error', message, { part, fixes });
+      continue;
+    }
+    const chain = [name, ...cycle.map((need) => need.target)].join(' → ');
+    const message = say('These services wait for each other, and none becomes ready: {0}.', chain);
+    const related = cycle
+      .slice(1)
+      .map((need) => ({ path: need.text.path, message: say('This health check uses "{0}"', need.host) }));
+    report.add(view, text.path, 'error', message, { part, related });
+  }
+}
+
+/** Returns the shortest chain of dependencies from a service back to itself, or undefined if there is none. */
+function cycleFrom(name: string, needs: ReadonlyMap<string, readonly Dependency[]>): Dependency[] | undefined {
+  const chains: Dependency[][] = (needs.get(name) ?? []).map((need) => [need]);
+  const seen = new Set<string>();
+  for (const way of chains) {
+    const { target } = way.at(-1)!;
+    if (target === name) return way;
+    if (seen.has(target)) continue;
+    seen.add(target);
+    chains.push(...(needs.get(target) ?? []).map((need) => [...way, need]));
+  }
+  return undefined;
 }

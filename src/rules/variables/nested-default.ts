@@ -1,7 +1,13 @@
+import { say } from '../../stack/checks/diagnostic';
+import { variablesIn } from '../../stack/compose/template';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listTemplates, rangeInTemplate } from './uses';
 
 export const nestedDefault: Cause = {
   code: 'nested-default',
+  inFiles: checkDefaults,
   page: {
     title: 'A variable’s default value can’t contain another variable',
     what: 'Docker doesn’t expand a variable inside another variable’s default. The container gets the inner variable’s name as literal text, including the braces.',
@@ -9,3 +15,17 @@ export const nestedDefault: Cause = {
     fix: 'Use a single variable whose default is plain text, and set the variable in the shell that you deploy from.',
   },
 };
+
+function checkDefaults({ view }: FileFacts, report: Report): void {
+  for (const { text, path } of listTemplates(view)) {
+    for (const { name, start, end, fallback } of variablesIn(text)) {
+      if (!fallback?.includes('${')) continue;
+      const message = say(
+        'docker stack deploy doesn’t expand variables in a default value. If "{0}" isn’t set, the value is literally "{1}".',
+        name,
+        `${fallback}}`,
+      );
+      report.add(view, path, 'warning', message, { range: rangeInTemplate(view, path, start, end + 1) });
+    }
+  }
+}

@@ -1,9 +1,16 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
+
+import { say } from '../../stack/checks/diagnostic';
+import { variablesIn } from '../../stack/compose/template';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listTemplates, rangeInTemplate } from './uses';
 
 export const swallowedText: Cause = {
   code: 'swallowed-text',
   isAboutFile: true,
+  inFiles: checkSwallowed,
   page: {
     title: 'Docker drops the text that follows a variable',
     what: 'In `app:$TAG-alpine`, docker stack deploy reads `-alpine` as the default of `TAG`. When `TAG` is set, the image name therefore loses `-alpine`.',
@@ -12,3 +19,21 @@ export const swallowedText: Cause = {
     example: 'image: "app:${TAG}-alpine"',
   },
 };
+
+/** Reports `$NAME-text`: Docker reads the text as a default, and drops it when the variable is set. */
+function checkSwallowed({ view }: FileFacts, report: Report): void {
+  for (const { text, path } of listTemplates(view)) {
+    for (const { name, start, end, swallowed } of variablesIn(text)) {
+      if (swallowed === undefined) continue;
+      const range = rangeInTemplate(view, path, start, end);
+      const message = say(
+        'docker stack deploy reads "{0}" as the default value of the variable "{1}", so this text is lost when "{1}" is set. Put braces around the variable’s name.',
+        swallowed,
+        name,
+      );
+      const edits = range ? [{ ...range, text: `\${${name}}${swallowed}` }] : [];
+      const fixes = range ? [{ title: say('Put braces around the name'), edits, isSafe: true }] : [];
+      report.add(view, path, 'warning', message, { range, fixes });
+    }
+  }
+}

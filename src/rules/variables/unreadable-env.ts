@@ -1,8 +1,13 @@
+import { say } from '../../stack/checks/diagnostic';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listUnsetUses } from './uses';
 
 export const unreadableEnv: Cause = {
   code: 'unreadable-env',
   isAboutFile: true,
+  inFiles: checkDotEnv,
   page: {
     title: 'The .env file has a mistake',
     what: 'docker compose refuses to run with an invalid `.env` file. docker stack deploy ignores the file, but loading it into your shell may fail.',
@@ -11,3 +16,14 @@ export const unreadableEnv: Cause = {
     example: 'GREETING="Hello, world"',
   },
 };
+
+/** The file matters only to a stack that has an unset variable. */
+function checkDotEnv({ view, dotEnv }: FileFacts, report: Report): void {
+  if (!dotEnv?.refusal) return;
+
+  const use = listUnsetUses(view).find(({ filledBy }) => filledBy !== 'tool');
+  if (!use) return;
+
+  const { line, why } = dotEnv.refusal;
+  report.add(view, use.path, 'warning', say('Can’t read the .env file next to this one: line {0}: {1}.', line, why));
+}

@@ -1,10 +1,20 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
+
+import type { Message } from '../../stack/checks/diagnostic';
+import { say } from '../../stack/checks/diagnostic';
+import type { StackView } from '../../stack/checks/stack-view';
+import { valueAt } from '../../stack/checks/stack-view';
+import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
+import type { Report } from '../check/report';
+import type { FileFacts } from '../in-files';
+import { listUnsetUses } from './uses';
 
 export const unsetVariable: Cause = {
   code: 'unset-variable',
   isAboutFile: true,
   whileRunning: 'settled',
+  inFiles: checkVariables,
   page: {
     title: 'A variable in the stack file has no value',
     what: 'docker stack deploy replaces the variable with an empty string and continues, so you may not notice that an image tag or a password is empty.',
@@ -13,3 +23,51 @@ export const unsetVariable: Cause = {
     example: 'image: "app:${TAG:?say which}"',
   },
 };
+
+function checkVariables({ view, dotEnv }: FileFacts, report: Report): void {
+  const variables = dotEnv?.variables ?? {};
+  const required = new Set<string>();
+  const sum = (names: readonly string[]): Message => {
+    const all = names.join(', ');
+    const unset = names.some((name) => Object.hasOwn(variables, name))
+      ? say(
+          'docker stack deploy doesn’t read .env. Set these variables in its environment, or they are empty: {0}.',
+          all,
+        )
+      : say('Set these variables in the environment of docker stack deploy, or they are empty: {0}.', all);
+    const needed = names.filter((name) => required.has(name)).join(', ');
+    return needed ? say('{0} Docker refuses the file unless you set {1}.', [unset], needed) : unset;
+  };
+
+  for (const { name, path, filledBy } of listUnsetUses(view)) {
+    if (filledBy === 'container') continue;
+    if (filledBy === 'tool') {
+      const group = { key: 'placeholder', name, sum: describePlaceholders };
+      report.add(view, path, 'note', describePlaceholders([name]), { group });
+      continue;
+    }
+
+    if (isRequired(view, path, name)) required.add(name);
+    const message = required.has(name)
+      ? say('docker stack deploy refuses the file unless its environment sets "{0}".', name)
+      : Object.hasOwn(variables, name)
+        ? say(
+            'docker stack deploy doesn’t read .env. Set "{0}" in the shell that you deploy from, or the variable is empty.',
+            name,
+          )
+        : say('"{0}" has no default. Set it in the environment of docker stack deploy, or the value is empty.', name);
+    report.add(view, path, 'note', message, { group: { key: '', name, sum } });
+  }
+}
+
+const describePlaceholders = (placeholders: readonly string[]): Message =>
+  say(
+    'Swarmscope assumes that another tool fills in these placeholders, as Docker doesn’t: {0}. Pipe the result into "swarmscope check -".',
+    placeholders.join(', '),
+  );
+
+/** Returns true for the form `${NAME:?why}`, which makes the docker command fail if the variable has no value. */
+function isRequired(view: StackView, path: Path, name: string): boolean {
+  const raw = valueAt(view.sourceOf(path).raw, path);
+  return typeof raw === 'string' && new RegExp(`\\$\\{?${name}:?\\?`).test(raw);
+}

@@ -1,9 +1,6 @@
-import type { Report } from '../../rules/check/report';
 import type { LoadedStack } from '../compose/load';
 import { SourceDocument } from '../yaml/source';
 import { isMap } from '../yaml/values';
-import { say } from './diagnostic';
-import type { StackView } from './stack-view';
 import { valueAt } from './stack-view';
 
 /**
@@ -46,14 +43,4 @@ export async function baseFileOf(
     if (partial.some(defines)) return { name: candidate, text, document };
   }
   return undefined;
-}
-
-export function reportBaseFile(view: StackView, report: Report): void {
-  const [base, override] = view.loaded.sources.map(({ name }) => name.replace(/^.*[/\\]/, ''));
-  const message = say(
-    'This file overrides "{0}", so the two were checked together. Deploy them with "-c {0} -c {1}".',
-    base!,
-    override!,
-  );
-  report.add(view, ['services'], 'note', 'override-file', message, { key: true });
 }

@@ -1,6 +1,5 @@
+// What `docker compose` accepts, and `docker stack deploy` refuses.
 import type { Path } from '../yaml/values';
-import type { FileProblem } from './diagnostic';
-import type { StackView } from './stack-view';
 
 /** The keys that `docker compose` accepts and `docker stack deploy` refuses, by their parent's path. */
 const entries: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
@@ -71,26 +70,4 @@ const forms = [
 export function isComposeOnlyForm(path: Path): boolean {
   const place = path.join('.');
   return forms.some((places) => places.test(place));
-}
-
-/** The codes for something that a stack lacks, but that an included file may provide. */
-const lackedByStack: ReadonlySet<string> = new Set<string>(['undeclared', 'unknown-name']);
-/** The codes for something that a service lacks, but may inherit through `extends`. */
-const lackedByService: ReadonlySet<string> = new Set<string>([
-  'no-image',
-  'no-shared-network',
-  'no-socket',
-  'no-volume',
-  'needs-manager',
-  'missing-secret',
-  'missing-port-label',
-  'local-data',
-  'changing-hostname',
-]);
-
-/** Returns true if a finding may be wrong because `include` or `extends` adds entries that the checks don't read. */
-export function dependsOnUnreadEntries(view: StackView, { code, entry = '', related }: FileProblem): boolean {
-  if (lackedByStack.has(code)) return view.has(['include']);
-  const isExtending = (service = '') => view.has(['services', service, 'extends']);
-  return lackedByService.has(code) && (isExtending(entry) || related.some((place) => isExtending(place.entry)));
 }

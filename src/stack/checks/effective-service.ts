@@ -57,7 +57,7 @@ function readVariables(data: string | null | undefined): ReturnType<typeof parse
   try {
     return parseEnvFile(decodeUtf8File(fromBase64(data ?? '')), '');
   } catch {
-    // `checkFiles` reports the file that Docker refuses.
+    // A rule reports the file that Docker refuses.
     return [];
   }
 }

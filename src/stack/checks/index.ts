@@ -1,7 +1,7 @@
-/** Checks stack files before deployment. Each diagnostic code has a help page. */
+/** What the rules of `check` read: a stack with the places of its values, the files beside it, and a swarm. */
 export { baseFileOf } from './base-file';
 export type { ClusterView } from './cluster/cluster-view';
 export { readCluster } from './cluster/read-cluster';
+export { readContents } from './contents';
 export type { FileProblem, Fix, Message } from './diagnostic';
 export { english, formatMessage } from './diagnostic';
-export { readContents } from './contents';

@@ -8,6 +8,8 @@ import { castAt, castsUnderPrefix, commonCasts, placeText, toInteger } from './c
 import type { DecodeError } from './shape';
 import type { Lookup, VariableUse } from './template';
 import { substitute, TemplateError, variablesIn } from './template';
+import type { UnsetVariable } from './unknown';
+import { standInFor } from './unknown';
 
 /** The paths at which interpolated text is converted to a number or boolean. */
 const casts: Casts = new Map([
@@ -15,9 +17,9 @@ const casts: Casts = new Map([
   ...castsUnderPrefix('services.*.', toInteger, ['configs.[].mode', 'secrets.[].mode', 'ports.[].published']),
 ]);
 
-export interface UnsetVariable {
-  readonly path: Path;
-  readonly name: string;
+export interface InterpolationError extends DecodeError {
+  /** The text that Docker can't read, unless the error is about the result's type. */
+  readonly template?: string;
 }
 
 /** A string that contains a dollar sign, before interpolation. */
@@ -29,18 +31,18 @@ export interface Template {
 export interface Interpolation {
   readonly lookup: Lookup;
   /** Collects interpolation errors. A string with an error stays unchanged. */
-  readonly errors: DecodeError[];
+  readonly errors: InterpolationError[];
   /** Collects all strings that contain a dollar sign. */
   readonly templates: Template[];
   /**
-   * If present, collects the unset variables. They then become `unsetText` placeholders in free text, and typed fields
+   * If present, collects the unset variables. They then become unknown parts of free text, and typed fields
    * that use them are omitted. Otherwise they expand to the empty string, as in Docker.
    */
   readonly unset?: UnsetVariable[];
 }
 
-/** The prefix of an unset variable's placeholder. It is valid within a name, an image or a constraint. */
-export const unsetText = 'unset-variable';
+/** @deprecated Ask `unknown.ts`. */
+export const unsetText = 'unknown-part-';
 
 export function interpolate(file: YamlMap, how: Interpolation): YamlMap {
   return changeTexts(file, (text, way) => {
@@ -54,12 +56,13 @@ export function interpolate(file: YamlMap, how: Interpolation): YamlMap {
 function replacedText(value: string, path: Path, how: Interpolation): YamlValue | undefined {
   const unset = how.unset ? variablesIn(value).filter((use) => isUnset(use, how.lookup)) : [];
   const names = new Set(unset.map((use) => use.name));
-  for (const name of names) how.unset!.push({ path, name });
+  for (const name of names) {
+    const { start, end } = unset.find((use) => use.name === name)!;
+    how.unset!.push({ path, name, written: value.slice(start, end) });
+  }
+
   if (names.size > 0 && !isFreeText(path) && !hasUnknownKey(path)) return undefined;
-  const open = (variable: string) => {
-    return path[2] === 'ports' ? '0' : `${unsetText}-${variable.toLowerCase().replace(/[^a-z0-9]+/g, '-')}x`;
-  };
-  const name = placeText(path);
+  const open = (variable: string) => (path[2] === 'ports' ? '0' : standInFor(variable));
   try {
     const filled = substitute(value, (variable) => (names.has(variable) ? open(variable) : how.lookup(variable)));
     // In `${ADDRESS}:${PORT}:80`, the first placeholder must be an IP address.
@@ -67,14 +70,20 @@ function replacedText(value: string, path: Path, how: Interpolation): YamlValue 
     const cast = text === value ? undefined : castAt(casts, path);
     return cast ? cast(text) : text;
   } catch (error) {
-    const message =
-      error instanceof TemplateError
-        ? `invalid interpolation format for ${name}: ${goQuoted(error.template)}; you may need to escape any $ with another $`
-        : `error while interpolating ${name}: failed to cast to expected type: ${(error as Error).message}`;
-    how.errors.push({ path, message });
+    if (error instanceof TemplateError) {
+      const { template } = error;
+      how.errors.push({ path, template, message: describeBadTemplate(path, goQuoted(template)) });
+    } else {
+      const why = `failed to cast to expected type: ${(error as Error).message}`;
+      how.errors.push({ path, message: `error while interpolating ${placeText(path)}: ${why}` });
+    }
     return value;
   }
 }
+
+/** Returns Docker's error for a text that it can't interpolate. */
+export const describeBadTemplate = (path: Path, shown: string): string =>
+  `invalid interpolation format for ${placeText(path)}: ${shown}; you may need to escape any $ with another $`;
 
 function isUnset(use: VariableUse, lookup: Lookup): boolean {
   return use.fallback === undefined && lookup(use.name) === undefined;

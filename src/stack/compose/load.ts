@@ -6,17 +6,17 @@ import { goPrint } from '../yaml/scalars';
 import { SourceDocument } from '../yaml/source';
 import type { Path, YamlMap } from '../yaml/values';
 import { isList, isMap, newMap } from '../yaml/values';
-import type { Template, UnsetVariable } from './interpolate';
+import type { InterpolationError, Template } from './interpolate';
 import { interpolate } from './interpolate';
 import { mergeConfigs } from './merge';
 import { readAsTemplate, readAsWritten } from './placeholders';
 import { forbidden, propertiesIn } from './properties';
 import type { SectionContext } from './sections';
 import { loadSections } from './sections';
-import type { DecodeError } from './shape';
 import type { Lookup } from './template';
 import { lookupIn } from './template';
 import type { ComposeConfig } from './types';
+import type { UnsetVariable } from './unknown';
 
 /** The input of `loadStack`, with the files already in memory. */
 export interface StackInput {
@@ -29,7 +29,7 @@ export interface StackInput {
   readonly envFiles?: ReadonlyMap<string, string | undefined>;
   /** Leaves variables unexpanded, like `docker stack config --skip-interpolation`. */
   readonly skipInterpolation?: boolean;
-  /** Uses placeholders for unset variables instead of empty strings. Meant for analysis, not for deployment. */
+  /** Makes unset variables unknown (`unknown.ts`) instead of empty. Meant for analysis, not for deployment. */
   readonly keepUnset?: boolean;
   /** Reads another tool's placeholders, such as `{{ tag }}`, as variables. The default is `keepUnset`. */
   readonly fillsPlaceholders?: boolean | undefined;
@@ -52,6 +52,8 @@ export interface LoadProblem {
   readonly kind: 'syntax' | 'version' | 'forbidden' | 'variable' | 'schema' | 'value';
   /** The validation error, if `kind` is `schema`. */
   readonly schema?: SchemaError;
+  /** The text that Docker can't interpolate, if `kind` is `variable` and the error isn't about a type. */
+  readonly template?: string;
   /** The text range of a syntax error, which has no path. */
   readonly range?: { readonly start: number; readonly end: number };
 }
@@ -208,7 +210,7 @@ function replaceVariables(
   problems: LoadProblem[],
   unset: UnsetVariable[] | undefined,
 ): Pick<StackSource, 'value' | 'templates'> {
-  const errors: DecodeError[] = [];
+  const errors: InterpolationError[] = [];
   const templates: Template[] = [];
   const value = interpolate(source.raw, { lookup, errors, templates, unset });
   problems.push(...errors.map((error): LoadProblem => ({ ...error, file: source, kind: 'variable' })));

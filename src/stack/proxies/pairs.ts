@@ -1,7 +1,7 @@
 // The labels and variables of a service, with the places of their keys and values.
 
 import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
-import { readTraefikPairs } from '../../formats/proxies/traefik/labels';
+import { disablesTraefik, readTraefikPairs } from '../../formats/proxies/traefik/labels';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Fix, TextRange } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
@@ -77,6 +77,9 @@ export const traefikPairsOf = (view: StackView, service: string) => readLabels(v
 /** Returns Traefik's labels under a service's `deploy`. */
 export const deployedPairsOf = (view: StackView, service: string): TraefikPair[] =>
   traefikPairsOf(view, service).filter(({ path }) => path[2] === 'deploy');
+
+export const isHiddenFromTraefik = (view: StackView, service: string): boolean =>
+  traefikPairsOf(view, service).some(disablesTraefik);
 
 export const valueOffsetOf = ({ key, keyOffset }: Pair): number =>
   keyOffset === undefined ? 0 : keyOffset + key.length + 1;

@@ -27,7 +27,7 @@ function messages(): Set<string> {
 function literals(where: string, call: string): string[] {
   const folder = path.join(root, where);
   const files = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' });
-  const sources = files.filter((file) => file.endsWith('.ts') && !/\.test\.ts$|\btesting[\\/]/.test(file));
+  const sources = files.filter((file) => file.endsWith('.ts') && !/\.(test|examples)\.ts$|\btesting[\\/]/.test(file));
   const pattern = new RegExp(String.raw`\b${call}\(\s*('(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*")`, 'g');
   return sources.flatMap((file) =>
     [...fs.readFileSync(path.join(folder, file), 'utf8').matchAll(pattern)].map(([, literal]) =>

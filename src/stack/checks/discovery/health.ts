@@ -1,51 +1,17 @@
-import type { Report } from '../../../rules/check/report';
+// Finds the services that a service needs before it can become healthy.
 import type { ComposeService } from '../../compose/types';
-import { changePartTo } from '../change-to';
-import { say } from '../diagnostic';
+import { serviceFacts } from '../effective-service';
+import type { StackView } from '../stack-view';
 import type { StackNames } from './names';
 import { referencesIn } from './references';
 import type { ServiceText } from './texts';
 import { serviceTexts } from './texts';
-import { serviceFacts } from '../effective-service';
-import type { StackView } from '../stack-view';
 
-interface Dependency {
+export interface Dependency {
   readonly target: string;
   readonly text: ServiceText;
   readonly offset: number;
   readonly host: string;
-}
-
-/**
- * Reports health checks that wait for each other's service names, or their own. They never pass, because a name
- * resolves only once a task is healthy (DISC-53, DISC-60).
- */
-export function checkHealth(view: StackView, report: Report, names: StackNames): void {
-  const needs = new Map(view.services.map(([name]) => [name, dependenciesOf(view, name, names)]));
-  const reported = new Set<string>();
-  for (const [name] of view.services) {
-    const cycle = cycleFrom(name, needs);
-    if (!cycle || cycle.some((need) => reported.has(need.target))) continue;
-    for (const need of cycle) reported.add(need.target);
-    const { text, offset, host } = cycle[0]!;
-    const part = { offset: text.offset + offset, length: host.length };
-    if (cycle.length === 1) {
-      const message = say(
-        'The health check of "{0}" uses "{1}", but that name resolves only after "{0}" is healthy. Use localhost.',
-        name,
-        host,
-      );
-      const fixes = changePartTo(view, text.path, part, 'localhost');
-      report.add(view, text.path, 'error', 'health-check-cycle', message, { part, fixes });
-      continue;
-    }
-    const chain = [name, ...cycle.map((need) => need.target)].join(' → ');
-    const message = say('These services wait for each other, and none becomes ready: {0}.', chain);
-    const related = cycle
-      .slice(1)
-      .map((need) => ({ path: need.text.path, message: say('This health check uses "{0}"', need.host) }));
-    report.add(view, text.path, 'error', 'health-check-cycle', message, { part, related });
-  }
 }
 
 /** Matches commands that block until another service answers. */
@@ -76,18 +42,4 @@ export function dependenciesOf(view: StackView, name: string, names: StackNames)
       return target ? [{ target: target.service, text, offset: start, host }] : [];
     });
   });
-}
-
-/** Returns the shortest chain of dependencies from a service back to itself, or undefined if there is none. */
-function cycleFrom(name: string, needs: ReadonlyMap<string, readonly Dependency[]>): Dependency[] | undefined {
-  const chains: Dependency[][] = (needs.get(name) ?? []).map((need) => [need]);
-  const seen = new Set<string>();
-  for (const way of chains) {
-    const { target } = way.at(-1)!;
-    if (target === name) return way;
-    if (seen.has(target)) continue;
-    seen.add(target);
-    chains.push(...(needs.get(target) ?? []).map((need) => [...way, need]));
-  }
-  return undefined;
 }

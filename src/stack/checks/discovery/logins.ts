@@ -1,15 +1,10 @@
 // Compares the password that a client has for a server with the one that the server sets.
 import { hiddenValue } from '../../../formats/credentials';
 import { percentDecoded } from '../../../formats/percent';
-import type { Report } from '../../../rules/check/report';
 import type { ImageFacts } from '../../../simulation/daemon/images/facts';
-import { unsetText } from '../../compose/interpolate';
-import { say } from '../diagnostic';
-import { serviceFacts } from '../effective-service';
-import type { StackView } from '../stack-view';
+import { hasUnknownPart } from '../../compose/unknown';
 import type { Reference } from './references';
 import type { ServiceText } from './texts';
-import { serviceTexts } from './texts';
 
 export interface Login {
   readonly user: string | undefined;
@@ -75,7 +70,7 @@ const acceptsAnyPassword = /_AUTH_METHOD=trust\b|--skip-grant-tables/;
 const placeholder = /^\/run\/secrets\/|\$[({A-Za-z_]|\{\{|^["']|["']$/;
 
 const isLiteral = (password: string): boolean =>
-  !placeholder.test(password) && !password.includes(unsetText) && !password.includes(hiddenValue);
+  !placeholder.test(password) && !hasUnknownPart(password) && !password.includes(hiddenValue);
 
 /** Returns the passwords by user name. A password that comes from a file is undefined. */
 function accountsOf({ facts, variables, command }: ServerSettings): Map<string, string | undefined> {
@@ -118,29 +113,4 @@ export function acceptedPasswords(server: ServerSettings, { user, password }: Lo
   const passwords = user === undefined ? [...accounts.values()] : [accounts.get(user)];
   const known = passwords.flatMap((accepted) => (accepted !== undefined && isLiteral(accepted) ? accepted : []));
   return known.length === passwords.length ? known : [];
-}
-
-/** Warns if a service logs in to a server of its stack with a password other than the one that the server sets. */
-export function checkLogin(view: StackView, report: Report, name: string, reference: Reference, target: string): void {
-  const server = view.config.services[target] ?? {};
-  const { environment = {}, command = [], configs = [], volumes = [] } = server;
-  const facts = serviceFacts(server);
-  if (target === name || !facts.family) return;
-
-  const login = loginFor(reference, () => serviceTexts(view, name, 'environment'));
-  const mayHaveMoreAccounts = configs.length > 0 || volumes.some(({ type }) => type === 'bind');
-  const accepted = login
-    ? acceptedPasswords({ facts, variables: environment, command, mayHaveMoreAccounts }, login)
-    : [];
-  if (!login || accepted.length === 0 || accepted.includes(login.password)) return;
-
-  const message = login.user
-    ? say(
-        '"{0}" logs in to "{1}" as "{2}", but "{1}" has a different password for that user.',
-        name,
-        target,
-        login.user,
-      )
-    : say('"{0}" logs in to "{1}", but "{1}" has a different password.', name, target);
-  report.add(login.in.layer ?? view, login.in.path, 'warning', 'other-password', message, { host: reference.host });
 }

@@ -4,7 +4,7 @@ import { decodeUtf8File } from '../../../formats/text';
 import { fromBase64 } from '../../../simulation/runtime/base64';
 import type { ClusterView } from '../cluster/cluster-view';
 import type { FileContents } from '../contents';
-import { settingFiles } from '../rules/proxy-paths';
+import { settingFiles } from '../contents';
 import type { StackView } from '../stack-view';
 import { bareName } from './names';
 import { referencesIn } from './references';

@@ -1,5 +1,5 @@
 import { credentialHostsIn, withBlankPasswords } from '../../../formats/credentials/hosts';
-import { unsetText } from '../../compose/interpolate';
+import { hasUnknownPart } from '../../compose/unknown';
 import type { StackNames } from './names';
 import type { ServiceText } from './texts';
 
@@ -128,7 +128,7 @@ const sureReference = (text: ServiceText, host: string, start: number): Referenc
 const isOwnHost = (host: string) => host === 'localhost' || host === '127.0.0.1';
 
 function isHost(host: string): boolean {
-  return hostName.test(host) && !host.includes(unsetText) && (isOwnHost(host) || !/^[\d.]+$/.test(host));
+  return hostName.test(host) && !hasUnknownPart(host) && (isOwnHost(host) || !/^[\d.]+$/.test(host));
 }
 
 /** Matches a setting's name just before its value, as in `external_url "` and `'site_url' => '`. */
@@ -153,7 +153,7 @@ function urlsIn(text: ServiceText): Reference[] {
       const [host = '', port] = part.split(':');
       // A part that ends in a colon is the scheme of the next URL in a list.
       if (port === '' || host === '' || (isCut && start > end)) return [];
-      const number = port === undefined ? {} : { port: Number(port) };
+      const number = port === undefined || hasUnknownPart(port) ? {} : { port: Number(port) };
       return [{ in: text, host, ...number, scheme: scheme!.toLowerCase(), start: from, certainty: 'sure' }];
     });
   });

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { english } from '../../formats/message';
+import { baseFileOf } from '../../stack/checks/base-file';
+import { readCluster } from '../../stack/checks/cluster/read-cluster';
+import type { FileProblem } from '../../stack/checks/diagnostic';
+import { readDotEnv } from '../../stack/compose/dotenv';
+import type { StackFile } from '../../stack/compose/load';
+import { loadStack } from '../../stack/compose/load';
+import { lookupIn } from '../../stack/compose/template';
+import { codeIn } from '../cause';
+import { pageText } from '../page';
+import type { StackToCheck } from './check';
+import { checkStacks } from './check';
+import { loadExamples } from './testing/all-examples';
+import type { Example } from './testing/example';
+
+const env = { HOME: '/home/me', SET: 'value' };
+const load = (...files: StackFile[]) => loadStack({ files, folder: '/stack', env, keepUnset: true });
+
+async function check(text: string, { base, cluster, dotEnv, files = {}, engine }: Partial<Example>) {
+  const file = { name: 'stack.prod.yml', text };
+  const baseFile = base && (await baseFileOf(load(file), file.name, async () => base));
+  const stack: StackToCheck = {
+    stack: baseFile ? load(baseFile, file) : load(file),
+    isBaseAssumed: Boolean(baseFile),
+    ...(dotEnv !== undefined && { dotEnv: readDotEnv(dotEnv, lookupIn(env)) }),
+  };
+
+  return checkStacks([stack], {
+    contents: new Map(Object.entries(files)),
+    ...(engine && { engine }),
+    ...(cluster !== undefined && { cluster: readCluster(cluster) }),
+  });
+}
+
+for (const [cause, examples] of await loadExamples()) {
+  if (!cause.inFiles && !cause.inRefusedFiles && examples.length === 0) continue;
+
+  const code = codeIn('check', cause);
+  const isOfCause = (finding: FileProblem) => finding.code === code;
+
+  it(`check reports ${code} only for the faulty file: ${cause.page.title}`, async () => {
+    expect(examples, `${cause.code}.examples.ts`).not.toEqual([]);
+    expect(pageText(code)).toContain(code);
+
+    for (const example of examples) {
+      const { bad, marks, fine, base, cluster } = example;
+      const found = await check(bad, example);
+      expect(found.filter(isOfCause).map(({ range }) => bad.slice(range.start, range.end))).toContain(marks);
+      for (const { message } of found) expect(english(message)).not.toMatch(/\{\d\}|undefined/);
+
+      expect((await check(fine, example)).filter(isOfCause)).toEqual([]);
+      expect((await check(fine, { base, cluster })).filter(({ severity }) => severity === 'error')).toEqual([]);
+    }
+  });
+}

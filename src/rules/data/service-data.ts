@@ -1,0 +1,176 @@
+// Finds out where each service of a stack keeps its data, and whether its tasks may leave that place.
+import type { ContainerSpec, Mount, Node } from '../../api';
+import type { DataPlace } from '../../observation/data/mounts';
+import { dataPlaceOf, isPerSlot, isPerTask } from '../../observation/data/mounts';
+import { isDatabase } from '../../observation/data/servers';
+import { memoizeByObject } from '../../simulation/runtime/once';
+import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import type { Demand } from '../../stack/checks/cluster/capacity';
+import { capacityFor, demandOf } from '../../stack/checks/cluster/capacity';
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import type { StackView } from '../../stack/checks/stack-view';
+import { splitMount } from '../../stack/compose/mounts';
+import type { ComposeMount, ComposeService } from '../../stack/compose/types';
+import { hasUnknownPart, readValue } from '../../stack/compose/unknown';
+import { convertMount } from '../../stack/convert/mounts';
+import { withStackLabel } from '../../stack/convert/namespace';
+import { mayHoldDatabase } from '../../stack/data/stored-data';
+import type { Path } from '../../stack/yaml/values';
+import type { FileFacts } from '../in-files';
+
+/** The number of nodes that can run the tasks of some services: one, surely several, or perhaps several. */
+export type NodeSpread = 'one' | 'some' | 'perhaps';
+
+export interface LocatedMount {
+  readonly mount: Mount;
+  /** Undefined if an unset variable decides it. */
+  readonly place: DataPlace | undefined;
+  readonly view: StackView;
+  readonly path: Path;
+  /** The source as written in the file. */
+  readonly source: string;
+}
+
+export interface ServiceData {
+  readonly name: string;
+  readonly service: ComposeService;
+  /** Undefined for a global service. */
+  readonly replicas: number | undefined;
+  readonly container: ContainerSpec;
+  /** True if `container` has all of the service's mounts. */
+  readonly isWhole: boolean;
+  readonly nodes: NodeSpread;
+  /** The mounts with a source that a task leaves behind when it moves. */
+  readonly leftBehind: readonly LocatedMount[];
+  /** True if an unset variable decides whether the nodes share one of the mounts. */
+  readonly hasUnknownPlace: boolean;
+  /** The mount with a database's files, unless each of its tasks has its own. */
+  readonly commonFiles: LocatedMount | undefined;
+}
+
+/** Lists the services whose tasks last. */
+export const listServiceData = memoizeByObject(({ view, cluster }: FileFacts) =>
+  view.services.flatMap(([name, service]): ServiceData | [] => {
+    const replicas = view.replicasOf(service);
+    if (replicas === 0 || service.deploy?.mode?.endsWith('-job')) return [];
+
+    const program = programOf(service);
+    const mounts = (service.volumes ?? []).flatMap((mount) => locateMount(view, name, mount, program, cluster) ?? []);
+    const container = { ...program, Mounts: mounts.map(({ mount }) => mount) };
+    const isWhole = mounts.length === (service.volumes?.length ?? 0);
+
+    // Another rule reports anonymous volumes.
+    const named = mounts.filter(({ mount }) => mount.Source);
+    const demand = named.length > 0 && knownDemandOf(service);
+    const nodes = demand ? nodeSpreadOf([demand], cluster?.nodes) : 'one';
+    const leftBehind = nodes === 'one' ? [] : named;
+
+    const files = named.find(({ mount }) => holdsFiles(mount));
+    const isCommon = files && isDatabase(container, view.sources?.images) && !isApart(service, replicas, files);
+    const hasUnknownPlace = named.some(({ mount, place }) => place === undefined && holdsFiles(mount));
+    return {
+      name,
+      service,
+      replicas,
+      container,
+      isWhole,
+      nodes,
+      leftBehind,
+      hasUnknownPlace,
+      commonFiles: isCommon ? files : undefined,
+    };
+  }),
+);
+
+function isApart({ deploy }: ComposeService, replicas: number | undefined, { mount, place }: LocatedMount): boolean {
+  if (replicas === undefined || (isPerSlot(mount) && replicas > 1)) return true;
+
+  // With one task per node, each task has its own local files.
+  return deploy?.placement?.max_replicas_per_node === 1 && place !== 'shared';
+}
+
+/** Returns the part of a service's spec that shows which program it runs. */
+export const programOf = ({
+  image,
+  entrypoint,
+  command,
+  environment = {},
+  configs = [],
+}: ComposeService): ContainerSpec => ({
+  Image: image,
+  Command: entrypoint,
+  Args: command,
+  Env: Object.entries(environment).map((pair) => pair.join('=')),
+  Configs: configs.map(({ source = '', target = source }) => ({
+    ConfigID: '',
+    ConfigName: source,
+    File: { Name: target, UID: '0', GID: '0', Mode: 0 },
+  })),
+  Labels: withStackLabel('', {}),
+});
+
+const holdsFiles = (mount: Mount): boolean => mayHoldDatabase(mount) && !isPerTask(mount);
+
+/** Returns undefined for placement settings that are invalid or unknown. */
+export function knownDemandOf(service: ComposeService): Demand | undefined {
+  const demand = demandOf(service);
+  return hasUnknownPart(demand?.constraints) ? undefined : demand;
+}
+
+export function nodeSpreadOf(demands: readonly Demand[], nodes: readonly Node[] | undefined): NodeSpread {
+  if (nodes) {
+    const suitable = nodes.filter((node) => demands.some((demand) => capacityFor(demand, [node])[0]?.tasks));
+    return suitable.length > 1 ? 'some' : 'one';
+  }
+
+  const [first = [], ...others] = demands.map(({ constraints }) => constraints);
+  const constraints = first.filter((constraint) =>
+    others.every((list) => list.some((other) => sameSpec(other, constraint))),
+  );
+  const choosing = constraints.filter(({ operator, key }) => operator === '==' && !/^node\.platform\./i.test(key));
+  // Assume one node: users usually put such a label only on the node that has the data.
+  if (choosing.some(({ key }) => /^node\.(id|hostname|ip)$|^(node|engine)\.labels\./i.test(key))) return 'one';
+  return choosing.length > 0 ? 'perhaps' : 'some';
+}
+
+/** Returns undefined for a mount that is invalid, or whose target is unknown. */
+export function locateMount(
+  stack: StackView,
+  service: string,
+  given: ComposeMount,
+  program: ContainerSpec,
+  cluster: ClusterView | undefined,
+): LocatedMount | undefined {
+  if (!given.target || hasUnknownPart(given.target)) return undefined;
+
+  const { view, path } = stack.itemOf(service, 'volumes', given);
+  const raw = view.at(path);
+  const source = String(
+    typeof raw === 'string' ? splitMount(raw)[0] : (view.at([...path, 'source']) ?? given.source ?? ''),
+  );
+
+  // Judge a relative path as it is written, because the stack may be deployed from another folder.
+  const written = given.type === 'bind' && source.startsWith('.') ? { ...given, source } : given;
+  // An unknown source has no declaration, and may as well be a path.
+  const isUnknownVolume = given.type === 'volume' && hasUnknownPart(given.source);
+  try {
+    const mount = isUnknownVolume
+      ? { Source: source, Target: given.target, ReadOnly: given.read_only }
+      : convertMount(written, stack.config.volumes, '');
+    return { mount, place: findPlace(mount, program, cluster), view, path, source };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Matches the start of a path that says on which disk it lies. */
+const rootFolder = /^(?:\.|\/[^/]+\/)/;
+
+function findPlace(mount: Mount, program: ContainerSpec, cluster: ClusterView | undefined): DataPlace | undefined {
+  const { isKnown, knownParts } = readValue(mount.Source ?? '');
+  if (isKnown || mount.Type === 'volume') return dataPlaceOf(mount, program, cluster?.volumes);
+
+  // The name of a variable says nothing about its value.
+  const Source = knownParts.join('x');
+  return rootFolder.test(knownParts[0]) ? dataPlaceOf({ ...mount, Source }, program) : undefined;
+}

@@ -1,0 +1,25 @@
+import type { Example } from '../check/testing/example';
+import { services } from '../check/testing/example';
+
+const withNginx = (file: string) =>
+  services(
+    `web: {image: nginx, ports: ["80:80"], volumes: ["./${file}.conf:/etc/nginx/nginx.conf"]}`,
+    'api: {image: x}',
+  );
+
+const files = {
+  '/stack/plain/traefik.yml': btoa('providers:\n  swarm:\n    # network: s_default\n    network: ""\n'),
+  '/stack/named/traefik.yml': btoa('providers:\r\n  swarm:\r\n    network: s_default\r\n'),
+  '/stack/named/own.toml': btoa('[providers.swarm]\nnetwork = "s_default"\n'),
+  '/stack/tasks.conf': btoa('allow 192.0.2.1; proxy_pass http://tasks.api:80;'),
+  '/stack/both.conf': btoa('proxy_pass http://api/a; set $to "http://api:80"; proxy_pass $to$request_uri;'),
+  '/stack/apart.conf': btoa(
+    'proxy_pass http://api; set $to api; proxy_pass http://$to:81; set $to other; proxy_pass http://$to;',
+  ),
+  '/stack/vip.conf': btoa('allow 127.0.0.1; proxy_pass http://api; server tasks.api resolve; # server tasks.api;'),
+};
+
+export const examples: readonly Example[] = [
+  { files, bad: withNginx('tasks'), marks: 'web', fine: withNginx('vip') },
+  { files, bad: withNginx('both'), marks: 'web', fine: withNginx('apart') },
+];
