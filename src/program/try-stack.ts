@@ -13,6 +13,7 @@ import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
 import { readClusterForTrial } from '../trials/connections/manager/read';
 import { reachesProxyFiles } from '../trials/connections/manager/stand-ins';
 import { engineOf, engineVersionOf } from './arguments';
+import { readIgnoredCodes } from './explain/codes';
 import type { OpenedArguments } from './open';
 import { machineFiles } from './open';
 import type { OptionValues } from './options/read';
@@ -29,6 +30,7 @@ export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & {
   readonly format: string;
   readonly 'show-values'?: boolean;
   readonly base?: string;
+  readonly ignore?: readonly string[];
 };
 
 export interface Outcome {
@@ -53,6 +55,7 @@ export async function readRequest({ stacks, shownPath }: OpenedArguments, values
     files: machineFiles(env, { read: outside.read, shownPath }),
     imagesFile: values.images === undefined ? undefined : readImagesFile(values.images),
     engine: engineVersionOf(values),
+    ignore: readIgnoredCodes(values.ignore),
     trial: { profile, host: nodeTimers, disk: outside.disk, onOutput: outside.onOutput, assumesAll: values.assume },
   };
   return { request, outside };

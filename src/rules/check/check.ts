@@ -10,6 +10,7 @@ import { traefiksOf } from '../../stack/checks/discovery/traefik';
 import { StackView } from '../../stack/checks/stack-view';
 import type { DotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
+import { shareFixes } from '../../stack/fixes/anchors';
 import { combinedConfig } from '../../stack/project/together';
 import { traefikSetupOf } from '../../stack/proxies/traefik-setup';
 import type { Cause } from '../cause';
@@ -139,7 +140,10 @@ export function* checkEachStack(
     const isSilenced = (finding: FileProblem) => ignored.has(finding.code) || silencers.get(finding.file)?.(finding);
     const found = all.slice(refusals.length).filter((finding) => !dependsOnUnreadEntries(view, finding));
     const shown = [...refusals, ...found.filter((finding) => !isSilenced(finding))];
-    results.push({ diagnostics: distinctFindings(sorted(view, shown)), silenced: found.filter(isSilenced) });
+    results.push({
+      diagnostics: distinctFindings(sorted(view, shareFixes(shown))),
+      silenced: found.filter(isSilenced),
+    });
   }
   return results;
 }

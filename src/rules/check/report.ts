@@ -7,10 +7,7 @@ import { findPlaceholder } from '../../stack/compose/rendering';
 import type { UnsetVariable } from '../../stack/compose/unknown';
 import { hasUnknownPart, readValue } from '../../stack/compose/unknown';
 import { scopedName } from '../../stack/convert/namespace';
-import { losesVariable, nameServices } from '../../stack/fixes/fix';
-import { fitEdits } from '../../stack/fixes/text-edits';
-import { readOutline } from '../../stack/fixes/yaml/outline';
-import type { SourceDocument } from '../../stack/yaml/source';
+import { completeTextFix } from '../../stack/fixes/fix';
 import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
 import { codeIn } from '../cause';
@@ -76,6 +73,7 @@ export class Report {
     const range = details.range ?? (details.key ? view.keyRange(path) : view.rangeOf(path, details.part));
     const { name: file, document } = details.source ?? view.sourceOf(path);
     this.found.push({
+      kind: 'file',
       stack: this.stack,
       services: path[0] === 'services' && path.length > 1 ? [scopedName(this.stack, String(path[1]))] : [],
       places: [{ file, line: document.position(range.start).line }],
@@ -101,17 +99,4 @@ export class Report {
       isAboutCluster: details.isAboutCluster ?? false,
     });
   }
-}
-
-/** Completes a fix that replaces characters of the value at `path`, which several services may share. */
-function completeTextFix(fix: Fix, document: SourceDocument, path: Path): Fix[] {
-  const { text } = document;
-  if (fix.edits.some((edit) => losesVariable(text.slice(edit.start, edit.end), edit.text))) return [];
-
-  const fitted = { ...fix, edits: fitEdits(text, fix.edits) };
-  if (path.length === 0 || !text.includes('*')) return [fitted];
-
-  const outline = readOutline(document);
-  const slot = outline.find(path);
-  return [nameServices(fitted, slot ? outline.findUsers(slot) : [])];
 }

@@ -1,10 +1,11 @@
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import { findCommonVolumes } from '../../stack/data/common-volumes';
-import type { Cause, Description } from '../cause';
+import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
 import { knownDemandOf, locateMount, nodeSpreadOf, programOf } from './service-data';
+import { findSplitVolumes } from './split-volume.in-swarm';
 
 export const splitVolume: Cause = {
   code: 'split-volume',
@@ -20,21 +21,8 @@ export const splitVolume: Cause = {
     example: 'deploy:\n  placement: {constraints: [node.labels.uploads == true]}',
     manual: 'doctor.md#findings',
   },
+  inReport: findSplitVolumes,
 };
-
-export function describeSplitVolume(services: string, volume: string): Description {
-  return {
-    code: splitVolume.code,
-    message: say(
-      'The services {0} mount the volume {1} on different nodes, so they don’t see each other’s files.',
-      services,
-      volume,
-    ),
-    fix: say(
-      'Copy the files to one node, and constrain all these services to it. Or use storage that all nodes share.',
-    ),
-  };
-}
 
 /** Reports each local volume whose services may run on different nodes. A global service is meant to have one on each. */
 function checkCommonVolumes({ view, cluster }: FileFacts, report: Report): void {

@@ -1,5 +1,6 @@
 import { officialImages } from '../../formats/image-names';
 import { isImageReference, parseReference } from '../../formats/reference';
+import type { Problem } from '../../problems/problem';
 import { constraintText } from '../../simulation/swarm/constraint';
 import { capacityFor, demandOf, isPinned } from '../../stack/checks/cluster/capacity';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
@@ -10,7 +11,10 @@ import { taggedImage } from '../../stack/deploy/image';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import type { ChangeFacts } from '../on-copy';
+import { doubtOf } from '../on-copy';
 import { imageMissing } from './image-missing';
+import { imageLookupsOf } from './lookups';
 
 export const localImage: Cause = {
   code: 'local-image',
@@ -26,6 +30,7 @@ export const localImage: Cause = {
     fix: 'Push the image to a registry, and use the image’s full name in that registry. Or load the image on each node, or keep the service on the node that has the image.',
     example: 'image: registry.example.com/agent:1.0',
   },
+  onCopy: findUnpushedImages,
 };
 
 /**
@@ -76,4 +81,18 @@ function needsOtherNodes(
   const rooms = capacityFor(demand, nodes);
   const usable = nodes.filter((_, index) => rooms[index]!.tasks > 0);
   return usable.some(({ ID }) => !hasImage(ID)) && (avoidsManagers || (replicas !== 1 && usable.length > 1));
+}
+}
+
+function* findUnpushedImages(facts: ChangeFacts): Generator<Problem> {
+  for (const { service, image, answer } of imageLookupsOf(facts)) {
+    if (!service.starts || answer?.kind !== 'local') continue;
+
+    const message = say(
+      'The registry doesn’t have the image {0} for {1}, and Swarmscope doesn’t know whether each node already has it.',
+      image,
+      service.name,
+    );
+    yield doubtOf(localImage, [service.name], message);
+  }
 }

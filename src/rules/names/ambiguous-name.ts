@@ -11,6 +11,7 @@ import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Cause, TroubleOf } from '../cause';
 import type { Details, Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import { asNoteIfUnused, findSharedNames } from './ambiguous-name.in-swarm';
 
 export const ambiguousName: Cause = {
   code: 'ambiguous-name',
@@ -45,6 +46,9 @@ export const ambiguousName: Cause = {
         services.find((service) => service !== name) ?? name,
       ),
   },
+  layer: 'names',
+  inSwarm: (swarm) => findSharedNames(swarm, ambiguousName.onTrace!),
+  reconsider: asNoteIfUnused,
 };
 
 interface SharedName extends Details {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { checkStacks } from '../check/check';
-import { loadStack } from '../../stack/compose/load';
 import { english } from '../../stack/checks/diagnostic';
+import { loadStack } from '../../stack/compose/load';
+import { checkStacks } from '../check/check';
 
 function findings(code: string, services: object, settings = '') {
   const text = JSON.stringify({ services, configs: { site: { file: 'site' } } });

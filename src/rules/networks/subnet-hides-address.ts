@@ -11,6 +11,7 @@ import type { Cause, TroubleOf } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
 import { listRunningSubnets, listSwarmNetworks } from './declared-networks';
+import { findHidingSubnets } from './subnet-hides-address.in-swarm';
 
 export const subnetHidesAddress: Cause = {
   code: 'subnet-hides-address',
@@ -39,6 +40,8 @@ export const subnetHidesAddress: Cause = {
       ),
     fix: fixSubnetHidesAddress,
   },
+  layer: 'networks',
+  inSwarm: (swarm) => findHidingSubnets(swarm, fixSubnetHidesAddress),
 };
 
 export function fixSubnetHidesAddress({ network }: { network: string }): Message {

@@ -2,9 +2,10 @@ import { say } from '../../formats/message';
 import { changePartTo } from '../../stack/checks/change-to';
 import type { Dependency } from '../../stack/checks/discovery/health';
 import { dependenciesOf } from '../../stack/checks/discovery/health';
-import type { Cause, Description } from '../cause';
+import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import { findMutualWaits } from './mutual-wait.in-swarm';
 
 export const mutualWait: Cause = {
   code: 'mutual-wait',
@@ -25,17 +26,8 @@ export const mutualWait: Cause = {
     example: 'healthcheck:\n  test: curl -f http://localhost/ || exit 1',
     manual: 'doctor.md#findings',
   },
+  inReport: findMutualWaits,
 };
-
-export function describeMutualWait(services: string): Description {
-  return {
-    code: mutualWait.code,
-    message: say('These services wait for each other, and none becomes ready: {0}.', services),
-    fix: say(
-      "A service's name resolves only while one of its tasks runs and is healthy. Let one of the two services start and pass its health check without the other.",
-    ),
-  };
-}
 
 /**
  * Reports health checks that wait for each other's service names, or their own. They never pass, because a name

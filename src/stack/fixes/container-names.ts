@@ -1,10 +1,10 @@
 // A swarm ignores `container_name`. An alias keeps the name for those who call it.
 import { decodeUtf8File } from '../../formats/text';
 import { fromBase64 } from '../../simulation/runtime/base64';
+import type { FileContents } from '../checks/contents';
 import type { Fix } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import { serviceTexts } from '../checks/discovery/texts';
-import type { FileContents } from '../checks/contents';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import { editFix, markSafe } from './fix';

@@ -5,10 +5,10 @@ import { isTomlFile, traefikFileName } from '../../formats/proxies/traefik/file'
 import type { TraefikKey } from '../../formats/proxies/traefik/labels';
 import { parseTraefikKey, readTraefikPairs, traefikLabelPrefix } from '../../formats/proxies/traefik/labels';
 import { decodeTextFile } from '../../formats/text';
+import type { FileContents } from '../checks/contents';
 import type { TextRange } from '../checks/diagnostic';
 import { Neighbours } from '../checks/discovery/neighbours';
 import { traefiksOf } from '../checks/discovery/traefik';
-import type { FileContents } from '../checks/contents';
 import type { StackView } from '../checks/stack-view';
 import { toAbsolutePath } from '../compose/paths';
 import type { ProjectDisk } from '../project/disk';

@@ -4,8 +4,10 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeText } from '../../formats/place';
+import type { Cause } from '../../rules/cause';
 import { codesMeantBy } from '../../rules/codes';
-import { causes } from '../../rules/list';
+import { noSharedNetwork } from '../../rules/names/no-shared-network';
+import { oldClient } from '../../rules/routes/old-client';
 import { isOwnHost } from './collect';
 import type { Connection, TriedConnection } from './connection';
 import { unknownSettings } from './outcomes';
@@ -138,15 +140,20 @@ export function connectionNotes(connections: readonly TriedConnection[]): Messag
   ];
 }
 
-/** Returns the codes that `check` and `doctor` use for a broken connection's problem. */
-export const connectionCodes = ({
-  code = '',
+/** Returns the codes of the causes that a broken connection is known to have. */
+export function connectionCodes({
+  code,
+  preciseCode,
   fault,
-}: Pick<TriedConnection, 'fault'> & { code?: string }): readonly string[] => [
-  ...(fault?.kind === 'old-client' ? [fault.kind] : []),
-  ...causes.filter(({ leadsTo }) => leadsTo?.code === code).map((cause) => cause.code),
-  ...codesMeantBy(code),
-];
+}: Pick<TriedConnection, 'code' | 'preciseCode' | 'fault'>): readonly string[] {
+  const ofFault = fault && causesOfFaults[fault.kind];
+  return [...new Set([ofFault?.code ?? [], preciseCode ?? [], code ? codesMeantBy(code) : []].flat())];
+}
+
+const causesOfFaults: Readonly<Partial<Record<string, Cause>>> = {
+  [oldClient.code]: oldClient,
+  networks: noSharedNetwork,
+};
 
 /** Converts a connection for JSON output. `words` formats its messages. */
 export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {

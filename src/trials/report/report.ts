@@ -1,19 +1,91 @@
-// What people read about a trial. A report decides the order and what is folded, and a presenter only draws it.
+// What people read about files, a trial or a swarm. A report decides the order and what is folded, and a presenter only draws it.
 
+import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
-import type { Entry, Problem } from '../../problems/problem';
+import type { Level, Problem, Severity } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
+import type { ConnectionQuestion } from '../connections/connection';
+import type { ArrowStatus } from '../connections/map/connection-map';
+import { isConnectionProblem } from '../plan/connections';
 
 export type Mood = 'good' | 'warn' | 'bad';
 
 /** Puts a message into the reader's language. */
 export type Words = (message: Message) => string;
 
-/** A problem, with the gate's decision. */
-export interface ReportedProblem extends Problem {
+/** One fact in the reader's language. Its texts contain the user's words unescaped. */
+export interface Entry {
+  readonly message: string;
+  /** The line to look at comes first. */
+  readonly places?: readonly FileLine[] | undefined;
+  readonly evidence?: readonly string[] | undefined;
+  /** The connections, services or lines that share this entry's cause. */
+  readonly affects?: readonly Entry[];
+  readonly fix?: string | undefined;
+  readonly code?: string | undefined;
+  /** The result, if the entry is a connection in a list of results. */
+  readonly status?: ArrowStatus;
+  readonly isCommand?: boolean;
+  /** A command that applies the fix. */
+  readonly command?: string | undefined;
+  /** Set in the reports of `check` and `doctor`, whose released lines name it. */
+  readonly severity?: Severity;
+  /** The service in whose containers the paths in the texts are. */
+  readonly service?: string | undefined;
+  readonly question?: ConnectionQuestion | undefined;
+}
+
+/** The order of a report's problems, the worst first. `harm` and `doubt` take those that have no rank of their own. */
+export const ranks = [
+  'refusal',
+  'quorum',
+  'failure',
+  'deletion',
+  'data',
+  'outage',
+  'value',
+  'connection',
+  'harm',
+  'revert',
+  'doubt',
+  'error',
+  'old-connection',
+] as const;
+export type Rank = (typeof ranks)[number];
+
+/** True for the problems that the swarm has without the change too. */
+export const isOldFault = (rank: Rank): boolean => rank === 'error' || rank === 'old-connection';
+
+/** The entry for all problems with one cause, with the gate's decision. */
+export interface ReportedProblem extends Entry {
+  readonly rank: Rank;
+  readonly level?: Level | undefined;
+  readonly services: readonly string[];
+  /** A shorter form of the message, for a dialog. */
+  readonly summary?: string;
+  readonly clause?: string | undefined;
   readonly mood: Mood;
   /** Set if the gate stops the deployment for this problem, or accepts it. `acceptance` is the value for `--accept`. */
   readonly gate?: { readonly isAccepted: boolean; readonly acceptance: string } | undefined;
 }
+
+export function entryOf(problem: Problem, words: Words): Entry {
+  const { code, message, places = [], evidence, fix } = problem;
+  const question = isConnectionProblem(problem) ? (problem.change ?? problem.connection).question : undefined;
+  const service = firstService(problem);
+  return {
+    code,
+    message: words(message),
+    places,
+    evidence: evidence?.map(words),
+    fix: fix && words(fix),
+    service,
+    question,
+  };
+}
+
+/** Returns an entry without its line, for a list of remarks or open questions. */
+export const remarkOf = (problem: Problem, words: Words): Entry => ({ ...entryOf(problem, words), places: undefined });
 
 export interface Verdict {
   readonly mood: Mood;
@@ -33,6 +105,14 @@ export interface Basis {
 export interface Section {
   readonly title: string;
   readonly entries: readonly Entry[];
+}
+
+export interface ReportTable {
+  readonly title: string;
+  readonly header: readonly string[];
+  /** Each cell has its lines. */
+  readonly rows: readonly (readonly (readonly string[])[])[];
+  readonly legend: string;
 }
 
 export interface ChangeRow {
@@ -55,6 +135,7 @@ export interface Report {
   readonly problems: readonly ReportedProblem[];
   /** Sentences that count what needs no attention. */
   readonly counts: readonly string[];
+  readonly tables?: readonly ReportTable[];
   readonly sections: readonly Section[];
   readonly changes?: { readonly rows: readonly ChangeRow[]; readonly note: string | undefined } | undefined;
   /** The lines that show each task of a rollout. */
@@ -72,5 +153,5 @@ export const entriesOf = (messages: readonly string[]): Entry[] => messages.map(
 
 /** Returns an entry's code as a report prints it in brackets, with the gate's decision if there is one. */
 export function markOf({ code, level, gate }: Entry & Partial<ReportedProblem>): string | undefined {
-  return gate ? `${gate.isAccepted ? 'accepted' : level}: ${gate.acceptance}` : code;
+  return gate ? `${gate.isAccepted ? 'accepted' : (level ?? 'warning')}: ${gate.acceptance}` : code;
 }
