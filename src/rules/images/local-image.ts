@@ -82,7 +82,6 @@ function needsOtherNodes(
   const usable = nodes.filter((_, index) => rooms[index]!.tasks > 0);
   return usable.some(({ ID }) => !hasImage(ID)) && (avoidsManagers || (replicas !== 1 && usable.length > 1));
 }
-}
 
 function* findUnpushedImages(facts: ChangeFacts): Generator<Problem> {
   for (const { service, image, answer } of imageLookupsOf(facts)) {
