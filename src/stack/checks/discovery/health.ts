@@ -1,0 +1,45 @@
+// Finds the services that a service needs before it can become healthy.
+import type { ComposeService } from '../../compose/types';
+import { serviceFacts } from '../effective-service';
+import type { StackView } from '../stack-view';
+import type { StackNames } from './names';
+import { referencesIn } from './references';
+import type { ServiceText } from './texts';
+import { serviceTexts } from './texts';
+
+export interface Dependency {
+  readonly target: string;
+  readonly text: ServiceText;
+  readonly offset: number;
+  readonly host: string;
+}
+
+/** Matches commands that block until another service answers. */
+const waitCommand = /\bwait-for(-it)?(\.sh)?\b|\bdockerize\b.*-wait|\buntil\b.*\bdo\b|\bwhile\s+!.*\bdo\b/s;
+
+/** Returns a service's health command if it delays the service's name. One that can't fail doesn't. */
+export function gatingHealthTest(service: ComposeService): string | undefined {
+  const { healthcheck } = service;
+  const test = (healthcheck?.test ?? serviceFacts(service).healthCheck?.value.Test)?.join(' ') ?? '';
+  const alwaysPasses = /^(?:NONE|)$|(\|\||;)\s*(true|exit 0|:)\s*['"]?\s*$/.test(test);
+  return healthcheck?.disable || alwaysPasses ? undefined : test;
+}
+
+export function dependenciesOf(view: StackView, name: string, names: StackNames): Dependency[] {
+  const service = view.config.services[name]!;
+  const isWaiting = waitCommand.test([...(service.entrypoint ?? []), ...(service.command ?? [])].join(' '));
+  const texts = [
+    ...(gatingHealthTest(service) ? serviceTexts(view, name, 'healthcheck') : []),
+    ...(isWaiting
+      ? serviceTexts(view, name, 'command').filter(({ text }) => waitCommand.test(text) || !/\s/.test(text))
+      : []),
+  ];
+  const networks = view.networksOf(service);
+  return texts.flatMap((text) => {
+    return referencesIn(text, names).flatMap(({ host, start }): Dependency[] => {
+      if (host.toLowerCase() === service.hostname?.toLowerCase()) return [];
+      const target = names.find(host).find((entry) => networks.includes(entry.network));
+      return target ? [{ target: target.service, text, offset: start, host }] : [];
+    });
+  });
+}
