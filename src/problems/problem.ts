@@ -31,6 +31,8 @@ export interface Problem {
   readonly severity: Severity;
   /** A problem without a level stops a deployment only with `--fail-on warning`. */
   readonly level?: Level | undefined;
+  /** True if it breaks nothing here, although its cause can. It then gets no level. */
+  readonly isAdvice?: boolean | undefined;
 
   readonly stack?: string | undefined;
   /** The full names of the affected services. */

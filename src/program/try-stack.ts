@@ -3,12 +3,12 @@
 import { breakLongLines } from '../formats/long-lines';
 import { english } from '../formats/message';
 import { escapeCiCommands } from '../formats/one-line';
+import { seemsOneNode } from '../rules/data/one-node';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import { analyse } from '../trials/analysis/analyse';
 import type { TrialRequest } from '../trials/analysis/analysis';
 import type { RequestWithTrial } from '../trials/analysis/complete';
-import { seemsOneNode } from '../trials/analysis/one-node';
 import { profileOf } from '../trials/analysis/trial';
 import type { CompleteStack } from '../trials/complete/fitting/complete-stack';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
@@ -95,7 +95,10 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
   return {
     ...(await outside.hiddenIn(result, { stacks: change?.loaded ?? completed, project, known: cluster })),
     cluster,
-    isOneNode: seemsOneNode(analysis),
+    isOneNode: seemsOneNode(
+      analysis.loaded.map(({ loaded }) => loaded.config),
+      analysis.cluster,
+    ),
     base: change?.base,
     tried: completed,
     /** Lists the stacks of `plans` in their order, and then those of `unread`. */

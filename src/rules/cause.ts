@@ -91,3 +91,7 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
 export const codeIn = (command: 'check' | 'doctor', cause: Cause): string => cause.codeIn?.[command] ?? cause.code;
 
 export const releasedCodes = ({ code, codeIn = {} }: Cause): string[] => [code, ...Object.values(codeIn)];
+
+/** Returns the words that end a plan's first line, after "but". A title's first word is in lower case, unless it is a name. */
+export const clauseOfCause = ({ clause, page }: Cause): string =>
+  clause ?? page.title.replace(/^(?!Docker|Traefik)[A-Z](?=[a-z]*\b)/, (letter) => letter.toLowerCase());

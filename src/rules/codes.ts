@@ -49,7 +49,8 @@ export function levelOf(problem: Problem): Level | undefined {
 export const withLevel = <One extends Problem>(problem: One): One => ({ ...problem, level: levelOf(problem) });
 
 /** True for a problem that makes steady tasks useless: requests that fail or go astray, or data that is out of reach. */
-export const isHarm = (problem: Problem): boolean => problem.severity !== 'note' && causeOf(problem)?.level === 'harm';
+export const isHarm = (problem: Problem): boolean =>
+  problem.severity !== 'note' && !problem.isAdvice && causeOf(problem)?.level === 'harm';
 
 /** Says what is wrong with a word in a list of codes, or returns undefined for a code. */
 export function faultOfCode(word: string): string | undefined {

@@ -12,6 +12,7 @@ import type { LoadedStack } from '../stack/compose/load';
 import type { ResolveImage } from '../stack/deploy/deploy';
 import { taggedImage } from '../stack/deploy/image';
 import type { Cause } from './cause';
+import { clauseOfCause } from './cause';
 
 /** How a change to a copy of the swarm shows a cause. */
 export interface CopyRules {
@@ -110,7 +111,8 @@ export const limitOf = ({ code }: Cause, services: readonly string[], message: M
 });
 
 export function effectOf(cause: Cause, services: readonly string[], message: Message, fix?: Message): Problem {
-  const { code, level, clause = cause.page.title.toLowerCase() } = cause;
+  const { code, level } = cause;
+  const clause = clauseOfCause(cause);
   return { kind: 'effect', code, severity: level ? 'warning' : 'note', level, clause, services, message, fix };
 }
 

@@ -59,11 +59,29 @@ export function runsStandaloneDatabase(container: ContainerSpec, images?: string
   if (!runsDatabaseServer(container, images) || hasTrait(imageFacts(container.Image, images), 'clustered'))
     return false;
 
+  return !suggestsReplication(container);
+}
+
+/** True for a broker, or a Redis that is no database, if nothing in its spec joins it to other tasks. */
+export function runsStandaloneQueue(container: ContainerSpec, images?: string): boolean {
+  const facts = imageFacts(container.Image, images);
+  if (!isRedis(container) && facts.role?.value !== 'broker') return false;
+  if (runsDatabaseServer(container, images) || hasTrait(facts, 'clustered')) return false;
+
+  const runsServer = /^(?:$|-|[\w-]+-server\b)/.test(commandLineOf(container));
+  return runsServer && !hasSettingsFile(container) && !suggestsReplication(container);
+}
+
+/** A file of settings may set up a cluster. */
+const hasSettingsFile = ({ Configs = [], Mounts = [] }: ContainerSpec): boolean =>
+  Configs.length > 0 || Mounts.some(({ Type }) => Type === 'bind');
+
+function suggestsReplication(container: ContainerSpec): boolean {
   const settings = [
     commandLineOf(container),
     ...(container.Env ?? []).map((pair) => pair.split('=')[0]),
     ...(container.Configs ?? []).map(({ File }) => File?.Name),
     ...(container.Mounts ?? []).map(({ Target }) => Target),
   ];
-  return !replicationSetting.test(settings.join(' '));
+  return replicationSetting.test(settings.join(' '));
 }

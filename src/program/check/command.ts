@@ -4,11 +4,11 @@ import { english } from '../../formats/message';
 import { escapeCiCommands } from '../../formats/one-line';
 import { isBlocking } from '../../problems/gate';
 import { distinctFindings } from '../../rules/check/check';
+import { seemsOneNode } from '../../rules/data/one-node';
 import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedProject, OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { analyse } from '../../trials/analysis/analyse';
-import { seemsOneNode } from '../../trials/analysis/one-node';
 import { findFixable, fixFiles } from '../../trials/repair/fix-files';
 import { fileEntryOf } from '../../trials/report/of-files';
 import { annotateReport } from '../annotations';
@@ -91,7 +91,12 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
     countsNotes: isTTY && !values.notes,
     showsLines: isTTY && !outside.hasOutsideStack,
     foldsWarnings: isTTY && !values.notes,
-    isOneNode: values['fail-on'] !== 'warning' && seemsOneNode(analysis),
+    isOneNode:
+      values['fail-on'] !== 'warning' &&
+      seemsOneNode(
+        analysis.loaded.map(({ loaded }) => loaded.config),
+        analysis.cluster,
+      ),
     silenced: isTTY ? distinctFindings(stacks.flatMap(({ silenced }) => silenced)).length : 0,
     palette: paletteOf(),
   };

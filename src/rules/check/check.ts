@@ -16,6 +16,7 @@ import { traefikSetupOf } from '../../stack/proxies/traefik-setup';
 import type { Cause } from '../cause';
 import { codeIn } from '../cause';
 import { causeOf } from '../codes';
+import { seemsOneNode } from '../data/one-node';
 import type { FileFacts, FileRule } from '../in-files';
 import { causes } from '../list';
 import { isReadable } from '../syntax/refusals';
@@ -101,6 +102,10 @@ export function* checkEachStack(
   const named = stacks.map(({ stack, name = '' }) => ({ stack: name, loaded: stack }));
   const project = isProject && stacks.length > 1 ? combinedConfig(named) : undefined;
   yield;
+  const isOneNode = seemsOneNode(
+    views.map(({ config }) => config),
+    cluster,
+  );
   const ignored = new Set(ignore.flatMap(silencedCodes));
   const results: StackFindings[] = [];
   for (const [index, view] of views.entries()) {
@@ -118,6 +123,7 @@ export function* checkEachStack(
       gitIgnored,
       isBaseAssumed,
       cluster,
+      isOneNode,
       release,
       engine,
       isEngineChosen: chosen !== undefined,

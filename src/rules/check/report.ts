@@ -23,6 +23,8 @@ export interface Details {
   readonly related?: readonly { readonly view?: StackView; readonly path: Path; readonly message: Message }[];
   readonly host?: string;
   readonly group?: FileProblem['group'];
+  /** True if this finding breaks nothing, although others of its cause do. */
+  readonly isAdvice?: boolean;
   readonly isGeneral?: boolean;
   readonly isAboutCluster?: boolean;
 }
@@ -83,6 +85,7 @@ export class Report {
       code,
       message: { ...shown, values: shown.values.map(redacted) },
       ...(path.length > 1 && { entry: String(path[1]) }),
+      ...(details.isAdvice && { isAdvice: true }),
       ...(details.host && { host: details.host }),
       ...(details.group && { group: details.group }),
       fixes: (details.fixes ?? [])

@@ -12,6 +12,7 @@ import type { FileFacts } from '../in-files';
 
 export const changingHostname: Cause = {
   code: 'changing-hostname',
+  level: 'harm',
   inFiles: checkRabbitHostnames,
   mayBeSolvedBy: 'extends',
   page: {

@@ -7,6 +7,7 @@ import { listServiceData } from './service-data';
 
 export const localPath: Cause = {
   code: 'local-path',
+  level: 'harm',
   isAboutNodeData: true,
   inFiles: checkPaths,
   page: {
@@ -32,7 +33,7 @@ function checkPaths(facts: FileFacts, report: Report): void {
         source,
         name,
       );
-      report.add(view, path, nodes === 'perhaps' ? 'note' : 'warning', message);
+      report.add(view, path, nodes === 'perhaps' ? 'note' : 'warning', message, { isAdvice: facts.isOneNode });
     }
   }
 }

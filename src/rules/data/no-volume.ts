@@ -11,6 +11,7 @@ import { listServiceData } from './service-data';
 
 export const noVolume: Cause = {
   code: 'no-volume',
+  level: 'harm',
   whileRunning: 'risks-data',
   inFiles: checkVolumes,
   mayBeSolvedBy: 'extends',

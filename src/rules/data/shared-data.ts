@@ -22,7 +22,7 @@ import { listServiceData } from './service-data';
 
 export const sharedData: Cause = {
   code: 'shared-data',
-  level: 'doubt',
+  level: 'harm',
   mayExplainFailure: true,
   inFiles: checkWriters,
   page: {

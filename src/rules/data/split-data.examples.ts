@@ -5,7 +5,10 @@ const db = (more = '', mount = 'data:/var/lib/mysql', volume = '') =>
 
 const deploy = (text: string) => `    deploy: {${text}}\n`;
 
-const mount = '"data:/var/lib/mysql"';
+const client = (name: string) => `  ${name}: {image: shop, environment: [REDIS_URL=redis://queue:6379]}\n`;
+
+const queue = (...clients: string[]) =>
+  `services:\n  queue:\n    image: redis:7\n${deploy('replicas: 2')}${clients.map(client).join('')}`;
 
 export const examples: readonly Example[] = [
   {
@@ -13,4 +16,5 @@ export const examples: readonly Example[] = [
     marks: '2',
     fine: db(`    command: --wsrep-on\n${deploy('replicas: 2, placement: {max_replicas_per_node: 1}')}`),
   },
+  { bad: queue('web', 'worker'), marks: '2', fine: queue('web') },
 ];

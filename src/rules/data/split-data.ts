@@ -1,20 +1,27 @@
 import { say } from '../../formats/message';
+import { isPerSlot } from '../../observation/data/mounts';
+import { runsStandaloneQueue } from '../../observation/data/servers';
+import { aboutService, shortList } from '../../observation/finding';
+import { isGlobal, isJob, isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
+import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import { unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import type { ExaminedSwarm, Sign, SwarmScope } from '../in-swarm';
+import { listLookups } from '../names/lookups';
 import { listServiceData } from './service-data';
-import { findSplitDatabases } from './split-data.in-swarm';
 
 export const splitData: Cause = {
   code: 'split-data',
   level: 'harm',
-  inFiles: checkReplicas,
+  inFiles: checkSplitServers,
   page: {
     title: 'Each replica of the database has its own data',
     what: 'Clients reach a different database server with each connection, so records seem to come and go.',
     rule: 'A swarm starts replicas and balances connections among them. It never copies their data.',
     details: [
+      'Replicas also split a Redis or a message broker that several services share.',
       'If the replicas already run, first back up the data of each task, and merge it. Then constrain the one replica to the node that has the merged data.',
     ],
     sample:
@@ -24,6 +31,34 @@ export const splitData: Cause = {
   },
   inReport: findSplitDatabases,
 };
+
+function checkSplitServers(facts: FileFacts, report: Report): void {
+  checkReplicas(facts, report);
+  checkQueues(facts, report);
+}
+
+/** Reports a queue with replicas that several services share. With one client, it may be a cache that can be split. */
+function checkQueues(facts: FileFacts, report: Report): void {
+  const { view } = facts;
+  for (const { name, replicas = 0, container, commonFiles } of listServiceData(facts)) {
+    if (replicas < 2 || commonFiles || !runsStandaloneQueue(container, view.sources?.images)) continue;
+
+    const uses = listLookups(facts, 'reached').filter(
+      ({ client, target, reference }) =>
+        target.service === name && client !== name && !reference.host.toLowerCase().startsWith('tasks.'),
+    );
+    const clients = [...new Set(uses.map(({ client }) => `"${client}"`))];
+    if (clients.length < 2) continue;
+
+    const message = say(
+      'The services {0} share "{1}", but each of its {2} tasks has its own data. A job or a message that one of them stores may never reach another. Run one replica.',
+      shortList(clients),
+      name,
+      replicas,
+    );
+    report.add(view, ['services', name, 'deploy', 'replicas'], 'warning', message);
+  }
+}
 
 function checkReplicas(facts: FileFacts, report: Report): void {
   const { view, cluster } = facts;
@@ -38,4 +73,47 @@ function checkReplicas(facts: FileFacts, report: Report): void {
     );
     report.add(view, ['services', name, 'deploy', 'replicas'], 'warning', message);
   }
+}
+
+function findSplitDatabases(swarm: ExaminedSwarm, { services }: SwarmScope): Sign[] {
+  return services.flatMap((service): Sign[] => {
+    const data = unreplicatedDataOf(
+      service.Spec.TaskTemplate.ContainerSpec,
+      swarm.volumes,
+      withImageRecords(undefined, swarm.images),
+    );
+    if (!data || isJob(service)) return [];
+
+    // During an update with start-first, one slot has two tasks.
+    const running = tasksByService(swarm).get(service.ID)?.filter(isRunning) ?? [];
+    const slots = new Set(running.map((task) => (isGlobal(service) ? task.NodeID : task.Slot)));
+    const nodes = [...new Set(running.map((task) => nodeNameOf(swarm, task)))].sort();
+    const isApart = nodes.length > 1 || !data.mount.Source || isPerSlot(data.mount);
+    if (slots.size < 2 || !isApart) return [];
+
+    const evidence = running
+      .slice(0, 3)
+      .map((task) => say('Task {0} writes to {1} on {2}.', task.ID.slice(0, 12), data.name, nodeNameOf(swarm, task)));
+    if (data.place === 'unknown')
+      evidence.push(
+        say('If the nodes share {0}, the database servers write to the same files, which corrupts them.', data.name),
+      );
+
+    return [
+      {
+        message: say(
+          'The service {0} runs several database servers under one name, on {1}, and each has its own data. Clients get different answers, because nothing in its spec sets up replication.',
+          service.Spec.Name,
+          shortList(nodes),
+        ),
+        fix: say(
+          'Back up the data of each task, and merge it. Then run one replica, constrained to the node with the merged data.',
+        ),
+        severity: 'warning',
+        subject: aboutService(service),
+        evidence,
+        serviceIDs: [service.ID],
+      },
+    ];
+  });
 }

@@ -9,6 +9,7 @@ import { imageMissing } from './image-missing';
 
 export const goneImage: Cause = {
   code: 'gone-image',
+  level: 'harm',
   isCaseOf: imageMissing,
   isAboutFile: true,
   inFiles: checkGoneImages,

@@ -11,6 +11,7 @@ import type { FileFacts } from '../in-files';
 
 export const ownNameTooLate: Cause = {
   code: 'own-name-too-late',
+  level: 'harm',
   whileRunning: 'harms-requests',
   inFiles: checkOwnNames,
   page: {

@@ -8,6 +8,7 @@ import type { FileFacts } from '../in-files';
 
 export const needsManager: Cause = {
   code: 'needs-manager',
+  level: 'harm',
   mayExplainFailure: true,
   inFiles: checkPlacement,
   mayBeSolvedBy: 'extends',
@@ -23,7 +24,7 @@ export const needsManager: Cause = {
 /** Matches a constraint that may keep a service on the managers. */
 const choosesNodes = /node\.(role\s*==\s*manager|role\s*!=\s*worker|id|hostname|ip|labels)/i;
 
-function checkPlacement({ view, cluster }: FileFacts, report: Report): void {
+function checkPlacement({ view, cluster, isOneNode }: FileFacts, report: Report): void {
   if (cluster?.nodes?.every(({ Spec }) => Spec.Role === 'manager')) return;
 
   for (const [name, service] of view.services) {
@@ -39,6 +40,6 @@ function checkPlacement({ view, cluster }: FileFacts, report: Report): void {
     const constrain = editFix(view.sourceOf(path), say('Run the service on managers only'), (yaml) =>
       yaml.append([...path, 'deploy', 'placement', 'constraints'], 'node.role == manager'),
     );
-    report.add(view, path, 'warning', message, { key: true, fixes: [constrain] });
+    report.add(view, path, 'warning', message, { key: true, fixes: [constrain], isAdvice: isOneNode });
   }
 }

@@ -8,6 +8,7 @@ import type { FileFacts } from '../in-files';
 
 export const noSocket: Cause = {
   code: 'no-socket',
+  level: 'harm',
   mayExplainFailure: true,
   inFiles: checkSockets,
   mayBeSolvedBy: 'extends',

@@ -10,6 +10,7 @@ import type { FileFacts } from '../in-files';
 
 export const unreadableSecret: Cause = {
   code: 'unreadable-secret',
+  level: 'harm',
   mayExplainFailure: true,
   inFiles: checkFileModes,
   page: {

@@ -1,5 +1,5 @@
 import { say } from '../../stack/checks/diagnostic';
-import type { StackView } from '../../stack/checks/stack-view';
+import { StackNames } from '../../stack/checks/discovery/names';
 import { replacementFix } from '../../stack/fixes/fix';
 import type { Path } from '../../stack/yaml/values';
 import { isList } from '../../stack/yaml/values';
@@ -11,11 +11,12 @@ import { readEnvFiles } from '../syntax/referenced-files';
 
 export const keptQuotes: Cause = {
   code: 'kept-quotes',
+  level: 'harm',
   mayExplainFailure: true,
   inFiles: checkKeptQuotes,
   page: {
     title: 'The quotes become a part of the value',
-    what: 'The process in the container gets the value with its quotes. If the value is a password, the login fails.',
+    what: 'The process in the container gets the value with its quotes. If the value is an address, the connection fails, and if it is a password, the login does.',
     rule: 'In a list, `KEY="value"` is one string, and YAML removes only quotes around a whole string. docker stack deploy also keeps the quotes in an `env_file`, while docker compose removes them.',
     fix: 'Either remove the quotes, or put them around the whole `KEY=value` item. You can also use the form `KEY: value`.',
     example: 'environment:\n  - "GREETING=hello there"',
@@ -25,13 +26,13 @@ export const keptQuotes: Cause = {
 function checkKeptQuotes(facts: FileFacts, report: Report): void {
   const { view } = facts;
   for (const [name] of view.services)
-    for (const section of ['environment', 'labels']) checkQuotes(view, report, ['services', name, section]);
+    for (const section of ['environment', 'labels']) checkQuotes(facts, report, ['services', name, section]);
 
-  for (const file of readEnvFiles(facts)) checkEnvFile(view, report, file);
+  for (const file of readEnvFiles(facts)) checkEnvFile(facts, report, file);
 }
 
 /** Reports list items such as `KEY="value"`, whose inner quotes YAML keeps. */
-function checkQuotes(view: StackView, report: Report, path: Path): void {
+function checkQuotes({ view, names }: FileFacts, report: Report, path: Path): void {
   const items = view.at(path);
   if (!isList(items)) return;
   for (const [index, item] of items.entries()) {
@@ -46,23 +47,28 @@ function checkQuotes(view: StackView, report: Report, path: Path): void {
     const plain = `${key}=${value}`;
     const isSimple = raw === item && !/[:#'"\\\n]/.test(plain);
     const fixes = isSimple ? [replacementFix(view, place, say('Remove the quotes'), plain)] : [];
-    report.add(view, place, 'warning', message, { fixes });
+    report.add(view, place, 'warning', message, { fixes, isAdvice: !isAddress(value, names) });
   }
 }
 
 /** Reports an env file whose quotes would become part of the values. */
-function checkEnvFile(view: StackView, report: Report, { path, name: file, variables }: EnvFile): void {
+function checkEnvFile({ view, names }: FileFacts, report: Report, { path, name: file, variables }: EnvFile): void {
   const { environment = {} } = view.config.services[String(path[1])]!;
   const quoted = variables.filter(
     // Skip a quoted value that the service's own `environment` overrides.
     ([key, value]) => /^(["']).*\1$/.test(value ?? '') && value!.length > 1 && (environment[key] ?? value) === value,
   );
   if (quoted.length === 0) return;
-  const names = quoted.slice(0, 3).map(([key]) => key);
+  const addresses = quoted.filter(([, value = '']) => isAddress(value.slice(1, -1), names));
+  const keys = [...new Set([...addresses, ...quoted])].slice(0, 3).map(([key]) => key);
   const message = say(
     'Quotes in the file "{0}" become a part of these values: {1}. Remove the quotes from that file.',
     file,
-    [...names, ...(quoted.length > names.length ? ['…'] : [])].join(', '),
+    [...keys, ...(quoted.length > keys.length ? ['…'] : [])].join(', '),
   );
-  report.add(view, path, 'warning', message);
+  report.add(view, path, 'warning', message, { isAdvice: addresses.length === 0 });
 }
+
+/** True for a URL, or for the name of a service with an optional port. No client can use one with quotes around it. */
+const isAddress = (value: string, names: StackNames): boolean =>
+  /^[a-z][a-z\d+.:-]*:\/\/\S+$/i.test(value) || names.isKnown(value.replace(/:\d+$/, ''));

@@ -2,9 +2,10 @@
 
 import { say } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
+import { clauseOfCause } from '../../rules/cause';
 import type { MergedDiagnostic } from '../../rules/check/grouping';
 import { groupDiagnostics } from '../../rules/check/grouping';
-import { levelOf } from '../../rules/codes';
+import { causeOf, levelOf } from '../../rules/codes';
 import { unknownName } from '../../rules/names/unknown-name';
 import type { FileProblem } from '../../stack/checks/diagnostic';
 import { isFileProblem } from '../../stack/checks/diagnostic';
@@ -43,10 +44,15 @@ function rateMistake(group: MergedDiagnostic, plan: JudgedPlan): Problem {
     ...leaveFile(group),
     ...weigh(group, plan),
     level: isHarm ? 'harm' : undefined,
-    clause: isHarm ? 'the change brings in an error of check' : undefined,
+    clause: isHarm ? clauseOfMistake(group) : undefined,
     services: [...new Set(added.flatMap(({ services }) => services))],
     isOld: added.length === 0,
   };
+}
+
+function clauseOfMistake(mistake: FileProblem): string {
+  const cause = causeOf(mistake);
+  return cause && mistake.severity !== 'error' ? clauseOfCause(cause) : 'the change brings in an error of check';
 }
 
 /** A plan crosses threads, and may be shown to people who can't read the files. So it has no edits. */

@@ -6,10 +6,7 @@ import { seemsOneNode } from './one-node';
 function judge(service: string, volume = '', nodes?: string) {
   const text = `services: {db: {image: x, ${service}}}\nvolumes: {rows: {${volume}}}`;
   const loaded = loadStack({ files: [{ name: 's.yml', text }], folder: '/', env: {} });
-  return seemsOneNode({
-    loaded: [{ stack: 's', loaded }],
-    cluster: nodes ? readCluster(`nodes: [${nodes}]`) : undefined,
-  });
+  return seemsOneNode([loaded.config], nodes ? readCluster(`nodes: [${nodes}]`) : undefined);
 }
 
 const placed = (text: string) => `deploy: {placement: {${text}}}`;

@@ -1,6 +1,6 @@
 // Many swarms have a single node, where no task can move away from its data.
-import type { ComposeService } from '../../stack/compose/types';
-import type { Analysis } from './analysis';
+import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import type { ComposeConfig, ComposeService } from '../../stack/compose/types';
 
 /** Every single node is a manager, and most run Linux, so people write these constraints without a second node. */
 const holdsOnOneNode = /^\s*node\.(?:role\s*==\s*manager|platform\.os\s*==\s*linux)\s*$/i;
@@ -13,10 +13,10 @@ function isPlaced({ deploy }: ComposeService): boolean {
 }
 
 /** True if neither the known swarm nor any placement or shared storage suggests a second node. */
-export function seemsOneNode({ loaded, cluster }: Pick<Analysis, 'loaded' | 'cluster'>): boolean {
+export function seemsOneNode(configs: readonly ComposeConfig[], cluster: ClusterView | undefined): boolean {
   if (cluster?.nodes) return cluster.nodes.length === 1;
 
-  return loaded.every(({ loaded: { config } }) => {
+  return configs.every((config) => {
     const hasSharedStorage = Object.values(config.volumes).some(
       ({ driver = 'local', driver_opts }) => driver !== 'local' || networkTypes.test(String(driver_opts?.type)),
     );
