@@ -61,8 +61,6 @@ const trialFloors = [
 const TEST = '\\.(test|examples)\\.ts$|/testing/';
 // Every tool asks this one file about images, also from a folder that knows nothing else of the daemon.
 const IMAGE_FACTS = '^src/simulation/daemon/images/facts\\.ts$';
-// These files have yet to move above `rules`, or to stop importing from there.
-const MOVING = '^src/(problems/|stack/project/project-file)';
 const OUTER = '^src/imitations/';
 // Node's built-ins are allowed here, and in all tests.
 const NODE = '^src/(simulation/engine/listeners|client|imitations/tutorials/machines|program|extension)/';
@@ -76,7 +74,7 @@ module.exports = {
         name: `floor-of-${folder}`,
         comment: `src/${folder} may import only from ${allowed.join(', ')}`,
         severity: 'error',
-        from: { path: within(folder), pathNot: [TEST, MOVING] },
+        from: { path: within(folder), pathNot: TEST },
         to: { path: '^src/', pathNot: [within(...allowed), ...(TOP.includes(folder) ? [IMAGE_FACTS] : [])] },
       };
     }),
