@@ -54,7 +54,7 @@ async function createServices(workbench, step) {
 
     await workbench.quickInput.fill('postgress');
     await workbench.question(/Type the image after the name.*--name postgress .*IMAGE/);
-    await workbench.quickRow('image with a similar name').waitFor();
+    await workbench.quickRow('postgres').waitFor();
     await workbench.shot('misspelt');
     await workbench.press('Escape');
   });
@@ -78,7 +78,7 @@ async function createServices(workbench, step) {
     await workbench.press('Enter');
     await workbench.row('Services', /^web\s*1\/1/);
     await workbench.runCommand('Swarmscope: Open Swarm Terminal');
-    await workbench.terminalShows(/\$ *$/);
+    await workbench.terminalShows(/[$#] *$/);
     await workbench.terminalType('drscale web=4 -d; docker service create -d --name db postgres; drvip db');
     await workbench.terminalShows(/db has no virtual IP/);
     await workbench.row('Services', /^web\s*4\/4/);
