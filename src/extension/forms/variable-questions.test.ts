@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ContainerSpec, ServiceSpec } from '../../api';
-import { catalogueEntries } from '../../simulation/daemon/images/catalogue/entries';
+import { knownImageNames } from '../../simulation/daemon/images/facts';
 import { listRequirements } from '../../views/model/required-variables';
 import type { InputRequest, WizardUi } from '../wizard/wizard';
 import { runWizard } from '../wizard/wizard';
@@ -58,7 +58,7 @@ it.each<ContainerSpec>([
 });
 
 it('the form has a question for each variable of every known image', () => {
-  const counts = [...catalogueEntries.keys()].map((Image) => listRequirements({ Image }).length);
+  const counts = knownImageNames.map((Image) => listRequirements({ Image }).length);
 
   expect(Math.max(...counts)).toBeLessThanOrEqual(mostRequiredVariables);
 });

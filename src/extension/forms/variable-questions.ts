@@ -42,8 +42,9 @@ function variableQuestion(index: number): WizardQuestion<ServiceSpec> {
   };
 
   /** An answered question stays in the wizard, so that the user can go back to it. */
-  let answer: { readonly name: string; readonly text: string } | undefined;
-  const answerFor = (spec: ServiceSpec) => (answer?.name === variableOf(spec).name ? answer.text : undefined);
+  let answer: string | undefined;
+  const answerFor = (spec: ServiceSpec) =>
+    serviceContainerSpec(spec).Env?.includes(`${variableOf(spec).name}=${answer}`) ? answer : undefined;
 
   return {
     kind: 'input',
@@ -60,7 +61,7 @@ function variableQuestion(index: number): WizardQuestion<ServiceSpec> {
       return !mayStayEmpty && isMissing(withValue(text, spec)) ? prompt(spec) : undefined;
     },
     write(text, spec) {
-      answer = { name: variableOf(spec).name, text };
+      answer = text;
       return withValue(text, spec);
     },
   };

@@ -1,7 +1,7 @@
 import type { ContainerSpec, Task } from '../../api';
-import type { ImageDefinition, Requirement } from '../../simulation/daemon/images/definition';
+import type { ImageDefinition, Requirement } from '../../simulation/daemon/images/facts';
 import { imageFacts } from '../../simulation/daemon/images/facts';
-import { envToMap } from '../../simulation/daemon/images/words';
+import { parsePairs } from './forms/units';
 import { t } from './l10n';
 
 /** An image's entrypoint checks its variables only before it starts the image's own server. */
@@ -17,7 +17,7 @@ export function listRequirements(container: ContainerSpec): readonly Requirement
 }
 
 export function isRequirementMet({ any }: Requirement, { Env }: ContainerSpec): boolean {
-  const variables = envToMap(Env ?? []);
+  const variables = new Map(Object.entries(parsePairs(Env ?? [])));
 
   return any.some((wanted) => {
     const [name = '', value] = wanted.split('=');

@@ -2,6 +2,7 @@
 import type { HealthConfig } from '../../../api';
 import type { Reference } from '../../../formats/reference';
 import { isImageReference, parseReference } from '../../../formats/reference';
+import { catalogueEntries } from './catalogue/entries';
 import { parseCatalogue } from './catalogue-file';
 import type { ImageDefinition } from './definition';
 import { readConfiguration, tcpPortsIn } from './image-configuration';
@@ -11,6 +12,11 @@ import { versionIn } from './releases';
 import type { Role, Software, Trait } from './software';
 import { listedSoftware, softwareByName, softwareByProgram, softwareInName } from './software';
 import { envToMap } from './words';
+
+export type { ImageDefinition, Requirement } from './definition';
+
+/** The names of the catalogue's images, without tags. */
+export const knownImageNames: readonly string[] = [...catalogueEntries.keys()];
 
 /** Where a fact comes from, the strongest source first. */
 export type FactSource =

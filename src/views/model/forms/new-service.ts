@@ -2,7 +2,7 @@ import type { NetworkResource, Service } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import { closestSpelling } from '../../../formats/spelling';
 import { splitWords } from '../../../formats/words';
-import { catalogueEntries } from '../../../simulation/daemon/images/catalogue/entries';
+import { knownImageNames } from '../../../simulation/daemon/images/facts';
 import { t } from '../l10n';
 
 interface Suggestion {
@@ -55,7 +55,7 @@ export function newServices(text: string, services: readonly Service[]): NewServ
 
   const taken = new Set(services.map(({ Spec }) => Spec.Name));
   const running = services.flatMap(({ Spec }) => Spec.TaskTemplate.ContainerSpec?.Image?.replace(untagged, '') ?? []);
-  if (first !== undefined && (imageSigns.test(first) || catalogueEntries.has(first) || running.includes(first)))
+  if (first !== undefined && (imageSigns.test(first) || knownImageNames.includes(first) || running.includes(first)))
     return [{ name: nameFor(first, taken), image: first, args: [] }];
 
   const used = running.map((image) => ({ image, purpose: () => t('already used in this swarm') }));
@@ -75,9 +75,8 @@ const mostSimilarImages = 3;
 
 /** Returns the known images that a word may mean: `grafana/grafana` for `grafana`, or `postgres` for `postgress`. */
 function similarImages(word: string): Suggestion[] {
-  const known = [...catalogueEntries.keys()];
-  const namesakes = known.filter((image) => image.endsWith(`/${word}`));
-  const respelt = word.length > 3 ? closestSpelling(word, known, 1) : undefined;
+  const namesakes = knownImageNames.filter((image) => image.endsWith(`/${word}`));
+  const respelt = word.length > 3 ? closestSpelling(word, knownImageNames, 1) : undefined;
 
   return [respelt ?? [], namesakes]
     .flat()
