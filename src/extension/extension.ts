@@ -56,7 +56,7 @@ export function activate(context: vscode.ExtensionContext): SwarmscopeApi {
   registerAliases(context);
   terminals = registerTerminals(shared);
 
-  void openFirstLook();
+  void openFirstLook(context);
   shared.log.info(`activated in ${Math.round(performance.now() - began)} ms`);
   return {
     client: shared.client,

@@ -14,8 +14,6 @@ export interface BreakableLink {
   readonly isBroken: boolean;
   /** The label of the button that calls `toggle`. */
   readonly label: string;
-  /** The sentence that explains the broken connection. */
-  readonly note: string;
   readonly toggle: () => Promise<void>;
 }
 
@@ -50,11 +48,6 @@ export function breakableLinkOf(
   return {
     isBroken,
     label: isBroken ? t('Reconnect {0}', link.server) : t('Break a connection'),
-    note: t(
-      'The service {0} has left the network {1}, so its name no longer resolves there.',
-      link.server,
-      link.network,
-    ),
     toggle,
   };
 }

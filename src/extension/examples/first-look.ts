@@ -1,10 +1,12 @@
 import * as vscode from 'vscode';
 
-/** If `npm start` launched the editor, shows the Swarmscope views. Also opens the folder's README if no tab is open. */
-export async function openFirstLook(): Promise<void> {
+/** If `npm start` launched the editor, shows the Swarmscope views. Also opens the tutorial if no tab is open. */
+export async function openFirstLook({ extensionUri }: vscode.ExtensionContext): Promise<void> {
   if (!process.env.SWARMSCOPE_FIRST_LOOK) return;
   await vscode.commands.executeCommand('workbench.view.extension.swarmscope');
-  const folder = vscode.workspace.workspaceFolders?.[0];
-  if (!folder || vscode.window.tabGroups.all.some(({ tabs }) => tabs.length > 0)) return;
-  await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.joinPath(folder.uri, 'README.md'));
+  if (vscode.window.tabGroups.all.some(({ tabs }) => tabs.length > 0)) return;
+
+  // This kind of preview keeps its page when a command opens another one.
+  const tutorial = vscode.Uri.joinPath(extensionUri, 'docs', 'tutorials', 'discovery.md');
+  await vscode.commands.executeCommand('vscode.openWith', tutorial, 'vscode.markdown.preview.editor');
 }

@@ -13,10 +13,9 @@ import { exampleUri, registerExampleFiles } from './files';
 import { nextSteps, offerSteps } from './next-steps';
 import { speedUpClock } from './speed-up';
 import { registerStepLenses } from './step-lenses';
-import { registerWayBack } from './way-back';
 
 export function registerExamples(app: App, documents: StackDocuments): void {
-  app.context.subscriptions.push(registerExampleFiles(app.context), registerStepLenses(app), registerWayBack(app));
+  app.context.subscriptions.push(registerExampleFiles(app.context), registerStepLenses(app));
   const run = async (_app: App, input: CommandInput) => {
     const isProgram = input.text('example') !== undefined;
     const started = start(app, documents, input.text('example', 'id'), isProgram);

@@ -1,5 +1,7 @@
 import * as vscode from 'vscode';
+import { isRecord } from '../../formats/collections';
 import { t } from '../../views/model/l10n';
+import { mapSources } from '../../views/topology/protocol';
 import { workspaceStacks } from '../analysis/open';
 import type { App } from '../app';
 import { registerRepair } from '../repair';
@@ -7,8 +9,9 @@ import type { StackDiagnostics } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import { readCall } from '../stacks/call';
 import { chooseFile } from '../stacks/choose-stack';
+import { columnBesidePage } from '../ui/columns';
 import { showError } from '../ui/errors';
-import { notifyProgress } from '../ui/notify';
+import { notify, notifyProgress } from '../ui/notify';
 import { countStacks, isEmptySimulation } from './found-stacks';
 import { PreviewPanel } from './panel';
 import type { PreviewSubject } from './session';
@@ -20,9 +23,8 @@ export function registerPreview(app: App, documents: StackDocuments, checks: Sta
   let open: PreviewPanel | undefined;
   const underlines = new UnderlinesWhileTyping(context, () => open !== undefined);
 
-  const show = (subject: PreviewSubject) => {
-    const viewColumn = subject.isProject ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside;
-    const preserveFocus = !subject.isProject;
+  const show = (subject: PreviewSubject, viewColumn: vscode.ViewColumn) => {
+    const preserveFocus = !subject.isProject && viewColumn === vscode.ViewColumn.Beside;
     if (open) {
       open.show(subject);
       if (!open.tab.visible) open.tab.reveal(viewColumn, preserveFocus);
@@ -52,28 +54,46 @@ export function registerPreview(app: App, documents: StackDocuments, checks: Sta
     // The file must not cover the preview.
     const shown = vscode.window.visibleTextEditors.find(({ document }) => document.uri.toString() === file.toString());
     await vscode.window.showTextDocument(file, { viewColumn: shown?.viewColumn ?? vscode.ViewColumn.One });
-    show({ file, stack: call.stack });
+    show({ file, stack: call.stack }, vscode.ViewColumn.Beside);
   };
 
-  const firstStack = () =>
-    notifyProgress({ title: t('Looking for stacks'), delay: 1_000 }, async (_, signal) => {
-      const { chosen } = await workspaceStacks(documents, signal);
-      return chosen[0];
-    });
+  /** Returns the stack file in view, or else the whole project. */
+  const findSubject = async (): Promise<PreviewSubject | undefined> => {
+    const inView = vscode.window.visibleTextEditors.find(({ document }) => documents.isStackDocument(document));
+    if (inView) return { file: inView.document.uri };
 
-  const showConnections = async () => {
-    await app.start(true);
-    const first = isEmptySimulation(app) ? await firstStack() : undefined;
+    const search = { title: t('Looking for stacks'), delay: 1_000 };
+    const [first] = (await notifyProgress(search, (_, signal) => workspaceStacks(documents, signal))).chosen;
+    return first && { file: first.file, stack: first.stack, isProject: true };
+  };
 
-    if (first) show({ file: first.file, stack: first.stack, isProject: true });
-    else await vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
+  /** Without `{ source }`, it shows the files only while the simulated swarm is empty. Returns true if it shows a map. */
+  const showMap = async (argument?: unknown): Promise<boolean> => {
+    const source = mapSources.find((name) => isRecord(argument) && argument.source === name);
+    if (!source) await app.start(true);
+
+    const wantsFiles = source ? source === 'files' : isEmptySimulation(app);
+    const subject = wantsFiles ? await findSubject() : undefined;
+    if (subject) {
+      show(subject, source || subject.isProject ? columnBesidePage() : vscode.ViewColumn.Beside);
+      return true;
+    }
+    if (source === 'files') {
+      void notify('information', t('This workspace has no stack file, so the map can show only the swarm.'));
+      return false;
+    }
+
+    await vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
+    // The swarm's map takes the place of the files' map. Only a preview beside its file stays.
+    if (source || open?.subject.isProject) open?.tab.dispose();
+    return true;
   };
 
   registerRepair(app, documents);
   app.context.subscriptions.push(
     vscode.commands.registerCommand('swarmscope.previewConnections', preview),
-    vscode.commands.registerCommand('swarmscope.showConnections', () =>
-      showConnections().catch((error: unknown) => void showError(app.log, error)),
+    vscode.commands.registerCommand('swarmscope.showConnections', (argument?: unknown) =>
+      showMap(argument).catch((error: unknown) => void showError(app.log, error)),
     ),
     countStacks(app, documents),
     { dispose: () => open?.tab.dispose() },

@@ -48,7 +48,7 @@ export class PreviewPanel implements vscode.Disposable {
     this.show(subject);
   }
 
-  private get subject(): PreviewSubject {
+  get subject(): PreviewSubject {
     return this.#session.subject;
   }
 
@@ -75,6 +75,8 @@ export class PreviewPanel implements vscode.Disposable {
   async #receive(raw: unknown): Promise<void> {
     const message = readFromPage(raw);
     if (message?.kind === 'ready') this.#map.beginAlone();
+    else if (message?.kind === 'switchSource')
+      await vscode.commands.executeCommand('swarmscope.showConnections', { source: 'swarm' });
     else if (message?.kind === 'save') await savePicture(message.format, message.data);
     else if (message?.kind === 'declaration') await this.#open(this.#map.connection(message.id));
     else if (message?.kind === 'problemLine') await this.#openLine(this.#last && problemLines(this.#last)[message.id]);

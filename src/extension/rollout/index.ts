@@ -7,6 +7,7 @@ import { RolloutPanel } from './panel';
 import { readSavedState } from './protocol';
 import { UpdateTracker } from './update-tracker';
 
+/** With `{ after }`, the start time of the previous update, the command shows the next one without taking the focus. */
 export function registerRollout(app: App): void {
   const updates = new UpdateTracker(app);
   const tab = oneTab(app, RolloutPanel.viewType, t('Rollout'), (panel, kept) => {
@@ -21,6 +22,13 @@ export function registerRollout(app: App): void {
       async run(_app, input) {
         const service = await commandTarget(app, 'service', input);
         if (!service) return undefined;
+
+        const after = input.text('after');
+        if (after !== undefined) {
+          if (await updates.waitForUpdate(service.id, after)) tab.showAside().show(service.id, 'past');
+          return { service: service.id };
+        }
+
         const known = app.model.objects.services.get(service.id);
         if (known?.Spec.Mode?.ReplicatedJob || known?.Spec.Mode?.GlobalJob) {
           throw new Error(

@@ -6,7 +6,9 @@ import { parseTimestamp } from '../../simulation/runtime';
 import { rewordEngineError } from '../../views/model/forms/plain-words';
 import { withForceUpdate } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
+import { rollbackLabel } from '../../views/model/rollback';
 import { shortImage } from '../../views/model/rows/node-rows';
+import { networkName } from '../../views/model/rows/service-rows';
 import { clockTime } from '../../views/model/status';
 import type { App } from '../app';
 import { sendService } from '../commands/send-service';
@@ -24,7 +26,7 @@ import { applyKnobs, checkKnobs, readKnobs, wouldReplaceTasks } from './model/kn
 import { configOfUpdate, pastUpdate, specOfUpdate, updateStarts } from './model/past';
 import { chartOf } from './model/rollout-chart';
 import { historyOfTrial } from './model/trial-history';
-import type { FromPage, SavedState, ToPage, View } from './protocol';
+import type { FromPage, RollbackOffer, SavedState, ToPage, View } from './protocol';
 import { readFromPage } from './protocol';
 import { pageStrings } from './strings';
 import { trialInputOf } from './trial-input';
@@ -147,8 +149,18 @@ export class RolloutPanel implements vscode.Disposable {
     const back = service.UpdateStatus?.State.startsWith('rollback') ? service.Spec.RollbackConfig : undefined;
     const rolloutChart = chartOf(history, back ?? service.Spec.UpdateConfig);
     this.#post({ kind: 'past', rolloutChart });
+    this.#post({ kind: 'rollback', offer: this.#rollbackOffer(service) });
     if (!rolloutChart.sure && !history.live) void this.#showHistory(service.UpdateStatus?.StartedAt);
     if (history.live && !this.#app.model.clock?.paused) this.#redrawSoon();
+  }
+
+  /** A rollback undoes the service's last change, which may be a later one than the update, such as scaling. */
+  #rollbackOffer(service: Service): RollbackOffer | undefined {
+    if (!service.PreviousSpec) return undefined;
+
+    const { shown } = updateCommand(service.Spec, service.PreviousSpec, (id) => networkName(this.#app.model, id));
+    const hasFlags = shown.includes(' --');
+    return { label: rollbackLabel(service), effect: hasFlags ? t('A rollback has the effect of: {0}', shown) : '' };
   }
 
   /** Shows an update from the simulation's history, which includes the states that no view observed. */
@@ -285,17 +297,8 @@ export class RolloutPanel implements vscode.Disposable {
     }
     showConvergence(this.#app, service.ID, t('Updating {0}', Name));
     this.#view = 'past';
-    await this.#waitForStart(service);
+    await this.#updates.waitForUpdate(service.ID, service.UpdateStatus?.StartedAt);
     this.#begin();
-  }
-
-  /** Waits up to two seconds until the model has the update that was just requested. */
-  async #waitForStart(before: Service): Promise<void> {
-    for (let attempt = 0; attempt < 20; attempt++) {
-      const started = this.#currentService?.UpdateStatus?.StartedAt;
-      if (started !== undefined && started !== before.UpdateStatus?.StartedAt) return;
-      await new Promise((done) => setTimeout(done, 100));
-    }
   }
 }
 

@@ -28,6 +28,12 @@ export interface PastUpdate {
   readonly label: string;
 }
 
+/** The texts that say to what a rollback would return the service. */
+export interface RollbackOffer {
+  readonly label: string;
+  readonly effect: string;
+}
+
 export type ToPage =
   | {
       readonly kind: 'begin';
@@ -60,6 +66,8 @@ export type ToPage =
     }
   /** The running or last update, or an older one if `earlier` is set. */
   | { readonly kind: 'past'; readonly rolloutChart: RolloutChart; readonly earlier?: boolean }
+  /** A service without a previous spec has no offer. */
+  | { readonly kind: 'rollback'; readonly offer: RollbackOffer | undefined }
   /** All recorded updates, newest first. Their start time `at` identifies them. */
   | { readonly kind: 'updates'; readonly updates: readonly PastUpdate[] }
   | { readonly kind: 'outage'; readonly text: string; readonly title: string }

@@ -10,6 +10,10 @@ import { UpdateRecorder } from './model/update-recorder';
 /** The number of services whose last update stays recorded. */
 const maxRecorded = 50;
 
+/** A change that has started no update after this many wall milliseconds replaces no task. */
+const startTimeout = 5_000;
+const startInterval = 100;
+
 const isUpdating = ({ UpdateStatus }: Service): boolean =>
   /^(updating|rollback_started)$/.test(UpdateStatus?.State ?? '');
 
@@ -38,6 +42,17 @@ export class UpdateTracker implements vscode.Disposable {
   /** Returns the history of a service's running or last update, if it had one. */
   history(service: Service): UpdateHistory | undefined {
     return this.#record(service)?.history(this.#app.model.now());
+  }
+
+  /** Returns true as soon as the model has an update that didn't start at `previous`, or false if none follows. */
+  async waitForUpdate(id: string, previous: string | undefined): Promise<boolean> {
+    for (let waited = 0; waited < startTimeout; waited += startInterval) {
+      const started = this.#app.model.objects.services.get(id)?.UpdateStatus?.StartedAt;
+      if (started !== undefined && started !== previous) return true;
+
+      await new Promise((done) => setTimeout(done, startInterval));
+    }
+    return false;
   }
 
   #record(service: Service): UpdateRecorder | undefined {

@@ -1,7 +1,7 @@
 // Tries the stacks of *Run All Stacks* as a plan does, and offers the plan's version of Docker if that matters.
 
 import * as vscode from 'vscode';
-import type { ProfileName } from '../../api';
+import type { Node, ProfileName } from '../../api';
 import { shortList } from '../../observation/finding';
 import { t } from '../../views/model/l10n';
 import { editorInputs, sourcesOf } from '../analysis/inputs';
@@ -44,8 +44,40 @@ function differingStacks(one: Rehearsal, other: Rehearsal): string[] {
   return [...stacks].filter((stack) => one.faults.get(stack) !== other.faults.get(stack)).sort();
 }
 
-/** Asks on which version of Docker to run, and starts a new swarm for the plan's. Returns undefined on *Cancel*. */
+/** Returns true if a new swarm would lack nothing that the user has made. */
+async function isUntouched({ model, client, session }: App): Promise<boolean> {
+  const { services, networks, nodes, containers } = model.objects;
+  const isUsual = ({ Spec, Status }: Node) =>
+    Spec.Availability === 'active' && Status.State === 'ready' && Object.keys(Spec.Labels ?? {}).length === 0;
+
+  if (!model.simulated || session.guest || services.size + containers.size > 0) return false;
+  if (networks.values().some(({ Scope, Ingress }) => Scope === 'swarm' && !Ingress)) return false;
+  if (nodes.size !== setting('nodes') || !nodes.values().every(isUsual)) return false;
+
+  const lists = await Promise.all([client.secrets.list(), client.configs.list(), client.lab.faults()]);
+  return lists.every((list) => list.length === 0);
+}
+
+/**
+ * Returns the version of Docker to run on, or undefined on *Cancel*. An untouched swarm makes way for one with the
+ * plan's version. Another one stays, unless that matters and the user prefers a new swarm.
+ */
 export async function chooseVersion(
+  app: App,
+  rehearsed: RehearsedStacks,
+  swarmProfile: ProfileName,
+): Promise<ProfileName | undefined> {
+  if (rehearsed.profile === swarmProfile) return swarmProfile;
+
+  let version: ProfileName | undefined = swarmProfile;
+  if (await isUntouched(app)) version = rehearsed.profile;
+  else if (rehearsed.differing.length > 0) version = await askVersion(app, rehearsed, swarmProfile);
+
+  if (version === rehearsed.profile) await app.startOver(version);
+  return version;
+}
+
+async function askVersion(
   app: App,
   { profile, differing }: RehearsedStacks,
   swarmProfile: ProfileName,
@@ -57,7 +89,7 @@ export async function chooseVersion(
     shortList(differing),
   );
   const detail = [
-    t('Switching changes the setting swarmscope.profile, and starts a new swarm.'),
+    t('Switching starts a new swarm.'),
     setting('saveCluster') && !app.session.guest
       ? t('Your current swarm is kept. You can return to it from the timeline.')
       : t('This deletes all services, networks and nodes of the simulated swarm. You can’t undo it.'),
@@ -66,11 +98,7 @@ export async function chooseVersion(
   const stay = t('Run on Docker {0}', swarmProfile);
   const change = t('Switch to Docker {0}', profile);
   const answer = await vscode.window.showWarningMessage(message, { modal: true, detail }, stay, change);
-  if (answer !== change) return answer === stay ? swarmProfile : undefined;
+  if (answer === change) return profile;
 
-  const settings = vscode.workspace.getConfiguration('swarmscope');
-  const isGlobal = settings.inspect('profile')?.workspaceValue === undefined;
-  await settings.update('profile', profile, isGlobal);
-  await app.startOver();
-  return profile;
+  return answer === stay ? swarmProfile : undefined;
 }

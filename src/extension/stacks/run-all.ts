@@ -102,7 +102,7 @@ export async function runAll(app: App, documents: StackDocuments, call: StackCal
   const rehearsal = await rehearseStacks(documents, found.chosen, call.isProgram ? undefined : profile);
   if (!rehearsal) return undefined;
 
-  const version = rehearsal.differing.length > 0 ? await chooseVersion(app, rehearsal, profile) : profile;
+  const version = call.isProgram ? profile : await chooseVersion(app, rehearsal, profile);
   if (!version) return undefined;
 
   const target = version === profile ? client : app.session.clientForCommand();
@@ -246,7 +246,7 @@ async function deployAll(
     if (failed.length > 0)
       lines.push(
         t(
-          'These stacks can’t run: {0}. To see why, run "More…" and choose "Show Extension Log".',
+          'These stacks can’t run: {0}. To see why, run "Show Extension Log".',
           shortList(failed.map(({ stack }) => stack)),
         ),
       );

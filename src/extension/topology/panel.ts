@@ -14,7 +14,6 @@ import { repairFinders } from '../repair/finder';
 import { showError } from '../ui/errors';
 import { setTabIcon } from '../ui/older-editors';
 import { showPage } from '../ui/webview-page';
-import { mapOfferOf, onDidChangeMapOffer } from './map-offer';
 import { savePicture } from './save';
 
 const colorSchemesKey = 'swarmscope.topology.liveries';
@@ -50,9 +49,6 @@ export class TopologyPanel implements vscode.Disposable {
       post: (message) => this.post(message),
       offer: (actions) => this.#offer(actions),
       openDeclaration: (connection) => vscode.commands.executeCommand('swarmscope.openPlace', { connection }),
-      get mapOffer() {
-        return mapOfferOf(app);
-      },
       repairs: findRepair && new RepairOffers(findRepair, (error) => app.log.warn(String(error))),
       colorSchemes: workspaceState.get(colorSchemesKey),
       saveColorSchemes: (colorSchemes) => void workspaceState.update(colorSchemesKey, colorSchemes),
@@ -64,7 +60,6 @@ export class TopologyPanel implements vscode.Disposable {
       this.#host,
       webview.onDidReceiveMessage((message) => this.#receive(message)),
       panel.onDidChangeViewState(() => this.#host.sendSoon()),
-      onDidChangeMapOffer(() => this.#host.sendSoon()),
       panel.onDidDispose(() => this.dispose()),
       { dispose: app.model.onDidChange(() => this.#updateTitle()) },
     ];
@@ -129,6 +124,9 @@ export class TopologyPanel implements vscode.Disposable {
         if (action) await vscode.commands.executeCommand(`swarmscope.${action.id}`);
         break;
       }
+      case 'switchSource':
+        if (await vscode.commands.executeCommand('swarmscope.showConnections', { source: 'files' })) this.#panel.dispose();
+        break;
       case 'diagnose':
         await vscode.commands.executeCommand('swarmscope.diagnose');
         break;

@@ -3,6 +3,7 @@ import { EngineApiError, isRefusal } from '../../client/transport';
 import type { FollowResult } from '../../views/model/follow';
 import { followServices } from '../../views/model/follow';
 import { t } from '../../views/model/l10n';
+import { rollbackLabel } from '../../views/model/rollback';
 import type { App } from '../app';
 import { brokenSince, takeConnectionsBefore, warnOfConnections } from './broken-connections';
 import { showError } from './errors';
@@ -131,6 +132,6 @@ async function reportOutcome(
     actions.set(t('Show Logs'), command('showLogs'));
   actions.set(t('Update Service…'), command('updateService'));
   if (undo) actions.set(t('Undo'), undo.run);
-  else if (service.PreviousSpec && outcome === 'failed') actions.set(t('Roll Back'), command('rollbackService'));
+  else if (service.PreviousSpec && outcome === 'failed') actions.set(rollbackLabel(service), command('rollbackService'));
   await actions.get((await notify('warning', text, ...actions.keys())) ?? '')?.();
 }

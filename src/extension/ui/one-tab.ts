@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { App } from '../app';
+import { columnAside, columnBesidePage } from './columns';
 
 export interface Tab extends vscode.Disposable {
   onDispose: () => void;
@@ -9,6 +10,8 @@ export interface Tab extends vscode.Disposable {
 export interface OneTab<T extends Tab> {
   /** Opens the tab or brings it to the front. With `beside`, it stays out of the first column. */
   show(beside?: boolean): T;
+  /** Brings the tab into view, and leaves the focus where it is. */
+  showAside(): T;
 }
 
 /**
@@ -41,11 +44,18 @@ export function oneTab<T extends Tab>(
   );
   return {
     show(beside = false) {
-      const column = beside ? vscode.ViewColumn.Two : vscode.ViewColumn.Active;
+      const column = beside ? vscode.ViewColumn.Two : columnBesidePage();
       if (!open) return attach(vscode.window.createWebviewPanel(viewType, title, column, options));
       const { tab, panel } = open;
       panel.reveal(beside && panel.viewColumn === vscode.ViewColumn.One ? column : undefined);
       return tab;
+    },
+    showAside() {
+      const place = { viewColumn: columnAside(), preserveFocus: true };
+      if (!open) return attach(vscode.window.createWebviewPanel(viewType, title, place, options));
+
+      if (!open.panel.visible) open.panel.reveal(place.viewColumn, true);
+      return open.tab;
     },
   };
 }

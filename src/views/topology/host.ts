@@ -1,11 +1,14 @@
 import { EngineApiError } from '../../client/transport';
-import { stackOf } from '../../observation/observation';
+import { attachmentsOf, stackOf } from '../../observation/observation';
 import type { TriedConnection } from '../../trials/connections/connection';
+import type { MapService } from '../../trials/connections/map/connection-map';
 import type { RepairOffers } from '../connections/repair-offers';
+import type { ClusterModel } from '../model/cluster-model';
 import { outageTexts } from '../model/connection';
 import { t } from '../model/l10n';
 import { menuContext } from '../model/rows/menu-row';
 import type { Row } from '../model/rows/rows';
+import { networkName } from '../model/rows/service-rows';
 import type { ViewContext } from '../view-context';
 import { ContainerFeed } from './container-feed';
 import { detailsOf } from './details';
@@ -32,13 +35,6 @@ export const dropCommands: Readonly<Record<Drop, string>> = {
   drain: 'drainNode',
 };
 
-/** A note above the map, with a button. */
-export interface MapOffer {
-  readonly note: string;
-  readonly title: string;
-  run(): unknown;
-}
-
 /** The environment that displays the topology's webview: an editor tab, or a part of the website. */
 export interface TopologyEnvironment {
   readonly visible: boolean;
@@ -50,7 +46,6 @@ export interface TopologyEnvironment {
   saveColorSchemes(colorSchemes: unknown): void;
   /** Opens the line that declares a connection. The website has no files. */
   openDeclaration?(connection: TriedConnection): PromiseLike<unknown>;
-  readonly mapOffer?: MapOffer | undefined;
   readonly repairs?: RepairOffers | undefined;
 }
 
@@ -70,6 +65,8 @@ export class TopologyHost {
   readonly #stopMap: () => void;
   /** True once it is known whether the topology opens with the map. */
   #isViewDecided = false;
+  /** The services for the map, until the model changes. */
+  #mapServices: readonly MapService[] | undefined;
   #ready = false;
   /** The number of messages that the webview hasn't acknowledged yet. */
   #inFlight = 0;
@@ -96,6 +93,7 @@ export class TopologyHost {
     this.#stop = model.onDidChange((change) => {
       // The webview's data belongs to another cluster or time, so force the webview to reset.
       if (model.state === 'starting') this.#began = '';
+      this.#mapServices = undefined;
       this.#feed.changed(change);
       this.sendSoon();
     });
@@ -167,9 +165,6 @@ export class TopologyHost {
       case 'repair':
         await this.#map.answerRepair(message);
         break;
-      case 'mapAction':
-        await this.#environment.mapOffer?.run();
-        break;
       case 'trace':
         await this.#trace(message.from, message.question);
         break;
@@ -209,19 +204,17 @@ export class TopologyHost {
   #sendMap(): void {
     const { connections, model } = this.#context;
     const { status, tried, note } = connections.state;
-    const { mapOffer, openDeclaration } = this.#environment;
-    const { services } = model.objects;
+    const { openDeclaration } = this.#environment;
 
     if (!this.#isViewDecided && tried.length > 0)
       this.#environment.post({ kind: 'view', view: 'connections', isDefault: true });
     this.#isViewDecided ||= tried.length > 0 || connections.hasTriedServices;
 
-    const drawn = tried.length > 0 ? [...services.values()] : [];
+    this.#mapServices ??= listMapServices(model);
     this.#map.show({
       connections: tried,
-      services: drawn.map((service) => ({ name: service.Spec.Name, stack: stackOf(service) })),
-      note: [note, mapOffer?.note].filter(Boolean).join(' '),
-      actions: mapOffer && [{ id: 'offer', title: mapOffer.title }],
+      services: this.#mapServices,
+      note,
       engine: this.#engineVersion(),
       isOld: status === 'outdated' || status === 'failed',
       isPending: status === 'unknown',
@@ -256,6 +249,7 @@ export class TopologyHost {
       strings: pageStrings(),
       real,
       traces: model.simulated,
+      source: this.#environment.openDeclaration && 'swarm',
       ...(empty && { empty }),
     });
     this.#isViewDecided = false;
@@ -301,6 +295,13 @@ export class TopologyHost {
     }
   }
 }
+
+const listMapServices = (model: ClusterModel): MapService[] =>
+  model.objects.services.values().map((service) => ({
+    name: service.Spec.Name,
+    stack: stackOf(service),
+    networks: attachmentsOf(service).map(({ Target = '' }) => networkName(model, Target)),
+  }));
 
 /** Explains a missing diagram, with an action that helps. */
 export function emptyStateOf({ model, real }: ViewContext): EmptyState | undefined {

@@ -18,6 +18,9 @@ const drawings = {
 export function topologyHtml(options: PageOptions): string {
   const body = `<header>
 <h1 class="unseen" data-text="title">Map</h1>
+<div class="choice" role="group" id="sources" data-label="source" hidden>
+<button type="button" data-source="swarm" data-text="sourceSwarm">Swarm</button><button type="button" data-source="files" data-text="sourceFiles">Files</button>
+</div>
 <div class="choice" role="group" id="views" data-label="view">
 <button type="button" data-view="connections" data-text="viewServices">Services</button><button type="button" data-view="nodes" data-text="viewNodes">Nodes</button><button type="button" data-view="networks" data-text="viewNetworks">Networks</button><button type="button" data-view="table" data-text="viewTable">Table</button>
 </div>

@@ -7,6 +7,10 @@ import type { NetworkItem, NodeItem, ServiceItem } from './model/items';
 export const views = ['connections', 'nodes', 'networks', 'table'] as const;
 export type View = (typeof views)[number];
 
+/** What a map can show: the running swarm, or the project's files. The files have only the map and its table. */
+export const mapSources = ['swarm', 'files'] as const;
+export type MapSource = (typeof mapSources)[number];
+
 /** The availabilities that a dragged node can be dropped on. */
 const drops = ['active', 'pause', 'drain'] as const;
 export type Drop = (typeof drops)[number];
@@ -121,8 +125,8 @@ export type ToPage =
       /** True if queries and requests can be traced. */
       readonly traces: boolean;
       readonly empty?: EmptyState;
-      /** True if the webview shows only the map and its table. */
-      readonly isMapOnly?: boolean;
+      /** Absent if the map has nothing to switch to, as on the website. */
+      readonly source?: MapSource | undefined;
     }
   /** A slice of the next map's connections. */
   | { readonly kind: 'connections'; readonly start: number; readonly connections: readonly ShownConnection[] }
@@ -176,6 +180,8 @@ export type FromPage =
   /** Asks for a connection's repair, or applies it. */
   | { readonly kind: 'findRepair' | 'repair'; readonly id: number }
   | { readonly kind: 'mapAction'; readonly action: string }
+  /** Replaces the map of the swarm with that of the files, or the other way round. */
+  | { readonly kind: 'switchSource' }
   | { readonly kind: 'empty' }
   | { readonly kind: 'diagnose' }
   | { readonly kind: 'drop'; readonly key: number; readonly on: Drop }
@@ -204,6 +210,7 @@ export function readFromPage(message: unknown): FromPage | undefined {
   switch (kind) {
     case 'ready':
     case 'taken':
+    case 'switchSource':
     case 'empty':
     case 'diagnose':
       return { kind };

@@ -69,6 +69,10 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
     networks,
   );
   const states = new Map(services.map(({ service, state }) => [service.Spec.Name, state]));
+  const networksOf = (name: string) => {
+    const service = swarm.service(name);
+    return service && swarm.networksOf(service);
+  };
 
   const examples = new Set(stacks.flatMap((stack) => stack.examples.variables));
   const preview = {
@@ -77,7 +81,11 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
     own,
     profile,
     engine: cluster?.engine ?? profiles[profile].engineVersion,
-    services: found.services.map((service) => ({ ...service, state: states.get(service.name) })),
+    services: found.services.map((service) => ({
+      ...service,
+      state: states.get(service.name),
+      networks: networksOf(service.name),
+    })),
     refused: [...unread, ...found.refused],
     examples: [...examples],
     missingFiles: stacks.flatMap(listMissingFiles),

@@ -39,6 +39,8 @@ it("ORCH-85: the rollout chart rebuilds past updates and rollbacks from the simu
     return [before, outcome, ...rows[0]!.bars.map(({ image }) => image.replace('nginx:', ''))].join(' ');
   });
   expect(images).toEqual(['3 completed 1.27 1.28', '3 completed 1.28 1.29', '3 rollback_completed 1.29 1.28']);
+  const rollback = chartOf(pastUpdate(past, starts[2]!)!, undefined);
+  expect(rollback.rows.map(({ bars }) => bars.map(({ fresh }) => fresh))).toEqual(Array(3).fill([false, true]));
   expect(configOfUpdate(past, starts[1]!)).toMatchObject({ Parallelism: 2, Order: 'start-first' });
   await trial.close();
 });

@@ -41,8 +41,9 @@ export function pastUpdate(past: LabServicePast, started: string): UpdateHistory
   const broken = last.state === 'updating' || last.state === 'rollback_started';
   if (broken && next === undefined) return undefined;
   const end = broken ? at(next!) : last.at;
-  const before = past.tasks.filter(({ states: [first] }) => first && at(first.at) < 0);
-  const old = new Set(before.filter((task) => wasAlive(task, at)).map(({ version }) => version));
+  // A rollback in the middle of an update brings back a version that some tasks still run. Those aren't new.
+  const createdAt = ({ states: [first] }: LabTaskPast) => (first ? at(first.at) : -1);
+  const [firstNew] = past.tasks.filter((task) => createdAt(task) >= 0).sort((a, b) => createdAt(a) - createdAt(b));
   const tasks = past.tasks.flatMap((task): TaskHistory[] => {
     const states = task.states.map((step) => ({ at: at(step.at), state: step.state }));
     const present = states.findLast((step) => step.at <= 0);
@@ -54,7 +55,7 @@ export function pastUpdate(past: LabServicePast, started: string): UpdateHistory
         id: task.id,
         slot: task.slot || task.node || task.id,
         image: task.image.replace(/@.*/, ''),
-        fresh: !old.has(task.version),
+        fresh: createdAt(task) >= 0 && task.version === firstNew?.version,
         states: [...(present ? [{ at: 0, state: present.state }] : []), ...later],
         ...(task.node !== undefined && { node: task.node }),
         ...(stop && { stopAt: Math.max(0, at(stop.at)) }),

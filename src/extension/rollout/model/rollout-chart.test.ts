@@ -97,7 +97,7 @@ describe('recording an update through the Engine API', () => {
     );
   });
 
-  it('the update recorder counts tasks that a rollback creates as the old version', () => {
+  it('the update recorder counts tasks that an automatic rollback creates as the old version', () => {
     const follower = new UpdateRecorder(time(0));
     const made = (ID: string, at: number, Image: string) =>
       ({ ...task(ID, at, 'running', at + 1), Spec: { ContainerSpec: { Image } } }) as Task;
@@ -107,6 +107,19 @@ describe('recording an update through the Engine API', () => {
     expect(follower.history(time(9)).tasks.map(({ id, fresh }) => [id, fresh])).toEqual([
       ['bad', true],
       ['again', false],
+    ]);
+  });
+
+  it("the update recorder counts the tasks of a user's rollback as new", () => {
+    const follower = new UpdateRecorder(time(0));
+    const made = (ID: string, at: number, Image: string) =>
+      ({ ...task(ID, at, 'running', at + 1), Spec: { ContainerSpec: { Image } } }) as Task;
+    const back = service('rollback_started');
+    const old = { ...back, Spec: { ...back.Spec, TaskTemplate: { ContainerSpec: { Image: 'nginx:1' } } } };
+    follower.record(old, [made('again', 1, 'nginx:1'), made('bad', -60, 'nginx:2')], name);
+    expect(follower.history(time(9)).tasks.map(({ id, fresh }) => [id, fresh])).toEqual([
+      ['bad', false],
+      ['again', true],
     ]);
   });
 

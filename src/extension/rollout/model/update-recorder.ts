@@ -1,6 +1,6 @@
 import type { Service, Task, UpdateStatus } from '../../../api';
 import { compareTaskStates } from '../../../api';
-import { isRolledBack, stateSince } from '../../../observation/observation';
+import { stateSince } from '../../../observation/observation';
 import { parseTimestamp } from '../../../simulation/runtime';
 import type { TaskHistory, UpdateHistory } from './rollout-chart';
 
@@ -16,6 +16,11 @@ export class UpdateRecorder {
   readonly #begin: number;
   readonly #tasks = new Map<string, RecordedTask>();
   readonly #updates: UpdateHistory['updates'][number][] = [];
+  /**
+   * The spec of the first task that the update has created. So the tasks of a user's rollback count as new, and those
+   * that an automatic rollback brings back as old.
+   */
+  #appliedSpec: string | undefined;
 
   /** `started` is the service's `UpdateStatus.StartedAt`, which identifies the update. */
   constructor(readonly started: string) {
@@ -27,9 +32,9 @@ export class UpdateRecorder {
     const status = service.UpdateStatus;
     if (status && this.#updates.at(-1)?.state !== status.State) this.#recordStatus(status);
     const end = status?.CompletedAt ? this.#at(status.CompletedAt) : Number.POSITIVE_INFINITY;
-    for (const task of tasks) {
+    for (const task of tasks.toSorted((a, b) => this.#at(a.CreatedAt) - this.#at(b.CreatedAt))) {
       const created = this.#at(task.CreatedAt);
-      if (created <= end || this.#tasks.has(task.ID)) this.#recordTask(service, task, created, nodeName);
+      if (created <= end || this.#tasks.has(task.ID)) this.#recordTask(task, created, nodeName);
     }
   }
 
@@ -60,7 +65,7 @@ export class UpdateRecorder {
     return times.length > 0 ? Math.max(...times) : undefined;
   }
 
-  #recordTask(service: Service, task: Task, created: number, nodeName: (id: string) => string): void {
+  #recordTask(task: Task, created: number, nodeName: (id: string) => string): void {
     const { State, Err } = task.Status;
     const since = stateSince(task);
     const at = Math.max(0, since ? this.#at(since) : created);
@@ -69,20 +74,18 @@ export class UpdateRecorder {
       // Skip tasks that ended before the update began.
       const over = compareTaskStates(State, 'running') > 0;
       if (created < 0 && over && since && this.#at(since) <= 0) return;
+      if (created >= 0) this.#appliedSpec ??= JSON.stringify(task.Spec);
       recorded = {
         id: task.ID,
         slot: task.Slot || (task.NodeID ? nodeName(task.NodeID) : task.ID),
         image: task.Spec.ContainerSpec?.Image?.replace(/@.*/, '') ?? '',
-        fresh: created >= 0,
+        fresh: created >= 0 && JSON.stringify(task.Spec) === this.#appliedSpec,
         states: [],
       };
       this.#tasks.set(task.ID, recorded);
       if (created < 0) recorded.states.push({ at: 0, state: over ? 'running' : State });
       else recorded.states.push({ at: created, state: over ? 'unseen' : 'new' });
     }
-    // A rollback restores the old spec, so tasks that match the service's spec count as old.
-    const back = isRolledBack(service);
-    if (back && created >= 0) recorded.fresh = !sameContainer(task, service);
     if (task.NodeID) recorded.node = nodeName(task.NodeID);
     if (Err) recorded.error = Err;
     if (recorded.states.at(-1)!.state !== State)
@@ -91,12 +94,4 @@ export class UpdateRecorder {
       recorded.stopAt = Math.max(0, this.#at(task.UpdatedAt));
     }
   }
-}
-
-function sameContainer({ Spec }: Task, service: Service): boolean {
-  const wanted = service.Spec.TaskTemplate;
-  return (
-    JSON.stringify(Spec.ContainerSpec) === JSON.stringify(wanted.ContainerSpec) &&
-    (Spec.ForceUpdate ?? 0) === (wanted.ForceUpdate ?? 0)
-  );
 }

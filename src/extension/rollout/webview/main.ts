@@ -202,10 +202,13 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
         element('views').hidden = false;
       }
       past.showResult(data.rolloutChart, []);
-      past.ends = data.earlier === true;
+      past.isSuperseded = data.earlier === true;
       if (!data.earlier) live = data.rolloutChart.live;
       namePast();
       if (view === 'past') redraw();
+      break;
+    case 'rollback':
+      past?.offerRollback(data.offer);
       break;
     case 'updates':
       updates.replaceChildren(...data.updates.map(({ at, label }) => new Option(label, at)));

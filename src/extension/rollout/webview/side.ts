@@ -4,7 +4,7 @@ import { knobNames } from '../model/knob-names';
 import type { RolloutChart } from '../model/rollout-chart';
 import { countsAt } from '../model/rollout-chart';
 import { duration } from '../model/time';
-import type { Side } from '../protocol';
+import type { RollbackOffer, Side } from '../protocol';
 import type { Scale } from './chart';
 import { ChartView } from './chart';
 import { chartTable } from './table';
@@ -36,12 +36,14 @@ export class SideView {
   readonly #notes = make('p', 'notes');
   readonly #command = make('p', 'command');
   readonly #buttons = make('div', 'buttons');
+  readonly #rollback = make('button', 'rollback');
+  readonly #effect = make('small', 'effect');
   readonly #chart = new ChartView();
   #image = '';
   rolloutChart: RolloutChart | undefined;
-  /** Hides the buttons of an update that a later one superseded. */
-  set ends(ended: boolean) {
-    if (ended) this.#buttons.hidden = true;
+  /** An update that a later one has superseded can't be rolled back. */
+  set isSuperseded(isSuperseded: boolean) {
+    this.element.classList.toggle('superseded', isSuperseded);
   }
   /** The sequence number of the last preview request for this side of the comparison. */
   asked = 0;
@@ -65,11 +67,17 @@ export class SideView {
       this.#buttons,
     );
     if (!planned) {
-      const button = make('button', '', say('rollback'));
-      button.type = 'button';
-      button.addEventListener('click', () => actions.act('rollback'));
-      this.#buttons.append(button);
+      this.#rollback.type = 'button';
+      this.#rollback.addEventListener('click', () => actions.act('rollback'));
+      this.#buttons.append(this.#rollback, this.#effect);
+      this.offerRollback(undefined);
     }
+  }
+
+  offerRollback(offer: RollbackOffer | undefined): void {
+    this.#buttons.hidden = offer === undefined;
+    this.#rollback.textContent = offer?.label ?? '';
+    this.#effect.textContent = offer?.effect ?? '';
   }
 
   get knobs(): Knobs {
@@ -159,9 +167,8 @@ export class SideView {
     if (outage) this.#verdict.append(make('span', 'why', outage));
     this.#notes.textContent = notes.join(' ');
     this.#notes.hidden = notes.length === 0;
-    if (!this.planned)
-      this.#buttons.hidden =
-        rolloutChart.outcome === 'rollback_started' || rolloutChart.outcome === 'rollback_completed';
+    const isRolledBack = rolloutChart.outcome === 'rollback_started' || rolloutChart.outcome === 'rollback_completed';
+    this.element.classList.toggle('rolled-back', !this.planned && isRolledBack);
   }
 
   #showErrors(fields: Partial<Record<KnobName, string>>): void {
@@ -223,7 +230,7 @@ function verdict(rolloutChart: RolloutChart, planned: boolean): (HTMLElement | s
     rollback_completed: ['rollbackCompleted', 'warn'],
     rollback_paused: ['rollbackPaused', 'bad'],
     updating: ['updating', ''],
-    rollback_started: ['updating', 'warn'],
+    rollback_started: ['rollingBack', 'warn'],
     nothing: ['nothing', ''],
   };
   const [name, tone] = planned && live ? ['stuck', 'bad'] : (names[outcome] ?? ['updating', '']);

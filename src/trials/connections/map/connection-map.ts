@@ -19,6 +19,8 @@ export interface ServiceState {
   readonly desired: number;
   /** True if the service's tasks have completed their work, so that none is missing. */
   readonly isCompleted?: boolean;
+  /** True if the numbers come from a trial of files, and nothing really runs. */
+  readonly isPlanned?: boolean;
   /** A short reason why the service doesn't run. */
   readonly sickness?: string | undefined;
   /** The service's files that the trial had to go without, each with the map's action that supplies it. */
@@ -29,6 +31,8 @@ export interface MapService {
   readonly name: string;
   readonly stack?: string | undefined;
   readonly state?: ServiceState | undefined;
+  /** The full names of the service's networks, if the map shows them. */
+  readonly networks?: readonly string[] | undefined;
 }
 
 export interface Box {

@@ -5,9 +5,11 @@ import type { Rect } from '../picture/arrangement';
 import type { Pen, ShapeName } from '../picture/pen';
 import type { Theme } from '../picture/theme';
 import { isContrast } from '../picture/theme';
+import { drawNetworkTags } from './draw-networks';
 import type { FoldedBox, FoldedMap, Say } from './fold';
 import { stackID } from './fold';
 import type { MapLayout } from './layout';
+import { isOnNetwork, networkWithID } from './networks';
 import type { Direction, PlacedArrow, PlacedBox, Point } from './place';
 import type { Measure } from './sizes';
 import {
@@ -24,6 +26,7 @@ import {
   shortened,
   stackFont,
   tabRoom,
+  tagRowHeight,
 } from './sizes';
 
 export interface MapScene {
@@ -68,6 +71,8 @@ export function drawMap(scene: MapScene, pen: Pen): void {
   const failing = map.arrows.flatMap(({ connections }) => connections.filter(({ result }) => result === 'fails'));
   const culprits = new Set(failing.map((connection) => serviceBoxID(culpritOf(connection))));
 
+  const selectedNetwork = networkWithID(scene.selected);
+
   for (const frame of layout.frames) drawFrame(scene, pen, frame);
 
   // Broken arrows come last, so that no other arrow covers them.
@@ -97,8 +102,11 @@ export function drawMap(scene: MapScene, pen: Pen): void {
     // A button's name has to contain its visible text, in the same order.
     const title = [kind, name, members?.length ?? stateText(box, say)].filter(Boolean).join(', ');
     const isRed = culprits.has(id) || Boolean(state?.sickness);
-    const data = { id, name, red: isRed ? 'true' : undefined };
-    pen.group({ kind: members ? 'box folded' : 'box', title, data }, () => drawBox(scene, pen, box, place, isRed));
+    const isMarked = selectedNetwork !== undefined && isOnNetwork(box, selectedNetwork);
+    const data = { id, name, red: isRed ? 'true' : undefined, member: isMarked ? 'true' : undefined };
+    const draw = () => drawBox(isMarked ? { ...scene, selected: id } : scene, pen, box, place, isRed);
+    pen.group({ kind: members ? 'box folded' : 'box', title, data }, draw);
+    drawNetworkTags(scene, pen, box, place, opacityOf(scene, id));
   }
 
   pen.setOpacity(1);
@@ -110,7 +118,8 @@ function stateText({ state }: FoldedBox, say: Say): string {
   const replicas = `${state.running}/${state.desired}`;
   if (state.sickness) return `${replicas} · ${state.sickness}`;
   if (state.unread?.[0]) return state.unread[0].text;
-  if (state.isCompleted) return say('completed');
+  if (state.isCompleted) return say(state.isPlanned ? 'runsOnce' : 'completed');
+  if (state.isPlanned) return state.desired === 1 ? say('oneReplica') : say('replicaCount', state.desired);
 
   return state.running > 0 ? say('replicasRunning', replicas) : replicas;
 }
@@ -195,7 +204,7 @@ function drawCard(scene: MapScene, pen: Pen, { id, x, y, width, height }: Placed
 function drawBox(scene: MapScene, pen: Pen, box: FoldedBox, place: PlacedBox, isRed: boolean): void {
   const { theme, say, measure } = scene;
   const { x, y, width, height } = place;
-  const middle = y + height / 2;
+  const middle = y + (height - (box.networks ? tagRowHeight : 0)) / 2;
   const card = cardOf(theme, box, isRed);
 
   if (box.members) drawCard(scene, pen, { ...place, x: x + 4, y: y + 3, width: width - 8 }, card);

@@ -8,13 +8,15 @@ import type {
   ServiceState,
 } from '../../../trials/connections/map/connection-map';
 import { arrowStatuses, serviceBoxID } from '../../../trials/connections/map/connection-map';
+import type { NetworkTag } from './networks';
 
 export type Say = (name: string, ...values: (string | number)[]) => string;
 
 export interface FoldedBox extends Box {
   /** The boxes that this one stands for. */
-  readonly members?: readonly Box[];
+  readonly members?: readonly FoldedBox[];
   readonly state?: ServiceState | undefined;
+  readonly networks?: readonly NetworkTag[] | undefined;
   /** The stack of a box that stands without its frame. */
   readonly soleOf?: string;
 }

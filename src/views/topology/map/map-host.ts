@@ -38,11 +38,11 @@ export class MapHost {
 
   /** Starts a webview that shows only the map and its table. */
   beginAlone(): void {
-    this.#post({ kind: 'begin', strings: pageStrings(), real: '', traces: false, isMapOnly: true });
+    this.#post({ kind: 'begin', strings: pageStrings(), real: '', traces: false, source: 'files' });
     this.#sendFrom(0);
   }
 
-  /** Shows a map. The same `connections` array is sent only once. */
+  /** Shows a map. The same `connections` array is sent only once, and the services only when they change. */
   show(given: MapContent): void {
     const earlier = this.#content;
     const content = this.repairs ? { ...given, hasRepairs: true } : given;
@@ -52,9 +52,15 @@ export class MapHost {
     if (earlier?.connections !== content.connections) {
       this.#firstID += earlier?.connections.length ?? 0;
       this.#sendFrom(0);
-    } else if (this.#timer === undefined && JSON.stringify(stateOf(earlier)) !== JSON.stringify(stateOf(content))) {
-      this.#post({ kind: 'map', state: stateOf(content) });
+      return;
     }
+
+    // The last slice brings the newest services and state with it.
+    if (this.#timer !== undefined) return;
+
+    const state = stateOf(content);
+    if (!areSame(earlier.services, content.services)) this.#post({ kind: 'map', state, services: content.services });
+    else if (!areSame(stateOf(earlier), state)) this.#post({ kind: 'map', state });
   }
 
   /** Returns the connection with an ID from the webview. */
@@ -111,6 +117,7 @@ export class MapHost {
 }
 
 const stateOf = ({ connections: _, services: __, problems: ___, ...state }: MapContent): MapState => state;
+const areSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 const translate = (message: Message): string => formatMessage(message, t);
 
 function shownConnection(connection: TriedConnection, id: number): ShownConnection {

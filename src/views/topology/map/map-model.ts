@@ -4,6 +4,7 @@ import { placeText } from '../../../formats/place';
 import { connectionKey } from '../../../trials/connections/connection';
 import type {
   ArrowStatus,
+  Box,
   ConnectionMap,
   MapService,
   ServiceState,
@@ -15,6 +16,8 @@ import type { FoldedMap, Say } from './fold';
 import { endsOf, foldMap, isEntranceFold, stackID, withoutSoleFrames } from './fold';
 import type { MapLayout } from './layout';
 import { layOutMap } from './layout';
+import type { NetworkTag } from './networks';
+import { isOnNetwork, listNetworkTags, networkWithID } from './networks';
 import type { Scope } from './scope';
 import { partOfStack, partWith, troubleIn } from './scope';
 import type { MapQuery } from './search';
@@ -47,6 +50,7 @@ export class MapModel {
   /** Returns a service's state, if that changes apart from the connections. */
   liveState: (service: string) => ServiceState | undefined = () => undefined;
   #states = new Map<string, ServiceState | undefined>();
+  #tags = new Map<string, NetworkTag[]>();
   /** What the scope `problems` has shown. A repaired arrow stays, so that the user sees it turn green. */
   readonly #troubled = new Set<string>();
   /** Says by ID whether a group is folded, if the user or a broken arrow has decided it. */
@@ -67,6 +71,7 @@ export class MapModel {
 
     this.connections = connections;
     this.#states = new Map(services.map(({ name, state }) => [name, state]));
+    this.#tags = listNetworkTags(services);
     this.#ways = new Map(drawn.map((connection) => [keyOf(connection), connection]));
     this.whole = connectionMap(drawn, services);
 
@@ -75,10 +80,17 @@ export class MapModel {
     for (const { id, stack } of this.whole.boxes) if (stack && broken.has(id)) this.setFolded(stackID(stack), false);
   }
 
-  /** Returns the whole map or a part of it, with the present states of its services. */
+  /** Returns the whole map or a part of it, with the present states and the networks of its services. */
   withStates({ boxes, arrows } = this.whole): FoldedMap<ShownConnection> {
     const stateOf = (name: string) => this.#states.get(name) ?? this.liveState(name);
-    return { boxes: boxes.map((box) => (isOutside(box) ? box : { ...box, state: stateOf(box.name) })), arrows };
+    const filled = (box: Box) => ({ ...box, state: stateOf(box.name), networks: this.#tags.get(box.name) });
+    return { boxes: boxes.map((box) => (isOutside(box) ? box : filled(box))), arrows };
+  }
+
+  /** Returns the boxes of the network with this ID. Any other ID has none. */
+  membersOf(id: string | undefined): Box[] {
+    const network = networkWithID(id);
+    return network === undefined ? [] : this.withStates().boxes.filter((box) => isOnNetwork(box, network));
   }
 
   /** Returns the part of the map that a scope shows. */

@@ -59,7 +59,47 @@ export const isOutside = ({ kind }: FoldedBox): boolean => kind === 'entrance' |
 const stateWidth = 66;
 const sicknessWidth = 200;
 
+export const tagFont = { size: 10 };
+export const tagHeight = 15;
+/** The height that a box gains for its networks. */
+export const tagRowHeight = 17;
+const tagMargin = 8;
+const tagGap = 3;
+const mostTags = 3;
+
+interface PlacedTag {
+  /** The network's name. The tag that counts the remaining networks has none. */
+  readonly name?: string;
+  readonly label: string;
+  /** The distance from the box's left edge. */
+  readonly left: number;
+  readonly width: number;
+}
+
+export function placeTags({ networks = [] }: FoldedBox, measure: Measure): PlacedTag[] {
+  const shown = networks.length > mostTags ? networks.slice(0, mostTags - 1) : networks;
+  const rest = shown.length < networks.length ? [{ label: `+${networks.length - shown.length}` }] : [];
+
+  let end = tagMargin;
+  return [...shown, ...rest].map((tag) => {
+    const label = shortened(tag.label);
+    const left = end;
+    const width = Math.ceil(measure(label, tagFont)) + 10;
+    end += width + tagGap;
+    return { ...tag, label, left, width };
+  });
+}
+
 export function boxSize(box: FoldedBox, measure: Measure): Size {
+  const { width, height } = sizeWithoutTags(box, measure);
+  if (!box.networks) return { width, height };
+
+  const last = placeTags(box, measure).at(-1);
+  const tagsWidth = last ? last.left + last.width + tagMargin : iconRoom + stateWidth;
+  return { width: Math.max(width, tagsWidth), height: height + tagRowHeight };
+}
+
+function sizeWithoutTags(box: FoldedBox, measure: Measure): Size {
   const text = measure(shortened(box.label), isOutside(box) ? hostFont : nameFont);
   if (box.state) {
     const unreadWidth = Math.min(sicknessWidth, measure(box.state.unread?.[0]?.text ?? '', labelFont));

@@ -2,11 +2,12 @@
 
 import { serviceBoxID } from '../../../trials/connections/map/connection-map';
 import { applyStrings, element, say, showOutage, showReal } from '../../webview/dom';
+import { networkID } from '../map/networks';
 import type { ServiceItem } from '../model/items';
 import { isTrouble, unpackTasks } from '../model/items';
 import { createMatcher } from '../model/query';
 import { TopologyGraph } from '../model/topology-graph';
-import type { Details, FromPage, Path, ToPage, View } from '../protocol';
+import type { Details, FromPage, MapSource, Path, ToPage, View } from '../protocol';
 import { ActivityLine } from './activity-line';
 import { CanvasInput } from './canvas-input';
 import { DetailsPane } from './details';
@@ -83,15 +84,16 @@ const pane = new DetailsPane({
     if (path) showPath(undefined);
     else choose(0, false);
 
-    if (view === 'connections') map.stage.goTo(hadOnMap, true);
+    if (view === 'connections') map.stage.goTo(map.itemFor(hadOnMap), true);
     else if (had) input.goTo(had, true);
   },
 });
 const map = new MapView({
   pane,
   send,
-  chooseService(name, open) {
-    const key = servicesByName.get(name ?? '')?.key ?? 0;
+  choose({ service = '', network }, open) {
+    const chosen = servicesByName.get(service) ?? graph.sortedNetworks().find(({ name }) => name === network);
+    const key = chosen?.key ?? 0;
     chooseObject(key, open, 0);
     return key !== 0;
   },
@@ -103,11 +105,11 @@ const map = new MapView({
   stateOf: (name) => servicesByName.get(name),
 });
 
-/** Selects an object and scrolls to it. The map has only services, so another object switches the view. */
+/** Selects an object and scrolls to it. An object that the map doesn't draw switches the view. */
 function reveal(key: number): void {
-  const isService = graph.services.has(key) && !graph.isContainer(key);
-  if (!isService) isViewChosen = true;
-  if (!isService && view === 'connections') show('nodes');
+  const isOnMap = !graph.isContainer(key) && map.itemFor(mapIDOf(key)) !== undefined;
+  if (!isOnMap) isViewChosen = true;
+  if (!isOnMap && view === 'connections') show('nodes');
 
   choose(key, false);
   input.goTo(key, false);
@@ -115,9 +117,14 @@ function reveal(key: number): void {
 
 /** Selects an object, or nothing for 0. The host then sends its details. */
 function choose(key: number, open: boolean, on = 0): void {
-  const service = graph.services.get(key);
   chooseObject(key, open, on);
-  map.mark(service && serviceBoxID(service.name));
+  map.mark(mapIDOf(key));
+}
+
+function mapIDOf(key: number): string | undefined {
+  const service = graph.services.get(key);
+  const network = graph.networks.get(key);
+  return service ? serviceBoxID(service.name) : network && networkID(network.name);
 }
 
 function chooseObject(key: number, open: boolean, on: number): void {
@@ -253,6 +260,15 @@ function updateTables(): void {
 
 const isMapOnly = (): boolean => document.body.classList.contains('map-only');
 
+function showSource(source: MapSource | undefined): void {
+  element('sources').hidden = source === undefined;
+  for (const button of document.querySelectorAll<HTMLButtonElement>('[data-source]')) {
+    const isShown = button.dataset.source === source;
+    button.setAttribute('aria-pressed', String(isShown));
+    button.onclick = isShown ? null : () => send({ kind: 'switchSource' });
+  }
+}
+
 function keepView(): void {
   isViewChosen = true;
   vscode.setState({ view });
@@ -314,10 +330,11 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       button.hidden = data.empty?.action === undefined;
       button.textContent = data.empty?.action?.title ?? '';
       document.body.classList.toggle('empty', data.empty !== undefined);
-      document.body.classList.toggle('map-only', data.isMapOnly === true);
+      document.body.classList.toggle('map-only', data.source === 'files');
+      showSource(data.source);
       servicesByName.clear();
       map.begin();
-      if (data.isMapOnly && view !== 'table') show('connections');
+      if (isMapOnly() && view !== 'table') show('connections');
       search();
       break;
     }

@@ -47,7 +47,7 @@ export class MapBar {
     if (isSame) return;
 
     const buttons = actions.map(({ id, title, disabled = false }) =>
-      Object.assign(make('button', 'primary', title), { disabled, onclick: () => this.#run(id) }),
+      Object.assign(make('button', '', title), { disabled, onclick: () => this.#run(id) }),
     );
     this.#note.hidden = note === '' && actions.length === 0;
     if (details.length > 0) this.#note.replaceChildren(this.#folded(note, details, buttons));

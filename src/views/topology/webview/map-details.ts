@@ -48,7 +48,7 @@ export function connectionDetails(
       if (connections.length > 1) section.append(make('h3', '', connection.title));
 
       section.append(statusBadge(statusOf(connection)));
-      if (connection.mayBeRepaired && index < mostRepairs) section.append(repairs.placeFor(connection.id));
+      if (connection.mayBeRepaired && index < mostRepairs) section.append(repairs.placeFor(connection.id, index === 0));
 
       section.append(factsOf(connection, hasFiles));
       return section;
@@ -99,12 +99,22 @@ export const unreadDetails = (state: ServiceState | undefined): HTMLElement[] =>
     return section;
   });
 
+/** Lists links that select other items of the map, each as its text and its ID. */
+export function linkSection(title: string, links: readonly (readonly [text: string, id: string])[]): HTMLElement {
+  const list = make('ul');
+  for (const [text, item] of links) list.appendChild(make('li')).append(link(text, { item }));
+
+  const section = make('section', title);
+  section.append(make('h3', '', say(title)), links.length > 0 ? list : make('p', '', say('withoutNetwork')));
+  return section;
+}
+
 export function boxDetails({ boxes, arrows }: ConnectionMap, { id, kind }: Box): HTMLElement[] {
   const names = new Map(boxes.map((box) => [box.id, box.name]));
   const listOf = (title: string, own: readonly Arrow[], end: 'from' | 'to') => {
     const list = make('ul');
     for (const arrow of worstFirst(own, ({ status }) => status).slice(0, mostItems)) {
-      const name = link(names.get(arrow[end]) ?? '', { arrow: arrow.id });
+      const name = link(names.get(arrow[end]) ?? '', { item: arrow.id });
       list.appendChild(make('li')).append(name, make('span', 'address', arrow.label), statusBadge(arrow.status));
     }
 

@@ -53,8 +53,8 @@ export class MapRepairs {
   }
 
   /** Returns the element that shows a connection's repair as soon as the host has found it. */
-  placeFor(id: number): HTMLElement {
-    const place = make('div', 'repair');
+  placeFor(id: number, isPrimary = true): HTMLElement {
+    const place = make('div', isPrimary ? 'repair first' : 'repair');
     place.dataset.repair = String(id);
     this.ask(id);
     this.#fill(place);
@@ -70,7 +70,7 @@ export class MapRepairs {
       return;
     }
 
-    const button = make('button', 'primary', repair.title);
+    const button = make('button', place.classList.contains('first') ? 'primary' : '', repair.title);
     button.type = 'button';
     button.title = repair.note;
     button.addEventListener('click', () => this.send({ kind: 'repair', id }));

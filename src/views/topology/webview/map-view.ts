@@ -9,6 +9,7 @@ import { foldableStacks } from '../map/fold';
 import type { ArrangedMap } from '../map/map-model';
 import { MapModel } from '../map/map-model';
 import { mapPicture, pictureSvg } from '../map/map-picture';
+import { networkID, networkWithID, partOnNetwork } from '../map/networks';
 import type { Scope } from '../map/scope';
 import { troubleIn } from '../map/scope';
 import type { MapQuery } from '../map/search';
@@ -20,7 +21,7 @@ import type { FromPage, MapProblem, MapState, ShownConnection, ShownRepair } fro
 import { pngOf } from './canvas-pen';
 import type { DetailsPane } from './details';
 import { MapBar } from './map-bar';
-import { boxDetails, connectionDetails, unreadDetails, worstFirst } from './map-details';
+import { boxDetails, connectionDetails, linkSection, unreadDetails, worstFirst } from './map-details';
 import type { ProblemRow } from './map-problems';
 import { isSuspect, ProblemList, problemRows } from './map-problems';
 import { MapRepairs } from './map-repairs';
@@ -30,8 +31,8 @@ import { readTheme } from './theme';
 export interface MapViewOptions {
   readonly pane: DetailsPane;
   readonly send: (message: FromPage) => void;
-  /** Selects a service, or nothing, in the other views. Returns true if the host will send its details. */
-  readonly chooseService: (name: string | undefined, open: boolean) => boolean;
+  /** Selects a service, a network or nothing in the other views. Returns true if the host will send its details. */
+  readonly choose: (names: { service?: string | undefined; network?: string | undefined }, open: boolean) => boolean;
   /** Opens the page of the selected service, if one is selected. */
   readonly openService: () => void;
   /** Opens the menu of the selected service. */
@@ -112,8 +113,8 @@ export class MapView {
     });
 
     element('details-map').addEventListener('click', ({ target }) => {
-      const { arrow, declaration, action } = (target as HTMLElement).dataset;
-      if (arrow) this.select(arrow, true);
+      const { item, declaration, action } = (target as HTMLElement).dataset;
+      if (item) this.select(item, true);
       if (action) options.send({ kind: 'mapAction', action });
       if (declaration) options.send({ kind: 'declaration', id: Number(declaration) });
     });
@@ -316,10 +317,11 @@ export class MapView {
     return next !== undefined;
   }
 
-  /** Selects a box or an arrow, or nothing. `open` moves the focus to its details. */
+  /** Selects a box, an arrow, a network or nothing. `open` moves the focus to its details. */
   select(id: string | undefined, open = false): void {
     const box = this.#model.whole.boxes.find((other) => other.id === id);
-    const hasHostDetails = this.#options.chooseService(box && !isOutside(box) ? box.name : undefined, open);
+    const service = box && !isOutside(box) ? box.name : undefined;
+    const hasHostDetails = this.#options.choose({ service, network: networkWithID(id) }, open);
 
     this.mark(id, hasHostDetails);
     if (open && id !== undefined && !hasHostDetails) this.#options.pane.focus();
@@ -335,11 +337,17 @@ export class MapView {
   mark(id: string | undefined, hasHostDetails = true): void {
     this.#selected = id;
     this.#hasHostDetails = hasHostDetails;
-    if (id !== undefined && !this.#isDrawn(id)) this.#bringOntoMap(id);
+    const hidden = id !== undefined && !this.#isDrawn(id) ? this.itemFor(id) : undefined;
+    if (hidden !== undefined) this.#bringOntoMap(hidden);
 
     this.draw();
     this.#showDetails();
-    this.stage.goTo(id, false);
+    this.stage.goTo(hidden ?? id, false);
+  }
+
+  /** Returns the ID of the box or arrow that stands for a selection. For a network, that is its first member. */
+  itemFor(id: string | undefined): string | undefined {
+    return networkWithID(id) === undefined ? id : this.#model.membersOf(id)[0]?.id;
   }
 
   #bringOntoMap(id: string): void {
@@ -375,6 +383,7 @@ export class MapView {
     this.stage.show(pictureSvg({ ...layout, draw }, '', theme.font), layout);
     this.#bar.showLegend(this.#model, theme);
     element('map-empty').textContent = this.#emptyText(map.boxes.length);
+    document.body.classList.toggle('no-boxes', map.boxes.length === 0);
     if (layout !== earlier) this.stage.goTo(this.#selected, false);
   }
 
@@ -382,7 +391,11 @@ export class MapView {
     if (this.#model.connections.length > 0) return boxes === 0 ? say('noMatches') : '';
     if (this.#state.isPending) return say('tryingConnections');
 
-    return this.#state.isOld || (boxes === 0 && this.#state.note) ? '' : say('noConnections');
+    if (this.#state.isOld) return '';
+    if (boxes > 0) return say('noConnections');
+
+    if (this.#model.whole.boxes.length > 0) return say('noMatches');
+    return document.body.classList.contains('map-only') ? '' : say('noServices');
   }
 
   #scene(): MapScene {
@@ -398,9 +411,12 @@ export class MapView {
     };
   }
 
-  /** Returns the matches of the search, or else the chosen problem, or else the selected box with its neighbours. */
+  /** Returns a selected network's members, the search's matches, the chosen problem, or a box with its neighbours. */
   #emphasized({ map }: ArrangedMap): Set<string> | undefined {
     const idsOf = ({ boxes, arrows }: ArrangedMap['map']) => new Set([...boxes, ...arrows].map(({ id }) => id));
+    const network = networkWithID(this.#selected);
+    if (network !== undefined) return partOnNetwork(map, network);
+
     const matches = this.#model.matches();
     const selected = this.#selected ?? '';
     if (!matches && this.#chosenProblem && !selected) return new Set(this.#chosenProblem.ids);
@@ -415,12 +431,13 @@ export class MapView {
 
   #isDrawn(id: string): boolean {
     const { boxes = [], arrows = [] } = this.#arranged?.map ?? {};
-    return [...boxes, ...arrows].some((item) => item.id === id);
+    const tags = boxes.flatMap(({ networks = [] }) => networks);
+    return [...boxes, ...arrows].some((item) => item.id === id) || tags.some(({ name }) => networkID(name) === id);
   }
 
   #activate(id: string | undefined, byKey: boolean): void {
     const isFolded = this.#arranged?.map.boxes.some((box) => box.id === id && box.members) ?? false;
-    // Only a stack's name is neither a box nor an arrow.
+    // Only a stack's name is neither a box, an arrow nor a network.
     if (id === undefined || (!isFolded && this.#isDrawn(id))) {
       this.#chosenProblem = undefined;
       this.select(id, byKey);
@@ -444,6 +461,7 @@ export class MapView {
     const { boxes, arrows } = this.#arranged?.map ?? whole;
     const box = whole.boxes.find(({ id }) => id === this.#selected);
     const arrow = [...whole.arrows, ...arrows].find(({ id }) => id === this.#selected);
+    const members = this.#model.membersOf(this.#selected);
 
     if (arrow) {
       const nameOf = (id: string) => [...whole.boxes, ...boxes].find((end) => end.id === id)?.name;
@@ -451,8 +469,15 @@ export class MapView {
       pane.showMapPart(connectionDetails(this.#model.connectionsOf([arrow]), !this.#state.hasNoFiles, this.#repairs));
     } else if (box) {
       if (!this.#hasHostDetails) pane.showHeading(say(box.kind), box.name);
-      const state = this.#model.withStates({ boxes: [box], arrows: [] }).boxes[0]?.state;
-      pane.showMapPart([...unreadDetails(state), ...boxDetails(whole, box)]);
+      const { state, networks } = this.#model.withStates({ boxes: [box], arrows: [] }).boxes[0] ?? {};
+      // The host's details link to the networks themselves.
+      const links = this.#hasHostDetails ? undefined : networks?.map(({ name }) => [name, networkID(name)] as const);
+      const listed = links ? [linkSection('networks', links)] : [];
+      pane.showMapPart([...unreadDetails(state), ...boxDetails(whole, box), ...listed]);
+    } else if (members.length > 0) {
+      if (!this.#hasHostDetails) pane.showHeading(say('network'), networkWithID(this.#selected) ?? '');
+      const links = members.map(({ name, id }) => [name, id] as const);
+      pane.showMapPart([linkSection('services', links)]);
     } else {
       pane.showMapPart([]);
       if (this.#selected === undefined || this.#hasHostDetails) return;
