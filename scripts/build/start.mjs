@@ -1,5 +1,5 @@
 // Opens VS Code with the extension and a demo workspace (a copy of examples/talk), until Ctrl-C. It starts with the
-// Swarmscope views and the workspace's README open.
+// Swarmscope views and the tutorial open.
 //   npm start [-- --no-open] [-- --port N] [-- --fresh]
 // Uses a desktop VS Code if one is installed or can be downloaded right away. Otherwise, or with --no-open, it serves
 // the workbench on a loopback address for a browser. --port (or PORT) sets the port.
@@ -12,6 +12,7 @@ import { parseArgs } from 'node:util';
 import { hostSupported, installHost, installVsix, startServer } from '../../test/host/host.mjs';
 import { node, root } from '../lib.mjs';
 import { downloadDesktop, findDesktop, hasDisplay } from '../test/desktop.mjs';
+import { demoFolder, demoSource, firstLook, startDir as stateDir } from './demo-folder.mjs';
 
 const { values: options } = parseArgs({
   options: {
@@ -20,12 +21,8 @@ const { values: options } = parseArgs({
     fresh: { type: 'boolean', default: false },
   },
 });
-const stateDir = path.join(root, '.vscode-test/start');
 /** Earlier versions named the demo workspace "talk". That folder is reused if it exists, to keep its saved cluster. */
-const workspace =
-  ['talk', 'example'].map((name) => path.join(stateDir, name)).find(fs.existsSync) ?? path.join(stateDir, 'example');
-/** This variable makes the extension open its views and the workspace's README at startup. */
-const firstLook = { SWARMSCOPE_FIRST_LOOK: '1' };
+const workspace = [path.join(stateDir, 'talk')].find(fs.existsSync) ?? demoFolder;
 
 function die(sentence) {
   console.error(sentence);
@@ -90,7 +87,7 @@ async function serve() {
 }
 
 if (options.fresh) fs.rmSync(stateDir, { recursive: true, force: true });
-if (!fs.existsSync(workspace)) fs.cpSync(path.join(root, 'examples/talk'), workspace, { recursive: true });
+if (!fs.existsSync(workspace)) fs.cpSync(demoSource, workspace, { recursive: true });
 let desktop;
 if (!options['no-open'] && hasDisplay()) desktop = findDesktop() ?? (await downloadDesktop());
 if (desktop) await openDesktop(desktop);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import { options as projectOptions } from './project.walk.mjs';
+import { makeNetwork } from './web-service.mjs';
 
 export const options = projectOptions;
 export const follows = 'preview';
@@ -62,6 +63,7 @@ export default async function walk(workbench, step) {
       .allInnerTexts();
     assert.deepEqual(choices, [
       'Show Map',
+      'Start the Tutorial',
       'Connect to a Real Swarm',
       'Run All Stacks',
       'Start with an Example',
@@ -119,15 +121,32 @@ export default async function walk(workbench, step) {
     },
   );
 
-  await step("Run All Stacks says that an old Traefik fails on the swarm's version, and switches", async () => {
-    for (const name of names.slice(0, -2)) fs.rmSync(at(`${name}.stack.yml`));
-    fs.writeFileSync(at('proxy.stack.yml'), proxyStack.replace('v3.6', 'v3.3'));
+  const runAll = async () => {
     await workbench.runCommand('Swarmscope: Run All Stacks');
     await (await workbench.webview('#stack-list li')).locator('button.primary').click();
-    await workbench.dialog('These stacks fare differently there: proxy', 'Switch to Docker 28');
-
+  };
+  const runsOnDocker28 = async () => {
     map = await workbench.webview('#map .arrow[data-status=works][aria-label*="to tickets_web"]');
     assert.match(await map.locator('#map-engine').innerText(), /^Docker 28/);
+  };
+
+  await step("on an empty swarm, Run All Stacks takes the preview's version of Docker without asking", async () => {
+    for (const name of names.slice(0, -2)) fs.rmSync(at(`${name}.stack.yml`));
+    fs.writeFileSync(at('proxy.stack.yml'), proxyStack.replace('v3.6', 'v3.3'));
+    await runAll();
+    await runsOnDocker28();
     await workbench.shot('running');
+  });
+
+  await step("it asks before it replaces a swarm with the user's network, on which an old Traefik fails", async () => {
+    await workbench.runCommand('View: Close All Editors');
+    await workbench.runCommand('Swarmscope: Start Over…');
+    await workbench.dialog('Start over with a new swarm?', 'Start Over');
+    await workbench.welcome('Services');
+    await makeNetwork(workbench, 'mine');
+
+    await runAll();
+    await workbench.dialog('These stacks fare differently there: proxy', 'Switch to Docker 28');
+    await runsOnDocker28();
   });
 }

@@ -1,14 +1,13 @@
 // A new user's first minute: one click starts an example, and a lens offers the next steps.
 import assert from 'node:assert/strict';
+import { firstLook } from '../../scripts/build/demo-folder.mjs';
 
-/** The same environment variable as `npm start` sets. */
-export const options = { viewport: { width: 1366, height: 768 }, env: { SWARMSCOPE_FIRST_LOOK: '1' } };
+export const options = { viewport: { width: 1366, height: 768 }, env: firstLook };
 
 export default async function walk(workbench, step) {
-  await step('the first start shows the Swarmscope views and the README', async () => {
+  await step('the first start shows the Swarmscope views and the tutorial', async () => {
     await workbench.row('Nodes', 'swarm-1');
-    const readme = await workbench.webview('h1');
-    assert.equal(await readme.locator('h1').innerText(), 'Try a swarm');
+    await workbench.webview('h1:has-text("Tutorial")');
     await workbench.shot('first-look');
   });
 
@@ -35,16 +34,14 @@ export default async function walk(workbench, step) {
     await workbench.shot('started');
   });
 
-  await step('one lens breaks the connection to the database, and the map offers the way back', async () => {
+  await step('one lens breaks the connection to the database, and another one is the way back', async () => {
     await lens('Break a connection');
     await arrow(toDatabase, 'fails').waitFor();
     await workbench.row('Services', /^go-demo.*reach go-demo-db/);
     await workbench.shot('broken');
 
-    const wayBack = topology.getByRole('button', { name: 'Reconnect go-demo-db' });
-    await wayBack.click();
+    await lens('Reconnect go-demo-db');
     await arrow(toDatabase, 'works').waitFor();
-    await wayBack.waitFor({ state: 'hidden' });
   });
 
   await step("the DNS panel gives the map's cause, and its repair makes the name resolve", async () => {
@@ -61,7 +58,19 @@ export default async function walk(workbench, step) {
       const map = await topology.locator('#map').boundingBox();
       return red.y >= map.y && red.y + red.height <= map.y + map.height;
     }, 'the red arrow to be in view');
+
+    // The fault has one primary button, and the drawing keeps half of its page.
+    const primary = (frame) => frame.locator('button.primary:visible');
+    await primary(topology).waitFor();
     await workbench.shot('dns-cause');
+    assert.equal((await primary(topology).count()) + (await primary(panel).count()), 1);
+    const { drawing, button, page } = await primary(topology).evaluate((one) => ({
+      drawing: document.querySelector('#map').clientHeight,
+      button: one.getBoundingClientRect().bottom,
+      page: document.querySelector('main').getBoundingClientRect().bottom,
+    }));
+    assert.ok(2 * drawing + 1 >= (await topology.evaluate(() => innerHeight)), `the drawing has ${drawing} pixels`);
+    assert.ok(button <= page, 'the button is out of view');
 
     await panel.getByRole('button', { name: 'Repair demo_go-demo → go-demo-db…' }).click();
     await workbench.pick('Choose a repair', 'Add demo_go-demo-db to the network demo_go-demo');
@@ -96,12 +105,12 @@ export default async function walk(workbench, step) {
     await workbench.quickInput.fill('Swarmscope');
     await workbench.press('Enter');
     const steps = workbench.page.locator('.gettingStartedContainer .getting-started-step');
-    await steps.nth(6).waitFor();
+    await steps.nth(7).waitFor();
     await (await workbench.webview('svg[viewBox="0 0 520 290"]')).locator('svg').waitFor();
     await workbench.shot('walkthrough');
-    const dns = steps.nth(3);
+    const dns = steps.nth(2);
     await dns.click();
-    await dns.locator('.monaco-button', { hasText: 'Ask the DNS' }).click();
+    await dns.locator('.monaco-button', { hasText: 'Ask DNS' }).click();
     await workbench.until(async () => (await dns.locator('.complete').count()) > 0, 'the step to be ticked');
     await workbench.shot('ticked');
   });

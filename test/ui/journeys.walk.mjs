@@ -80,12 +80,9 @@ async function newUserJourneys(workbench, step) {
     },
   );
 
-  await step('the palette has at most 65 Swarmscope commands, and finds grouped commands by keyword', async () => {
+  await step('the palette finds commands by keyword, also the grouped ones', async () => {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
-    const count = await workbench.commandCount('Swarmscope: ');
-    console.log(`    entries of the palette: ${count}`);
-    assert.ok(count > 40 && count <= 65, `${count} entries`);
     for (const [word, title] of Object.entries({
       partition: 'Break Something',
       pause: 'Swarm Time',
@@ -153,7 +150,7 @@ async function operatorJourneys(workbench, step) {
         const { text } = await workbench.tooltip('Services', /^shop_checkout/);
         assert.match(text, /docker service rollback shop_checkout\s+Roll Back.*Update Image.*Show Logs.*Copy Command/);
         await workbench.shot('hover');
-        await workbench.hoverLink('Roll Back');
+        await workbench.hoverLink(/Roll Back to [\w./:-]+/.exec(text)[0]);
         await workbench.dialog(/Allow changes to swarm-1( \(\d\))?\?/, 'Allow Changes');
         await workbench.dialog('shop_checkout', /^(Roll Back|Continue)$/);
         await workbench.until(

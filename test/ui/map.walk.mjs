@@ -107,7 +107,7 @@ async function readSmallMap(workbench, step) {
       ['edge', edgeStack],
       ['shop', appStack('shop', 'back')],
     ]);
-    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+    await workbench.runCommand('Swarmscope: Show Map');
     await counts('works', 3);
     await counts('fails', 1);
 
@@ -180,7 +180,7 @@ async function followChanges(workbench, step) {
   const { page, run, deploy, counts, shots } = mapActions(workbench);
 
   await step('a repair turns the arrow green, and moves no box', async () => {
-    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+    await workbench.runCommand('Swarmscope: Show Map');
     await counts('fails', 1);
     const before = await placesIn(await page());
 

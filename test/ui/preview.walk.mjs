@@ -119,7 +119,7 @@ export default async function walk(workbench, step) {
   });
 
   await step('without a project file, the preview finds the other stacks by itself', async () => {
-    await workbench.runCommand('Swarmscope: Preview Map');
+    await workbench.page.locator('.editor-actions [aria-label^="Preview Map"]').click();
     map = await workbench.webview('#map .box[data-name="shop_cache"]');
     fs.rmSync(path.join(workbench.folder, 'swarmscope.yml'));
 

@@ -13,7 +13,7 @@ export default async function walk(workbench, step) {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await simulateSickSwarm(workbench);
-    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+    await workbench.runCommand('Swarmscope: Show Map');
     const frame = await page();
     const button = frame.getByRole('button', { name: `${sick.length} failing services` });
     await button.waitFor();

@@ -41,6 +41,7 @@ export class Workbench {
    * Starts a server and a browser, opens a copy of a folder, and waits for the workbench.
    * - name: the name of the screenshot folder
    * - folder: the folder to copy and open; examples/talk by default
+   * - copyLike: a path whose name and depth the copy gets, beside its parent; by default the copy is in the system's temporary folder
    * - theme: dark, light or contrast, or any theme by its name
    * - settings, locale, viewport, env: see startServer and startBrowser
    */
@@ -55,10 +56,11 @@ export class Workbench {
     }
   }
 
-  constructor({ name, folder = path.join(repo, 'examples/talk'), theme = 'dark', settings = {}, ...rest }) {
+  constructor({ name, folder = path.join(repo, 'examples/talk'), copyLike, theme = 'dark', settings = {}, ...rest }) {
     this.dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'ui-'));
+    const parent = copyLike ? fs.mkdtempSync(`${path.dirname(copyLike)}-`) : this.dataDir;
     /** The temporary copy of the folder, which the workbench opens. */
-    this.folder = path.join(this.dataDir, path.basename(folder));
+    this.folder = path.join(parent, path.basename(copyLike ?? folder));
     this.#startShots(name);
     fs.cpSync(folder, this.folder, { recursive: true });
     // Quick inputs stay open without the focus, because on a busy machine a webview may take the focus late.
@@ -274,7 +276,7 @@ export class Workbench {
     await this.#server?.stop();
     const logs = path.join(this.dataDir, 'data/logs');
     if (keepLogs && fs.existsSync(logs)) fs.cpSync(logs, path.join(this.shotsDir, 'logs'), { recursive: true });
-    fs.rmSync(this.dataDir, { recursive: true, force: true });
+    for (const made of [path.dirname(this.folder), this.dataDir]) fs.rmSync(made, { recursive: true, force: true });
   }
 
   /** Saves a screenshot as out/shots/<walk>/<nn>-<name>.png. */
@@ -529,14 +531,7 @@ export class Workbench {
   async runCommand(title, row) {
     await this.#inQuickInput('F1', `>${title}`, async (options) => {
       await this.quickRow(new RegExp(`^${loosely(title)}(\\s\\(.*\\))?$`)).click(options);
-      if (!row) return;
-
-      // This list is longer than the screen.
-      if (title === 'Swarmscope: More…') {
-        await this.question('Choose an action', options.timeout);
-        await this.quickInput.fill(row, options);
-      }
-      await this.quickRow(row).click(options);
+      if (row) await this.quickRow(row).click(options);
     });
   }
 

@@ -2,15 +2,17 @@ import type { CommandName } from './commands';
 import { whenDesktop } from './commands';
 import type { Text, Texts } from './text';
 
+interface Button {
+  readonly label: Text;
+  readonly command: CommandName | `workbench.${string}`;
+  /** True if the command opens a tab, which then mustn't cover the walkthrough. */
+  readonly opensTab?: boolean;
+}
+
 interface Step {
   readonly title: Text;
   readonly description: Text;
-  /** The button below the description: a command and its optional argument. */
-  readonly button: {
-    readonly label: Text;
-    readonly command: CommandName | `workbench.${string}`;
-    readonly with?: string;
-  };
+  readonly buttons: readonly Button[];
   readonly alt: Text;
   /** The completion events. Any one of them marks the walkthrough step as done. */
   readonly done: readonly `${'onCommand' | 'onContext'}:${string}`[];
@@ -19,57 +21,97 @@ interface Step {
 
 const onCommand = (...names: CommandName[]) => names.map((name) => `onCommand:swarmscope.${name}` as const);
 
-/** The steps of the walkthrough that VS Code shows after installation. `media/walkthrough` has a picture for each. */
+const showMap: Button = { label: ['Show Map', '显示连接图'], command: 'showConnections', opensTab: true };
+
+/**
+ * The steps of the walkthrough that VS Code shows after installation. The first eight are those of
+ * docs/tutorials/discovery.md. `media/walkthrough` has a picture for each.
+ */
 const steps: Readonly<Record<string, Step>> = {
-  start: {
-    title: ['Start an example', '启动示例'],
+  network: {
+    title: ['Create a network', '创建网络'],
     description: [
-      'Swarmscope simulates a Docker Swarm of three nodes. You don’t need Docker installed. Start a small web app, and see on a map how its services reach each other.',
-      'Swarmscope 模拟一个由三个节点组成的 Docker Swarm，无需安装 Docker。启动一个小型 Web 应用，在连接图中查看各服务如何互相访问。',
+      'Swarmscope simulates a swarm of three nodes, so you don’t need Docker. Create the network ``shop``. It spans all nodes, and the services on it find each other by name.',
+      'Swarmscope 模拟一个由三个节点组成的集群，无需安装 Docker。创建网络 ``shop``。它跨越所有节点，其中的服务通过名称互相发现。',
     ],
-    button: { label: ['Start with an Example', '从示例开始'], command: 'startExample', with: 'demo' },
-    alt: ['Three nodes with tasks of three services on two networks', '三个节点，两个网络中三个服务的任务'],
-    done: onCommand('startExample'),
+    buttons: [{ label: ['Create Network', '创建网络'], command: 'createNetwork' }],
+    alt: ['One network spans three nodes', '一个网络跨越三个节点'],
+    done: onCommand('createNetwork'),
   },
-  scale: {
-    title: ['Scale a service', '伸缩服务'],
+  services: {
+    title: ['Create two services', '创建两个服务'],
     description: [
-      'Choose a service and a number of replicas. The scheduler places each new task on a node that has few tasks.',
-      '选择一个服务和副本数量。调度器会将新任务放到任务较少的节点上。',
+      'Create ``api traefik/whoami:v1.10 -p 8080:80``, and then ``web nginx -e API_URL=http://api``. On the map, a green arrow says that web reaches api.',
+      '先创建 ``api traefik/whoami:v1.10 -p 8080:80``，再创建 ``web nginx -e API_URL=http://api``。连接图中的绿色箭头表示 web 能访问 api。',
     ],
-    button: { label: ['Scale a Service', '伸缩服务'], command: 'scaleService' },
-    alt: ['A service grows from three to six tasks', '服务从三个任务增加到六个'],
-    done: onCommand('scaleService'),
-  },
-  break: {
-    title: ['Break a node', '使节点故障'],
-    description: [
-      'Power a node off. The swarm misses its heartbeats after a few seconds, and starts its tasks on the other nodes.',
-      '关闭一个节点的电源。几秒后集群收不到它的心跳，并在其他节点上启动它的任务。',
-    ],
-    button: { label: ['Power a Node Off', '关闭节点电源'], command: 'powerOffNode' },
-    alt: ['A node fails, and its tasks start on two others', '一个节点故障，其任务在另外两个节点上启动'],
-    done: onCommand('powerOffNode', 'cutNode', 'showExperiments'),
+    buttons: [{ label: ['Create Service', '创建服务'], command: 'createService' }, showMap],
+    alt: ['A green arrow leads from web to api', '绿色箭头从 web 指向 api'],
+    done: onCommand('showConnections'),
   },
   dns: {
-    title: ['Ask the DNS', '查询 DNS'],
+    title: ['Look up the virtual IP', '查询虚拟 IP'],
     description: [
-      'Choose a container and a name. The answer shows the addresses, and each step of the lookup.',
-      '选择一个容器和一个名称。应答会显示地址以及查找的每个步骤。',
+      'Ask for ``api``. The answer is the service’s virtual IP, which passes each connection on to a container.',
+      '查询 ``api``。应答是该服务的虚拟 IP，它会把每个连接转给一个容器。',
     ],
-    button: { label: ['Ask the DNS', '查询 DNS'], command: 'askDns' },
+    buttons: [{ label: ['Ask DNS', '查询 DNS'], command: 'askDns' }],
     alt: ['The name of a service, and the addresses behind it', '服务的名称及其对应的地址'],
     done: onCommand('askDns'),
   },
-  update: {
-    title: ['Plan an update', '规划更新'],
+  scale: {
+    title: ['Scale the service', '伸缩服务'],
     description: [
-      'Preview an update before you apply it: see each task stop and start, and what a broken image would do.',
-      '在更新之前先播放一遍：可以看到每个任务的停止和启动，以及镜像损坏时的结果。',
+      'Scale ``api`` to 3 tasks, each with one container. Its virtual IP stays the same, and ``tasks.api`` lists the tasks’ own addresses.',
+      '将 ``api`` 伸缩到 3 个任务，每个任务有一个容器。它的虚拟 IP 保持不变，而 ``tasks.api`` 会列出各任务自己的地址。',
     ],
-    button: { label: ['Plan an Update', '规划更新'], command: 'showRollout' },
-    alt: ['Four tasks change to a new version one after the other', '四个任务依次更换为新版本'],
-    done: onCommand('showRollout', 'updateImage', 'updateService'),
+    buttons: [{ label: ['Scale Service', '伸缩服务'], command: 'scaleService' }],
+    alt: ['A service grows from one task to three', '服务从一个任务增加到三个'],
+    done: onCommand('scaleService'),
+  },
+  balance: {
+    title: ['Watch the round robin', '观察轮询'],
+    description: [
+      'Run ``curl -s swarm-1:8080 | grep Hostname`` a few times. The three tasks take turns.',
+      '多次运行 ``curl -s swarm-1:8080 | grep Hostname``。三个任务会轮流应答。',
+    ],
+    buttons: [{ label: ['Open Swarm Terminal', '打开 Swarm 终端'], command: 'openSwarmTerminal' }],
+    alt: ['A virtual IP passes six requests to three tasks in turn', '虚拟 IP 将六个请求轮流转给三个任务'],
+    done: onCommand('openSwarmTerminal', 'sendHttp'),
+  },
+  update: {
+    title: ['Roll out an update', '执行滚动更新'],
+    description: [
+      'Update ``api`` to ``traefik/whoami:v1.11``. A picture shows how new tasks replace the old ones, one at a time. Its button rolls the update back.',
+      '将 ``api`` 更新为 ``traefik/whoami:v1.11``。图中会显示新任务如何逐个替换旧任务。图下方的按钮可以回滚此更新。',
+    ],
+    buttons: [{ label: ['Update Image', '更新镜像'], command: 'updateImage' }],
+    alt: ['Tasks change to a new version one after the other', '任务依次更换为新版本'],
+    done: onCommand('showRollout', 'updateImage'),
+  },
+  gossip: {
+    title: ['Cut a node off', '切断一个节点'],
+    description: [
+      'Nodes tell each other about their tasks by gossip. Block the gossip of ``swarm-3``, scale ``api`` to 5, and compare the nodes: each side misses the other’s new tasks. After healing, they agree again within a minute or two.',
+      '节点通过 gossip 互相告知各自的任务。阻断 ``swarm-3`` 的 gossip，将 ``api`` 伸缩到 5，然后比较各节点：双方都不知道对方的新任务。恢复后，它们会在一两分钟内重新一致。',
+    ],
+    buttons: [
+      { label: ['Cut Node Off', '切断节点'], command: 'cutNode' },
+      { label: ['Scale Service', '伸缩服务'], command: 'scaleService' },
+      { label: ['Compare Nodes', '比较各节点'], command: 'compareNodes', opensTab: true },
+      { label: ['Heal Everything', '全部恢复'], command: 'healAll' },
+    ],
+    alt: ['A node that is cut off knows other tasks', '被切断的节点知道的任务不同'],
+    done: onCommand('healAll'),
+  },
+  connection: {
+    title: ['Break a connection, and repair it', '中断并修复连接'],
+    description: [
+      'Update ``web``, and untick ``shop`` under Networks. The arrow on the map turns red, because the two services share no network. The button below it repairs that.',
+      '更新 ``web``，在“网络”中取消勾选 ``shop``。连接图中的箭头会变红，因为两个服务没有共同的网络。下方的按钮可以修复它。',
+    ],
+    buttons: [{ label: ['Update Service', '更新服务'], command: 'updateService' }, showMap],
+    alt: ['A red arrow between two services that share no network', '没有共同网络的两个服务之间的红色箭头'],
+    done: onCommand('updateService'),
   },
   lesson: {
     title: ['Take a lesson', '学习课程'],
@@ -77,9 +119,19 @@ const steps: Readonly<Record<string, Step>> = {
       'Eleven short lessons explain swarms, starting with your first service. Each step is ticked when your swarm meets its goal.',
       '十一个简短的课程从第一个服务开始讲解集群。当您的集群符合步骤的要求时，该步骤会打勾。',
     ],
-    button: { label: ['Start a Lesson', '开始课程'], command: 'startLesson' },
+    buttons: [{ label: ['Start a Lesson', '开始课程'], command: 'startLesson' }],
     alt: ['A lesson whose first two steps are ticked', '前两个步骤已打勾的课程'],
     done: onCommand('startLesson'),
+  },
+  break: {
+    title: ['Try an experiment', '尝试实验'],
+    description: [
+      'Lose a worker, stop the leader or roll out a bad image, and watch how the swarm recovers.',
+      '让工作节点掉线、停止领导节点或发布有问题的镜像，观察集群如何恢复。',
+    ],
+    buttons: [{ label: ['Guided Experiments', '引导式实验'], command: 'showExperiments' }],
+    alt: ['A node fails, and its tasks start on two others', '一个节点故障，其任务在另外两个节点上启动'],
+    done: onCommand('powerOffNode', 'showExperiments'),
   },
   stack: {
     title: ['Check your own stack file', '检查您自己的堆栈文件'],
@@ -87,7 +139,7 @@ const steps: Readonly<Record<string, Step>> = {
       'Open a Compose file. Swarmscope underlines everything that a swarm ignores or refuses. Press *Run It Here* above `services:` to start the stack on the simulated swarm.',
       '打开一个 Compose 文件。Swarmscope 会标出集群忽略或拒绝的所有内容。按 `services:` 上方的*在此运行*，在模拟集群上启动该堆栈。',
     ],
-    button: { label: ['Open a Stack File', '打开堆栈文件'], command: 'workbench.action.files.openFile' },
+    buttons: [{ label: ['Open a Stack File', '打开堆栈文件'], command: 'workbench.action.files.openFile' }],
     alt: ['A stack file with a warning', '带有警告的堆栈文件'],
     done: ['onContext:swarmscope.stackFile == own', ...onCommand('planStack', 'runHere')],
   },
@@ -97,12 +149,17 @@ const steps: Readonly<Record<string, Step>> = {
       'The same views work on a real swarm. Choose a Docker context, or enter an address. Swarmscope changes it only when you tell it to.',
       '相同的视图也适用于真实集群。选择一个 Docker 上下文或输入地址。只有在您要求时，Swarmscope 才会更改它。',
     ],
-    button: { label: ['Connect to a Real Swarm', '连接到真实集群'], command: 'connectReal' },
+    buttons: [{ label: ['Connect to a Real Swarm', '连接到真实集群'], command: 'connectReal' }],
     alt: ['The editor is connected to three servers', '编辑器连接到三台服务器'],
     done: onCommand('connectReal'),
     when: whenDesktop,
   },
 };
+
+function buttonLink({ label, command, opensTab }: Button, language: 0 | 1): string {
+  const id = command.startsWith('workbench.') ? command : `swarmscope.${command}`;
+  return `[${label[language]}](command:${opensTab ? 'toSide:' : ''}${id})`;
+}
 
 export function walkthroughs(texts: Texts) {
   return [
@@ -110,18 +167,16 @@ export function walkthroughs(texts: Texts) {
       id: 'start',
       title: texts.add('walkthrough', ['Get Started with Swarmscope', 'Swarmscope 入门']),
       description: texts.add('walkthrough.description', [
-        'Run a swarm in the editor, break it, and understand it.',
-        '在编辑器中运行集群、制造故障并理解它。',
+        'Learn in ten minutes how the services of a swarm find each other.',
+        '用十分钟了解集群中的服务如何互相发现。',
       ]),
-      steps: Object.entries(steps).map(([id, { title, description, button, alt, done, when }]) => {
-        const command = button.command.startsWith('workbench.') ? button.command : `swarmscope.${button.command}`;
-        const argument = button.with === undefined ? '' : `?${encodeURIComponent(JSON.stringify(button.with))}`;
-        const withButton = (language: 0 | 1) =>
-          `${description[language]}\n[${button.label[language]}](command:${command}${argument})`;
+      steps: Object.entries(steps).map(([id, { title, description, buttons, alt, done, when }]) => {
+        const withButtons = (language: 0 | 1) =>
+          [description[language], ...buttons.map((button) => buttonLink(button, language))].join('\n');
         return {
           id,
           title: texts.add(`walkthrough.${id}`, title),
-          description: texts.add(`walkthrough.${id}.description`, [withButton(0), withButton(1)]),
+          description: texts.add(`walkthrough.${id}.description`, [withButtons(0), withButtons(1)]),
           media: { svg: `media/walkthrough/${id}.svg`, altText: texts.add(`walkthrough.${id}.picture`, alt) },
           completionEvents: done,
           ...(when !== undefined && { when }),

@@ -83,7 +83,10 @@ export function registerPreview(app: App, documents: StackDocuments, checks: Sta
       return false;
     }
 
-    await vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
+    // A stack file stays in view, so that the map can switch to it.
+    const edited = vscode.window.activeTextEditor?.document;
+    const beside = edited !== undefined && documents.isStackDocument(edited);
+    await vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections', beside });
     // The swarm's map takes the place of the files' map. Only a preview beside its file stays.
     if (source || open?.subject.isProject) open?.tab.dispose();
     return true;

@@ -1,4 +1,5 @@
 import { t } from '../model/l10n';
+import { termHovers } from '../model/terms';
 import { mapStrings } from './map/map-strings';
 
 /** Returns the topology's translated texts. The webview fills in placeholders such as `{0}`. */
@@ -51,6 +52,9 @@ export function pageStrings(): Record<string, string> {
     stopping: t('Stopping'),
     failures: t('earlier failures: {0}', '{0}'),
     mesh: t('routing mesh'),
+    taskHover: termHovers.task(),
+    ingressHover: termHovers.ingress(),
+    meshHover: termHovers.routingMesh(),
     encrypted: t('encrypted'),
     internal: t('internal'),
     publishedPorts: t('published ports'),

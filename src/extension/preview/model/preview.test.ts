@@ -51,6 +51,13 @@ describe("the preview's trial", () => {
     expect(results(await previewOf({ 'shop.yml': shop('front, back') }))).toEqual(['cache works shop.yml:4']);
   });
 
+  it('its boxes have their networks, and are marked as planned', async () => {
+    expect(previewMap(await previewOf({ 'shop.yml': shop('front') })).services).toMatchObject([
+      { name: 'shop_cache', networks: ['shop_back'], state: { isPlanned: true } },
+      { name: 'shop_web', networks: ['shop_front'], state: { isPlanned: true } },
+    ]);
+  });
+
   it.each(['{}', '{external: true}'])(
     'a proxy that crashes for a lost network keeps its arrows (front: %s)',
     async (front) => {

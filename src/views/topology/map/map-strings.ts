@@ -1,4 +1,5 @@
 import { t } from '../../model/l10n';
+import { termHovers } from '../../model/terms';
 
 /** Returns the map's translated texts. Results, changes and kinds of boxes are their own keys. */
 export function mapStrings(): Record<string, string> {
@@ -8,6 +9,7 @@ export function mapStrings(): Record<string, string> {
     connectionCounts: t('{0} connections', '{0}'),
     works: t('works'),
     'partly checked': t('partly checked'),
+    partlyCheckedHover: termHovers.partlyChecked(),
     'not checked': t('not checked'),
     fails: t('fails'),
     new: t('new'),

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { inVariable } from '../../../formats/place';
 import type { Result } from '../../../trials/connections/connection';
+import type { MapService } from '../../../trials/connections/map/connection-map';
 import { connectionMap } from '../../../trials/connections/map/connection-map';
 import type { Rect } from '../picture/arrangement';
 import type { ShownConnection, ToPage } from '../protocol';
@@ -9,9 +10,10 @@ import { untriedCode } from '../protocol';
 import { layOutMap } from './layout';
 import { MapHost } from './map-host';
 import { MapModel } from './map-model';
+import { networkID, partOnNetwork } from './networks';
 import { overlaps } from './place';
 import { connectionProblems } from './problems';
-import { estimateWidth } from './sizes';
+import { estimateWidth, placeTags } from './sizes';
 import { staticMapSvg } from './static-map';
 
 const room = { width: 1_000, height: 550 };
@@ -192,6 +194,59 @@ describe('the parts of a map', () => {
       'data-name="s0_v0" data-red',
     ]);
   });
+});
+
+describe('networks', () => {
+  const services = [
+    { name: 'a_web', stack: 'a', networks: ['a_default', 'a_back', 'edge'] },
+    { name: 'a_db', stack: 'a', networks: ['a_back'] },
+    { name: 'b_web', stack: 'b', networks: ['b_default', 'edge'] },
+    { name: 'alone', networks: [] },
+  ];
+  const open = (listed: readonly MapService[] = services) => {
+    const model = new MapModel((name) => name, estimateWidth);
+    model.update([], listed);
+    return model;
+  };
+
+  it('draws services without connections, and shortens only the names that stay distinct', () => {
+    const { map, layout } = open().arrange(room);
+    const labels = Object.fromEntries(map.boxes.map(({ name, networks }) => [name, networks?.map((tag) => tag.label)]));
+
+    expect(layout.boxes).toHaveLength(4);
+    expect(labels).toEqual({
+      a_web: ['a_default', 'back', 'edge'],
+      a_db: ['back'],
+      b_web: ['b_default', 'edge'],
+      alone: [],
+    });
+  });
+
+  it('finds the members of a network, also inside a folded stack', () => {
+    const model = open();
+    expect(model.membersOf(networkID('edge')).map(({ name }) => name)).toEqual(['a_web', 'b_web']);
+    expect(model.membersOf(networkID('back'))).toEqual([]);
+
+    model.setFolded('stack a', true);
+    expect([...partOnNetwork(model.arrange(room).map, 'a_back')]).toEqual(['stack a']);
+  });
+
+  it('counts the networks that have no room in a box', () => {
+    const [box] = open([{ name: 'proxy', networks: range(20).map((index) => `n${index}`) }]).withStates().boxes;
+    expect(placeTags(box!, estimateWidth).map(({ label }) => label)).toEqual(['n0', 'n1', '+18']);
+  });
+});
+
+it('sends new services without waiting for their connections, and unchanged ones not again', () => {
+  const sent: ToPage[] = [];
+  const host = new MapHost((message) => sent.push(message));
+  const connections: never[] = [];
+  host.show({ connections, services: [], isPending: true });
+  sent.length = 0;
+
+  host.show({ connections, services: servicesOf(2), isPending: true });
+  host.show({ connections, services: servicesOf(2), isPending: true });
+  expect(sent).toEqual([{ kind: 'map', state: { isPending: true }, services: servicesOf(2) }]);
 });
 
 it("keeps users' names as text in the map's SVG", () => {

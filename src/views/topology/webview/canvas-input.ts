@@ -5,7 +5,7 @@ import type { TopologyGraph } from '../model/topology-graph';
 import type { Direction, HitArea } from '../picture/hit-areas';
 import { nextHitArea } from '../picture/hit-areas';
 import type { Drop, FromPage } from '../protocol';
-import { ariaLabelOf, describeDiagramObject } from './labels';
+import { ariaLabelOf, describeDiagramObject, termsOfDiagramObject } from './labels';
 import type { TopologyCanvas } from './topology-canvas';
 
 const directions: Readonly<Record<string, Direction>> = {
@@ -311,7 +311,8 @@ export class CanvasInput {
 
   #showTip(key: number, event: PointerEvent): void {
     const { name, facts } = describeDiagramObject(this.#options.graph(), key);
-    this.#tip.replaceChildren(make('strong', '', name), make('span', '', facts.join(' · ')));
+    const terms = termsOfDiagramObject(this.#options.graph(), key).map((text) => make('small', '', text));
+    this.#tip.replaceChildren(make('strong', '', name), make('span', '', facts.join(' · ')), ...terms);
     this.#tip.hidden = false;
     const { offsetWidth, offsetHeight } = this.#tip;
     const x = Math.min(event.clientX + 14, window.innerWidth - offsetWidth - 6);

@@ -83,6 +83,12 @@ export function describeDiagramObject(
   return { name: network.name, facts: [network.driver, network.subnet, ...more].filter(Boolean) };
 }
 
+/** Returns the sentences that explain the terms in an object's tooltip. */
+export function termsOfDiagramObject(graph: TopologyGraph, key: number): string[] {
+  if (graph.networks.get(key)?.ingress) return [say('ingressHover'), say('meshHover')];
+  return graph.tasks.has(key) && !graph.isContainer(key) ? [say('taskHover')] : [];
+}
+
 /** Returns the text that a screen reader announces for an object. */
 export function ariaLabelOf(graph: TopologyGraph, key: number): string {
   const kind = graph.isContainer(key)

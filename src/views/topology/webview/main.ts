@@ -252,6 +252,7 @@ function updateTables(): void {
     countText(graph.tasks.size - containers),
     ...(containers > 0 ? [containersText(containers)] : []),
   ].join(' · ');
+  element('counts').title = say('taskHover');
   if (view !== 'table') return;
 
   tables.show(graph, fits, selected);

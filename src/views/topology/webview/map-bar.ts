@@ -91,7 +91,7 @@ export class MapBar {
       sample.setAttribute('aria-hidden', 'true');
 
       button.hidden = count === 0 && status !== chosen;
-      button.title = say('legend');
+      button.title = status === 'partly checked' ? `${say('partlyCheckedHover')}\n${say('legend')}` : say('legend');
       button.setAttribute('aria-pressed', String(status === chosen));
       button.replaceChildren(sample, `${say(status)} `, make('strong', '', String(count)));
     }

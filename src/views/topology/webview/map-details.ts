@@ -23,6 +23,7 @@ export const worstFirst = <T>(items: readonly T[], statusOfItem: (item: T) => Ar
 function statusBadge(status: ArrowStatus): HTMLElement {
   const badge = make('span', 'status', say(status));
   badge.dataset.status = status;
+  if (status === 'partly checked') badge.title = say('partlyCheckedHover');
   return badge;
 }
 
