@@ -546,16 +546,6 @@ export class Workbench {
     return titles.map((title) => title.replace(/\s+/g, ' ').trim());
   }
 
-  /** Returns the number of commands that the palette offers for a search text, including those scrolled out of view. */
-  async commandCount(text) {
-    const count = await this.#inQuickInput('F1', `>${text}`, async (options) => {
-      await this.quickRow(pattern(text.trim())).waitFor(options);
-      return this.quick.locator('.monaco-list-row').first().getAttribute('aria-setsize');
-    });
-    await this.press('Escape');
-    return Number(count);
-  }
-
   /** Waits for an input box or quick pick with this text in its title, prompt or placeholder. */
   async question(text, timeout) {
     const inText = this.quick.filter({ hasText: pattern(text) });
