@@ -1,7 +1,7 @@
 // Decides whether a diagnosis still describes the swarm that the editor shows.
-import type { Finding, Observation } from '../../diagnosis';
-import { probeLabel } from '../../diagnosis/rules/leftovers';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import { hostnameOf } from '../../observation/finding';
+import { probeLabel } from '../../observation/probed';
 import type { ClusterModel } from '../../views/model/cluster-model';
 import { observationOf } from '../../views/model/health';
 import { t } from '../../views/model/l10n';
@@ -48,13 +48,13 @@ export class ReportWatch {
   constructor(
     private readonly model: ClusterModel,
     swarm: Observation,
-    findings: readonly Finding[],
+    findings: readonly SwarmProblem[],
   ) {
     this.#examined = statesOf(swarm);
 
     const all = [...this.#examined.services.keys()];
     const problems = findings.filter(({ severity }) => severity === 'error');
-    this.#troubled = new Set(problems.flatMap(({ services = all }) => services));
+    this.#troubled = new Set(problems.flatMap(({ serviceIDs = all }) => serviceIDs));
   }
 
   /** Returns a sentence about a difference between the report and the model, if there is one. */

@@ -1,7 +1,8 @@
 import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
+import { describeDefaultedValue } from '../../rules/variables/defaulted-value';
 import type { LoadedStack } from '../../stack';
-import type { defaultedValues } from '../../trials/plan/unset-variables';
+import { findDefaultedValues } from '../../stack/change/unset-uses';
 import { unsetVariables } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { StackVariables, SwarmIdentity, Variables } from '../stack-files/variables';
@@ -106,7 +107,7 @@ export async function settleVariables(
   store: StackVariables,
   stack: StackSource,
   swarm: SwarmIdentity,
-  defaultedIn: (loaded: LoadedStack, env: Variables['env']) => Promise<ReturnType<typeof defaultedValues>>,
+  defaultedIn: (loaded: LoadedStack, env: Variables['env']) => Promise<ReturnType<typeof findDefaultedValues>>,
 ): Promise<Variables | undefined> {
   for (;;) {
     const variables = await store.of(stack, swarm);
@@ -133,7 +134,7 @@ export async function settleVariables(
       ...(unset.length > 0
         ? [t('An unset variable becomes empty on the real swarm. docker stack deploy doesn’t read .env.')]
         : []),
-      ...defaulted.map(({ message }) => formatMessage(message, t)),
+      ...defaulted.map(({ variable, places }) => formatMessage(describeDefaultedValue(variable, places), t)),
       title,
     ].join('\n\n');
     const [text, more] = problem ? [problem, title] : [question, detail];

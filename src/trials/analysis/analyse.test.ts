@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { gateOf, isBlocking } from '../../problems/gate';
+import { isBlocking } from '../../problems/gate';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
 import type { OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { silenceConnections } from '../doctor/silences';
-import { problemsOfPlan } from '../problems/of-plan';
+import { planData } from '../report/plan-json';
 import { analyse } from './analyse';
 import type { Analysis, AnalysisRequest } from './analysis';
+import { silenceConnections } from './project-silences';
 
 type Files = Record<string, string>;
 const trial = { host: nodeTimers, listsConnections: true };
@@ -39,8 +39,8 @@ async function swarmWith(texts: Files) {
 
 const blocking = ({ stacks }: Analysis) =>
   stacks
-    .flatMap(({ plan }) => problemsOfPlan(plan!))
-    .filter((problem) => isBlocking(problem, gateOf({ failOn: 'harm' })))
+    .flatMap(({ plan }) => plan!.problems)
+    .filter((problem) => isBlocking(problem, { failOn: 'harm', accept: [] }))
     .map(({ code }) => code);
 
 const shop = (network: string, comment = '') => ({
@@ -64,7 +64,9 @@ describe('silencing', () => {
       await analysed({ ...shop('front'), 'swarmscope.yml': `ignore: [${code}]` }),
     ]) {
       expect(blocking(result)).toEqual([]);
-      expect(result.stacks).toMatchObject([{ plan: { silencedCount: 1 }, silenced: [{ code: 'no-shared-network' }] }]);
+      expect(result.stacks).toMatchObject([
+        { plan: { silenced: { length: 1 } }, silenced: [{ code: 'no-shared-network' }] },
+      ]);
       expect(result.trial?.connections).toMatchObject({ connections: [], silencedCount: 1 });
     }
   });
@@ -72,7 +74,7 @@ describe('silencing', () => {
   it('another code silences nothing', async () => {
     const result = await analysed(shop('front', '# swarmscope-ignore-line port-not-served'));
     expect(blocking(result)).toEqual(['broken-connection']);
-    expect(result.stacks[0]?.plan?.silencedCount).toBeUndefined();
+    expect(planData(result.stacks[0]!.plan!).silencedCount).toBeUndefined();
   });
 
   it('never hides harm to a connection that works today', async () => {
@@ -82,7 +84,7 @@ describe('silencing', () => {
     ]);
 
     const { stacks } = await analysed(edited, { cluster: await swarmWith(shop('front')) });
-    expect(stacks[0]?.plan).toMatchObject({ brokenConnections: [], silencedCount: 1 });
+    expect(planData(stacks[0]!.plan!)).toMatchObject({ brokenConnections: [], silencedCount: 1 });
   });
 
   it('passes a new service that fails, but not a running one that the change stops', async () => {
@@ -102,7 +104,7 @@ describe('silencing', () => {
   it('never hides data that stays behind', async () => {
     const cluster = await swarmWith({ 'shop/stack.yml': ledger('rows') });
     const result = await analysed({ 'shop/stack.yml': ledger('fresh') }, { cluster, ignore: ['data-left-behind'] });
-    expect(result.stacks[0]?.plan?.leftData?.[0]?.fix).toContain('Keep mounting shop_rows');
+    expect(planData(result.stacks[0]!.plan!).leftData?.[0]?.fix).toContain('Keep mounting shop_rows');
     expect(blocking(result)).toEqual(['data-left-behind']);
   });
 });
@@ -191,7 +193,10 @@ describe('a mounted path of Windows', () => {
   const mounting = (path: string) => ({
     'shop/stack.yml': `services: {app: {image: "nginx:1.27", volumes: ['${path}:/srv'], deploy: {replicas: 1}}}`,
   });
-  const doubtsOf = ({ stacks }: Analysis) => stacks[0]?.plan?.notChecked?.map(({ message }) => message).join();
+  const doubtsOf = ({ stacks }: Analysis) =>
+    planData(stacks[0]!.plan!)
+      .notChecked?.map(({ message }) => message)
+      .join();
 
   it('is a doubt on an invented swarm', async () => {
     const analysis = await analysed(mounting('C:\\data'));
@@ -225,6 +230,7 @@ it('a named stack is tried beside those that can affect it, and those that these
     'needed/stack.yml': file('c: {image: nginx}', 'networks: {default: {name: shared}}'),
     'subnet/stack.yml': file('d: {image: nginx, cpus: 1}', subnet(9)),
     'apart/stack.yml': file('e: {image: nginx, ports: ["81"]}'),
+    'deploy.sh': ['own', 'port', 'subnet'].map((name) => `docker stack deploy -c ${name}/stack.yml ${name}`).join('\n'),
   };
   const { trial, stacks } = await analysed(texts, {}, { files: ['/repo/own/stack.yml'] });
 
@@ -232,35 +238,11 @@ it('a named stack is tried beside those that can affect it, and those that these
   expect(stacks[0]?.plan?.assumed?.join()).toContain('the stack subnet is absent');
 });
 
-describe('a neighbour with the port of a named stack', () => {
-  const web = 'web: {image: nginx, ports: ["90:80"]}';
-  const own = file(web, 'networks: {default: {name: shared}}');
-  const deploy = 'docker stack deploy -c own/stack.yml own\ndocker stack deploy -c other/stack.yml other';
-  const planned = (texts: Files) =>
-    analysed({ 'own/stack.yml': own, ...texts }, {}, { files: ['/repo/own/stack.yml'] });
-
-  it('is only mentioned if that is all they share', async () => {
-    const { trial, stacks } = await planned({ 'other/stack.yml': file(web) });
-
-    expect(trial?.completed.map(({ stack }) => stack)).toEqual(['own']);
-    expect(stacks[0]?.plan?.assumed).toEqual([
-      '# the stacks own and other never run together, because both publish port 90',
-    ]);
-  });
-
-  it.each<[string, Files]>([
-    ['they share a network', { 'own/stack.yml': file(web, joins('x')), 'other/stack.yml': file(web, joins('x')) }],
-    ['a script deploys both', { 'other/stack.yml': file(web), 'deploy.sh': deploy }],
-  ])('is deployed if %s', async (_, texts) => {
-    expect((await planned(texts)).trial?.completed).toHaveLength(2);
-  });
-});
-
 it('only the connection to a container’s name fails for it', async () => {
   const app = 'app: {image: nginx, environment: [A_URL=http://store:80, B_URL=http://other:80]}';
   const { stacks } = await analysed({ 'stack.yml': file(`${app}, db: {image: nginx, container_name: store}`) });
 
-  expect(stacks[0]?.plan?.brokenConnections?.map(({ host }) => host)).toEqual(['store']);
+  expect(planData(stacks[0]!.plan!).brokenConnections?.map(({ host }) => host)).toEqual(['store']);
 });
 
 it('a wrong port is reported in the line of its own variable', async () => {
@@ -347,7 +329,7 @@ it('two stacks with one port get a warning as alternatives', async () => {
   const publishing = (name: string) => file(`${name}: {image: nginx, ports: ["80:80"]}`);
   const { stacks } = await analysed({ 'a/stack.yml': publishing('a'), 'b/stack.yml': publishing('b') });
 
-  expect(stacks.map(({ plan }) => plan?.warnings?.map(({ code }) => code) ?? [])).toEqual([[], ['rival-stacks']]);
+  expect(stacks.map(({ plan }) => planData(plan!).warnings.map(({ code }) => code))).toEqual([[], ['rival-stacks']]);
 });
 
 it('a neighbour whose variables can’t be read is absent, and a reported stack is unread', async () => {

@@ -1,8 +1,12 @@
 // Words what a change does to tasks and managers.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { PlannedRollout } from '../../observation/rollout';
+import type { Problem } from '../../problems/problem';
+import { staleProxy } from '../../rules/updates/stale-proxy';
+import { updateOutage } from '../../rules/updates/update-outage';
 import { describeBriefOutage, outagesOf } from '../plan/outages';
-import type { Plan, PlannedRollout, PlanWarning } from '../plan/plan';
+import type { JudgedPlan, Plan } from '../plan/plan';
 
 const startsTasks = ({ tasks }: PlannedRollout): boolean =>
   tasks.some(({ states }) => states.length > 1 && states[0]?.state !== 'running');
@@ -30,12 +34,12 @@ interface BriefOutage {
   readonly service: string;
   readonly text: Message;
   /** The plan's warning that names the next step towards no outage. */
-  readonly advice: PlanWarning | undefined;
+  readonly advice: Problem | undefined;
 }
 
 /** Returns the outages that end by themselves, the longest first. */
-export function briefOutages(plan: Plan): BriefOutage[] {
-  const steps = plan.warnings?.filter(({ code }) => code === 'stale-proxy' || code === 'update-outage');
+export function briefOutages(plan: JudgedPlan): BriefOutage[] {
+  const steps = plan.problems.filter(({ code }) => code === staleProxy.code || code === updateOutage.code);
 
   return outagesOf(plan)
     .filter(({ milliseconds }) => milliseconds !== undefined)
@@ -43,7 +47,7 @@ export function briefOutages(plan: Plan): BriefOutage[] {
     .map((outage) => ({
       service: outage.service,
       text: describeBriefOutage(outage),
-      advice: steps?.find(({ services }) => services?.includes(outage.service)),
+      advice: steps.find(({ services }) => services?.includes(outage.service)),
     }));
 }
 

@@ -3,7 +3,8 @@ import { groupBy } from '../../../formats/collections';
 import type { FileLine } from '../../../formats/file-line';
 import { fileLineText } from '../../../formats/file-line';
 import type { UnreadStack } from '../../../trials/complete/repository/complete-stacks';
-import type { PlanFailure } from '../../../trials/plan/plan';
+import { failureData } from '../../../trials/report/plan-json';
+import { editorText } from '../../../views/model/editor-text';
 import { engineWords } from '../../../views/model/forms/plain-words';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
@@ -23,7 +24,8 @@ const pathEnd = /(?:[^/\\]+[/\\])?[^/\\]*$/;
 export const supplyAction = (index: number): string => `supply ${index}`;
 
 export function previewMap(preview: Preview): MapContent {
-  const { connections, services, failures, refused, own, engine, serviceLines, stackLines } = preview;
+  const failures = preview.failures.map((failure) => failureData(failure, editorText));
+  const { connections, services, refused, own, engine, serviceLines, stackLines } = preview;
   const lines = problemLines(preview);
   const linked = (problem: MapProblem, at: FileLine | undefined): MapProblem => ({
     ...problem,
@@ -53,6 +55,8 @@ export function previewMap(preview: Preview): MapContent {
     engine,
   };
 }
+
+type PlanFailure = ReturnType<typeof failureData>;
 
 const reasonOf = ({ evidence, message }: PlanFailure): string => evidence.at(-1) ?? message;
 

@@ -1,4 +1,5 @@
 import { closestSpelling } from '../../../formats/spelling';
+import type { Report } from '../../../rules/check/report';
 import { imageProblem } from '../../deploy/image';
 import { editFix, replacementFix } from '../../fixes/fix';
 import { undeclaredNetworkFixes } from '../../fixes/misspelt-networks';
@@ -7,7 +8,6 @@ import { isList } from '../../yaml/values';
 import { changePartTo } from '../change-to';
 import type { Fix } from '../diagnostic';
 import { say } from '../diagnostic';
-import type { Report } from '../report';
 import type { StackView } from '../stack-view';
 
 type Section = 'networks' | 'volumes' | 'secrets' | 'configs';
