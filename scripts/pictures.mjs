@@ -1,5 +1,5 @@
 // Takes all pictures of the README and the manual in the real workbench, and writes them to docs/pictures.
-//   npm run package && node scripts/pictures.mjs [tutorials | repository]
+//   npm run package && node scripts/pictures.mjs [tutorial | example | repository]
 // It needs pngquant, which reduces the colours, because the pictures are part of the extension's package.
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -7,11 +7,13 @@ import path from 'node:path';
 import { exitOnSignals, installHost } from '../test/host/host.mjs';
 import { applyEdit, tutorialSteps } from '../test/tutorial-steps.mjs';
 import { runWalk } from '../test/ui/run-walk.mjs';
-import followTutorial, { arrow, options } from '../test/ui/tutorial.walk.mjs';
+import { arrow, followTutorial, options as tutorialOptions } from '../test/ui/tutorial.walk.mjs';
 import { root } from './lib.mjs';
 
 const target = path.join(root, 'docs/pictures');
 const maxKilobytes = 450;
+
+const options = { viewport: tutorialOptions.viewport };
 
 const editors = '.part.editor';
 const lastGroup = '.editor-group-container >> nth=-1';
@@ -21,7 +23,9 @@ const lastGroup = '.editor-group-container >> nth=-1';
  * drag the part's edge by so many pixels, and `cut` leaves out its empty rest.
  */
 const frames = {
-  example: { part: '.monaco-workbench' },
+  'two-services': { part: lastGroup, window: { height: 520 } },
+  rollout: { part: lastGroup, cut: { height: 440 } },
+  'no-network': { part: lastGroup, window: { height: 620 } },
   trees: { part: '.part.sidebar', window: { height: 600 } },
   'map-arrow': { part: lastGroup, window: { width: 2150, height: 800 } },
   dns: { part: '.part.panel', cut: { height: 216 } },
@@ -72,10 +76,47 @@ async function openAlone(workbench, file) {
   await workbench.openFile(file);
 }
 
-async function tutorials(workbench, step) {
-  await followTutorial(workbench, step, (name) => takePicture(workbench, name));
+const tutorial = (workbench, step) =>
+  followTutorial(workbench, step, (name) => name in frames && takePicture(workbench, name));
+
+async function example(workbench, step) {
+  const lens = (hasText) => workbench.page.locator('.codelens-decoration a', { hasText }).click();
+
+  await step("the example's broken connection", async () => {
+    await workbench.openContainer('Swarmscope');
+    await workbench.welcomeButton('Services', 'Start with an Example');
+    await workbench.row('Services', /^demo.*13\/13/);
+    await lens('Break a connection');
+    await workbench.row('Services', /can.t reach go-demo-db/);
+    await takePicture(workbench, 'trees');
+
+    const broken = arrow('fails', 'go-demo-db');
+    const map = await workbench.webview(broken);
+    await map.locator(`${broken} text`).first().click();
+    await map.locator('#details .repair button').waitFor();
+    await takePicture(workbench, 'map-arrow');
+    await lens('Reconnect go-demo-db');
+    await workbench.webview(arrow('works', 'go-demo-db'));
+  });
+
+  await step('the DNS panel and the terminal', async () => {
+    await workbench.rowAction('Services', /^go-demo(?!-db)/, 'Ask DNS');
+    await workbench.webview('#summary:has-text("5 tasks")');
+    await takePicture(workbench, 'dns');
+
+    await workbench.runCommand('Swarmscope: Open Swarm Terminal');
+    await workbench.terminalShows(/of the simulated swarm[\s\S]*\$$/);
+    for (const line of ['drls', 'drvip demo_go-demo', 'curl swarm-1/demo/hello']) {
+      await workbench.terminalType(line);
+      await workbench.terminalShows(new RegExp(`${line}\\n[\\s\\S]*\\$$`));
+    }
+    await takePicture(workbench, 'terminal');
+    await workbench.runCommand('View: Toggle Panel Visibility');
+  });
 
   await step('the snippets', async () => {
+    const notes = tutorialSteps('discovery').find(({ file }) => file);
+    applyEdit(workbench.folder, notes);
     await openAlone(workbench, 'notes-stack.yml');
     await workbench.goTo(3);
     await workbench.press('End', 'Enter');
@@ -101,7 +142,7 @@ async function tutorials(workbench, step) {
     await openAlone(workbench, 'shop/stack.yml');
     fs.rmSync(path.join(workbench.folder, 'notes-stack.yml'));
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
-    await workbench.runCommand('Swarmscope: Preview Map');
+    await workbench.page.locator('.editor-actions [aria-label^="Preview Map"]').click();
     await workbench.webview(arrow('fails', 'traefik'));
     await takePicture(workbench, 'repository');
   });
@@ -128,7 +169,7 @@ async function repository(workbench, step) {
     await workbench.notification('After this change');
     await workbench.runCommand('View: Close All Editors');
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
-    await workbench.runCommand('Swarmscope: Show Map of the Swarm');
+    await workbench.runCommand('Swarmscope: Show Map');
     await workbench.webview(arrow('fails', 'cache'));
     await takePicture(workbench, 'map');
   });
@@ -161,7 +202,8 @@ const settings = {
   'editor.occurrencesHighlight': 'off',
 };
 const series = [
-  { walk: tutorials, folder: emptyFolder, settings },
+  { walk: tutorial, ...tutorialOptions, settings },
+  { walk: example, folder: emptyFolder, settings },
   {
     walk: repository,
     folder: path.join(root, 'examples/repository'),

@@ -100,7 +100,7 @@ function paletteActions(workbench) {
     },
     async compareNodes() {
       await run('Compare Nodes');
-      return workbench.webview('td:has-text("≠")');
+      return workbench.webview('li:has-text("has no record of")');
     },
     async heal(page) {
       await run('Heal Everything');
@@ -140,7 +140,8 @@ async function connectServices(workbench, step, look) {
 
   await step('the first screen shows the tutorial beside the nodes', async () => {
     await workbench.row(named('Nodes'), 'swarm-3');
-    await tutorial();
+    const isLoaded = (picture) => picture.naturalWidth > 0;
+    await workbench.until(async () => (await tutorial()).locator('img').last().evaluate(isLoaded), 'the pictures');
     await look('first-screen');
   });
 
@@ -195,7 +196,7 @@ async function connectServices(workbench, step, look) {
 }
 
 async function changeServices(workbench, step, look) {
-  const { run, scale, updateImage, verdict, cutOffGossip, compareNodes, heal, setNetworks } = paletteActions(workbench);
+  const { run, updateImage, verdict, cutOffGossip, compareNodes, heal, setNetworks } = paletteActions(workbench);
 
   await step('6. an update and its rollback show their pictures, in two colours', async () => {
     const rollout = await updateImage('api', typed('traefik/whoami:v1.11'));
@@ -210,8 +211,8 @@ async function changeServices(workbench, step, look) {
 
   await step('7. a node without gossip has other records, until it is healed', async () => {
     await cutOffGossip(typed('swarm-3'));
-    await scale('api', typed('5'));
     const page = await compareNodes();
+    await workbench.webview('h1:has-text("Tutorial")');
     await look('gossip');
     await heal(page);
   });
@@ -318,8 +319,8 @@ async function usePaletteAlone(workbench, step, look) {
   });
 
   await step('the palette cuts a node off, and heals it', async () => {
+    await scale('site', '3');
     await actions.cutOffGossip('swarm-2');
-    await scale('site', '4');
     await actions.heal(await actions.compareNodes());
   });
 

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { escapeMarkdown } from '../../views/model/markdown';
 import type { App } from '../app';
-import { columnBesidePage } from '../ui/columns';
+import { isReadingPage, pageEditor } from '../ui/columns';
 
 /** The time within which changes are batched into one refresh, in milliseconds. */
 const RENDER_DELAY = 200;
@@ -37,8 +37,9 @@ export class MarkdownPages implements vscode.TextDocumentContentProvider, vscode
     await vscode.workspace.openTextDocument(uri);
     this.#changed.fire(uri);
     try {
-      const isBeside = columnBesidePage() === vscode.ViewColumn.Beside;
-      await vscode.commands.executeCommand(isBeside ? 'markdown.showPreviewToSide' : 'markdown.showPreview', uri);
+      if (isReadingPage())
+        await vscode.commands.executeCommand('vscode.openWith', uri, pageEditor, vscode.ViewColumn.Two);
+      else await vscode.commands.executeCommand('markdown.showPreview', uri);
     } catch {
       await vscode.window.showTextDocument(uri, { preview: true });
     }

@@ -91,12 +91,11 @@ const steps: Readonly<Record<string, Step>> = {
   gossip: {
     title: ['Cut a node off', '切断一个节点'],
     description: [
-      'Nodes tell each other about their tasks by gossip. Block the gossip of ``swarm-3``, scale ``api`` to 5, and compare the nodes: each side misses the other’s new tasks. After healing, they agree again within a minute or two.',
-      '节点通过 gossip 互相告知各自的任务。阻断 ``swarm-3`` 的 gossip，将 ``api`` 伸缩到 5，然后比较各节点：双方都不知道对方的新任务。恢复后，它们会在一两分钟内重新一致。',
+      'Nodes tell each other about their tasks by gossip. Block the gossip of ``swarm-3``, and compare the nodes: each side soon forgets the other’s tasks. After healing, they agree again within a minute or two.',
+      '节点通过 gossip 互相告知各自的任务。阻断 ``swarm-3`` 的 gossip，然后比较各节点：双方很快就会忘记对方的任务。恢复后，它们会在一两分钟内重新一致。',
     ],
     buttons: [
       { label: ['Cut Node Off', '切断节点'], command: 'cutNode' },
-      { label: ['Scale Service', '伸缩服务'], command: 'scaleService' },
       { label: ['Compare Nodes', '比较各节点'], command: 'compareNodes', opensTab: true },
       { label: ['Heal Everything', '全部恢复'], command: 'healAll' },
     ],

@@ -125,7 +125,8 @@ export class TopologyPanel implements vscode.Disposable {
         break;
       }
       case 'switchSource':
-        if (await vscode.commands.executeCommand('swarmscope.showConnections', { source: 'files' })) this.#panel.dispose();
+        if (await vscode.commands.executeCommand('swarmscope.showConnections', { source: 'files' }))
+          this.#panel.dispose();
         break;
       case 'diagnose':
         await vscode.commands.executeCommand('swarmscope.diagnose');

@@ -132,6 +132,7 @@ async function reportOutcome(
     actions.set(t('Show Logs'), command('showLogs'));
   actions.set(t('Update Service…'), command('updateService'));
   if (undo) actions.set(t('Undo'), undo.run);
-  else if (service.PreviousSpec && outcome === 'failed') actions.set(rollbackLabel(service), command('rollbackService'));
+  else if (service.PreviousSpec && outcome === 'failed')
+    actions.set(rollbackLabel(service), command('rollbackService'));
   await actions.get((await notify('warning', text, ...actions.keys())) ?? '')?.();
 }

@@ -61,6 +61,7 @@ describe("comparing the nodes' network databases", () => {
     expect(text).toContain('received at 00\\:00\\:01, version 1');
     expect(text).toContain('marked as deleted at 00\\:00\\:09, will be removed at 00\\:30\\:00');
     expect(text).toContain('swarm\\-2 has considered the node swarm\\-1 dead since 00\\:00\\:30');
+    expect(text.match(/^- .* has no record of .*/gm)).toEqual(['- swarm\\-2 has no record of web\\.4']);
     expect(text).toContain('**≠** web\\.4');
     // A non-breaking hyphen keeps the name on one line, and needs no escape.
     expect(text).toContain('| swarm\u20111 |');

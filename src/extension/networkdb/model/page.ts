@@ -1,7 +1,9 @@
+import { shortList } from '../../../observation/finding';
 import { timestamp } from '../../../simulation/runtime';
 import { formatDateTime } from '../../../views/model/age';
 import { t } from '../../../views/model/l10n';
 import { escapeMarkdown, escapeTableCell } from '../../../views/model/markdown';
+import { byName } from '../../../views/model/rows/rows';
 import type { ComparedEntry, ComparedNetwork, KnownEntry, NodeDatabase } from './read';
 import { compareNetworkDbs } from './read';
 
@@ -26,7 +28,7 @@ export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptio
     `# ${escapeMarkdown(options.title)}`,
     t('Nodes share their DNS records through gossip. Each entry shows when the node received it.'),
     nodes.length > 1 && networks.length > 0 && verdict(differing),
-    deadText(nodes),
+    [missingText(nodes, networks), deadText(nodes)].filter(Boolean).join('\n'),
     networks.length === 0 && t('No overlay network has entries yet. Run a service on one.'),
     ...networks
       .map((network) => ({ network, name: options.networkName(network.id) }))
@@ -44,6 +46,20 @@ function verdict(differing: number): string {
   return `**${DIFFERENT} ${t('Entries that differ between nodes: {0}. They are marked with {1}.', differing, DIFFERENT)}**`;
 }
 
+/** Names for each node the tasks on its networks that only other nodes know. */
+function missingText(nodes: readonly NodeDatabase[], networks: readonly ComparedNetwork[]): string {
+  const lines = nodes.flatMap(({ node }, index) => {
+    const entries = networks.flatMap((network) => (network.members[index] ? network.entries : []));
+    const missing = entries.filter(({ service, known }) => service !== '' && !known[index]?.record);
+    const names = [...new Set(missing.map(({ name }) => withoutTaskID(name)))].sort(byName);
+    return names.length > 0 ? `- ${escapeMarkdown(t('{0} has no record of {1}', node, shortList(names)))}` : [];
+  });
+  return lines.join('\n');
+}
+
+/** A task's ID means nothing to the user. */
+const withoutTaskID = (name: string): string => name.replace(/\.[0-9a-z]{25}$/, '');
+
 function deadText(nodes: readonly NodeDatabase[]): string {
   const lines = nodes.flatMap(({ node, failed }) =>
     failed.map(
@@ -57,7 +73,9 @@ function deadText(nodes: readonly NodeDatabase[]): string {
 function networkTable(name: string, { entries, members }: ComparedNetwork, nodes: readonly NodeDatabase[]): string {
   const many = nodes.length > 1;
   const head = [t('Name'), t('Address'), t('Owner'), ...nodes.map(({ node }) => (many ? node : t('State')))];
-  const lines = entries.map((entry) => {
+  // The entries that all nodes have deleted have no name, and come last.
+  const sorted = entries.toSorted((a, b) => Number(a.name === '') - Number(b.name === ''));
+  const lines = sorted.map((entry) => {
     const cells = entry.known.map((known, index) => {
       if (nodes[index]?.off) return t('off');
       const text = knownText(known, members[index] ?? false);
@@ -75,8 +93,7 @@ const nonBreaking = (text: string): string => text.replaceAll('-', '\u2011');
 
 function nameOf(entry: ComparedEntry, many: boolean): string {
   const mark = many && entry.differs ? `**${DIFFERENT}** ` : '';
-  // Strip the task's ID from the name, as it means nothing to the user.
-  const name = entry.name.replace(/\.[0-9a-z]{25}$/, '') || entry.key.slice(0, 12);
+  const name = withoutTaskID(entry.name) || entry.key.slice(0, 12);
   const text = entry.service && !name.startsWith(`${entry.service}.`) ? `${name} (${entry.service})` : name;
   return mark + escapeTableCell(nonBreaking(text));
 }

@@ -45,7 +45,12 @@ export function previewMap(preview: Preview): MapContent {
     connections,
     services: services.map(({ state, ...service }) => ({
       ...service,
-      state: state && { ...state, isPlanned: true, sickness: reasons.get(service.name), unread: unread.get(service.name) },
+      state: state && {
+        ...state,
+        isPlanned: true,
+        sickness: reasons.get(service.name),
+        unread: unread.get(service.name),
+      },
     })),
     problems: [
       ...failureProblems(failures).map((problem) => linked(problem, serviceLines?.get(problem.services[0] ?? ''))),

@@ -6,6 +6,7 @@ import { readSavedState } from '../protocol';
 import { SideView } from './side';
 import '../../../views/webview/page.css';
 import './style.css';
+import type { Option } from '../../../program/options/types';
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;
@@ -25,6 +26,7 @@ let view: View = 'plan';
 let form = readSavedState(getState())?.form ?? 'picture';
 let plans: SideView[] = [];
 let past: SideView | undefined;
+let arePlansOld = true;
 let hasPast = false;
 let live = false;
 let knobs: Knobs | undefined;
@@ -173,9 +175,20 @@ function begin(message: Extract<ToPage, { kind: 'begin' }>): void {
   if (!same) plans = [plan(0, message.knobs)];
   timers = [];
   updates.replaceChildren();
+  arePlansOld = true;
   arrange();
-  if (view === 'past') postMessage({ kind: 'past' });
-  for (const side of plans) ask(side);
+  fillView();
+}
+
+/** Requests what the view shows. A plan costs a trial, so it waits until the user looks at it. */
+function fillView(): void {
+  if (view === 'past') {
+    postMessage({ kind: 'past' });
+    return;
+  }
+
+  if (arePlansOld) for (const side of plans) ask(side);
+  arePlansOld = false;
 }
 
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
@@ -228,8 +241,8 @@ for (const button of document.querySelectorAll<HTMLElement>('[data-view]')) {
   button.addEventListener('click', () => {
     view = button.dataset.view === 'past' ? 'past' : 'plan';
     time = Number.POSITIVE_INFINITY;
-    if (view === 'past') postMessage({ kind: 'past' });
     arrange();
+    fillView();
   });
 }
 for (const button of document.querySelectorAll<HTMLElement>('[data-form]')) {

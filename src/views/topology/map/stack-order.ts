@@ -12,7 +12,9 @@ export function orderStacks(graph: Graph<GraphLabel, NodeLabel, EdgeLabel>, map:
 
   const names = new Map<string, string>();
   for (const box of map.boxes.filter((other) => !isOutside(other))) {
-    const name = `${outer.has(sortNameOf(box)) ? 0 : 1} ${sortNameOf(box)} ${box.stack ?? ''}`;
+    // The services without a stack count as one, so that their arrows needn't cross.
+    const hasStack = (box.stack ?? box.soleOf ?? box.members) !== undefined;
+    const name = `${outer.has(sortNameOf(box)) ? 0 : 1} ${hasStack ? sortNameOf(box) : ''} ${box.stack ?? ''}`;
     names.set(box.id, name);
     if (box.stack !== undefined) names.set(`frame ${box.stack}`, name);
   }

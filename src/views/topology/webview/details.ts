@@ -47,8 +47,8 @@ export class DetailsPane {
     this.#kind.textContent = kind;
     this.#title.textContent = title;
     const focused = (document.activeElement as HTMLElement | null)?.dataset.action;
-    const buttons = actions.map((action, index) => {
-      const button = make('button', index === 0 ? 'primary' : '', action.title);
+    const buttons = actions.map((action) => {
+      const button = make('button', '', action.title);
       button.type = 'button';
       button.dataset.action = action.id;
       button.disabled = action.disabled ?? false;

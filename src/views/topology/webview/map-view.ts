@@ -188,6 +188,9 @@ export class MapView {
       this.#setScope(state.openStack === undefined ? 'all' : 'stack');
     }
 
+    // A network's details would hide the new problem.
+    if (wasSound && hasFailure() && networkWithID(this.#selected) !== undefined) this.select(undefined);
+
     this.#bar.showState(state);
     this.draw();
     this.#showDetails();
