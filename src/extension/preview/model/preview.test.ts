@@ -52,7 +52,8 @@ describe("the preview's trial", () => {
   });
 
   it('its boxes have their networks, and are marked as planned', async () => {
-    expect(previewMap(await previewOf({ 'shop.yml': shop('front') })).services).toMatchObject([
+    const { services } = previewMap(await previewOf({ 'shop.yml': shop('front') }));
+    expect(services.toSorted((a, b) => a.name.localeCompare(b.name))).toMatchObject([
       { name: 'shop_cache', networks: ['shop_back'], state: { isPlanned: true } },
       { name: 'shop_web', networks: ['shop_front'], state: { isPlanned: true } },
     ]);
