@@ -159,8 +159,14 @@ export class LiveConnections {
   showLogged(failures: readonly TriedConnection[]): void {
     if (!this.#results || failures.length === 0) return;
 
+    // A log may also name a connection that no setting declares.
+    const { tried } = this.#results;
     const byKey = new Map(failures.map((failure) => [connectionKey(failure), failure]));
-    this.#results = { ...this.#results, tried: this.#results.tried.map((one) => byKey.get(connectionKey(one)) ?? one) };
+    const known = new Set(tried.map(connectionKey));
+    const corrected = tried.map((one) => byKey.get(connectionKey(one)) ?? one);
+    const added = failures.filter((failure) => !known.has(connectionKey(failure)));
+
+    this.#results = { ...this.#results, tried: [...corrected, ...added] };
     this.#publish();
   }
 
