@@ -13,8 +13,8 @@ import type { StackNames } from './discovery/names';
 import { bareName } from './discovery/names';
 import { referencesIn } from './discovery/references';
 import { serviceTexts } from './discovery/texts';
-import { followsSwarm } from './rules/watchers';
 import type { StackView } from './stack-view';
+import { followsSwarm } from './watchers';
 
 const findProxies = memoizeByObject(({ services }: StackView) =>
   services.flatMap(([name, service]) => (followsSwarm(service) ? name : [])),

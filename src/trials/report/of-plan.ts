@@ -6,6 +6,7 @@ import { shortList } from '../../observation/finding';
 import type { Gate } from '../../problems/gate';
 import { defaultGate } from '../../problems/gate';
 import type { Problem } from '../../problems/problem';
+import { programSettings } from '../../rules/unchecked/program-settings';
 import { connectionLine, sharedNameConnections } from '../connections/words';
 import type { JudgedPlan } from '../plan/plan';
 import {
@@ -27,7 +28,7 @@ import type { Basis, Entry, Report, ReportedProblem, Section, Words } from './re
 import { entriesOf, entryOf, noBasis, remarkOf, withEntries } from './report';
 import type { PlanVerdict } from './verdict';
 import { verdictOf } from './verdict';
-import { foldWarnings } from './warnings';
+import { foldWarnings, joinPlaces } from './warnings';
 
 export interface ReportOptions {
   readonly gate?: Gate;
@@ -35,6 +36,8 @@ export interface ReportOptions {
   readonly words?: Words;
   /** If true, nothing is folded. */
   readonly isVerbose?: boolean | undefined;
+  /** True if nothing suggests that the swarm has several nodes. */
+  readonly isOneNode?: boolean | undefined;
 }
 
 export interface PlanReportOptions extends ReportOptions {
@@ -62,15 +65,13 @@ export function reportOfPlan(plan: JudgedPlan, options: PlanReportOptions = {}):
     silencedSentence(plan.silenced?.length),
   ];
 
-  const warnings = warningEntries(plan, gate, words);
   // Good and bad changes alike give a program new settings.
-  const questions = openQuestions([plan], gate, words).filter(({ code }) => isVerbose || code !== 'program-settings');
+  const questions = openQuestions([plan], gate, words).filter(({ code }) => isVerbose || code !== programSettings.code);
   const sections = [
     ...effectSections([plan], words),
     { title: words(say('Not checked')), entries: questions },
     assumedSection(plan.assumed ?? []),
-    { title: words(say('Warnings')), entries: isVerbose ? warnings : foldWarnings(warnings, words) },
-    noteSection([plan], words, isVerbose),
+    ...adviceSections([plan], options),
     { title: words(say('Tasks that would not run')), entries: waitingEntries(unexplainedTasks(plan), words) },
   ];
   if (plan.withExamples) sections.push(exampleSection(plan.withExamples));
@@ -97,9 +98,14 @@ const deletionProblem = (message: string): ReportedProblem => ({
 });
 
 /** Returns the effects that are no problems, but that the user may not expect. */
-export function effectSections(plans: readonly JudgedPlan[], words: Words): Section[] {
+export function effectSections(
+  plans: readonly JudgedPlan[],
+  words: Words,
+  listsOutageOf = (_service: string) => true,
+): Section[] {
   const outages = plans
     .flatMap(briefOutages)
+    .filter(({ service }) => listsOutageOf(service))
     .map(({ text, advice }) => ({ message: words(text), code: advice?.code, fix: advice && words(advice.message) }));
   const managers = plans.filter((plan) => !losesQuorum(plan)).flatMap(quorumTexts);
   const changed = plans.flatMap(harmlessConnectionChanges).map((change) => remarkOf(change, words));
@@ -113,10 +119,18 @@ export function effectSections(plans: readonly JudgedPlan[], words: Words): Sect
   ];
 }
 
-/** Only a comparison with a commit gives a plan notes. */
-export function noteSection(plans: readonly JudgedPlan[], words: Words, isVerbose = false): Section {
-  const notes = plans.flatMap((plan) => fileProblemsOf(plan, 'note')).map((note) => entryOf(note, words));
-  return { title: words(say('Notes')), entries: isVerbose ? notes : foldWarnings(notes, words) };
+/** Returns the warnings that are no problems, and the notes. Only a comparison with a commit gives a plan notes. */
+export function adviceSections(plans: readonly JudgedPlan[], options: ReportOptions): Section[] {
+  const { gate = defaultGate, words = english, isVerbose, isOneNode } = options;
+  const fold = (entries: Entry[]) => (isVerbose ? entries : foldWarnings(entries, words, isOneNode));
+
+  const warnings = fold(plans.flatMap((plan) => warningEntries(plan, gate, words)));
+  const notes = fold(plans.flatMap((plan) => fileProblemsOf(plan, 'note')).map((note) => entryOf(note, words)));
+  const isNote = ({ severity }: Entry) => severity === 'note';
+  return [
+    { title: words(say('Warnings')), entries: warnings.filter((entry) => !isNote(entry)) },
+    { title: words(say('Notes')), entries: [...warnings.filter(isNote), ...notes] },
+  ];
 }
 
 export const assumedSection = (lines: readonly string[]): Section => ({
@@ -124,30 +138,28 @@ export const assumedSection = (lines: readonly string[]): Section => ({
   entries: lines.map((message) => ({ message, isCommand: true })),
 });
 
-/** Returns the warnings that are no problems. */
-export function warningEntries(plan: JudgedPlan, gate: Gate, words: Words): Entry[] {
+function warningEntries(plan: JudgedPlan, gate: Gate, words: Words): Entry[] {
   const isListed = (problem: Problem) => rankOf(problem, gate) === undefined;
   const besideOutages = new Set(briefOutages(plan).map(({ advice }) => advice));
   const remarks = plan.problems.filter((one) => one.kind === 'effect' && isListed(one) && !besideOutages.has(one));
   const mistakes = fileProblemsOf(plan, 'warning').filter(isListed);
-  const texts = [
-    ...sharedNameConnections(plan.compared?.connections ?? []).map(connectionLine),
-    ...[...groupBy(unexplainedNames(plan), ({ from }) => from)].map(([from, lost]) =>
-      say(
-        '{0} can no longer resolve these names: {1}.',
-        from,
-        shortList(
-          lost.map(({ name }) => name),
-          maxNames,
-        ),
+  const sharedNames = sharedNameConnections(plan.compared?.connections ?? []).map(connectionLine);
+  const lostNames = [...groupBy(unexplainedNames(plan), ({ from }) => from)].map(([from, lost]) =>
+    say(
+      '{0} can no longer resolve these names: {1}.',
+      from,
+      shortList(
+        lost.map(({ name }) => name),
+        maxNames,
       ),
     ),
-  ];
+  );
 
   return [
     ...remarks.map((remark) => remarkOf(remark, words)),
     ...mistakes.map((mistake) => entryOf(mistake, words)),
-    ...entriesOf(texts.map(words)),
+    ...entriesOf(sharedNames.map(words)),
+    ...joinPlaces(entriesOf(lostNames.map(words)), words),
   ];
 }
 
