@@ -1,4 +1,5 @@
 import { t } from '../../model/l10n';
+import { termHovers } from '../../model/terms';
 
 /** Returns the map's translated texts. Results, changes and kinds of boxes are their own keys. */
 export function mapStrings(): Record<string, string> {
@@ -8,6 +9,7 @@ export function mapStrings(): Record<string, string> {
     connectionCounts: t('{0} connections', '{0}'),
     works: t('works'),
     'partly checked': t('partly checked'),
+    partlyCheckedHover: termHovers.partlyChecked(),
     'not checked': t('not checked'),
     fails: t('fails'),
     new: t('new'),
@@ -22,6 +24,16 @@ export function mapStrings(): Record<string, string> {
     folded: t('Folded group of {0}', '{0}'),
     completed: t('completed'),
     replicasRunning: t('{0} running', '{0}'),
+    oneReplica: t('1 replica'),
+    replicaCount: t('{0} replicas', '{0}'),
+    runsOnce: t('runs once'),
+    withoutNetwork: t('no network'),
+    networkTag: t('Network {0}. Click it to mark the services that can find each other there.', '{0}'),
+    networks: t('Networks'),
+    source: t('Choose what the map shows'),
+    sourceSwarm: t('Swarm'),
+    sourceFiles: t('Files'),
+    noServices: t('This swarm has no services yet. Each one will appear here, with its networks.'),
     engineVersion: t('Docker {0}', '{0}'),
     problems: t('Problems'),
     problemCounts: t('Problems: {0}', '{0}'),
