@@ -7,7 +7,6 @@ import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { PreviewRuns } from '../src/extension/preview/model/preview-runs';
 import type { Preview } from '../src/extension/preview/model/try-preview';
-import { underlinesFor } from '../src/extension/preview/model/underlined';
 import { TrialThread } from '../src/extension/thread/trials';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { connectionMap } from '../src/trials/connections/map/connection-map';
@@ -16,6 +15,11 @@ import { MapHost } from '../src/views/topology/map/map-host';
 import { Meter } from './host-meter';
 import type { Result } from './result';
 import { nginxSettings, stackText } from './sites';
+
+function countBrokenPlaces(connections: Preview['connections']): number {
+  const broken = connections.filter(({ result, declaration }) => result === 'fails' && declaration);
+  return new Set(broken.map(({ declaration }) => JSON.stringify(declaration))).size;
+}
 
 const edits = 10;
 const room = { width: 500, height: 600 };
@@ -32,7 +36,6 @@ function openPreview(thread: TrialThread): (text: string) => Promise<Preview> {
     (signal) => thread.run('tryPreview', { own: 'shop', sources, read, host: nodeTimers, signal }),
     (content, current) => {
       map.show(content);
-      underlinesFor(content.connections, []);
       if (current) shown(current);
     },
   );
@@ -72,7 +75,7 @@ export default async function bench(): Promise<Result[]> {
         const preview = await type(broken);
         maps.push({ preview, time: performance.now() - began });
 
-        const failing = [preview, await type(sound)].map(({ connections }) => underlinesFor(connections, []).length);
+        const failing = [preview, await type(sound)].map(({ connections }) => countBrokenPlaces(connections));
         if (failing.join() !== '1,0') throw new Error(`${name}: the edit and its undo break ${failing} connections`);
       }
     });

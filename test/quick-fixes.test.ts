@@ -10,6 +10,7 @@ import { discoveryCases } from '../src/rules/check/testing/discovery-cases';
 import { fileCases } from '../src/rules/check/testing/file-cases';
 import { loadStack } from '../src/stack';
 import { english, readCluster } from '../src/stack/checks';
+import { editsOf } from '../src/stack/fixes/testing/stacks';
 import { stackCases } from './conformance/stacks';
 
 const own = `x-all: &all {restart: always}
@@ -66,9 +67,10 @@ it.each<[string, (text: string) => string]>([
     const before = read(text, cluster);
     if (before.document.problems.length > 0) continue;
     for (const finding of new Set([...before.found, ...groupDiagnostics(before.found)]))
-      for (const { title, edits } of finding.fixes) {
+      for (const fix of finding.fixes) {
+        const { title } = fix;
         tried++;
-        const fixed = edits
+        const fixed = editsOf(fix)
           .toSorted((a, b) => a.start - b.start)
           .reduceRight((rest, edit) => rest.slice(0, edit.start) + edit.text + rest.slice(edit.end), text);
         const after = read(fixed, cluster);

@@ -1,8 +1,8 @@
 import type { Node, Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
+import type { Fix, TaskStep } from '../problems/fix';
 import type { Problem, Severity } from '../problems/problem';
-import type { Repair } from './repair';
 
 export interface Subject {
   readonly kind: 'swarm' | 'node' | 'service' | 'network';
@@ -17,7 +17,7 @@ export interface SwarmProblem extends Problem {
   /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */
   readonly command?: string | undefined;
   /** The change that the fix makes, if it moves or replaces tasks. A copy has to try it before a report prints it. */
-  readonly repair?: Repair | undefined;
+  readonly repair?: Fix<TaskStep> | undefined;
   /** True if a rollback may help, but only the user knows whether the previous version worked. */
   readonly mayRollBack?: boolean;
   /** The image that the fix suggests in place of a mistyped one. */

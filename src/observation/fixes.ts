@@ -4,16 +4,17 @@ import type { Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
+import type { Fix, SpecEdit, TaskStep } from '../problems/fix';
 import type { DataPlace } from './data/mounts';
 import { dataPlaceOf } from './data/mounts';
 import type { SwarmProblem } from './finding';
 import { hostnameOf, shortList } from './finding';
 import { hadContainer, isFirstTask } from './history/tasks';
 import { isGlobal, isJob, runsNow, sharesDataInUpdates, stackOf, takesTasks } from './observation';
-import type { Repair, SpecEdit } from './repair';
 import type { ServiceView } from './slots';
 import { nodeMeetsConstraints } from './slots';
 
+/** The fields of a finding that say what to do. */
 export type Advice = Pick<SwarmProblem, 'fix' | 'command' | 'repair'>;
 
 /** One change of a service's spec, for `docker service update` and for a stack file. */
@@ -65,8 +66,8 @@ export const localSources = (service: Service): string[] => sourcesIn(service, [
 export const hasNeverStarted = ({ service, slots }: ServiceView): boolean =>
   slots.every(({ tasks }) => tasks.some((task) => isFirstTask(task, service)) && !tasks.some(hadContainer));
 
-const updateRepair = ({ name }: ServiceView, advice: Message, edit: SpecEdit | undefined): Repair | undefined =>
-  edit && { service: name, step: { kind: 'update', edit }, advice };
+const updateRepair = ({ name }: ServiceView, title: Message, edit: SpecEdit | undefined): Fix<TaskStep> | undefined =>
+  edit && { title, steps: [{ kind: 'update', service: name, edit }] };
 
 /** Extends a fix with an update that changes nothing. It replaces only the tasks that are out of date. */
 export const resendFix = (view: ServiceView, fix: Message): Advice => ({

@@ -60,6 +60,10 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
 
   /** True for a mistake in the form of a file, for which Docker may refuse it. */
   readonly isAboutFile?: true;
+  /** True if `convert` resolves it. */
+  readonly isConvertible?: true;
+  /** True if the engine refuses the deployment because of an object that the swarm has. */
+  readonly clashesWithSwarm?: true;
   /** True if two findings are repeats only if they quote the same value, as for unknown keys. */
   readonly differsByValue?: true;
   /** True if the data of a mount stays on one node. People decide that once for a whole project. */

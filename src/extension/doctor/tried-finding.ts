@@ -14,12 +14,13 @@ const maxTasks = 2_000;
 /** Returns a row's finding after a copy has tried its fix. If that isn't possible, the finding loses its command. */
 export async function triedFinding<Found extends SwarmProblem>({ model }: App, finding: Found): Promise<SwarmProblem> {
   const { repair } = finding;
-  if (!repair) return finding;
+  const [step] = repair?.steps ?? [];
+  if (!repair || !step) return finding;
 
   const { nodes, networks, now, services: all = [] } = observationOf(model.objects, Date.parse(model.now()));
-  const services = withRivals(all, repair.service);
+  const services = withRivals(all, step.service);
   const tasks = services.flatMap(({ ID }) => model.objects.tasksOfService(ID));
-  const untried = { ...finding, fix: repair.advice, command: undefined, mayRollBack: repair.step.kind === 'rollback' };
+  const untried = { ...finding, fix: repair.title, command: undefined, mayRollBack: step.kind === 'rollback' };
   if (tasks.length > maxTasks) return untried;
 
   const cluster = { nodes, networks, now, services, tasks };

@@ -17,8 +17,6 @@ import { fileBeside } from '../stacks/files';
 import { trials } from '../thread/trials';
 import { PreviewRuns } from './model/preview-runs';
 import type { Preview, PreviewInputs } from './model/try-preview';
-import { RepairActions } from './repair-actions';
-import { ConnectionUnderlines } from './underlines';
 
 /** An idle thread ends, and a new one needs longer than an edit may take. So a session calls on it this often. */
 const keepAliveMilliseconds = 10_000;
@@ -55,7 +53,6 @@ export class PreviewSession implements vscode.Disposable {
     public subject: PreviewSubject,
     private readonly drawMap?: (content: MapContent, current?: Preview) => void,
   ) {
-    const underlines = new ConnectionUnderlines(checks);
     this.#documents = documents;
     this.repairs = new RepairOffers(
       (connection, signal) => this.#findRepair(connection, signal),
@@ -65,7 +62,8 @@ export class PreviewSession implements vscode.Disposable {
       (signal) => this.#try(signal),
       (content, current) => {
         drawMap?.(content, current);
-        underlines.show(current?.connections ?? [], this.#stacks);
+        const tried = current && { file: this.subject.file, connections: current.connections, repairs: this.repairs };
+        checks.underlines.showConnections(tried);
       },
     );
 
@@ -81,8 +79,7 @@ export class PreviewSession implements vscode.Disposable {
     this.#subscriptions = [
       this.#runs,
       this.#watch,
-      underlines,
-      new RepairActions(underlines, this.repairs, checks).register(),
+      { dispose: () => checks.underlines.showConnections(undefined) },
       yaml,
       { dispose: () => clearInterval(keepAlive) },
       ...projectEvents.map((on) => on(() => this.#searchAgain())),

@@ -1,6 +1,6 @@
 import type { EngineClient } from '../../client/engine-client';
 import { formatMessage } from '../../formats/message';
-import type { NetworkStep, RepairStep } from '../../trials/repair/steps';
+import type { ConnectionStep, Fix, NetworkStep } from '../../problems/fix';
 import { repairTitle } from '../../trials/repair/steps';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { listChangedServices, sendSteps } from '../../views/connections/send-steps';
@@ -14,11 +14,11 @@ import { showProgress } from '../ui/convergence';
 export async function applySteps(
   app: App,
   client: EngineClient,
-  steps: readonly RepairStep[],
+  { title, steps }: Fix<ConnectionStep>,
   dialog: Pick<Confirmation, 'button' | 'warning'>,
 ): Promise<boolean> {
   const names = listChangedServices(steps);
-  const question = t('{0}?', formatMessage(repairTitle(steps), t));
+  const question = t('{0}?', formatMessage(title, t));
   const write: Write<string[]> = (to) => sendSteps(to, steps);
 
   const updated = await sendWrite(app, client, { ...dialog, question }, write, (ids, sent) => {
@@ -34,10 +34,10 @@ export function joinNetworks(app: App, steps: readonly NetworkStep[]): Promise<b
     'The swarm replaces the service’s tasks one after another, because running containers can’t change networks.',
   );
   const dialog = steps.some(({ isNew }) => isNew) ? { button: t('Create') } : { button: t('Add'), warning };
-  return applySteps(app, app.session.clientForCommand(), steps, dialog);
+  return applySteps(app, app.session.clientForCommand(), { title: repairTitle(steps), steps }, dialog);
 }
 
-function describeResult(step: RepairStep): string {
+function describeResult(step: ConnectionStep): string {
   return step.kind === 'network'
     ? t('{0} is on the network {1}.', step.service, step.network)
     : t('{0} is updated.', step.service);

@@ -1,8 +1,8 @@
 // Offers a tested edit of the user's files.
 import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
+import type { Fix } from '../../problems/fix';
 import type { FileChange } from '../../trials/repair/file-steps';
-import { repairTitle } from '../../trials/repair/steps';
 import type { RepairOffer } from '../../views/connections/repair-offers';
 import { t } from '../../views/model/l10n';
 import type { FileRepair } from '../preview/model/repair-files';
@@ -16,13 +16,14 @@ export interface FileOffer extends RepairOffer {
   edit(): Promise<vscode.WorkspaceEdit>;
 }
 
-export const outcomeNote = (isPartial: boolean): string =>
+export const outcomeNote = ({ isPartial }: Fix): string =>
   isPartial
     ? t('On a copy, the connection then reaches its service. It is only partly checked.')
     : t('On a copy, the connection then works.');
 
 /** `beside` is any file of the project. */
-export function fileOffer({ steps, isPartial, changes }: FileRepair, beside: vscode.Uri): FileOffer {
+export function fileOffer(repair: FileRepair, beside: vscode.Uri): FileOffer {
+  const { title, changes } = repair;
   const names = changes.map(({ file }) => vscode.workspace.asRelativePath(fileBeside(beside, file)));
 
   const editsOf = () => Promise.all(changes.map((change) => textEditOf(change, beside)));
@@ -33,8 +34,8 @@ export function fileOffer({ steps, isPartial, changes }: FileRepair, beside: vsc
   };
 
   return {
-    title: formatMessage(repairTitle(steps), t),
-    note: `${t('Edits {0}.', names.join(', '))} ${outcomeNote(isPartial)}`,
+    title: formatMessage(title, t),
+    note: `${t('Edits {0}.', names.join(', '))} ${outcomeNote(repair)}`,
     changes,
     edit: async () => joined(await editsOf()),
     async apply() {

@@ -2,9 +2,8 @@
 
 import { formatMessage } from '../../formats/message';
 import { stackOf } from '../../observation/observation';
+import type { ConnectionStep, Fix } from '../../problems/fix';
 import type { TriedConnection } from '../../trials/connections/connection';
-import type { SwarmRepair } from '../../trials/repair/in-swarm';
-import { repairTitle } from '../../trials/repair/steps';
 import type { RepairOffer } from '../../views/connections/repair-offers';
 import { listChangedServices } from '../../views/connections/send-steps';
 import { t } from '../../views/model/l10n';
@@ -59,13 +58,13 @@ async function searchFiles(app: App, documents: StackDocuments, connection: Trie
   return { isInFiles, offer: { ...offer, apply } };
 }
 
-function updateOffer(app: App, { steps, isPartial }: SwarmRepair): RepairOffer {
+function updateOffer(app: App, fix: Fix<ConnectionStep>): RepairOffer {
   const client = app.session.clientForCommand();
-  const updates = listChangedServices(steps).map((name) => t('Updates the running service {0}.', name));
+  const updates = listChangedServices(fix.steps).map((name) => t('Updates the running service {0}.', name));
 
   return {
-    title: formatMessage(repairTitle(steps), t),
-    note: [...updates, outcomeNote(isPartial)].join(' '),
-    apply: () => applySteps(app, client, steps, { button: t('Update') }),
+    title: formatMessage(fix.title, t),
+    note: [...updates, outcomeNote(fix)].join(' '),
+    apply: () => applySteps(app, client, fix, { button: t('Update') }),
   };
 }

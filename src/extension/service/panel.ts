@@ -112,9 +112,9 @@ export class ServicePanel {
     const finding = this.#app.model.health.of(ID);
     if (!finding?.repair) return finding;
 
-    const key = JSON.stringify([ID, Version, finding.repair.step]);
+    const key = JSON.stringify([ID, Version, finding.repair.steps]);
     if (this.#tried?.key !== key) {
-      this.#tried = { key, fix: { fix: finding.repair.advice, command: undefined } };
+      this.#tried = { key, fix: { fix: finding.repair.title, command: undefined } };
       void this.#tryFix(finding, key);
     }
     return { ...finding, ...this.#tried.fix };

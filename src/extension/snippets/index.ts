@@ -5,10 +5,10 @@ import type { StackView } from '../../stack/checks/stack-view';
 import { behindTraefik } from '../../stack/language/server-snippets';
 import type { MountedFiles } from '../../stack/language/snippets';
 import { stackSnippets } from '../../stack/language/snippets';
+import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
 import { lessonLanguage } from '../manifest/lesson-language';
 import { usesDocker } from '../scripts/context';
-import { say } from '../stack-files/diagnostics';
 import type { StackDocuments } from '../stack-files/documents';
 import type { TraefikStacks } from '../stack-files/traefik';
 import { contentsOf } from '../stack-files/traefik';
@@ -39,7 +39,7 @@ function inStackFile(
   return found.map(({ prefix, detail, body, range, declarations, isIndented, isOutdented }) => {
     const item = snippetItem(
       prefix,
-      say(detail),
+      editorText(detail),
       body,
       new vscode.Range(positionAt(range.start), positionAt(range.end)),
     );

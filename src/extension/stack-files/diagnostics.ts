@@ -1,17 +1,12 @@
 import * as vscode from 'vscode';
 import { stackOf } from '../../observation/observation';
-import { distinctFindings } from '../../rules/check/check';
-import { groupDiagnostics } from '../../rules/check/grouping';
 import type { LoadedStack } from '../../stack';
-import type { FileProblem, Message } from '../../stack/checks';
-import { formatMessage } from '../../stack/checks';
 import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedStack } from '../../stack/project/open';
 import type { Project } from '../../stack/project/types';
 import { analyse } from '../../trials/analysis/analyse';
 import type { Analysis } from '../../trials/analysis/analysis';
 import { fixFiles } from '../../trials/repair/fix-files';
-import { t } from '../../views/model/l10n';
 import { asChosen } from '../analysis/open';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
@@ -20,48 +15,22 @@ import { fileBeside, pathOfUri, readerFor } from '../stacks/files';
 import { activeClusterView } from './context';
 import type { StackDocuments } from './documents';
 import { FileWatch } from './file-watch';
-import { severityOf } from './model/severity';
 import type { OtherStacks } from './other-stacks';
-import { pageLink } from './pages';
 import { projectNodes } from './project-nodes';
 import { projectDiskOf } from './projects';
+import { StackUnderlines } from './underlines';
 
 /** The debounce delays before a file is checked, after a keystroke and after a cluster change, in milliseconds. */
 const typingDelay = 250;
 const clusterChangeDelay = 1_500;
 
-/** The extensions that check the Compose format themselves. */
-const composeLinters = ['redhat.vscode-yaml', 'docker.docker'];
-
-const severities = {
-  error: vscode.DiagnosticSeverity.Error,
-  warning: vscode.DiagnosticSeverity.Warning,
-  information: vscode.DiagnosticSeverity.Information,
-  hint: vscode.DiagnosticSeverity.Hint,
-};
-
-export function say(message: Message): string {
-  return formatMessage(message, t);
-}
-
-/** A finding, with the range in which its quick fixes are offered. */
-export interface FixOffer {
-  readonly diagnostic: vscode.Diagnostic;
-  /** The diagnostic's own range, or the range of a duplicate finding that was merged into the diagnostic. */
-  readonly range: vscode.Range;
-  readonly finding: FileProblem;
-  /** The checked texts of the stack's files, since a fix may edit any of them. */
-  readonly texts: ReadonlyMap<string, string>;
-}
-
 /** Checks open stack files as the user types, and reports what a swarm would refuse or ignore. */
 export class StackDiagnostics implements vscode.Disposable {
+  readonly underlines = new StackUnderlines();
   readonly #app: App;
   readonly #documents: StackDocuments;
   readonly #otherStacks: OtherStacks;
-  readonly #collection = vscode.languages.createDiagnosticCollection('swarmscope');
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
-  readonly #offers = new Map<string, { readonly version: number; readonly offers: readonly FixOffer[] }>();
   /** The watchers of the other files that each document's checks read, such as its base file. */
   readonly #watches = new Map<string, FileWatch>();
   /**
@@ -78,7 +47,7 @@ export class StackDiagnostics implements vscode.Disposable {
     this.#app = app;
     this.#documents = documents;
     this.#subscriptions = [
-      this.#collection,
+      this.underlines,
       this.#changed,
       vscode.workspace.onDidOpenTextDocument((document) => this.#schedule(document, 0)),
       vscode.workspace.onDidChangeTextDocument(({ document }) => this.#schedule(document, typingDelay)),
@@ -97,21 +66,6 @@ export class StackDiagnostics implements vscode.Disposable {
       ),
     ];
     this.#scheduleAll(0);
-  }
-
-  offersIn(document: vscode.TextDocument, range: vscode.Range): readonly FixOffer[] {
-    const known = this.#offers.get(document.uri.toString());
-    // Fixes computed for another version of the text would edit the wrong offsets.
-    if (known?.version !== document.version) return [];
-    return known.offers.filter((offer) => offer.range.intersection(range));
-  }
-
-  /** Returns the findings that are underlined, which hints and merged duplicates aren't. */
-  underlinedIn(file: vscode.Uri): readonly FixOffer[] {
-    const offers = this.#offers.get(file.toString())?.offers ?? [];
-    return offers.filter(
-      ({ diagnostic, range }) => diagnostic.severity !== severities.hint && diagnostic.range.isEqual(range),
-    );
   }
 
   dispose(): void {
@@ -137,11 +91,10 @@ export class StackDiagnostics implements vscode.Disposable {
   #forget(uri: vscode.Uri): void {
     clearTimeout(this.#timers.get(uri.toString()));
     this.#timers.delete(uri.toString());
-    if (this.#offers.delete(uri.toString())) this.#changed.fire();
+    if (this.underlines.forgetProblems(uri)) this.#changed.fire();
     this.#watches.get(uri.toString())?.dispose();
     this.#watches.delete(uri.toString());
     this.#turns.delete(uri.toString());
-    this.#collection.delete(uri);
   }
 
   /** Returns a reader of other files, whose changes make the document be checked again. */
@@ -168,7 +121,10 @@ export class StackDiagnostics implements vscode.Disposable {
     const found = await this.#analyse(document, isWanted).catch((error: unknown) => {
       if (isWanted()) throw error;
     });
-    if (found && isWanted() && this.#documents.isStackDocument(document)) this.#show(document, found);
+    if (!found || !isWanted() || !this.#documents.isStackDocument(document)) return;
+
+    this.underlines.showProblems(document, found, this.#app.model.simulated);
+    this.#changed.fire();
   }
 
   /** Returns a document's text after all safe fixes, or undefined if there is none or the user has typed meanwhile. */
@@ -251,46 +207,4 @@ export class StackDiagnostics implements vscode.Disposable {
     const stack = this.#documents.names.of(file);
     return !model.simulated || model.objects.services.values().some((service) => stackOf(service) === stack);
   }
-
-  #show(document: vscode.TextDocument, { stacks }: Analysis): void {
-    const found = distinctFindings(stacks.flatMap(({ diagnostics }) => diagnostics));
-    const texts = new Map(stacks.flatMap(({ written }) => written.sources.map((one) => [one.name, one.document.text])));
-    const isDoubled = composeLinters.some((id) => vscode.extensions.getExtension(id) !== undefined);
-    // Omit a base file's findings, which appear when that file is open.
-    const shown = found.filter(({ file, isGeneral }) => file === pathOfUri(document.uri) && !(isDoubled && isGeneral));
-    const offers = groupDiagnostics(shown).flatMap((merged) => {
-      const diagnostic = this.#toEditor(document, merged);
-      return [merged, ...merged.repeats].map((finding) => ({
-        diagnostic,
-        range: rangeOf(document, finding.range),
-        finding,
-        texts,
-      }));
-    });
-    this.#offers.set(document.uri.toString(), { version: document.version, offers });
-    this.#collection.set(document.uri, [...new Set(offers.map(({ diagnostic }) => diagnostic))]);
-    this.#changed.fire();
-  }
-
-  #toEditor(document: vscode.TextDocument, finding: FileProblem): vscode.Diagnostic {
-    const severity = severities[severityOf(finding, this.#app.model.simulated)];
-    const diagnostic = new vscode.Diagnostic(rangeOf(document, finding.range), say(finding.message), severity);
-    diagnostic.source = 'swarmscope';
-    diagnostic.code = { value: finding.code, target: pageLink(finding.code) };
-    diagnostic.relatedInformation = finding.related
-      .filter(({ file }) => file === finding.file)
-      .map(
-        ({ range, message }) =>
-          new vscode.DiagnosticRelatedInformation(
-            new vscode.Location(document.uri, rangeOf(document, range)),
-            say(message),
-          ),
-      );
-    if (finding.code === 'ignored-key') diagnostic.tags = [vscode.DiagnosticTag.Unnecessary];
-    return diagnostic;
-  }
-}
-
-export function rangeOf(document: vscode.TextDocument, range: FileProblem['range']): vscode.Range {
-  return new vscode.Range(document.positionAt(range.start), document.positionAt(range.end));
 }

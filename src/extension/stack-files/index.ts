@@ -1,4 +1,3 @@
-import * as vscode from 'vscode';
 import type { App } from '../app';
 import { registerConvert } from '../convert';
 import { registerReadImages } from '../images';
@@ -46,11 +45,7 @@ export function registerStackFiles(app: App): StackDocuments {
     documents,
     otherStacks,
     new StackLanguage(app, documents, otherStacks, traefikStacks),
-    vscode.languages.registerCodeActionsProvider(
-      [{ language: 'yaml' }, { language: 'dockercompose' }],
-      new StackQuickFixes(diagnostics),
-      { providedCodeActionKinds: StackQuickFixes.kinds },
-    ),
+    new StackQuickFixes(diagnostics).register(),
   );
   return documents;
 }

@@ -18,6 +18,7 @@ import {
   whyNotRenamable,
 } from '../../stack/language';
 import { assumedImageAdvice } from '../../views/model/assumed-images';
+import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
 import { escapeMarkdown, markdownCode } from '../../views/model/markdown';
 import { outageNote } from '../../views/model/rows/outage-rows';
@@ -26,11 +27,11 @@ import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import { eachSecond } from '../ui/each-second';
 import { activeClusterView } from './context';
-import { rangeOf, say } from './diagnostics';
 import type { StackDocuments } from './documents';
 import type { OtherStacks } from './other-stacks';
 import type { TraefikStacks } from './traefik';
 import { locationOfName } from './traefik';
+import { rangeOf } from './underlines';
 
 const selector = [{ language: 'yaml' }, { language: 'dockercompose' }];
 
@@ -95,7 +96,7 @@ export class StackLanguage
     const offset = document.offsetAt(position);
     const found = hover(symbols, offset, await this.#clusterWithData(symbols));
     if (!found) return this.#hoverImage(document, symbols, offset);
-    const lines = found.lines.map((line) => escapeMarkdown(say(line)));
+    const lines = found.lines.map((line) => escapeMarkdown(editorText(line)));
     const text =
       found.title === undefined ? lines.join('\n\n') : `${markdownCode(found.title)}\n\n- ${lines.join('\n- ')}`;
     const note = found.title === undefined ? '' : outageNote(this.app.model);
@@ -136,8 +137,8 @@ export class StackLanguage
     const labels = project ? completeTraefikLabel(...place, symbols.view, project) : [];
     const all = [...found, ...labels, ...keys, ...imageKeys(...place)];
     return all.map(({ label, kind, detail, range, insert, opensNext }, index) => {
-      const item = new vscode.CompletionItem({ label, description: say(detail) }, itemKinds[kind]);
-      item.documentation = say(detail);
+      const item = new vscode.CompletionItem({ label, description: editorText(detail) }, itemKinds[kind]);
+      item.documentation = editorText(detail);
       if (insert !== undefined) item.insertText = insert;
       if (opensNext) item.command = { command: 'editor.action.triggerSuggest', title: '' };
       item.range = rangeOf(document, range);
@@ -187,7 +188,7 @@ export class StackLanguage
     const found = symbols?.at(document.offsetAt(position));
     if (!symbols || !found) throw new Error(t('You can’t rename the text at the cursor.'));
     const fixed = whyNotRenamable(symbols, found);
-    if (fixed) throw new Error(say(fixed));
+    if (fixed) throw new Error(editorText(fixed));
     return { range: rangeOf(document, found.range), placeholder: found.name };
   }
 
@@ -195,7 +196,7 @@ export class StackLanguage
     const symbols = await this.#symbols(document);
     if (!symbols) return undefined;
     const result = rename(symbols, document.offsetAt(position), to);
-    if (result.refusal) throw new Error(say(result.refusal));
+    if (result.refusal) throw new Error(editorText(result.refusal));
     const edit = new vscode.WorkspaceEdit();
     const label = t('This text matches the old name, but it may refer to something other than what you are renaming');
     for (const { isSure, text, ...range } of result.edits) {
@@ -216,7 +217,7 @@ export class StackLanguage
     const symbols = await this.#symbols(document);
     if (!symbols) return [];
     return hints(symbols, this.app.model.connection.outage ? undefined : this.#cluster())
-      .map(({ offset, text }) => new vscode.InlayHint(document.positionAt(offset), say(text)))
+      .map(({ offset, text }) => new vscode.InlayHint(document.positionAt(offset), editorText(text)))
       .filter(({ position }) => range.contains(position))
       .map((hint) => Object.assign(hint, { paddingLeft: true }));
   }

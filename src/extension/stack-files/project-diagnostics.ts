@@ -3,8 +3,8 @@ import { repositoryOf } from '../../stack/project/disk';
 import { readProjectFile } from '../../stack/project/project-file';
 import { pathOfUri } from '../stacks/files';
 import { folderOf } from './context';
-import { rangeOf } from './diagnostics';
 import { projectDiskOf, projectFilePattern } from './projects';
+import { rangeOf } from './underlines';
 
 /** The milliseconds between a keystroke and the check. */
 const typingDelay = 250;

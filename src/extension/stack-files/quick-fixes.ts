@@ -1,24 +1,38 @@
+// The one provider of quick fixes for stack files: the rules' fixes, the trial's repairs, silencing and explanations.
 import * as vscode from 'vscode';
+import type { Fix } from '../../problems/fix';
+import { findFileStep } from '../../problems/fix';
 import { linesOf, silencingFixes } from '../../rules/check/silencing';
-import type { Fix } from '../../stack/checks';
+import { causeOf } from '../../rules/codes';
+import { applyEdits } from '../../stack/fixes/text-edits';
+import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
 import { differenceOf } from '../repair/model/difference';
 import { inSlices } from '../slices';
 import { fileBeside } from '../stacks/files';
-import type { FixOffer, StackDiagnostics } from './diagnostics';
-import { rangeOf, say } from './diagnostics';
+import type { StackDiagnostics } from './diagnostics';
 import { pageCommand } from './pages';
+import type { UnderlinedProblem } from './underlines';
+import { rangeOf } from './underlines';
 
 const fixAllKind = () => vscode.CodeActionKind.SourceFixAll.append('swarmscope');
 
-/** The codes of the keys that `convert` resolves. */
-const composeCodes: readonly string[] = ['compose-only-key', 'refused-key'];
+/** The editor shows no quick fix until it has all, so the search for repairs may take only so many milliseconds. */
+const patience = 8_000;
+/** The editor also asks after each keystroke, and no search may compete with the preview of that edit. */
+const pauseAfterTyping = 500;
 
-/** Offers the quick fixes for a stack file's diagnostics, and the pages that explain them. */
+const pause = (milliseconds: number) =>
+  new Promise<undefined>((done) => setTimeout(() => done(undefined), milliseconds));
+
 export class StackQuickFixes implements vscode.CodeActionProvider {
-  static readonly kinds = [vscode.CodeActionKind.QuickFix, vscode.CodeActionKind.SourceFixAll];
+  constructor(private readonly checks: StackDiagnostics) {}
 
-  constructor(private readonly diagnostics: StackDiagnostics) {}
+  /** A connection may be declared in any file, such as a proxy's settings. */
+  register(): vscode.Disposable {
+    const providedCodeActionKinds = [vscode.CodeActionKind.QuickFix, vscode.CodeActionKind.SourceFixAll];
+    return vscode.languages.registerCodeActionsProvider('*', this, { providedCodeActionKinds });
+  }
 
   async provideCodeActions(
     document: vscode.TextDocument,
@@ -27,42 +41,27 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
   ): Promise<vscode.CodeAction[]> {
     if (context?.only?.intersects(fixAllKind())) return this.#fixAll(document);
 
-    const offers = this.diagnostics.offersIn(document, range);
-    if (offers.length === 0) return [];
-
-    const actions = async (isSecondChoice: boolean) => {
-      const made = offers.flatMap((offer) =>
-        offer.finding.fixes
-          .filter((fix) => (fix.isSecondChoice ?? false) === isSecondChoice)
-          .map((fix, index) => actionInAnyFile(document, offer, fix, index === 0 && !isSecondChoice)),
-      );
-      return (await Promise.all(made)).flat();
-    };
-    const codes = new Map(offers.map(({ diagnostic }) => [codeOf(diagnostic), diagnostic]));
-    const pages = [...codes].map(([code, diagnostic]) => {
-      const action = new vscode.CodeAction(t('Explain "{0}"', code), vscode.CodeActionKind.QuickFix);
-      action.diagnostics = [diagnostic];
-      action.command = pageCommand(code);
-      return action;
-    });
-    const leave = new vscode.CodeAction(t('This isn’t a stack file'), vscode.CodeActionKind.QuickFix);
-    leave.command = { title: leave.title, command: 'swarmscope.ignoreStackFile', arguments: [document.uri] };
-
-    const convert = new vscode.CodeAction(t('Convert to a stack file'), vscode.CodeActionKind.QuickFix);
-    convert.command = { title: convert.title, command: 'swarmscope.convertComposeFile', arguments: [document.uri] };
-    const converting = composeCodes.some((code) => codes.has(code)) ? [convert] : [];
-
-    const [first, second, silencing] = await Promise.all([
-      actions(false),
-      actions(true),
-      silencingActions(document, offers),
+    const { version } = document;
+    const problems = this.checks.underlines.problemsAt(document, range);
+    const [first, repairs, silencing, second] = await Promise.all([
+      offerFixes(document, problems, false),
+      this.#offerRepairs(document, range, problems, context),
+      offerSilencing(document, problems),
+      offerFixes(document, problems, true),
     ]);
-    return silencing ? [...first, ...converting, ...silencing, ...pages, ...second, leave] : [];
+    if (document.version !== version) return [];
+    if (problems.length === 0) return repairs;
+
+    const isConvertible = problems.some(({ problem }) => causeOf(problem)?.isConvertible);
+    const convert = offerCommand(t('Convert to a stack file'), 'swarmscope.convertComposeFile', document);
+    const leave = offerCommand(t('This isn’t a stack file'), 'swarmscope.ignoreStackFile', document);
+    const pages = offerPages(problems);
+    return [...first, ...repairs, ...(isConvertible ? [convert] : []), ...silencing, ...pages, ...second, leave];
   }
 
   async #fixAll(document: vscode.TextDocument): Promise<vscode.CodeAction[]> {
     const before = document.getText();
-    const after = await this.diagnostics.fixedText(document);
+    const after = await this.checks.fixedText(document);
     const edit = after !== undefined && differenceOf({ before, after }, before);
     if (!edit) return [];
 
@@ -71,60 +70,117 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
     action.edit.replace(document.uri, rangeOf(document, edit), edit.text);
     return [action];
   }
+
+  /** Offers the repairs that have worked on a copy, unless a rule's fix gives the same text. */
+  async #offerRepairs(
+    document: vscode.TextDocument,
+    range: vscode.Range,
+    problems: readonly UnderlinedProblem[],
+    context: vscode.CodeActionContext | undefined,
+  ): Promise<vscode.CodeAction[]> {
+    const searches = this.checks.underlines.repairsAt(document.uri, range);
+    if (searches.length === 0) return [];
+
+    const { version } = document;
+    if (context?.triggerKind === vscode.CodeActionTriggerKind.Automatic) await pause(pauseAfterTyping);
+    if (document.version !== version) return [];
+
+    const late = pause(patience);
+    const found = await Promise.all(searches.map((search) => Promise.race([search(), late])));
+    const distinct = new Map(found.flatMap((offer) => (offer ? [[offer.title, offer] as const] : [])));
+    const ofRules = problems.flatMap(listFixedTexts);
+    const actions: vscode.CodeAction[] = [];
+
+    for (const offer of distinct.values()) {
+      const edit = await offer.edit().catch(() => undefined);
+      if (!edit || offer.changes.every(({ after }) => ofRules.includes(after))) continue;
+
+      const action = new vscode.CodeAction(offer.title, vscode.CodeActionKind.QuickFix);
+      action.diagnostics = context?.diagnostics.filter(({ source }) => source === 'swarmscope');
+      action.isPreferred = true;
+      action.edit = edit;
+      actions.push(action);
+    }
+    return actions;
+  }
+}
+
+function listFixedTexts({ problem, texts }: UnderlinedProblem): string[] {
+  const steps = problem.fixes.flatMap((fix) => findFileStep(fix) ?? []);
+  return steps.map(({ file, edits }) => applyEdits(texts.get(file) ?? '', edits));
+}
+
+async function offerFixes(
+  document: vscode.TextDocument,
+  problems: readonly UnderlinedProblem[],
+  isSecondChoice: boolean,
+): Promise<vscode.CodeAction[]> {
+  const made = problems.flatMap((underlined) =>
+    underlined.problem.fixes
+      .filter((fix) => (fix.isSecondChoice ?? false) === isSecondChoice)
+      .map((fix, index) => offerFix(document, underlined, fix, index === 0 && !isSecondChoice)),
+  );
+  return (await Promise.all(made)).flat();
 }
 
 /** Returns no action if the fix is for another file, and that has changed since the check. */
-async function actionInAnyFile(
+async function offerFix(
   document: vscode.TextDocument,
-  { diagnostic, finding, texts }: FixOffer,
-  fix: Fix,
-  isPreferred: boolean,
-): Promise<vscode.CodeAction[]> {
-  const { file = finding.file } = fix;
-  if (file === finding.file) return [actionOf(document, diagnostic, fix, isPreferred)];
-
-  const other = await vscode.workspace.openTextDocument(fileBeside(document.uri, file));
-  if (other.getText() !== texts.get(file)) return [];
-
-  const action = actionOf(other, diagnostic, fix, isPreferred);
-  action.title += ` (${vscode.workspace.asRelativePath(other.uri)})`;
-  return [action];
-}
-
-function actionOf(
-  document: vscode.TextDocument,
-  diagnostic: vscode.Diagnostic,
+  { diagnostic, problem, texts }: UnderlinedProblem,
   fix: Fix,
   isPreferred = false,
-): vscode.CodeAction {
-  const action = new vscode.CodeAction(say(fix.title), vscode.CodeActionKind.QuickFix);
+): Promise<vscode.CodeAction[]> {
+  const step = findFileStep(fix);
+  if (!step) return [];
+
+  const isOwn = step.file === problem.file;
+  const edited = isOwn ? document : await vscode.workspace.openTextDocument(fileBeside(document.uri, step.file));
+  if (!isOwn && edited.getText() !== texts.get(step.file)) return [];
+
+  const place = isOwn ? '' : ` (${vscode.workspace.asRelativePath(edited.uri)})`;
+  const action = new vscode.CodeAction(editorText(fix.title) + place, vscode.CodeActionKind.QuickFix);
   action.diagnostics = [diagnostic];
   action.isPreferred = isPreferred;
   action.edit = new vscode.WorkspaceEdit();
-  for (const edit of fix.edits) action.edit.replace(document.uri, rangeOf(document, edit), edit.text);
-  return action;
+  for (const edit of step.edits) action.edit.replace(edited.uri, rangeOf(edited, edit), edit.text);
+  return [action];
 }
 
-/** Returns the actions that silence each code with a comment, or undefined if the text has changed meanwhile. */
-async function silencingActions(
+const onePerCode = (problems: readonly UnderlinedProblem[]): UnderlinedProblem[] => [
+  ...new Map(problems.map((one) => [one.problem.code, one])).values(),
+];
+
+/** Returns the actions that silence each code with a comment. */
+async function offerSilencing(
   document: vscode.TextDocument,
-  offers: readonly FixOffer[],
-): Promise<vscode.CodeAction[] | undefined> {
-  const byCode = new Map(
-    offers.filter(({ finding }) => !finding.isRefusal).map((offer) => [offer.finding.code, offer]),
-  );
-  if (byCode.size === 0) return [];
+  problems: readonly UnderlinedProblem[],
+): Promise<vscode.CodeAction[]> {
+  const silenceable = onePerCode(problems.filter(({ problem }) => !problem.isRefusal));
+  if (silenceable.length === 0) return [];
 
   const { version } = document;
   const text = document.getText();
   const lines = await inSlices(linesOf(text), () => document.version === version);
-  if (!lines) return undefined;
+  if (!lines) return [];
 
-  return [...byCode.values()].flatMap(({ diagnostic, finding }) =>
-    silencingFixes(text, lines, finding).map((fix) => actionOf(document, diagnostic, fix)),
+  const made = silenceable.flatMap((one) =>
+    silencingFixes(text, lines, one.problem).map((fix) => offerFix(document, one, fix)),
   );
+  return (await Promise.all(made)).flat();
 }
 
-function codeOf({ code }: vscode.Diagnostic): string {
-  return String(typeof code === 'object' ? code.value : code);
+function offerPages(problems: readonly UnderlinedProblem[]): vscode.CodeAction[] {
+  return onePerCode(problems).map(({ problem, diagnostic }) => {
+    const command = pageCommand(problem.code);
+    const action = new vscode.CodeAction(command.title, vscode.CodeActionKind.QuickFix);
+    action.diagnostics = [diagnostic];
+    action.command = command;
+    return action;
+  });
+}
+
+function offerCommand(title: string, command: string, { uri }: vscode.TextDocument): vscode.CodeAction {
+  const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
+  action.command = { title, command, arguments: [uri] };
+  return action;
 }

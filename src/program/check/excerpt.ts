@@ -4,7 +4,8 @@ import { lineCellWidth } from '../../formats/cells';
 import { groupBy } from '../../formats/collections';
 import { oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
-import type { FileProblem, Fix } from '../../stack/checks';
+import type { TextEdit } from '../../problems/fix';
+import type { FileProblem } from '../../stack/checks';
 import { redactedLine } from '../../stack/checks/redacted-fix';
 import { applyEdits } from '../../stack/fixes/text-edits';
 import type { SourceDocument } from '../../stack/yaml/source';
@@ -42,7 +43,7 @@ export function excerptLines(document: SourceDocument, range: FileProblem['range
 const maxNewLines = 8;
 
 /** Returns the lines that a fix writes. Credentials are hidden. */
-export function newLines(document: SourceDocument, edits: Fix['edits'], palette: Palette): string[] {
+export function newLines(document: SourceDocument, edits: readonly TextEdit[], palette: Palette): string[] {
   const { text } = document;
   const byLine = groupBy(edits, ({ start }) => start - document.position(start).column + 1);
 

@@ -2,14 +2,16 @@ import { say } from '../../formats/message';
 import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
+import type { Fix } from '../../problems/fix';
+import { findFileStep } from '../../problems/fix';
 import { releasedSeverity } from '../../problems/problem';
 import { groupDiagnostics } from '../../rules/check/grouping';
 import { isAboutNodeData, nodeDataMessage, oneNodeAdvice } from '../../rules/check/node-data';
 import { causeOf } from '../../rules/codes';
 import { pageText } from '../../rules/page';
-import type { FileProblem, Fix } from '../../stack/checks';
+import type { FileProblem } from '../../stack/checks';
 import { english } from '../../stack/checks';
-import { redactedFix, redactedTitle } from '../../stack/checks/redacted-fix';
+import { redactedEdits, redactedTitle } from '../../stack/checks/redacted-fix';
 import type { Checked } from '../../stack/fixes/fix-all';
 import { chooseFixes, isSafeFix } from '../../stack/fixes/fix-all';
 import type { SourceDocument } from '../../stack/yaml/source';
@@ -94,7 +96,9 @@ function diagnosticLines(diagnostic: FileProblem, files: Documents, style: TextS
   const [fix] = fixes;
   const title = fix ? oneLine(english(redactedTitle(document, fix.title))) : '';
   if (fix) lines.push(`    ${palette.strong(fix.isSecondChoice ? 'or:' : 'fix:')} ${title}`);
-  if (fix && showsLines) lines.push(...newLines(files.get(fix.file ?? file) ?? document, fix.edits, palette));
+
+  const step = fix && showsLines && findFileStep(fix);
+  if (step) lines.push(...newLines(files.get(step.file) ?? document, step.edits, palette));
   return excerpt.length > 0 ? [...lines, ''] : lines;
 }
 
@@ -120,11 +124,11 @@ function json(found: readonly FileProblem[], files: Documents): string {
   return `${JSON.stringify({ diagnostics }, null, 2)}\n`;
 }
 
-function fixed(files: Documents, own: string, whole: Fix) {
-  const { file = own, isSafe = false } = whole;
-  const fix = redactedFix(files.get(file)!, whole);
-  const edits = fix.edits.map((edit) => ({ ...region(files, file, edit), text: edit.text }));
-  return { title: english(fix.title), file, isSafe, edits };
+function fixed(files: Documents, own: string, fix: Fix) {
+  const { file = own, edits: whole = [] } = findFileStep(fix) ?? {};
+  const document = files.get(file)!;
+  const edits = redactedEdits(document, whole).map((edit) => ({ ...region(files, file, edit), text: edit.text }));
+  return { title: english(redactedTitle(document, fix.title)), file, isSafe: fix.isSafe ?? false, edits };
 }
 
 /** Formats diagnostics as SARIF 2.1.0, which code hosts show beside the changed lines. */

@@ -11,11 +11,11 @@ import { hadContainer } from '../../observation/history/tasks';
 import { labelCommand, lostLabels, successorOf } from '../../observation/nodes';
 import { byID, isDown, nodeNameOf } from '../../observation/observation';
 import { buildTargets, imagePlatforms } from '../../observation/platforms';
-import type { NodeChange } from '../../observation/repair';
 import type { Candidate } from '../../observation/room';
 import { candidatesFor, suitsWhenEmpty } from '../../observation/room';
 import type { ServiceView, Slot } from '../../observation/slots';
 import { isLive, nodeMeetsConstraints } from '../../observation/slots';
+import type { NodeChange } from '../../problems/fix';
 import type { NodeView } from '../../simulation/swarm/scheduler/node-info';
 import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../simulation/swarm/scheduler/node-info';
 import type { Requirements } from '../../simulation/swarm/scheduler/requirements';
@@ -145,7 +145,7 @@ function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candid
 }
 
 function nodeFix({ name }: ServiceView, fix: Message, { ID }: Node, change: NodeChange): Advice {
-  return { fix, repair: { service: name, step: { kind: 'node', nodeID: ID, change }, advice: fix } };
+  return { fix, repair: { title: fix, steps: [{ kind: 'node', service: name, nodeID: ID, change }] } };
 }
 
 function unmetConstraint(all: readonly string[], candidates: readonly Candidate[], view: ServiceView): Obstacle {

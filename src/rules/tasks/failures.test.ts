@@ -102,7 +102,7 @@ describe('a service with data whose node has lost a label', () => {
     const [finding] = findingsAt(60, { task }, [['shutdown', 0, 50], waiting(1)]);
 
     expect(finding?.command).toBe('docker node update --label-add disk=ssd up');
-    expect(finding?.repair?.step).toEqual({ kind: 'node', nodeID: 'up', change: { Labels: { disk: 'ssd' } } });
+    expect(finding?.repair?.steps).toMatchObject([{ kind: 'node', nodeID: 'up', change: { Labels: { disk: 'ssd' } } }]);
   });
 
   it('leaves the choice to the user if it ran on two nodes', () => {

@@ -26,7 +26,7 @@ function previousRecord({ service, history }: ServiceView): TrackRecord {
 const rollbackFix = ({ name }: ServiceView, fix: Message): UpdateAdvice => ({
   fix,
   command: `docker service rollback ${quoteIfNeeded(name)}`,
-  repair: { service: name, step: { kind: 'rollback' }, advice: fix },
+  repair: { title: fix, steps: [{ kind: 'rollback', service: name }] },
 });
 
 /** True if the tasks of the present spec fill a slot's history. A rollback of a one-shot service would repeat its work. */

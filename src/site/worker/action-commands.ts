@@ -1,7 +1,7 @@
 import type { Service } from '../../api';
+import type { NetworkStep } from '../../problems/fix';
 import { shellQuoted } from '../../simulation/unix/programs/text/printf';
 import { buildAttachment } from '../../stack/convert/attachment';
-import type { NetworkStep } from '../../trials/repair/steps';
 import type { ClusterState } from '../../views/model/cluster-state';
 import { hostname } from '../../views/model/rows/node-rows';
 import type { RowObject } from '../../views/model/rows/rows';

@@ -1,5 +1,6 @@
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
+import type { Fix } from '../../problems/fix';
 import type { Problem, Severity } from '../../problems/problem';
 
 export { english, formatMessage, type Message, type MessageValue, say } from '../../formats/message';
@@ -8,26 +9,6 @@ export { english, formatMessage, type Message, type MessageValue, say } from '..
 export interface TextRange {
   readonly start: number;
   readonly end: number;
-}
-
-export interface TextEdit extends TextRange {
-  readonly text: string;
-}
-
-export interface Fix {
-  readonly title: Message;
-  readonly edits: readonly TextEdit[];
-  /** The file to edit. The default is the diagnostic's file. */
-  readonly file?: string;
-  /**
-   * True if the fix keeps what the author meant, so that `--fix` applies it. A fix is unsafe if it drops a meaning,
-   * chooses another server, joins an internal network, or changes what the outside can reach.
-   */
-  readonly isSafe?: boolean;
-  /**
-   * True if this fix isn't the preferred one, because the message recommends a better remedy that no edit can apply.
-   */
-  readonly isSecondChoice?: boolean;
 }
 
 /** A finding about a stack file, reported before deployment. */

@@ -2,8 +2,9 @@
 import { isRecord } from '../../formats/collections';
 import type { CredentialContext } from '../../formats/credentials';
 import { credentialContextOf, shownText } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import type { TextEdit } from '../../problems/fix';
 import type { SourceDocument } from '../yaml/source';
-import type { Fix, TextEdit } from './diagnostic';
 
 /** Converts a stack file's list or mapping to `NAME=value` strings. An invalid file may nest them. */
 function pairsOf(value: unknown): string[] {
@@ -42,7 +43,7 @@ function credentialsOf(document: SourceDocument): CredentialContext {
 export const redactedLine = (document: SourceDocument, line: string): string =>
   shownText(line, undefined, credentialsOf(document));
 
-export const redactedTitle = (document: SourceDocument, title: Fix['title']): Fix['title'] => ({
+export const redactedTitle = (document: SourceDocument, title: Message): Message => ({
   ...title,
   values: title.values.map((value) => (typeof value === 'string' ? redactedLine(document, value) : value)),
 });
@@ -62,9 +63,8 @@ function narrowed(file: string, { start, end, text }: TextEdit, kept: readonly s
   ];
 }
 
-/** Returns the fix without credentials. The edits are narrowed to avoid them, or dropped if that is impossible. */
-export function redactedFix(document: SourceDocument, fix: Fix): Fix {
-  const { title, edits } = fix;
+/** Returns a fix's edits without credentials. They are narrowed to avoid them, or dropped if that is impossible. */
+export function redactedEdits(document: SourceDocument, edits: readonly TextEdit[]): TextEdit[] {
   const known = credentialsOf(document);
   const secrets = [...known.values].filter((value) => !known.names.has(value)).map(lettersOf);
   const leaks = ({ text }: TextEdit): boolean => {
@@ -84,9 +84,5 @@ export function redactedFix(document: SourceDocument, fix: Fix): Fix {
       [...new Set(words)].sort((a, b) => b.length - a.length),
     );
   });
-  return {
-    ...fix,
-    title: redactedTitle(document, title),
-    edits: narrow.some(({ text }) => shownText(text, undefined, known) !== text) ? [] : narrow,
-  };
+  return narrow.some(({ text }) => shownText(text, undefined, known) !== text) ? [] : narrow;
 }

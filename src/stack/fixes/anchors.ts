@@ -1,7 +1,8 @@
 // Keeps a fix away from the other users of an anchor. It edits the anchor only if each user has the same mistake.
 import { say } from '../../formats/message';
+import type { Fix, TextEdit } from '../../problems/fix';
+import { findFileStep } from '../../problems/fix';
 import { memoizeByObject } from '../../simulation/runtime/once';
-import type { Fix, TextEdit } from '../checks/diagnostic';
 import { valueAt } from '../checks/stack-view';
 import { SourceDocument } from '../yaml/source';
 import type { Path, YamlValue } from '../yaml/values';
@@ -122,38 +123,41 @@ function findChanges(before: YamlValue | undefined, after: YamlValue | undefined
   return [path];
 }
 
+function findClaim(fix: Fix): (Claim & { readonly file: string }) | undefined {
+  const step = findFileStep(fix);
+  const claim = step && claims.get(step.edits);
+  return claim && { ...claim, file: step.file };
+}
+
+const claimKey = (file: string, mistake: string, path: Path): string => pathKey([file, mistake, ...path]);
+
 /** Moves a fix to its anchor if all users of that have the fix's mistake. Its title then names them. */
-export function shareFixes<Found extends { readonly file: string; readonly fixes: readonly Fix[] }>(
-  found: readonly Found[],
-): Found[] {
-  const claimKey = (file: string, { mistake }: Claim, path: Path) => pathKey([file, mistake, ...path]);
+export function shareFixes<Found extends { readonly fixes: readonly Fix[] }>(found: readonly Found[]): Found[] {
   const claimed = new Map<string, Fix>();
-  for (const { file, fixes } of found) {
-    for (const fix of fixes) {
-      const claim = claims.get(fix.edits);
-      if (claim) for (const path of claim.paths) claimed.set(claimKey(fix.file ?? file, claim, path), fix);
-    }
+  for (const fix of found.flatMap(({ fixes }) => fixes)) {
+    const claim = findClaim(fix);
+    if (claim) for (const path of claim.paths) claimed.set(claimKey(claim.file, claim.mistake, path), fix);
   }
 
   const shared = new Map<AnchorEdit, Fix | undefined>();
-  const share = (fix: Fix, file: string): Fix => {
-    const claim = claims.get(fix.edits);
+  const share = (fix: Fix): Fix => {
+    const claim = findClaim(fix);
     if (!claim) return fix;
 
-    const { atAnchor } = claim;
+    const { file, mistake, atAnchor } = claim;
     if (!shared.has(atAnchor)) {
-      const ofUsers = atAnchor.users.map((path) => claimed.get(claimKey(file, claim, path)));
-      shared.set(atAnchor, joinAtAnchor(fix, atAnchor, ofUsers));
+      const ofUsers = atAnchor.users.map((path) => claimed.get(claimKey(file, mistake, path)));
+      const isSafe = [fix, ...ofUsers].every((one) => one?.isSafe);
+      const isCommon = atAnchor.edits.length > 0 && !ofUsers.includes(undefined);
+      shared.set(atAnchor, isCommon ? moveToAnchor({ ...fix, isSafe }, file, atAnchor) : undefined);
     }
     return shared.get(atAnchor) ?? fix;
   };
-  return found.map((one) => ({ ...one, fixes: one.fixes.map((fix) => share(fix, fix.file ?? one.file)) }));
+  return found.map((one) => ({ ...one, fixes: one.fixes.map(share) }));
 }
 
-function joinAtAnchor(fix: Fix, { edits, users }: AnchorEdit, ofUsers: readonly (Fix | undefined)[]): Fix | undefined {
-  if (edits.length === 0 || ofUsers.includes(undefined)) return undefined;
-
+function moveToAnchor(fix: Fix, file: string, { edits, users }: AnchorEdit): Fix {
   const services = new Set(users.flatMap(([section, name]) => (section === 'services' ? String(name) : [])));
   const title = services.size > 1 ? say('{0} for {1}', [fix.title], [...services].join(', ')) : fix.title;
-  return { ...fix, title, edits, isSafe: [fix, ...ofUsers].every((one) => one?.isSafe) };
+  return { ...fix, title, steps: [{ kind: 'file', file, edits }] };
 }

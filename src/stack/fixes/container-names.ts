@@ -1,7 +1,7 @@
 // A swarm ignores `container_name`. An alias keeps the name for those who call it.
 import { decodeUtf8File } from '../../formats/text';
+import type { Fix } from '../../problems/fix';
 import { fromBase64 } from '../../simulation/runtime/base64';
-import type { Fix } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import { serviceTexts } from '../checks/discovery/texts';
 import type { FileContents } from '../checks/rules/files';

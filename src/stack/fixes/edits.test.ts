@@ -42,7 +42,7 @@ describe('labels', () => {
   });
 
   it('a fix never writes the placeholder of an unset variable', () => {
-    const editsFor = (key: string) => labelFix(viewOf(web('labels: [a=x]')), labels, key, 'x').edits.length;
+    const editsFor = (key: string) => labelFix(viewOf(web('labels: [a=x]')), labels, key, 'x').steps.length;
     expect([editsFor('b'), editsFor(unsetText)]).toEqual([1, 0]);
   });
 
@@ -123,9 +123,9 @@ describe('networks', () => {
   it('a container’s name becomes an alias in the file with the networks, if it can', () => {
     const named = web('container_name: site');
 
-    expect(aliasFixes(viewOf(named, web('networks: [a]')), 'web')).toMatchObject([{ file: '1.yml' }]);
+    expect(aliasFixes(viewOf(named, web('networks: [a]')), 'web')).toMatchObject([{ steps: [{ file: '1.yml' }] }]);
     expect(aliasFixes(viewOf(`${named}  site: {}`), 'web')).toEqual([]);
-    expect(aliasFixes(viewOf(web('container_name: site, networks: [$NET]')), 'web')[0]?.edits).toEqual([]);
+    expect(aliasFixes(viewOf(web('container_name: site, networks: [$NET]')), 'web')[0]?.steps).toEqual([]);
   });
 });
 
@@ -166,7 +166,7 @@ describe('values', () => {
 
   it('a replacement keeps a variable', () => {
     const count = (value: string) =>
-      replacementFix(viewOf(web('user: $ME')), [...service, 'user'], say('{0}', ''), value).edits.length;
+      replacementFix(viewOf(web('user: $ME')), [...service, 'user'], say('{0}', ''), value).steps.length;
     expect([count('me'), count('$YOU')]).toEqual([0, 1]);
   });
 });

@@ -4,8 +4,9 @@ import { isCollection, parse, parseDocument, visit } from 'yaml';
 import { english, say } from '../checks/diagnostic';
 import { wantedSpec } from '../convert/wanted-spec';
 import { SourceDocument } from '../yaml/source';
+import { fileFix } from './fix';
 import { fixAll, isSafeFix } from './fix-all';
-import { applyFirstFix, checkTexts, loadTexts } from './testing/stacks';
+import { applyFirstFix, checkTexts, editsOf, loadTexts } from './testing/stacks';
 import { applyEdits } from './text-edits';
 
 async function fixText(before: string, accepts = isSafeFix, check = checkTexts): Promise<string> {
@@ -70,7 +71,7 @@ it('a fix that leaves its problem is applied once, and one that breaks the YAML 
   const adding = (text: string) => () =>
     checkTexts(before).map((found) => ({
       ...found,
-      fixes: [{ title: say('{0}', ''), edits: [{ start: 0, end: 0, text }] }],
+      fixes: [fileFix(say('{0}', ''), '0.yml', [{ start: 0, end: 0, text }])],
     }));
 
   expect(await fixText(before, () => true, adding('#\n'))).toBe(`#\n${before}`);
@@ -140,8 +141,9 @@ it('no fix changes the spec of another service, unless its title names that', ()
   const property = fc.property(stacks, (text) => {
     const before = specsOf(text);
     for (const { entry, fixes } of checkTexts(text)) {
-      for (const { title, edits } of fixes) {
-        const after = specsOf(applyEdits(text, edits));
+      for (const fix of fixes) {
+        const { title } = fix;
+        const after = specsOf(applyEdits(text, editsOf(fix)));
         const others = [...before.keys()].filter((name) => name !== entry && !english(title).includes(name));
         for (const name of others) expect(after.get(name), english(title)).toEqual(before.get(name));
       }

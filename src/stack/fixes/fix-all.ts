@@ -1,6 +1,8 @@
 // Applies the fixes of findings to texts in memory, and checks again until none is left.
 import { groupBy, partitionPoint } from '../../formats/collections';
-import type { FileProblem, Fix } from '../checks/diagnostic';
+import type { FileStep, Fix } from '../../problems/fix';
+import { findFileStep } from '../../problems/fix';
+import type { FileProblem } from '../checks/diagnostic';
 import { SourceDocument } from '../yaml/source';
 import { applyEdits } from './text-edits';
 import type { Slot } from './yaml/outline';
@@ -12,10 +14,9 @@ export interface Checked {
   readonly editable: ReadonlyMap<string, SourceDocument>;
 }
 
-export interface ChosenFix {
+export interface ChosenFix extends Pick<FileStep, 'file' | 'edits'> {
   readonly finding: FileProblem;
   readonly fix: Fix;
-  readonly file: string;
 }
 
 export interface FixedFile {
@@ -31,8 +32,8 @@ export const isSafeFix = ({ fix }: ChosenFix): boolean => fix.isSafe === true;
 export function chooseFixes({ found, editable }: Checked): ChosenFix[] {
   return found.flatMap((finding) => {
     const [fix] = finding.fixes;
-    const file = fix?.file ?? finding.file;
-    return fix && !fix.isSecondChoice && editable.has(file) ? { finding, fix, file } : [];
+    const step = fix && !fix.isSecondChoice && findFileStep(fix);
+    return step && editable.has(step.file) ? { finding, fix, file: step.file, edits: step.edits } : [];
   });
 }
 
@@ -63,7 +64,7 @@ export async function fixAll(
 
       const text = applyEdits(
         document.text,
-        batch.flatMap(({ fix }) => fix.edits),
+        batch.flatMap(({ edits }) => edits),
       );
       if (text === document.text || new SourceDocument(text).problems.length > document.problems.length) continue;
 
@@ -84,7 +85,7 @@ function takeIndependent(document: SourceDocument, all: readonly ChosenFix[]): C
   const byService = new Map<Slot, ChosenFix>();
 
   for (const chosen of fixes) {
-    const { edits } = chosen.fix;
+    const { edits } = chosen;
     const service = serviceAt(edits[0]?.start ?? 0);
     const isInside =
       service && edits.every(({ end }) => serviceAt(end) === service && end <= outline.nextLine(service.end));

@@ -1,10 +1,11 @@
 // Builds the fixes of rules and repairs with the editor of YAML.
-import type { Fix, Message } from '../checks/diagnostic';
+
+import type { Fix, TextEdit } from '../../problems/fix';
+import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import type { StackSource } from '../compose/load';
-import type { SourceDocument } from '../yaml/source';
 import type { Path, YamlValue } from '../yaml/values';
 import { isSameYaml, withBigints } from '../yaml/values';
 import type { PathEdit } from './anchors';
@@ -12,11 +13,16 @@ import { confineEdits, editOnePath } from './anchors';
 import { fitEdits } from './text-edits';
 import { YamlEditor } from './yaml/editor';
 
-/** Returns a fix that changes only the paths that `edit` names. Without a change, it has no edits. */
+export const fileFix = (title: Message, file: string, edits: readonly TextEdit[]): Fix => ({
+  title,
+  steps: edits.length > 0 ? [{ kind: 'file', file, edits }] : [],
+});
+
+/** Returns a fix that changes only the paths that `edit` names. Without a change, it has no steps. */
 export function editFix({ name, document }: StackSource, title: Message, edit: (yaml: YamlEditor) => void): Fix {
   const yaml = new YamlEditor(document);
   edit(yaml);
-  return { title, edits: yaml.edits(), file: name };
+  return fileFix(title, name, yaml.edits());
 }
 
 export const markSafe = (fix: Fix, isSafe = true): Fix => (isSafe ? { ...fix, isSafe } : fix);
@@ -29,7 +35,7 @@ export function correctionFix(
   edit: PathEdit,
   mistake = JSON.stringify(title),
 ): Fix {
-  return { title, edits: editOnePath(document, path, mistake, edit), file: name };
+  return fileFix(title, name, editOnePath(document, path, mistake, edit));
 }
 
 export function removalFix(view: StackView, path: Path, title = say('Remove "{0}"', String(path.at(-1)))): Fix {
@@ -38,23 +44,22 @@ export function removalFix(view: StackView, path: Path, title = say('Remove "{0}
 
 const variable = /\$[\w{$]/;
 
-export const losesVariable = (before: string, after: string): boolean => variable.test(before) && !after.includes('$');
+const losesVariable = (before: string, after: string): boolean => variable.test(before) && !after.includes('$');
 
-/** The fix has no edits if it would replace a variable with its present value. */
+/** The fix has no steps if it would replace a variable with its present value. */
 export function replacementFix(view: StackView, path: Path, title: Message, value: YamlValue): Fix {
   const source = view.sourceOf(path);
   const old = valueAt(source.raw, path) ?? null;
-  if (losesVariable(JSON.stringify(old, withBigints), JSON.stringify(value, withBigints))) return { title, edits: [] };
+  if (losesVariable(JSON.stringify(old, withBigints), JSON.stringify(value, withBigints))) return { title, steps: [] };
 
   const edit: PathEdit = (yaml, at) => isSameYaml(yaml.get(at), old) && yaml.set(at, value);
   return correctionFix(source, path, title, edit, JSON.stringify([title, value], withBigints));
 }
 
-/** Completes a fix that replaces characters of the value or key at `path`. */
-export function completeTextFix(fix: Fix, document: SourceDocument, path: Path): Fix[] {
+/** Returns a fix that replaces characters of the value or key at `path`. It has no steps if it would drop a variable. */
+export function textFix({ name, document }: StackSource, path: Path, title: Message, edits: readonly TextEdit[]): Fix {
   const { text } = document;
-  if (fix.edits.some((edit) => losesVariable(text.slice(edit.start, edit.end), edit.text))) return [];
+  if (edits.some((edit) => losesVariable(text.slice(edit.start, edit.end), edit.text))) return { title, steps: [] };
 
-  const edits = confineEdits(document, [path], fitEdits(text, fix.edits));
-  return edits.length > 0 ? [{ ...fix, edits }] : [];
+  return fileFix(title, name, confineEdits(document, [path], fitEdits(text, edits)));
 }

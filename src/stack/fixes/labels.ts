@@ -1,7 +1,7 @@
 // Edits of labels and variables, which a file writes either as a mapping or as a list of `key=value`.
 import type { TraefikKey, TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { isTraefikKey } from '../../formats/proxies/traefik/labels';
-import type { Fix } from '../checks/diagnostic';
+import type { Fix } from '../../problems/fix';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
 import { unsetText } from '../compose/interpolate';

@@ -1,7 +1,7 @@
 // The right places of a key that stands in the wrong mapping, and the fixes that move it there.
 
 import { closestSpelling } from '../../formats/spelling';
-import type { Fix } from '../checks/diagnostic';
+import type { Fix } from '../../problems/fix';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
 import { NEWEST } from '../schema/compose-schema';
@@ -51,14 +51,14 @@ export function findRightPlaces(view: StackView, path: Path, mayRespell: boolean
 /** Names the mapping of a place as the user sees it: `deploy.placement`, or the service's name. */
 export const parentName = (place: Path): string => place.slice(place.length > 3 ? 2 : -2, -1).join('.');
 
-/** The fix has no edits if the place is taken. */
+/** The fix has no steps if the place is taken. */
 export function moveFix(view: StackView, path: Path, place: Path): Fix {
   const key = String(path.at(-1));
   const title =
     key === place.at(-1)
       ? say('Move "{0}" under "{1}"', key, parentName(place))
       : say('Move "{0}" under "{1}", as "{2}"', key, parentName(place), String(place.at(-1)));
-  if (view.has(place)) return { title, edits: [] };
+  if (view.has(place)) return { title, steps: [] };
 
   const depth = commonDepth(path, place);
   const levelsUp = path.length - depth;

@@ -1,7 +1,8 @@
 // Decides which of two similar names of a stack's networks is the slip, and corrects it where it is written.
 
 import { closestSpelling } from '../../formats/spelling';
-import type { Fix, Message } from '../checks/diagnostic';
+import type { Fix } from '../../problems/fix';
+import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
 import { nearName } from '../project/proxy-networks';

@@ -1,4 +1,4 @@
-import type { TextEdit } from '../checks/diagnostic';
+import type { TextEdit } from '../../problems/fix';
 
 const lineEnd = /\r\n?|\n/;
 const lastLineEnd = /\n$/;

@@ -1,7 +1,7 @@
 // Compose's keys that a stack file says in other words. Quick fixes and `convert` both use this table.
 
 import { parseSize } from '../../formats/size';
-import type { Fix } from '../checks/diagnostic';
+import type { Fix } from '../../problems/fix';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';

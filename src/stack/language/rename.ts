@@ -1,4 +1,5 @@
-import type { Message, TextEdit } from '../checks/diagnostic';
+import type { TextEdit } from '../../problems/fix';
+import type { Message } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { Occurrence, StackSymbols } from './symbols';
 

@@ -6,7 +6,7 @@ import type { ServiceOptions } from '../../diagnosis/testing/swarm';
 import { testSwarm } from '../../diagnosis/testing/swarm';
 import { english, say } from '../../formats/message';
 import { theSwarm } from '../../observation/finding';
-import type { RepairStep } from '../../observation/repair';
+import type { TaskStep } from '../../problems/fix';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { leaderProfile, withTriedRepairs } from './try-repairs';
 
@@ -18,9 +18,9 @@ async function swarmWith(app: ServiceOptions): Promise<Observation> {
 }
 
 /** Returns the command that is left after the step was tried, or else the fix. */
-async function verdictOn(cluster: Observation, step: RepairStep): Promise<string | undefined> {
+async function verdictOn(cluster: Observation, step: TaskStep): Promise<string | undefined> {
   const fix = say('Repair it.');
-  const repair = { service: 'app', step, advice: fix };
+  const repair = { title: fix, steps: [step] };
   const finding: SwarmProblem = {
     code: 'crash-loop',
     severity: 'error',
@@ -36,13 +36,18 @@ async function verdictOn(cluster: Observation, step: RepairStep): Promise<string
   return tried && (tried.command ?? english(tried.fix));
 }
 
-const restart = { kind: 'update', edit: { isForced: true } } as const;
+const restart = { kind: 'update', service: 'app', edit: { isForced: true } } as const;
 const needsLabel = { task: { Placement: { Constraints: ['node.labels.disk==ssd'] } } };
 
 it("keeps a node's new label only if the service then finds its node", async () => {
   const cluster = await swarmWith(needsLabel);
   const label = (disk: string) =>
-    verdictOn(cluster, { kind: 'node', nodeID: cluster.nodes?.[0]?.ID ?? '', change: { Labels: { disk } } });
+    verdictOn(cluster, {
+      kind: 'node',
+      service: 'app',
+      nodeID: cluster.nodes?.[0]?.ID ?? '',
+      change: { Labels: { disk } },
+    });
 
   expect(await label('ssd')).toBe('kept');
   expect(await label('hdd')).toContain('Something is in the way');
@@ -55,14 +60,18 @@ it('withdraws a fix after which a global service runs nowhere', async () => {
 it('keeps a fix for a service that is scaled to 0, for a job, and with an image that the copy lacks', async () => {
   expect(await verdictOn(await swarmWith({ replicas: 0 }), restart)).toBe('kept');
   expect(await verdictOn(await swarmWith({ Mode: { ReplicatedJob: {} } }), restart)).toBe('kept');
-  expect(await verdictOn(await swarmWith({}), { kind: 'update', edit: { image: 'acme/private:2' } })).toBe('kept');
+  expect(
+    await verdictOn(await swarmWith({}), { kind: 'update', service: 'app', edit: { image: 'acme/private:2' } }),
+  ).toBe('kept');
 });
 
 it('takes a missing folder to stay missing, unless the fix is the restart after its creation', async () => {
   const cluster = await swarmWith({ container: { Mounts: [{ Type: 'bind', Source: '/srv/shop', Target: '/data' }] } });
 
   expect(await verdictOn(cluster, restart)).toBe('kept');
-  expect(await verdictOn(cluster, { kind: 'update', edit: { memoryLimit: 1024 ** 3 } })).toContain('in the way');
+  expect(await verdictOn(cluster, { kind: 'update', service: 'app', edit: { memoryLimit: 1024 ** 3 } })).toContain(
+    'in the way',
+  );
 });
 
 it("suggests no command if the swarm can't be copied", async () => {

@@ -7,10 +7,11 @@ import { say } from '../../formats/message';
 import { minute } from '../../observation/ends';
 import { joinSentences } from '../../observation/fixes';
 import { isJob } from '../../observation/observation';
-import type { Repair } from '../../observation/repair';
-import { editedSpec } from '../../observation/repair';
+import type { Fix, TaskStep } from '../../problems/fix';
+import { runsNowhere } from '../../rules/placement/runs-nowhere';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { ClusterView } from '../../stack/checks';
+import { editedSpec } from '../../stack/fixes/spec-steps';
 import { copyCluster } from '../copy/copy-cluster';
 import { machinesOf } from '../copy/machines';
 import { settle } from '../copy/settled';
@@ -54,26 +55,30 @@ export async function withTriedRepairs<Found extends SwarmProblem>({
   return result;
 }
 
-function withVerdict<Found extends SwarmProblem>(finding: Found, { service, advice }: Repair, verdict: Verdict): Found {
+function withVerdict<Found extends SwarmProblem>(
+  finding: Found,
+  { title, steps }: Fix<TaskStep>,
+  verdict: Verdict,
+): Found {
   if (verdict === 'helps') return finding;
 
   const withdrawn = { ...finding, command: undefined, repair: undefined };
   if (verdict === 'untried') {
     const caution = say("Swarmscope couldn't try this on a copy of the swarm, so it suggests no command.");
-    return { ...withdrawn, fix: joinSentences(advice, caution) };
+    return { ...withdrawn, fix: joinSentences(title, caution) };
   }
 
   const obstacle = say(
     "Something is in the way: on a copy of the swarm, {0} didn't run after the usual fix ({1}). Solve that first.",
-    service,
+    steps[0]?.service ?? '',
     [verdict.reason],
   );
   const evidence = verdict.evidence.map((fact) => say('On the copy, after the fix: {0}', [fact]));
-  return { ...withdrawn, evidence: [...finding.evidence, ...evidence], fix: joinSentences(obstacle, advice) };
+  return { ...withdrawn, evidence: [...finding.evidence, ...evidence], fix: joinSentences(obstacle, title) };
 }
 
-async function tryRepair(repair: Repair, { cluster, host, signal }: RepairOptions): Promise<Verdict> {
-  const service = cluster.services?.find(({ Spec }) => Spec.Name === repair.service);
+async function tryRepair({ steps }: Fix<TaskStep>, { cluster, host, signal }: RepairOptions): Promise<Verdict> {
+  const service = cluster.services?.find(({ Spec }) => Spec.Name === steps[0]?.service);
   if (!service || !cluster.nodes || !cluster.tasks) return 'untried';
 
   // Only a rejected task shows that a node lacks a folder, and the copy keeps that as a precedent.
@@ -83,7 +88,7 @@ async function tryRepair(repair: Repair, { cluster, host, signal }: RepairOption
   const trial = await TrialCluster.open({ host, profile: leaderProfile(cluster), ...machinesOf(cluster, { folders }) });
   try {
     await copyCluster(trial, withRivalsOnly(cluster, service));
-    await makeRepair(trial, repair);
+    for (const step of steps) await makeStep(trial, step);
     return await verdictOn(trial, service, signal);
   } finally {
     await trial.close();
@@ -120,7 +125,8 @@ function withRivalsOnly(cluster: RepairOptions['cluster'], service: Service): Cl
   };
 }
 
-async function makeRepair(trial: TrialCluster, { service, step }: Repair): Promise<void> {
+async function makeStep(trial: TrialCluster, step: TaskStep): Promise<void> {
+  const { service } = step;
   const { services, nodes } = trial.client;
   const edit = step.kind === 'update' ? step.edit : {};
   const { Spec, PreviousSpec } = await services.inspect(service);
@@ -163,7 +169,7 @@ async function verdictOn(trial: TrialCluster, service: Service, signal: AbortSig
   const [{ state } = {}] = await statesOf(trial, isOwn);
   if (!state) return 'untried';
 
-  const obstacle = state.findings.find(({ severity, code }) => severity === 'error' || code === 'runs-nowhere');
+  const obstacle = state.findings.find(({ severity, code }) => severity === 'error' || code === runsNowhere.code);
   if (obstacle) return { reason: obstacle.reason, evidence: obstacle.evidence.slice(0, 1) };
   return state.running + state.completed > 0 || state.wanted === 0 ? 'helps' : 'untried';
 }

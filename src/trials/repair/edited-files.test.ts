@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { inCommand, inFile, inLabel, inVariable } from '../../formats/place';
+import type { ConnectionStep } from '../../problems/fix';
 import { loadStack } from '../../stack/compose/load';
 import { fileChangesOf } from './file-steps';
-import type { RepairStep } from './steps';
 
 type Files = Record<string, string>;
 
 /** Returns the new text of each file that a step changes. The YAML files are the stack's. */
-async function edited(step: RepairStep, texts: Files): Promise<Files> {
+async function edited(step: ConnectionStep, texts: Files): Promise<Files> {
   const files = Object.entries(texts).flatMap(([name, text]) => (name.endsWith('.yml') ? { name, text } : []));
   const loaded = loadStack({ files, folder: '/s', env: { HOST: 'dbb' }, envFiles: new Map(Object.entries(texts)) });
   const read = async (path: string) => new TextEncoder().encode(texts[path]);
@@ -20,7 +20,7 @@ const service = 's_web';
 /** A bar stands for a line break. */
 const stack = (web: string, rest = '') =>
   `services:\n  web:\n    ${web.replaceAll('|', '\n    ')}\n${rest.replaceAll('|', '\n')}\n`;
-const editedStack = async (step: RepairStep, text: string) => (await edited(step, { 's.yml': text }))['s.yml'];
+const editedStack = async (step: ConnectionStep, text: string) => (await edited(step, { 's.yml': text }))['s.yml'];
 
 describe('joining a network', () => {
   const step = { kind: 'network', service, network: 'edge' } as const;

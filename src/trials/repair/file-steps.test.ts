@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { inCommand, inVariable } from '../../formats/place';
+import type { ConnectionStep } from '../../problems/fix';
 import { loadStack } from '../../stack/compose/load';
 import { fileChangesOf } from './file-steps';
-import type { RepairStep } from './steps';
 
 /** Makes a step with both kinds of line end, which must give the same result. */
-async function edited(step: RepairStep, text: string): Promise<string | undefined> {
+async function edited(step: ConnectionStep, text: string): Promise<string | undefined> {
   const [plain, windows] = await Promise.all(
     [text, text.replaceAll('\n', '\r\n')].map(async (own) => {
       const loaded = loadStack({ files: [{ name: 's.yml', text: own }], folder: '/s', env: { PW: 'x' } });

@@ -1,11 +1,14 @@
 // Makes a repair's step in the text of a stack file, or of a file that the stack names.
 
 import { decodeTextFile } from '../../formats/text';
+import type { ConnectionStep, Correction, NetworkStep } from '../../problems/fix';
 import { StackView, valueAt } from '../../stack/checks/stack-view';
 import type { StackSource } from '../../stack/compose/load';
 import { toAbsolutePath } from '../../stack/compose/paths';
 import { shortName } from '../../stack/convert/namespace';
 import { confineEdits } from '../../stack/fixes/anchors';
+import type { Setting } from '../../stack/fixes/corrections';
+import { correctSettings } from '../../stack/fixes/corrections';
 import { moveRouteLabels, setPair } from '../../stack/fixes/labels';
 import { findJoinSource, joinNetwork, renameNetwork } from '../../stack/fixes/networks';
 import { renameRouterIn } from '../../stack/fixes/routers';
@@ -17,9 +20,6 @@ import type { Path } from '../../stack/yaml/values';
 import { isList, isMap } from '../../stack/yaml/values';
 import { declarationOf } from '../analysis/declaration';
 import type { PlanOptions } from '../plan/plan';
-import type { Setting } from './corrections';
-import { correctSettings } from './corrections';
-import type { Correction, NetworkStep, RepairStep } from './steps';
 
 type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
 
@@ -31,7 +31,7 @@ export interface FileChange {
 }
 
 /** Returns no changes if the step has no safe edit, as when a variable holds the value. */
-export async function fileChangesOf(step: RepairStep, files: StackFiles): Promise<FileChange[]> {
+export async function fileChangesOf(step: ConnectionStep, files: StackFiles): Promise<FileChange[]> {
   const view = new StackView(files.loaded, files.stack);
   const key = shortName(files.stack, step.service);
   const service = ['services', key];

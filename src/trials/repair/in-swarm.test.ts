@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { specWithStep } from '../../stack/fixes/spec-steps';
 import { readCluster } from '../../stack/snapshot/read-swarm';
 import type { Services } from '../connections/testing/stacks';
 import { client, nginx, openSwarm, postgres, routed, traefik, whoami } from '../connections/testing/stacks';
@@ -8,8 +9,6 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import { connectionsIn } from '../doctor/examine';
 import { repairInSwarm } from './in-swarm';
 import { needsRepair } from './propose';
-import { specWithStep } from './spec-steps';
-import { repairTitle } from './steps';
 import { SwarmSpecs } from './swarm-specs';
 
 async function examined(trial: TrialCluster) {
@@ -41,7 +40,7 @@ async function repairOf(trial: TrialCluster): Promise<string | undefined> {
   }
 
   expect((await examined(trial)).broken).toEqual([]);
-  return english(repairTitle(repair.steps));
+  return english(repair.title);
 }
 
 async function repairOfStack(services: Services) {

@@ -1,18 +1,16 @@
 // Searches for the update that repairs a connection of a running service.
 import type { NetworkResource, Service } from '../../api';
+import type { ConnectionStep, Fix } from '../../problems/fix';
+import { specWithStep } from '../../stack/fixes/spec-steps';
 import type { TriedConnection } from '../connections/connection';
 import type { ExamineOptions } from '../doctor/examine';
 import { connectionsIn } from '../doctor/examine';
-import type { FoundRepair, TriedState } from './search';
+import type { TriedState } from './search';
 import { searchRepair } from './search';
-import { specWithStep } from './spec-steps';
-import type { RepairStep } from './steps';
 import { SwarmSpecs } from './swarm-specs';
 
 type Cluster = ExamineOptions['cluster'];
 type SwarmOptions = Pick<ExamineOptions, 'cluster' | 'host' | 'signal'>;
-
-export type SwarmRepair = Omit<FoundRepair<unknown>, 'state'>;
 
 interface SwarmState extends TriedState {
   readonly cluster: Cluster;
@@ -22,7 +20,7 @@ interface SwarmState extends TriedState {
 export async function repairInSwarm(
   { cluster, host, signal }: SwarmOptions,
   connection: TriedConnection,
-): Promise<SwarmRepair | undefined> {
+): Promise<Fix<ConnectionStep> | undefined> {
   const stateOf = async (changed: Cluster): Promise<SwarmState> => {
     signal?.throwIfAborted();
     const { tried } = await connectionsIn({ cluster: changed, host, signal });
@@ -34,10 +32,10 @@ export async function repairInSwarm(
     const changed = clusterWithStep(state, step);
     return changed && stateOf(changed);
   });
-  return found && { steps: found.steps, isPartial: found.isPartial };
+  return found?.fix;
 }
 
-function clusterWithStep({ cluster, swarm }: SwarmState, step: RepairStep): Cluster | undefined {
+function clusterWithStep({ cluster, swarm }: SwarmState, step: ConnectionStep): Cluster | undefined {
   const networks = [...(cluster.networks ?? [])];
   if (step.kind === 'network' && step.isNew) networks.push(newNetwork(step.network));
 
@@ -56,7 +54,7 @@ function clusterWithStep({ cluster, swarm }: SwarmState, step: RepairStep): Clus
   };
 }
 
-function publishedAfter({ Endpoint }: Service, step: RepairStep) {
+function publishedAfter({ Endpoint }: Service, step: ConnectionStep) {
   if (step.kind !== 'port' || step.place.kind !== 'ports') return Endpoint?.Ports;
 
   return Endpoint?.Ports?.map((port) =>

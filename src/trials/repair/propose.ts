@@ -4,6 +4,16 @@ import type { Service } from '../../api';
 import { inLabel } from '../../formats/place';
 import { isNetworkLabel, isPortLabel, parseTraefikKey, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { attachmentsOf, stackOf } from '../../observation/observation';
+import type { ConnectionStep, NetworkStep } from '../../problems/fix';
+import { noTask } from '../../rules/connections/no-task';
+import { noSharedNetwork } from '../../rules/names/no-shared-network';
+import { unknownName } from '../../rules/names/unknown-name';
+import { otherPort } from '../../rules/ports/other-port';
+import { portNotServed } from '../../rules/ports/port-not-served';
+import { misplacedLabels } from '../../rules/routes/misplaced-labels';
+import { missingPortLabel } from '../../rules/routes/missing-port-label';
+import { proxyError } from '../../rules/routes/proxy-error';
+import { wrongNetwork } from '../../rules/routes/wrong-network';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { bareName } from '../../stack/checks/discovery/names';
 import { scopedName, shortName } from '../../stack/convert/namespace';
@@ -14,17 +24,16 @@ import { nearName } from '../../stack/project/proxy-networks';
 import type { TriedConnection } from '../connections/connection';
 import { hasMisplacedLabels } from '../connections/roles';
 import { proposeRouterSteps } from './router-steps';
-import type { NetworkStep, RepairStep } from './steps';
 import type { SwarmSpecs } from './swarm-specs';
 
 /** Returns true if no service has a connection's host. That may be why its client, such as nginx, doesn't start. */
 const hasUnknownHost = ({ code, hops, leadsTo }: TriedConnection): boolean =>
-  code === 'unknown-name' || (code === 'no-task' && hops !== undefined && !leadsTo?.length);
+  code === unknownName.code || (code === noTask.code && hops !== undefined && !leadsTo?.length);
 
 /** Besides failures, a repair can settle a name that no service has, and a port that the image doesn't expose. */
 export function needsRepair(connection: TriedConnection): boolean {
   const { result, code } = connection;
-  return result === 'fails' || code === 'other-port' || code === 'misplaced-labels' || hasUnknownHost(connection);
+  return result === 'fails' || code === otherPort.code || code === misplacedLabels.code || hasUnknownHost(connection);
 }
 
 /** `all` has the swarm's other connections too. */
@@ -32,24 +41,24 @@ export function proposeSteps(
   swarm: SwarmSpecs,
   connection: TriedConnection,
   all: readonly TriedConnection[],
-): RepairStep[] {
+): ConnectionStep[] {
   const service = swarm.service(connection.service);
   if (!service || !needsRepair(connection)) return [];
   if (hasUnknownHost(connection)) return hostSteps(swarm, service, connection);
   if (connection.fault?.kind === 'tasks') return [];
 
   switch (connection.code) {
-    case 'misplaced-labels':
+    case misplacedLabels.code:
       return hasMisplacedLabels(service) ? [{ kind: 'move-labels', service: connection.service }] : [];
-    case 'no-shared-network':
-    case 'wrong-network':
+    case noSharedNetwork.code:
+    case wrongNetwork.code:
       return networkSteps(swarm, service, connection, all);
-    case 'port-not-served':
-    case 'other-port':
+    case portNotServed.code:
+    case otherPort.code:
       return portSteps(service, connection);
-    case 'missing-port-label':
+    case missingPortLabel.code:
       return portLabelSteps(service, connection);
-    case 'proxy-error':
+    case proxyError.code:
       return proposeRouterSteps(swarm, service, connection);
     default:
       return [];
@@ -61,7 +70,7 @@ function networkSteps(
   own: Service,
   connection: TriedConnection,
   all: readonly TriedConnection[],
-): RepairStep[] {
+): ConnectionStep[] {
   const { kind, proxy, leadsTo = [] } = connection;
   const client = kind === 'route' ? swarm.service(proxy) : own;
   const server = kind === 'route' ? own : swarm.service(leadsTo[0]);
@@ -135,10 +144,13 @@ function joiningSteps(swarm: SwarmSpecs, joiner: Service, partner: Service, netw
 const networkLabels = ['traefik.swarm.network', 'traefik.docker.network'];
 
 /** Tells Traefik which of a service's networks to use. */
-function networkLabelSteps({ Spec: { Name: service, Labels = {} } }: Service, shared: readonly string[]): RepairStep[] {
+function networkLabelSteps(
+  { Spec: { Name: service, Labels = {} } }: Service,
+  shared: readonly string[],
+): ConnectionStep[] {
   const { key: label, value: from } = readTraefikLabels(Labels).find(isNetworkLabel) ?? {};
 
-  return shared.flatMap((network): RepairStep[] => {
+  return shared.flatMap((network): ConnectionStep[] => {
     if (label === undefined || from === undefined)
       return networkLabels.map((name) => ({ kind: 'add-label', service, name, value: network }));
 
@@ -148,7 +160,7 @@ function networkLabelSteps({ Spec: { Name: service, Labels = {} } }: Service, sh
 
 const flowProxyPort = /^com\.df\.port(?:\.\d+)?$/i;
 
-function portSteps({ Spec: { Labels = {} } }: Service, connection: TriedConnection): RepairStep[] {
+function portSteps({ Spec: { Labels = {} } }: Service, connection: TriedConnection): ConnectionStep[] {
   const { kind, service, host, declaredIn, hops = [], servedPorts = [], router = '' } = connection;
   const from = String({ route: hops.at(-1)?.port, port: connection.targetPort }[kind as string] ?? connection.port);
 
@@ -170,7 +182,7 @@ function portSteps({ Spec: { Labels = {} } }: Service, connection: TriedConnecti
   });
 }
 
-function portLabelSteps({ Spec }: Service, { service, declaredIn }: TriedConnection): RepairStep[] {
+function portLabelSteps({ Spec }: Service, { service, declaredIn }: TriedConnection): ConnectionStep[] {
   const rule = declaredIn.kind === 'label' && parseTraefikKey(declaredIn.name);
   const name = rule && namePortLabel(readTraefikLabels(Spec.Labels), rule);
   if (!name) return [];
@@ -179,7 +191,7 @@ function portLabelSteps({ Spec }: Service, { service, declaredIn }: TriedConnect
   return ports.map((port) => ({ kind: 'add-label', service, name, value: String(port) }));
 }
 
-function hostSteps(swarm: SwarmSpecs, client: Service, connection: TriedConnection): RepairStep[] {
+function hostSteps(swarm: SwarmSpecs, client: Service, connection: TriedConnection): ConnectionStep[] {
   const { kind, service, declaredIn: place, host, leadsTo = [] } = connection;
   if (kind === 'route') return [];
 

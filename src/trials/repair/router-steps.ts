@@ -5,16 +5,16 @@ import { inLabel } from '../../formats/place';
 import type { TraefikLabel, TraefikReference } from '../../formats/proxies/traefik/labels';
 import { findTraefikReferences, isEnableLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { stackOf } from '../../observation/observation';
+import type { ConnectionStep, Renaming } from '../../problems/fix';
 import { shortName } from '../../stack/convert/namespace';
 import type { RouterOwner } from '../../stack/fixes/routers';
 import { findMeantName, isRenamed, listRouterNames, otherEntryPoints, rankOwners } from '../../stack/fixes/routers';
 import type { TriedConnection } from '../connections/connection';
-import type { Renaming, RepairStep } from './steps';
 import type { SwarmSpecs } from './swarm-specs';
 
 const labelsOf = ({ Spec }: Service): TraefikLabel[] => readTraefikLabels(Spec.Labels);
 
-export function proposeRouterSteps(swarm: SwarmSpecs, own: Service, connection: TriedConnection): RepairStep[] {
+export function proposeRouterSteps(swarm: SwarmSpecs, own: Service, connection: TriedConnection): ConnectionStep[] {
   const { service, fault, router = '' } = connection;
   const mayBeIgnored = !fault && connection.kind === 'route' && !labelsOf(own).some(isEnableLabel);
   const enable = { kind: 'add-label', service, name: 'traefik.enable', value: 'true' } as const;
@@ -33,7 +33,7 @@ function spellingSteps(
   swarm: SwarmSpecs,
   own: Service,
   { service, router, proxy, fault }: TriedConnection,
-): RepairStep[] {
+): ConnectionStep[] {
   const { Args = [], Env = [] } = swarm.service(proxy)?.Spec.TaskTemplate.ContainerSpec ?? {};
   const all = swarm.services.flatMap(labelsOf);
   const entryPoints = [...Args, ...Env].flatMap((setting) => {
@@ -52,7 +52,7 @@ function spellingSteps(
 
   const ofRouter = labelsOf(own).filter(({ kind, name }) => kind === 'routers' && name === router);
   return ofRouter.flatMap((label) =>
-    findTraefikReferences(label).flatMap((reference): RepairStep[] => {
+    findTraefikReferences(label).flatMap((reference): ConnectionStep[] => {
       const from = reference.name;
       const names = knownNames(reference);
       const to = names.includes(from) ? undefined : findMeantName(reference, names);

@@ -58,7 +58,7 @@ describe('a repair is offered only if the connection then works', () => {
 
   it('and it says if a part of the way stays unknown', async () => {
     const { found } = await search(stateOf([cutOff]), stateOf([working({ isPartial: true })]));
-    expect(found?.isPartial).toBe(true);
+    expect(found?.fix.isPartial).toBe(true);
   });
 });
 
@@ -91,18 +91,18 @@ describe('the search', () => {
 
   it('repairs the connection that was asked for, among several of one address', async () => {
     const start = stateOf([working(), cutOff]);
-    expect((await search(start, stateOf([working()]))).found?.steps).toMatchObject([{ kind: 'network' }]);
+    expect((await search(start, stateOf([working()]))).found?.fix.steps).toMatchObject([{ kind: 'network' }]);
   });
 
   it("goes on to the next proposal if an edit can't be made", async () => {
     const { found } = await search(stateOf([cutOff]), undefined, stateOf([working()]));
-    expect(found?.steps).toMatchObject([{ service: 's_db' }]);
+    expect(found?.fix.steps).toMatchObject([{ service: 's_db' }]);
   });
 
   it('also repairs a fault that the first one has hidden', async () => {
     const trials = [stateOf([refused]), stateOf([working({ port: 80 })])];
     const { found } = await search(stateOf([{ ...cutOff, port: 81 }]), ...trials);
-    expect(found?.steps).toMatchObject([{ kind: 'network' }, { kind: 'port' }]);
+    expect(found?.fix.steps).toMatchObject([{ kind: 'network' }, { kind: 'port' }]);
   });
 
   it("doesn't repeat a correction that has changed nothing", async () => {
@@ -116,6 +116,6 @@ describe('the search', () => {
   it('offers no more than four steps', async () => {
     const failures = Array.from({ length: 4 }, () => stateOf([cutOff]));
     const { found } = await search(stateOf([cutOff]), ...failures, stateOf([working()]));
-    expect(found?.steps).toHaveLength(4);
+    expect(found?.fix.steps).toHaveLength(4);
   });
 });

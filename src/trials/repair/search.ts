@@ -1,11 +1,14 @@
 // Tries proposed steps on copies, until a connection works and nothing else has got worse.
 import { groupBy } from '../../formats/collections';
 import { placeName } from '../../formats/place';
+import type { ConnectionStep, Fix } from '../../problems/fix';
+import { otherPort } from '../../rules/ports/other-port';
+import { otherProtocol } from '../../rules/ports/other-protocol';
 import { bareName } from '../../stack/checks/discovery/names';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import { needsRepair, proposeSteps } from './propose';
-import type { RepairStep } from './steps';
+import { repairTitle } from './steps';
 import type { SwarmSpecs } from './swarm-specs';
 
 /** The result of one trial. */
@@ -17,13 +20,12 @@ export interface TriedState {
 }
 
 /** Makes a step and runs a trial. Returns undefined if the step can't be made. */
-export type TryStep<State> = (state: State, step: RepairStep) => Promise<State | undefined>;
+export type TryStep<State> = (state: State, step: ConnectionStep) => Promise<State | undefined>;
 
-export interface FoundRepair<State> {
-  readonly steps: readonly RepairStep[];
+interface SearchResult<State> {
+  readonly fix: Fix<ConnectionStep>;
+  /** The trial after the fix's last step. */
   readonly state: State;
-  /** True if the connection then reaches its server, but a part of its way is unknown. */
-  readonly isPartial: boolean;
 }
 
 /** One fault can hide the next, as misplaced labels hide a missing network. */
@@ -39,15 +41,15 @@ export async function searchRepair<State extends TriedState>(
   start: State,
   wanted: TriedConnection,
   tryStep: TryStep<State>,
-): Promise<FoundRepair<State> | undefined> {
+): Promise<SearchResult<State> | undefined> {
   const broken = start.connections.find((one) => addressKey(one) === addressKey(wanted) && needsRepair(one));
   let trials = 0;
 
   const search = async (
     state: State,
     target: TriedConnection,
-    made: readonly RepairStep[],
-  ): Promise<FoundRepair<State> | undefined> => {
+    made: readonly ConnectionStep[],
+  ): Promise<SearchResult<State> | undefined> => {
     for (const step of proposeSteps(state.swarm, target, state.connections)) {
       if (trials >= maxTrials) return undefined;
 
@@ -58,8 +60,10 @@ export async function searchRepair<State extends TriedState>(
       const steps = [...made, step];
       const successors = next.connections.filter((one) => isSuccessor(one, target, step));
       const left = successors.find((one) => !isRepaired(one, steps));
-      if (successors.length > 0 && !left && !hasHarmed(start, next))
-        return { steps, state: next, isPartial: successors.some(({ isPartial }) => isPartial) };
+      if (successors.length > 0 && !left && !hasHarmed(start, next)) {
+        const isPartial = successors.some((one) => one.isPartial);
+        return { fix: { title: repairTitle(steps), steps, isPartial }, state: next };
+      }
 
       // A service whose new network has no other member yet fails as before.
       const hasProgressed = left && (faultKey(left) !== faultKey(target) || step.kind === 'network');
@@ -73,7 +77,7 @@ export async function searchRepair<State extends TriedState>(
 }
 
 /** Returns true if a connection stands for `target` after a step: at its old address, or at the corrected one. */
-function isSuccessor(one: TriedConnection, target: TriedConnection, step: RepairStep): boolean {
+function isSuccessor(one: TriedConnection, target: TriedConnection, step: ConnectionStep): boolean {
   if (one.kind !== target.kind || one.service !== target.service) return false;
   if (step.kind === 'move-labels' || addressKey(one) === addressKey(target)) return true;
   if (one.kind === 'route') return step.kind === 'rename-router' && one.router === step.to;
@@ -87,8 +91,11 @@ function isSuccessor(one: TriedConnection, target: TriedConnection, step: Repair
   return one.host === target.host && one.port === Number(step.to);
 }
 
-function isRepaired({ result, code, leadsTo, hasOpenPort }: TriedConnection, steps: readonly RepairStep[]): boolean {
-  if (result !== 'works' || !leadsTo?.length || code === 'other-port' || code === 'other-protocol') return false;
+function isRepaired(
+  { result, code, leadsTo, hasOpenPort }: TriedConnection,
+  steps: readonly ConnectionStep[],
+): boolean {
+  if (result !== 'works' || !leadsTo?.length || code === otherPort.code || code === otherProtocol.code) return false;
 
   // A new port needs a source that confirms it.
   return !hasOpenPort || !steps.some(({ kind }) => kind === 'port');

@@ -1,50 +1,10 @@
-// The changes that can repair a connection, as data. The same step edits a stack file or a running service's spec.
+// Words the steps that repair a connection.
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Place } from '../../formats/place';
 import { placeName } from '../../formats/place';
+import type { ConnectionStep } from '../../problems/fix';
 
-/** Replaces a name or a port in a setting. */
-export interface Correction {
-  readonly kind: 'name' | 'port';
-  readonly service: string;
-  readonly place: Place;
-  /** The host name that the port belongs to. */
-  readonly host?: string;
-  readonly from: string;
-  readonly to: string;
-}
-
-export interface NetworkStep {
-  readonly kind: 'network';
-  readonly service: string;
-  /** The network's full name. */
-  readonly network: string;
-  /** The misspelt network that the service leaves for it. */
-  readonly replaces?: string;
-  /** True if the network has to be created. */
-  readonly isNew?: boolean;
-  readonly isInternal?: boolean;
-  /** The service that is then on the same network. */
-  readonly partner?: string;
-}
-
-export interface Renaming {
-  readonly kind: 'rename-router';
-  readonly service: string;
-  readonly from: string;
-  readonly to: string;
-}
-
-/** `service` is always the full name of the service that changes. */
-export type RepairStep =
-  | Correction
-  | NetworkStep
-  | Renaming
-  | { readonly kind: 'move-labels'; readonly service: string }
-  | { readonly kind: 'add-label'; readonly service: string; readonly name: string; readonly value: string };
-
-function stepTitle(step: RepairStep): Message {
+function stepTitle(step: ConnectionStep): Message {
   const { service } = step;
 
   switch (step.kind) {
@@ -66,5 +26,5 @@ function stepTitle(step: RepairStep): Message {
   }
 }
 
-export const repairTitle = (steps: readonly RepairStep[]): Message =>
+export const repairTitle = (steps: readonly ConnectionStep[]): Message =>
   steps.map(stepTitle).reduce((first, next) => say('{0}. {1}', [first], [next]));

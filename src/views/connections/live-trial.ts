@@ -4,6 +4,7 @@
 import type { Service } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { ConnectionStep, Fix } from '../../problems/fix';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { connectionsInSpec } from '../../trials/connections/collect';
 import type { TriedConnection } from '../../trials/connections/connection';
@@ -13,7 +14,6 @@ import { notChecked } from '../../trials/connections/outcomes';
 import { connectionsIn } from '../../trials/doctor/examine';
 import type { Connections } from '../../trials/doctor/report';
 import { withRepairHints } from '../../trials/repair/hints';
-import type { SwarmRepair } from '../../trials/repair/in-swarm';
 import { repairInSwarm } from '../../trials/repair/in-swarm';
 import { SwarmSpecs } from '../../trials/repair/swarm-specs';
 import { servicesOn, unsettledCode } from './broken';
@@ -84,7 +84,7 @@ export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Pr
 export async function tryLiveRepair(
   input: TrialInput & { readonly connection: TriedConnection; readonly signal: AbortSignal },
   host: HostTimers,
-): Promise<SwarmRepair | undefined> {
+): Promise<Fix<ConnectionStep> | undefined> {
   const { connection, onManager, signal } = input;
   const { state: _, ...lists } = await receiveLists(input);
   return repairInSwarm({ cluster: { ...lists, onManager }, host, signal }, connection);

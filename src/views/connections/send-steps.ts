@@ -1,16 +1,16 @@
 import type { EngineClient } from '../../client/engine-client';
 import { attachmentsOf } from '../../observation/observation';
-import { specWithStep } from '../../trials/repair/spec-steps';
-import type { RepairStep } from '../../trials/repair/steps';
+import type { ConnectionStep } from '../../problems/fix';
+import { specWithStep } from '../../stack/fixes/spec-steps';
 import { networkRequest } from '../model/forms/spec';
 import { t } from '../model/l10n';
 
-export const listChangedServices = (steps: readonly RepairStep[]): string[] => [
+export const listChangedServices = (steps: readonly ConnectionStep[]): string[] => [
   ...new Set(steps.map(({ service }) => service)),
 ];
 
 /** Makes a repair in a running swarm. Updates each service once, and returns their IDs. */
-export async function sendSteps(client: EngineClient, steps: readonly RepairStep[]): Promise<string[]> {
+export async function sendSteps(client: EngineClient, steps: readonly ConnectionStep[]): Promise<string[]> {
   const networks = new Map((await client.networks.list()).map(({ Name, Id }) => [Name, Id]));
   for (const step of steps) {
     if (step.kind !== 'network' || !step.isNew) continue;
@@ -23,7 +23,7 @@ export async function sendSteps(client: EngineClient, steps: readonly RepairStep
   for (const name of listChangedServices(steps)) {
     const running = await client.services.inspect(name);
     const { ID, Version, Spec } = running;
-    const isDone = (step: RepairStep) =>
+    const isDone = (step: ConnectionStep) =>
       step.kind === 'network' && attachmentsOf(running).some(({ Target }) => Target === networks.get(step.network));
     const open = steps.filter((step) => step.service === name && !isDone(step));
     if (open.length === 0) continue;

@@ -1,7 +1,7 @@
 import { messageOf } from '../../api/errors';
 import { quoteIfNeeded } from '../../formats/words';
+import type { NetworkStep } from '../../problems/fix';
 import type { TriedConnection } from '../../trials/connections/connection';
-import type { NetworkStep } from '../../trials/repair/steps';
 import type { LiveConnections } from '../connections/live-connections';
 import { engineWords } from '../model/forms/plain-words';
 import { t } from '../model/l10n';

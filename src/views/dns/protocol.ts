@@ -1,4 +1,4 @@
-import type { NetworkStep } from '../../trials/repair/steps';
+import type { NetworkStep } from '../../problems/fix';
 import type { ClientCache } from './model/client-cache';
 import { clientCaches } from './model/client-cache';
 import { isAddress, parseQueryInput } from './model/query-input';

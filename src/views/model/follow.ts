@@ -105,7 +105,7 @@ function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>)
     .join(', ');
   const sentences = [
     formatMessage(finding.message, t),
-    formatMessage(finding.repair?.advice ?? finding.fix, t),
+    formatMessage(finding.repair?.title ?? finding.fix, t),
     others && t('These services are failing too: {0}.', others),
   ];
   return { outcome: 'failed', text: sentences.join(' ').trim(), service };

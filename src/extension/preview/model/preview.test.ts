@@ -12,7 +12,6 @@ import { PreviewRuns } from './preview-runs';
 import { rivalNote } from './rival-note';
 import type { Preview, PreviewInputs } from './try-preview';
 import { tryPreview } from './try-preview';
-import { underlinesFor } from './underlined';
 
 /** Previews `shop.yml` among the other YAML files. */
 function previewOf(
@@ -104,21 +103,18 @@ configs: {site: {file: site.conf}}`,
   });
 });
 
-it('a broken connection is underlined once, and not at all where check underlines its problem', async () => {
+it('a broken connection stands at the place of the problem that explains it, so that it is underlined once', async () => {
   const text = shop('front');
-  const { connections } = await previewOf({ 'shop.yml': text });
   const stack = loadStack({ files: [{ name: 'shop.yml', text }], folder: '/p', env: {} });
-  const finding = checkStacks([{ stack }], {}).find(({ host }) => host === 'cache')!;
-  const place = connections[0]!.declaration!;
-  const elsewhere = { ...place, line: 1 };
+  const problem = checkStacks([{ stack }], {}).find(({ host }) => host === 'cache')!;
+  const { line, column } = stack.sources[0]!.document.position(problem.range.start);
 
-  expect(underlinesFor([...connections, ...connections], [])).toMatchObject([{ place }]);
-  expect(underlinesFor(connections, [{ finding, service: 'shop_other', place: elsewhere }])).toHaveLength(1);
-  expect(underlinesFor(connections, [{ finding, service: 'shop_web', place: elsewhere }])).toEqual([]);
-  expect(underlinesFor(connections, [{ finding, service: 'shop_other', place }])).toEqual([]);
+  const explained = await previewOf({ 'shop.yml': text });
+  expect(explained.connections).toMatchObject([{ isExplained: true, declaration: { line, start: column - 1 } }]);
 
-  const unrelated = { ...finding, code: 'bad-value', severity: 'warning', host: undefined } as const;
-  expect(underlinesFor(connections, [{ finding: unrelated, service: 'shop_web', place }])).toHaveLength(1);
+  const services = 'web: {image: nginx, environment: {CACHE_HOST: cache, CACHE_PORT: 6380}}, cache: {image: redis}';
+  const { connections } = await previewOf({ 'shop.yml': `services: {${services}}` });
+  expect(connections.map(({ result, isExplained }) => [result, isExplained])).toEqual([['fails', undefined]]);
 });
 
 it('the last map stays as old during an error or a slow trial, and an overtaken trial never shows', async () => {

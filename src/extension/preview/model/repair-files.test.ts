@@ -2,7 +2,6 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { english } from '../../../formats/message';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
-import { repairTitle } from '../../../trials/repair/steps';
 import { repairInFiles } from './repair-files';
 import { tryPreview } from './try-preview';
 
@@ -26,7 +25,7 @@ async function repaired(files: Files, env = {}) {
   if (!repair) return 'no repair';
 
   const edited = repair.changes.map(({ file, after }) => [path.basename(file), after]);
-  return { title: english(repairTitle(repair.steps)), ...Object.fromEntries(edited) };
+  return { title: english(repair.title), ...Object.fromEntries(edited) };
 }
 
 const shop = (url: string, networks = 'back') => `services:

@@ -1,20 +1,20 @@
 // Searches for the edit of a project's files that repairs a connection. Each trial is the preview's own.
 
 import { nativePath } from '../../../client/user-files/node/disk';
+import type { ConnectionStep, Fix } from '../../../problems/fix';
 import { ownersOfServices } from '../../../trials/analysis/places';
 import type { TriedConnection } from '../../../trials/connections/connection';
 import { connectionKey } from '../../../trials/connections/connection';
 import type { FileChange } from '../../../trials/repair/file-steps';
 import { fileChangesOf } from '../../../trials/repair/file-steps';
-import type { SwarmRepair } from '../../../trials/repair/in-swarm';
 import { needsRepair } from '../../../trials/repair/propose';
 import type { TriedState } from '../../../trials/repair/search';
 import { searchRepair } from '../../../trials/repair/search';
-import type { RepairStep } from '../../../trials/repair/steps';
 import type { PreviewInputs, PreviewTrial } from './try-preview';
 import { runPreview } from './try-preview';
 
-export interface FileRepair extends SwarmRepair {
+/** A fix, with the texts that its steps have given the files in the trial. */
+export interface FileRepair extends Fix<ConnectionStep> {
   readonly changes: readonly FileChange[];
 }
 
@@ -38,11 +38,15 @@ export async function repairInFiles(inputs: PreviewInputs, connection: TriedConn
   const found = await searchRepair(start, connection, (state, step) => tryStep(inputs, state, step));
   if (!found) return { isInFiles };
 
-  const { steps, isPartial, state } = found;
-  return { isInFiles, repair: { steps, isPartial, changes: [...state.changes.values()] } };
+  const { fix, state } = found;
+  return { isInFiles, repair: { ...fix, changes: [...state.changes.values()] } };
 }
 
-async function tryStep(inputs: PreviewInputs, state: FilesState, step: RepairStep): Promise<FilesState | undefined> {
+async function tryStep(
+  inputs: PreviewInputs,
+  state: FilesState,
+  step: ConnectionStep,
+): Promise<FilesState | undefined> {
   const owner = ownersOfServices(state.stacks).get(step.service);
   const made = owner ? await fileChangesOf(step, owner) : [];
   // A stand-in for a missing file is ours, and not the user's.

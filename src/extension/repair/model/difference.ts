@@ -1,4 +1,4 @@
-import type { TextEdit } from '../../../stack/checks/diagnostic';
+import type { TextEdit } from '../../../problems/fix';
 import type { FileChange } from '../../../trials/repair/file-steps';
 
 const lineEnd = /\r\n?|\n/g;

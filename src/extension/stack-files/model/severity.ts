@@ -1,7 +1,5 @@
+import { causeOf } from '../../../rules/codes';
 import type { FileProblem } from '../../../stack/checks';
-
-/** The diagnostic codes for conflicts with running objects, which would make the deployment fail. */
-const refused = new Set(['port-conflict', 'fixed-contents']);
 
 /**
  * Returns a finding's severity in the editor. Information becomes a hint, which stays out of the Problems panel. A
@@ -13,5 +11,5 @@ export function severityOf(
   isSimulated: boolean,
 ): 'error' | 'warning' | 'information' | 'hint' {
   if (severity === 'note') return 'hint';
-  return isAboutCluster && isSimulated && !refused.has(code) ? 'information' : severity;
+  return isAboutCluster && isSimulated && !causeOf({ code })?.clashesWithSwarm ? 'information' : severity;
 }

@@ -1,3 +1,5 @@
+import type { Fix, TextEdit } from '../../../problems/fix';
+import { findFileStep } from '../../../problems/fix';
 import { checkStacks } from '../../../rules/check/check';
 import { english } from '../../checks/diagnostic';
 import { loadStack } from '../../compose/load';
@@ -15,10 +17,11 @@ export const checkTexts = (...texts: string[]) => checkStacks([{ stack: loadText
 export function applyFirstFix(code: string, ...before: string[]) {
   const finding = checkTexts(...before).find((one) => one.code === code);
   const fix = finding?.fixes[0];
-  if (!fix) throw new Error(`no fix for ${code}`);
+  const step = fix && findFileStep(fix);
+  if (!step) throw new Error(`no fix for ${code}`);
 
-  const file = fix.file ?? finding.file;
-  const texts = before.map((text, index) => (file === `${index}.yml` ? applyEdits(text, fix.edits) : text));
+  const { file, edits } = step;
+  const texts = before.map((text, index) => (file === `${index}.yml` ? applyEdits(text, edits) : text));
   return {
     title: english(fix.title),
     isSafe: fix.isSafe ?? false,
@@ -26,3 +29,5 @@ export function applyFirstFix(code: string, ...before: string[]) {
     services: loadTexts(...texts).config.services,
   };
 }
+
+export const editsOf = (fix: Fix | undefined): readonly TextEdit[] => (fix && findFileStep(fix)?.edits) ?? [];

@@ -1,6 +1,6 @@
 // The one editor of YAML files. A caller changes values, and gets the edits of the text.
 
-import type { TextEdit } from '../../checks/diagnostic';
+import type { TextEdit } from '../../../problems/fix';
 import { valueAt } from '../../checks/stack-view';
 import { TemplateDocument } from '../../compose/placeholders';
 import type { SourceDocument } from '../../yaml/source';

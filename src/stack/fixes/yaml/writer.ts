@@ -1,5 +1,5 @@
 // Finds the smallest edits that give a YAML text another value. All else stays, and so does every comment.
-import type { TextEdit } from '../../checks/diagnostic';
+import type { TextEdit } from '../../../problems/fix';
 import type { Path, Range, YamlMap, YamlValue } from '../../yaml/values';
 import { isList, isMap, isSameYaml } from '../../yaml/values';
 import { findComments, linesWithHeading, startsLine } from './comments';

@@ -3,10 +3,10 @@
 import type { Service } from '../../../api';
 import { inCommand } from '../../../formats/place';
 import { attachmentsOf } from '../../../observation/observation';
+import type { NetworkStep } from '../../../problems/fix';
 import { buildAttachment } from '../../../stack/convert/attachment';
 import type { Outcome } from '../../../trials/connections/connection';
 import { proposeSteps } from '../../../trials/repair/propose';
-import type { NetworkStep } from '../../../trials/repair/steps';
 import { SwarmSpecs } from '../../../trials/repair/swarm-specs';
 import { t } from '../../model/l10n';
 import type { Asker, Fix } from '../protocol';

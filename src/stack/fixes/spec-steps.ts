@@ -1,18 +1,18 @@
-// Makes a repair's step in the spec of a running service.
+// Makes the step of a fix in the spec of a running service.
 
 import type { ContainerSpec, ServiceSpec } from '../../api';
-import { buildAttachment } from '../../stack/convert/attachment';
-import { isRouteLabel } from '../../stack/fixes/labels';
-import { renameRouter } from '../../stack/fixes/routers';
-import { applyEdits } from '../../stack/fixes/text-edits';
+import type { ConnectionStep, Correction, NetworkStep, SpecEdit } from '../../problems/fix';
+import { buildAttachment } from '../convert/attachment';
 import type { Setting } from './corrections';
 import { correctSettings } from './corrections';
-import type { Correction, NetworkStep, RepairStep } from './steps';
+import { isRouteLabel } from './labels';
+import { renameRouter } from './routers';
+import { applyEdits } from './text-edits';
 
 type NetworkID = (name: string) => string | undefined;
 
 /** Returns undefined if the spec can't take the step, as when the address is in a config. */
-export function specWithStep(spec: ServiceSpec, step: RepairStep, idOf: NetworkID): ServiceSpec | undefined {
+export function specWithStep(spec: ServiceSpec, step: ConnectionStep, idOf: NetworkID): ServiceSpec | undefined {
   switch (step.kind) {
     case 'network':
       return withNetwork(spec, step, idOf);
@@ -88,4 +88,24 @@ function withCorrection(spec: ServiceSpec, step: Correction): ServiceSpec | unde
     default:
       return undefined;
   }
+}
+
+export function editedSpec(spec: ServiceSpec, edit: SpecEdit): ServiceSpec {
+  const { ContainerSpec, ForceUpdate = 0, Placement, Resources, RestartPolicy } = spec.TaskTemplate;
+  const Constraints = (Placement?.Constraints ?? []).filter((constraint) => constraint !== edit.removesConstraint);
+  if (edit.addsConstraint) Constraints.push(edit.addsConstraint);
+
+  const TaskTemplate = {
+    ...spec.TaskTemplate,
+    Placement: { ...Placement, Constraints, MaxReplicas: edit.maxReplicas ?? Placement?.MaxReplicas },
+  };
+  if (edit.isForced) TaskTemplate.ForceUpdate = ForceUpdate + 1;
+  if (edit.image) TaskTemplate.ContainerSpec = { ...ContainerSpec, Image: edit.image };
+  if (edit.alwaysRestarts) TaskTemplate.RestartPolicy = { ...RestartPolicy, Condition: 'any' };
+  if (edit.memoryLimit)
+    TaskTemplate.Resources = { ...Resources, Limits: { ...Resources?.Limits, MemoryBytes: edit.memoryLimit } };
+  if (!edit.stopsFirst) return { ...spec, TaskTemplate };
+
+  const UpdateConfig = { Parallelism: 1, ...spec.UpdateConfig, Order: 'stop-first' } as const;
+  return { ...spec, TaskTemplate, UpdateConfig };
 }

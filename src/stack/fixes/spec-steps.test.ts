@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { ContainerSpec, ServiceSpec } from '../../api';
 import { inCommand, inFile, inLabel, inVariable } from '../../formats/place';
+import type { ConnectionStep } from '../../problems/fix';
+import { serviceOn } from '../../trials/repair/testing/specs';
 import { specWithStep } from './spec-steps';
-import type { RepairStep } from './steps';
-import { serviceOn } from './testing/specs';
 
 const service = 's_web';
-const updated = (spec: ServiceSpec, step: RepairStep) =>
+const updated = (spec: ServiceSpec, step: ConnectionStep) =>
   specWithStep(spec, step, (name) => (name === 'gone' ? undefined : name));
 const specWith = (container: ContainerSpec, labels = {}) => serviceOn(service, ['publik'], labels, container).Spec;
 

@@ -1,7 +1,6 @@
 // Finds the characters that a correction replaces, in the settings of a spec or in the source text of a file.
 import { placeName } from '../../formats/place';
-import type { TextEdit } from '../../stack/checks/diagnostic';
-import type { Correction } from './steps';
+import type { Correction, TextEdit } from '../../problems/fix';
 
 /** A variable, a label, a word of a command or a line of a file. */
 export interface Setting {

@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest';
+import { checkTexts } from './testing/stacks';
+
+it.each([
+  ['http://site:81', 1],
+  ['https://site:443', 0],
+  ['https://site:8443', 1],
+])('the wrong port in %s has %i fixes, because none sends TLS to a plain port', (url, count) => {
+  const site = `{image: "nginx:1.27", ports: [${url.endsWith('8443') ? '"8443:443"' : ''}]}`;
+  const found = checkTexts(`services: {web: {image: a, environment: {API_URL: "${url}"}}, site: ${site}}`);
+
+  expect(found.filter(({ host }) => host === 'site').map(({ fixes }) => fixes.length)).toEqual([count]);
+});
