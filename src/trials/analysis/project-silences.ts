@@ -9,6 +9,7 @@ import { notChecked } from '../connections/outcomes';
 import { analyse } from './analyse';
 import type { AnalysisRequest } from './analysis';
 import { PlaceFinder } from './places';
+import { readIgnoredByProject } from './settings';
 import { Silencer } from './silence';
 
 export type SilenceTest = (problem: Parameters<Silencer['silencesRunning']>[0]) => Promise<boolean>;
@@ -17,7 +18,7 @@ const silencingComment = /swarmscope-ignore/i;
 
 /** A finding about several connections or services is silenced only if each of them is. */
 export async function readSilences(opened: OpenedProject, request: AnalysisRequest): Promise<SilenceTest> {
-  const ignore = [...(request.ignore ?? []), ...opened.folders.flatMap((project) => project.ignore ?? [])];
+  const ignore = [...(request.ignore ?? []), ...opened.folders.flatMap(readIgnoredByProject)];
   const { read } = request.files.disk;
 
   // Most projects have no such comment, and needn't wait for the rules.
