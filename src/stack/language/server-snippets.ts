@@ -3,8 +3,8 @@
 
 import { traefikSettings } from '../../formats/proxies/traefik/table';
 import { imageFacts } from '../../simulation/daemon/images/facts';
+import type { FileContents } from '../checks/contents';
 import { say } from '../checks/diagnostic';
-import type { FileContents } from '../checks/rules/files';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
 import { unsetText } from '../compose/interpolate';
