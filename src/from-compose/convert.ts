@@ -6,7 +6,7 @@ import { checkStacks } from '../rules/check/check';
 import { needsManager } from '../rules/routes/needs-manager';
 import { readContents } from '../stack/checks/contents';
 import type { FileProblem } from '../stack/checks/diagnostic';
-import { redactedFix } from '../stack/checks/redacted-fix';
+import { redactedTitle } from '../stack/checks/redacted-fix';
 import { folderOf } from '../stack/compose/paths';
 import { fixAll, isSafeFix } from '../stack/fixes/fix-all';
 import { baseName, relativePath } from '../stack/project/disk';
@@ -124,7 +124,7 @@ async function fixRest(draft: Draft): Promise<FileProblem[]> {
   // Under Compose, a proxy ran on the one node that knew all services.
   const [fixed] = await fixAll(check, (one) => isSafeFix(one) || one.finding.code === needsManager.code);
   for (const { finding, fix } of fixed?.applied ?? []) {
-    const { title } = redactedFix(draft.yaml.document, { ...fix, edits: [] });
+    const title = redactedTitle(draft.yaml.document, fix.title);
     draft.changes.add(finding.entry ? ['services', finding.entry] : [], say('Fixed: {0}.', [title]));
   }
   return found;

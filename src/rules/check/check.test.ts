@@ -4,6 +4,7 @@ import { english } from '../../stack/checks/diagnostic';
 import { readDotEnv } from '../../stack/compose/dotenv';
 import { loadStack } from '../../stack/compose/load';
 import { lookupIn } from '../../stack/compose/template';
+import { editsOf } from '../../stack/fixes/testing/stacks';
 import { pageText } from '../page';
 import { checkStacks } from './check';
 import { groupDiagnostics } from './grouping';
@@ -90,7 +91,7 @@ describe('the checks of a stack file', () => {
     const one = (name: string) => `  ${name}: {image: x, user: $${name}, build: ., restart: always}\n`;
     const found = diagnose(`services:\n${one('a')}${one('b')}`);
     expect(found).toHaveLength(6);
-    expect(groupDiagnostics(found).map(({ message, fixes }) => [english(message), fixes[0]?.edits.length])).toEqual([
+    expect(groupDiagnostics(found).map(({ message, fixes }) => [english(message), editsOf(fixes[0]).length])).toEqual([
       [expect.stringMatching(/empty: a, b\.$/), undefined],
       [expect.stringMatching(/"build".*1 more: b\.$/), undefined],
       [expect.stringMatching(/"restart".*1 more: b\.$/), 2],
@@ -127,7 +128,7 @@ describe('the checks of a stack file', () => {
 
   it('groupDiagnostics combines the quick fixes of a merged message, unless their edits collide', () => {
     const fixes = (text: string) =>
-      groupDiagnostics(diagnose(text))[0]!.fixes.map(({ title, edits }) => [english(title), edits.length]);
+      groupDiagnostics(diagnose(text))[0]!.fixes.map((fix) => [english(fix.title), editsOf(fix).length]);
     const two = (body: string) => `services:\n  a: {image: x, ${body}}\n  b: {image: x, ${body}}\n`;
     expect(fixes(two('pull_policy: always'))).toEqual([
       ['Remove "pull_policy" in 2 places', 2],

@@ -1,5 +1,7 @@
 import { groupBy } from '../../formats/collections';
-import type { FileProblem, Fix } from '../../stack/checks/diagnostic';
+import type { Fix } from '../../problems/fix';
+import { findFileStep } from '../../problems/fix';
+import type { FileProblem } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import { causeOf } from '../codes';
 
@@ -51,16 +53,20 @@ function placeOf({ entry, message, file }: FileProblem, first: FileProblem): str
 
 /** Combines the fixes with the same title. Returns none if only one finding has the fix, or if two edits touch. */
 function fixForAll(fix: Fix, all: readonly FileProblem[]): Fix[] {
+  const step = findFileStep(fix);
+  if (!step) return [];
+
   const title = JSON.stringify(fix.title);
   const same = all.flatMap(({ fixes }) =>
-    fixes.filter((other) => JSON.stringify(other.title) === title && other.file === fix.file),
+    fixes.filter((other) => JSON.stringify(other.title) === title && findFileStep(other)?.file === step.file),
   );
   // Drop duplicate edits, which occur when findings need the same declaration or come from one YAML anchor.
-  const distinct = new Map(same.flatMap(({ edits }) => edits).map((edit) => [JSON.stringify(edit), edit]));
+  const ofAll = same.flatMap((other) => findFileStep(other)?.edits ?? []);
+  const distinct = new Map(ofAll.map((edit) => [JSON.stringify(edit), edit]));
   const edits = [...distinct.values()].sort((a, b) => a.start - b.start);
   const touch = edits.some((edit, index) => index > 0 && edit.start <= edits[index - 1]!.end);
-  if (touch || edits.length <= fix.edits.length) return [];
+  if (touch || edits.length <= step.edits.length) return [];
 
   const isSafe = same.every((other) => other.isSafe);
-  return [{ ...fix, title: say('{0} in {1} places', [fix.title], same.length), edits, isSafe }];
+  return [{ ...fix, title: say('{0} in {1} places', [fix.title], same.length), steps: [{ ...step, edits }], isSafe }];
 }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { redactedFix, redactedLine } from '../../stack/checks/redacted-fix';
+import { redactedEdits, redactedLine } from '../../stack/checks/redacted-fix';
 import { loadStack } from '../../stack/compose/load';
+import { editsOf } from '../../stack/fixes/testing/stacks';
 import { SourceDocument } from '../../stack/yaml/source';
 import { checkStacks } from './check';
 
@@ -8,7 +9,7 @@ import { checkStacks } from './check';
 function findCodes(text: string): string[] {
   const stack = loadStack({ files: [{ name: 's.yml', text }], folder: '/s', env: {}, keepUnset: true });
   const found = checkStacks([{ stack, name: 's' }]);
-  for (const fix of found.flatMap(({ fixes }) => fixes)) redactedFix(new SourceDocument(text), fix);
+  for (const fix of found.flatMap(({ fixes }) => fixes)) redactedEdits(new SourceDocument(text), editsOf(fix));
   return found.map(({ code }) => code);
 }
 

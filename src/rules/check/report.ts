@@ -1,13 +1,13 @@
 import { shownText } from '../../formats/credentials';
+import type { Fix } from '../../problems/fix';
 import type { Severity } from '../../problems/problem';
-import type { FileProblem, Fix, Message, MessageValue, TextRange } from '../../stack/checks/diagnostic';
+import type { FileProblem, Message, MessageValue, TextRange } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { StackSource } from '../../stack/compose/load';
 import { findPlaceholder } from '../../stack/compose/rendering';
 import type { UnsetVariable } from '../../stack/compose/unknown';
 import { hasUnknownPart, readValue } from '../../stack/compose/unknown';
 import { scopedName } from '../../stack/convert/namespace';
-import { completeTextFix } from '../../stack/fixes/fix';
 import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
 import { codeIn } from '../cause';
@@ -86,9 +86,8 @@ export class Report {
       ...(details.host && { host: details.host }),
       ...(details.group && { group: details.group }),
       fixes: (details.fixes ?? [])
-        .filter(({ edits }) => edits.length > 0 && !hasUnknownPart(edits))
-        .map((fix) => ({ ...fix, title: spellAsWritten(fix.title, view, path) }))
-        .flatMap((fix) => (fix.file === undefined ? completeTextFix(fix, document, path) : fix)),
+        .filter(({ steps }) => steps.length > 0 && !hasUnknownPart(steps))
+        .map((fix) => ({ ...fix, title: spellAsWritten(fix.title, view, path) })),
       related: (details.related ?? []).map(({ view: other = view, path: where, message: note }) => ({
         file: other.sourceOf(where).name,
         range: other.keyRange(where),

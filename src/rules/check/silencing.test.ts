@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { runToCompletion } from '../../formats/steps';
 import { loadStack } from '../../stack/compose/load';
+import { editsOf } from '../../stack/fixes/testing/stacks';
 import { SourceDocument } from '../../stack/yaml/source';
 import { checkStacks } from './check';
 import { linesOf, silencingFixes } from './silencing';
@@ -47,7 +48,7 @@ it.each(['\n', '\r\n'])('the quick fixes silence one place or the file, and chan
   expect(unset(text)).toHaveLength(6);
 
   for (const finding of unset(text)) {
-    const edits = silencingFixes(text, runToCompletion(linesOf(text)), finding).flatMap((fix) => fix.edits);
+    const edits = silencingFixes(text, runToCompletion(linesOf(text)), finding).flatMap(editsOf);
     const fixed = edits.map((edit) => text.slice(0, edit.start) + edit.text + text.slice(edit.end));
 
     expect(fixed.map((file) => unset(file).length)).toEqual([5, 0]);

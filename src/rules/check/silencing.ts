@@ -1,7 +1,9 @@
 // The comments that silence findings: `# swarmscope-ignore CODE` for a file, `# swarmscope-ignore-line CODE` for a line.
 
-import type { FileProblem, Fix, TextEdit, TextRange } from '../../stack/checks/diagnostic';
+import type { Fix, TextEdit } from '../../problems/fix';
+import type { FileProblem, TextRange } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
+import { fileFix } from '../../stack/fixes/fix';
 import { isScalarLexeme, lexemesOf } from '../../stack/yaml/lexemes';
 import { codesMeantBy } from '../codes';
 import { brokenConnection } from '../connections/broken-connection';
@@ -73,21 +75,15 @@ export function* silencerOf(text: string): Generator<void, (finding: Finding) =>
 }
 
 /** Returns the fixes that silence a finding: first for its line, then for its file. */
-export function silencingFixes(text: string, lines: readonly Line[], finding: Finding): Fix[] {
-  const { code } = finding;
+export function silencingFixes(text: string, lines: readonly Line[], finding: FileProblem): Fix[] {
+  const { code, file } = finding;
   const line = lines.find((candidate) => startsOn(candidate, finding));
   const [first] = lines;
   if (!line || !first) return [];
 
   return [
-    {
-      title: say('Ignore "{0}" on this line', code),
-      edits: [commentOn(text, line, `# swarmscope-ignore-line ${code}`)],
-    },
-    {
-      title: say('Ignore "{0}" in this file', code),
-      edits: [commentAbove(text, first, `# swarmscope-ignore ${code}`)],
-    },
+    fileFix(say('Ignore "{0}" on this line', code), file, [commentOn(text, line, `# swarmscope-ignore-line ${code}`)]),
+    fileFix(say('Ignore "{0}" in this file', code), file, [commentAbove(text, first, `# swarmscope-ignore ${code}`)]),
   ];
 }
 

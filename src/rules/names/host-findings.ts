@@ -1,9 +1,9 @@
 // Places a finding and its fix at a host name.
 
 import type { Message } from '../../formats/message';
+import type { Fix } from '../../problems/fix';
 import type { Severity } from '../../problems/problem';
 import { changePartTo } from '../../stack/checks/change-to';
-import type { Fix } from '../../stack/checks/diagnostic';
 import type { Reference } from '../../stack/checks/discovery/references';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { Details, Report } from '../check/report';

@@ -49,7 +49,7 @@ function checkMisspeltNetworks({ view, cluster, project }: FileFacts, report: Re
       editFix(source, title, (yaml) => renameNetwork(yaml, view, key, meant)),
     );
     // A fix edits one file.
-    const fixes = all.filter(({ edits }) => edits.length > 0).length === 1 ? all : [];
+    const fixes = all.filter(({ steps }) => steps.length > 0).length === 1 ? all : [];
     report.add(view, ['networks', key], 'warning', message, { key: true, fixes });
   }
 }

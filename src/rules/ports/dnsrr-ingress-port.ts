@@ -1,5 +1,5 @@
+import type { Fix } from '../../problems/fix';
 import { changeTo } from '../../stack/checks/change-to';
-import type { Fix } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposePort } from '../../stack/compose/types';

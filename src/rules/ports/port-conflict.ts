@@ -12,6 +12,7 @@ export const portConflict: Cause = {
   errorTexts: [/port '\d+' is already in use by service|duplicate published ports provided/i],
   whileRunning: 'settled',
   inFiles: checkPortConflicts,
+  clashesWithSwarm: true,
   page: {
     title: 'Another service already publishes this port',
     what: 'The engine refuses the second service that publishes the same port.',

@@ -3,6 +3,7 @@ import { say } from '../../stack/checks/diagnostic';
 import { isServed, usualPorts } from '../../stack/checks/discovery/served-ports';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
+import { losesTls } from '../../stack/fixes/ports';
 import { valueOffsetOf } from '../../stack/proxies/pairs';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
@@ -60,7 +61,8 @@ function checkAddress(view: StackView, report: Report, { client, reference, targ
   const { host, port, in: text } = reference;
   const offset = text.offset + reference.start + host.length + 1;
   const part = { offset, length: String(port).length };
-  const fixes = changePartTo(text.layer ?? view, text.path, part, String(served.inside));
+  const isPlain = served.by !== 'publishing' && losesTls(reference.scheme, served.inside);
+  const fixes = isPlain ? [] : changePartTo(text.layer ?? view, text.path, part, String(served.inside));
   const message =
     served.by === 'publishing'
       ? say(
@@ -97,6 +99,8 @@ function checkPortLabel(report: Report, { name, service, port }: ProxiedService)
         )
       : say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', name, port.value, served.inside);
   const part = { offset: valueOffsetOf(port), length: port.value.length };
-  const fixes = changePartTo(port.view, port.path, part, String(served.inside));
+  const scheme = service.deploy?.labels?.[port.key.split('.').with(-1, 'scheme').join('.')];
+  const isPlain = served.by !== 'publishing' && losesTls(scheme, served.inside);
+  const fixes = isPlain ? [] : changePartTo(port.view, port.path, part, String(served.inside));
   report.add(port.view, port.path, 'warning', message, { part, fixes });
 }

@@ -1,7 +1,7 @@
 import { groupBy } from '../../formats/collections';
 import { parseTraefikKey } from '../../formats/proxies/traefik/labels';
+import type { Fix } from '../../problems/fix';
 import { memoizeByObject } from '../../simulation/runtime/once';
-import type { Fix } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import type { Neighbours } from '../../stack/checks/discovery/neighbours';
 import type { StackView } from '../../stack/checks/stack-view';

@@ -2,7 +2,7 @@ import { isRuleLabel, readTraefikPairs } from '../../formats/proxies/traefik/lab
 import type { RuleProtocol, RuleSyntax } from '../../formats/proxies/traefik/rules';
 import { callsIn, checkedRule, placeholderIn } from '../../formats/proxies/traefik/rules';
 import { upgradeRule } from '../../formats/proxies/traefik/upgrade-rule';
-import type { Fix } from '../../stack/checks/diagnostic';
+import type { Fix } from '../../problems/fix';
 import { say } from '../../stack/checks/diagnostic';
 import { valueAt } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';

@@ -14,6 +14,7 @@ export const fixedContents: Cause = {
   errorTexts: [/only updates to Labels are allowed/i],
   whileRunning: 'settled',
   inFiles: checkChangedObjects,
+  clashesWithSwarm: true,
   page: {
     title: 'You can’t change the contents of secrets and configs',
     what: 'The deployment fails with "only updates to Labels are allowed", and services keep the old contents.',

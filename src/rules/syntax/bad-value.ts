@@ -1,5 +1,5 @@
+import type { Fix } from '../../problems/fix';
 import { isComposeOnlyForm } from '../../stack/checks/compose-only';
-import type { Fix } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';

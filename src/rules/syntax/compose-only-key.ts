@@ -12,6 +12,7 @@ export const composeOnlyKey: Cause = {
   differsByValue: true,
   whileRunning: 'settled',
   inRefusedFiles: checkComposeKeys,
+  isConvertible: true,
   page: {
     title: 'Only docker compose supports this key',
     what: 'The key is valid for `docker compose up`, but `docker stack deploy` refuses the whole file because of it.',

@@ -1,5 +1,6 @@
+import type { Fix } from '../../problems/fix';
 import type { Severity } from '../../problems/problem';
-import type { Fix, Message } from '../../stack/checks/diagnostic';
+import type { Message } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import { deprecated, unsupported } from '../../stack/compose/properties';
 import type { ComposeService } from '../../stack/compose/types';

@@ -1,4 +1,5 @@
-import type { Fix, Message } from '../../stack/checks/diagnostic';
+import type { Fix } from '../../problems/fix';
+import type { Message } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';

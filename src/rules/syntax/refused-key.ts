@@ -13,6 +13,7 @@ export const refusedKey: Cause = {
   differsByValue: true,
   whileRunning: 'settled',
   inRefusedFiles: checkForbiddenKeys,
+  isConvertible: true,
   page: {
     title: 'docker stack deploy refuses the file because of this key',
     what: 'The key comes from an older version of the file format. Docker stops with an error instead of ignoring it.',

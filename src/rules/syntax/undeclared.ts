@@ -1,5 +1,5 @@
 import { closestSpelling } from '../../formats/spelling';
-import type { Fix } from '../../stack/checks/diagnostic';
+import type { Fix } from '../../problems/fix';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';

@@ -42,7 +42,7 @@ function reportUnknown(view: StackView, report: Report, { parent, entry, path }:
 
   const places = findRightPlaces(view, path, meant === undefined);
   if (places.length > 0) {
-    const moves = places.map((place) => moveFix(view, path, place)).filter(({ edits }) => edits.length > 0);
+    const moves = places.map((place) => moveFix(view, path, place)).filter(({ steps }) => steps.length > 0);
     const fixes = [...(moves.length > 0 ? moves : [remove]), ...(rename ? [rename] : [])];
     report.add(view, path, 'error', misplacedMessage(entry, places), {
       key: true,

@@ -2,6 +2,7 @@ import { isUtf16 } from '../../formats/text';
 import type { Message } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import type { LoadProblem } from '../../stack/compose/load';
+import { textFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
@@ -26,7 +27,16 @@ function checkSyntax({ view }: FileFacts, report: Report): void {
   const stray = findStrayCharacters(view);
   if (stray) {
     const { message, places, mend, source } = stray;
-    const fixes = mend ? [{ title: mend[0], edits: places.map((place) => ({ ...place, text: mend[1] })) }] : [];
+    const fixes = mend
+      ? [
+          textFix(
+            source,
+            [],
+            mend[0],
+            places.map((place) => ({ ...place, text: mend[1] })),
+          ),
+        ]
+      : [];
     report.add(view, [], 'error', message, { range: places[0], fixes, source });
     return;
   }

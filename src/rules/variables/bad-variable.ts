@@ -1,11 +1,12 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
 
 import { hiddenValue } from '../../formats/credentials';
-import type { Fix } from '../../stack/checks/diagnostic';
+import type { Fix } from '../../problems/fix';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import { describeBadTemplate } from '../../stack/compose/interpolate';
 import type { LoadProblem } from '../../stack/compose/load';
+import { textFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
@@ -47,5 +48,5 @@ function doubleDollarFixes(view: StackView, { path }: LoadProblem): Fix[] {
   const text = verbatim.text.replace(/\$\$|\$(?![_a-z{])/gi, '$$$$');
   if (text === verbatim.text) return [];
   const edits = [{ start: verbatim.start, end: verbatim.start + verbatim.text.length, text }];
-  return [{ title: say('Double the dollar sign'), edits }];
+  return [textFix(view.sourceOf(path), path, say('Double the dollar sign'), edits)];
 }

@@ -1,6 +1,7 @@
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import { variablesIn } from '../../stack/compose/template';
+import { markSafe, textFix } from '../../stack/fixes/fix';
 import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
@@ -37,7 +38,7 @@ function checkHashes(view: StackView, report: Report, text: string, path: Path):
     const edits = range ? [{ ...range, text: found.replaceAll('$', '$$$$') }] : [];
     report.add(view, path, 'warning', message, {
       range,
-      fixes: [{ title: say('Double the dollar signs'), edits, isSafe: true }],
+      fixes: [markSafe(textFix(view.sourceOf(path), path, say('Double the dollar signs'), edits))],
     });
   }
 }
@@ -51,7 +52,9 @@ function checkStrayDollars(view: StackView, report: Report, text: string, path: 
     if (at > last) continue;
     const message = say('docker stack deploy drops this dollar sign without a message. Double it to keep it.');
     const range = rangeInTemplate(view, path, at, at + 1);
-    const fixes = range ? [{ title: say('Double the dollar sign'), edits: [{ ...range, text: '$$' }] }] : [];
+    const fixes = range
+      ? [textFix(view.sourceOf(path), path, say('Double the dollar sign'), [{ ...range, text: '$$' }])]
+      : [];
     report.add(view, path, 'warning', message, { range, fixes });
   }
 }

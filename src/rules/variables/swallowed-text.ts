@@ -2,6 +2,7 @@
 
 import { say } from '../../stack/checks/diagnostic';
 import { variablesIn } from '../../stack/compose/template';
+import { markSafe, textFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
@@ -32,7 +33,9 @@ function checkSwallowed({ view }: FileFacts, report: Report): void {
         name,
       );
       const edits = range ? [{ ...range, text: `\${${name}}${swallowed}` }] : [];
-      const fixes = range ? [{ title: say('Put braces around the name'), edits, isSafe: true }] : [];
+      const fixes = range
+        ? [markSafe(textFix(view.sourceOf(path), path, say('Put braces around the name'), edits))]
+        : [];
       report.add(view, path, 'warning', message, { range, fixes });
     }
   }

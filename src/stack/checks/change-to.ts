@@ -1,6 +1,6 @@
-import { replacementFix } from '../fixes/fix';
+import type { Fix } from '../../problems/fix';
+import { replacementFix, textFix } from '../fixes/fix';
 import type { Path } from '../yaml/values';
-import type { Fix } from './diagnostic';
 import { say } from './diagnostic';
 import type { StackView } from './stack-view';
 import { isEnvFileEntry } from './stack-view';
@@ -21,5 +21,5 @@ export function changePartTo(
 ): Fix[] {
   const range = view.rangeOf(path, part);
   if (isEnvFileEntry(path) || range.end - range.start !== part.length) return [];
-  return [{ title: say('Change to "{0}"', text), edits: [{ ...range, text }] }];
+  return [textFix(view.sourceOf(path), path, say('Change to "{0}"', text), [{ ...range, text }])];
 }

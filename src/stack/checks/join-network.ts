@@ -2,12 +2,12 @@
 
 import { groupBy } from '../../formats/collections';
 import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import type { Fix } from '../../problems/fix';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { editFix, markSafe } from '../fixes/fix';
 import { findNetworkSlip, isDeclaredNetwork } from '../fixes/misspelt-networks';
 import type { Join, Topology } from '../fixes/networks';
 import { findJoinSource, indexPartners, joinNetwork, rankJoins } from '../fixes/networks';
-import type { Fix } from './diagnostic';
 import { say } from './diagnostic';
 import type { StackNames } from './discovery/names';
 import { bareName } from './discovery/names';

@@ -3,7 +3,6 @@ import { decodeUtf8File } from '../../formats/text';
 import type { Fix } from '../../problems/fix';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import type { FileContents } from '../checks/contents';
-import type { Fix } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import { serviceTexts } from '../checks/discovery/texts';
 import type { StackView } from '../checks/stack-view';

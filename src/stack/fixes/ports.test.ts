@@ -11,3 +11,14 @@ it.each([
 
   expect(found.filter(({ host }) => host === 'site').map(({ fixes }) => fixes.length)).toEqual([count]);
 });
+
+it.each([
+  ['http', 1],
+  ['https', 0],
+])('the wrong port of a route with the scheme %s has %i fixes', (scheme, count) => {
+  const server = 'traefik.http.services.site.loadbalancer.server';
+  const labels = `["traefik.http.routers.site.rule=Host(\`a.test\`)", ${server}.port=443, ${server}.scheme=${scheme}]`;
+  const found = checkTexts(`services: {site: {image: "nginx:1.27", deploy: {labels: ${labels}}}}`);
+
+  expect(found.filter(({ code }) => code === 'port-not-served').map(({ fixes }) => fixes.length)).toEqual([count]);
+});

@@ -2,10 +2,12 @@
 
 import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { disablesTraefik, readTraefikPairs } from '../../formats/proxies/traefik/labels';
+import type { Fix } from '../../problems/fix';
 import { memoizeByObject } from '../../simulation/runtime/once';
-import type { Fix, TextRange } from '../checks/diagnostic';
+import type { TextRange } from '../checks/diagnostic';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
+import { textFix } from '../fixes/fix';
 import { goText } from '../yaml/scalars';
 import type { Path, YamlValue } from '../yaml/values';
 import { isList, isMap } from '../yaml/values';
@@ -109,6 +111,7 @@ export function valueRangeOf(pair: Pair, part: TextPart): TextRange {
 
 /** Returns a quick fix that replaces a word, or none if the file spells that word differently. */
 export function changeWord({ view, path }: Pair, range: TextRange, word: string, text: string): Fix[] {
-  const written = view.sourceOf(path).document.text.slice(range.start, range.end);
-  return written === word ? [{ title: say('Change to "{0}"', text), edits: [{ ...range, text }] }] : [];
+  const source = view.sourceOf(path);
+  const written = source.document.text.slice(range.start, range.end);
+  return written === word ? [textFix(source, path, say('Change to "{0}"', text), [{ ...range, text }])] : [];
 }

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkStacks } from '../../rules/check/check';
 import { english } from '../checks/diagnostic';
 import { loadStack } from '../compose/load';
+import { editsOf } from '../fixes/testing/stacks';
 
 const load = (name: string, text: string) =>
   loadStack({ files: [{ name, text }], folder: '/repo', env: { DOMAIN: 'shop.test' }, keepUnset: true });
@@ -32,7 +33,7 @@ function findings(text: string, beside?: string) {
 const severities = (text: string, beside?: string) => findings(text, beside).map(({ severity }) => severity);
 
 function fixed(text: string, beside?: string): string {
-  const { start = 0, end = 0, text: added = '' } = findings(text, beside)[0]?.fixes[0]?.edits[0] ?? {};
+  const { start = 0, end = 0, text: added = '' } = editsOf(findings(text, beside)[0]?.fixes[0])[0] ?? {};
   return text.slice(0, start) + added + text.slice(end);
 }
 

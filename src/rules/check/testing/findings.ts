@@ -2,6 +2,7 @@ import { stringify } from 'yaml';
 import { readCluster } from '../../../stack/checks/cluster/read-cluster';
 import { english } from '../../../stack/checks/diagnostic';
 import { loadStack } from '../../../stack/compose/load';
+import { editsOf } from '../../../stack/fixes/testing/stacks';
 import { applyEdits } from '../../../stack/fixes/text-edits';
 import type { CheckOptions } from '../check';
 import { checkStacks } from '../check';
@@ -43,7 +44,7 @@ export function findingsOf(code: string, stack: object, surroundings: Surroundin
         severity,
         message: english(message),
         marked: text.slice(range.start, range.end),
-        fixed: fix && applyEdits(text, fix.edits),
+        fixed: fix && applyEdits(text, editsOf(fix)),
       };
     });
 }
