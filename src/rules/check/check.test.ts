@@ -91,7 +91,9 @@ describe('the checks of a stack file', () => {
     const one = (name: string) => `  ${name}: {image: x, user: $${name}, build: ., restart: always}\n`;
     const found = diagnose(`services:\n${one('a')}${one('b')}`);
     expect(found).toHaveLength(6);
-    expect(groupDiagnostics(found).map(({ message, fixes }) => [english(message), editsOf(fixes[0]).length])).toEqual([
+    expect(
+      groupDiagnostics(found).map(({ message, fixes }) => [english(message), fixes[0] && editsOf(fixes[0]).length]),
+    ).toEqual([
       [expect.stringMatching(/empty: a, b\.$/), undefined],
       [expect.stringMatching(/"build".*1 more: b\.$/), undefined],
       [expect.stringMatching(/"restart".*1 more: b\.$/), 2],

@@ -16,9 +16,10 @@ it.each([
   ['http', 1],
   ['https', 0],
 ])('the wrong port of a route with the scheme %s has %i fixes', (scheme, count) => {
+  const proxy = 'proxy: {image: "traefik:v3.6", command: [--providers.swarm]}';
   const server = 'traefik.http.services.site.loadbalancer.server';
   const labels = `["traefik.http.routers.site.rule=Host(\`a.test\`)", ${server}.port=443, ${server}.scheme=${scheme}]`;
-  const found = checkTexts(`services: {site: {image: "nginx:1.27", deploy: {labels: ${labels}}}}`);
+  const found = checkTexts(`services: {${proxy}, site: {image: "nginx:1.27", deploy: {labels: ${labels}}}}`);
 
   expect(found.filter(({ code }) => code === 'port-not-served').map(({ fixes }) => fixes.length)).toEqual([count]);
 });
