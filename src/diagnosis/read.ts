@@ -13,6 +13,7 @@ import { byID, isDown, tasksByService } from '../observation/observation';
 import { forEachConcurrently, logOf, maxConcurrency, NoAnswer, withTimeout } from '../observation/requests';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 import { diagnoseService } from './state';
+import { StartingChecks } from './starting-checks';
 
 /** The timeout of a list request, in milliseconds. A log or a network gets a third of it. */
 const listTimeout = 15_000;
@@ -130,9 +131,11 @@ export async function readObservation(
     failedChecks,
     unread,
   };
-  const swarm = earlier && tasks ? withMemory(earlier, read) : read;
+  const counted = new Set((services ?? []).filter(counts ?? (() => true)).map(({ ID }) => ID));
+  const unrunnableChecks = await new StartingChecks(client).read(read, ({ ServiceID = '' }) => counted.has(ServiceID));
+  const swarm = { ...(earlier && tasks ? withMemory(earlier, read) : read), unrunnableChecks };
   const crashed = (services ?? [])
-    .filter(counts ?? (() => true))
+    .filter(({ ID }) => counted.has(ID))
     .filter(({ ID }) =>
       tasksByService(swarm)
         .get(ID)

@@ -47,7 +47,7 @@ export interface ServiceState {
   readonly isYoung?: boolean;
   /** The time of the latest failure. Set only if every slot has a starting or running task, which may still succeed. */
   readonly retriesSince?: number | undefined;
-  /** True if the swarm has stopped trying: an update is paused, or the restart policy allows no further task. */
+  /** True if the swarm has stopped trying: an update is paused, or the restart policy allows no further task. Also true if no retry can succeed. */
   readonly isFinal?: boolean;
 }
 
@@ -84,7 +84,7 @@ export function stateOf(
     findings: all,
     reason: all[0]!.reason,
     retriesSince: retriesSince(open),
-    isFinal: all[0]!.code === updatePaused.code || open.some(({ current }) => current.DesiredState === 'shutdown'),
+    isFinal: all[0]!.isFinal || all[0]!.code === updatePaused.code || open.some(({ current }) => current.DesiredState === 'shutdown'),
   });
   if (findings[0]?.severity === 'error') return sick(findings);
   if (!swarm.nodes) return { ...counts, kind: 'unknown', findings, reason: say("the list of nodes couldn't be read") };

@@ -13,6 +13,8 @@ export interface Subject {
 export interface SwarmProblem extends Problem {
   readonly subject: Subject;
   readonly evidence: readonly Message[];
+  /** The part of the evidence that only the full report has: the broken connections and the mistakes of a failing service. */
+  readonly hints?: readonly Message[];
   readonly fix: Message;
   /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */
   readonly command?: string | undefined;
@@ -42,6 +44,8 @@ export interface ServiceProblem extends SwarmProblem {
   readonly needsRoom?: boolean;
   /** True if a new task waits without a limit, so that an update neither goes on nor fails. */
   readonly holdsUpdate?: boolean;
+  /** True if no retry can succeed. */
+  readonly isFinal?: boolean;
 }
 
 /** Says what wasn't checked. */

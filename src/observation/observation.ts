@@ -24,6 +24,8 @@ export interface Observation {
   readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
   /** The output of the last failed health check, by task ID. The API shows it only for the manager's containers. */
   readonly failedChecks?: ReadonlyMap<string, string> | undefined;
+  /** The program that the health check of a starting task lacks, by task ID. */
+  readonly unrunnableChecks?: ReadonlyMap<string, string> | undefined;
   /** The hidden values of the images' own variables. No quoted output may show them. */
   readonly imageCredentials?: readonly string[] | undefined;
   /** The time at which the queried engine started. */

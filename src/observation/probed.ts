@@ -34,6 +34,8 @@ export interface ProbedNetwork {
   /** True if the swarm loses its quorum when a manager restarts. */
   readonly needsEveryManager: boolean;
   readonly paths: readonly BrokenPaths[];
+  /** The largest MTU that has passed all measured paths that lose large packets. */
+  readonly passingMtu?: number | undefined;
   /** The nodes whose requests to a virtual IP are refused. */
   readonly refusedAtVirtualIP: readonly Node[];
   /** The nodes whose requests to a virtual IP get lost, although no broken path explains it. */

@@ -4,6 +4,8 @@ import * as https from 'node:https';
 import type { SiteAnswer } from '../rules/routes/site-failed';
 import type { SiteWatch } from '../trials/doctor/sites';
 import { UsageError } from './usage';
+import { redirectStatuses } from '../trials/connections/logs/access-log';
+import { hiddenValue } from '../formats/credentials';
 
 /** In milliseconds. */
 const times = { pause: 1_000, answer: 5_000 };
@@ -16,23 +18,60 @@ export function parseSiteUrl(text: string): URL {
   throw new UsageError('--url takes an address that starts with http:// or https://');
 }
 
-/** Sends one GET on a new connection. It follows no redirect, and reads no body. */
-export function askSite(url: URL, timeout = times.answer): Promise<SiteAnswer> {
-  const { get } = url.protocol === 'https:' ? https : http;
-  const signal = AbortSignal.timeout(timeout);
+const maxRedirects = 5;
 
-  return new Promise<SiteAnswer>((resolve, reject) => {
-    const request = get(url, { agent: false, signal, headers: { 'user-agent': 'swarmscope' } }, (response) => {
-      resolve(response.statusCode ?? 'no answer');
+/** Sends a GET on a new connection, follows the redirects that stay on the site, and reads no body. */
+export async function askSite(url: URL, timeout = times.answer): Promise<SiteAnswer> {
+  const signal = AbortSignal.timeout(timeout);
+  try {
+    for (let asked = url, redirects = 0; ; redirects++) {
+      const { statusCode = 'no answer', headers } = await get(asked, signal);
+      const isRedirect = typeof statusCode === 'number' && redirectStatuses.includes(statusCode);
+      const next = isRedirect && redirects < maxRedirects ? resolveOnSite(headers.location, asked) : undefined;
+      if (!next) return statusCode;
+      asked = next;
+    }
+  } catch (error) {
+    const { code, name } = error as NodeJS.ErrnoException;
+    return `no answer (${signal.aborted ? 'timeout' : (code ?? name)})`;
+  }
+}
+
+function get(url: URL, signal: AbortSignal): Promise<Pick<http.IncomingMessage, 'statusCode' | 'headers'>> {
+  const client = url.protocol === 'https:' ? https : http;
+
+  return new Promise((resolve, reject) => {
+    const request = client.get(url, { agent: false, signal, headers: { 'user-agent': 'swarmscope' } }, (response) => {
+      resolve(response);
       response.destroy();
     });
-    request.on('error', reject).on('close', () => resolve('no answer'));
-  }).catch(({ code, name }: NodeJS.ErrnoException) => `no answer (${signal.aborted ? 'timeout' : (code ?? name)})`);
+    request.on('error', reject).on('close', () => resolve({ headers: {} }));
+  });
 }
+
+/** Returns a redirect's target, with the user's login, if it has the same origin, or is the same host's usual HTTPS port. */
+export function resolveOnSite(location: string | undefined, from: URL): URL | undefined {
+  if (!location || !URL.canParse(location, from.href)) return undefined;
+
+  const target = new URL(location, from);
+  const isUpgrade = from.protocol === 'http:' && from.port === '' && target.origin === `https://${from.hostname}`;
+  if (!isUpgrade && (target.origin !== from.origin || target.protocol !== from.protocol)) return undefined;
+
+  target.username = from.username;
+  target.password = from.password;
+  return target;
+}
+
+/** Matches a part of a path that is long, and is no word: it has digits, or capitals between small letters. */
+const tokenLike = /^(?=.{16})(?=.*(?:\d.*\d|[a-z][A-Z].*[a-z][A-Z]))/;
+
+/** Returns an address without its login, its query and the tokens in its path. */
+const nameSite = ({ origin, pathname }: URL): string =>
+  origin + pathname.split('/').map((part) => (tokenLike.test(part) ? hiddenValue : part)).join('/');
 
 /** Asks each site once a second, also while an earlier request is open. */
 export function watchSites(urls: readonly URL[]): SiteWatch {
-  const sites = urls.map((url) => ({ url, name: url.origin + url.pathname, answers: [] as SiteAnswer[] }));
+  const sites = urls.map((url) => ({ url, name: nameSite(url), answers: [] as SiteAnswer[] }));
   let recorded: Promise<unknown> = Promise.resolve();
 
   function askAll(): void {

@@ -7,7 +7,7 @@ import { ReadOnlyTransport } from '../client/read-only-transport';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { readClusterFile } from './stack-files';
-import { printError, UsageError } from './usage';
+import { UsageError } from './usage';
 
 export interface SwarmLocation {
   readonly context?: string;
@@ -43,21 +43,13 @@ export async function withWritableSwarm<T>(
   }
 }
 
-let hasWarned = false;
-
-/** Says which engine stands in for an empty `--host`. A command may connect several times, and says it once. */
-function warnOfEmptyHost({ host }: EngineEndpoint): void {
-  if (!hasWarned) printError(`--host is empty, as from a missing CI secret, so the engine at ${host} is used instead`);
-  hasWarned = true;
-}
-
 /** Returns the engine that a command's options select. Throws if there is no such context. */
 export async function endpointOf({ context, host }: SwarmLocation): Promise<EngineEndpoint> {
   if (context !== undefined && host !== undefined) throw new UsageError('give either --context or --host');
+  if (host?.trim() === '') throw new Error('--host is empty, as from a missing CI secret, so no engine is used');
   if (host !== undefined) {
     // Use the TLS certificates from the environment, as `docker --host` does.
     const [named] = await listDockerContexts({ env: { ...process.env, DOCKER_HOST: host } });
-    if (host === '') warnOfEmptyHost(named!.endpoint);
     return named!.endpoint;
   }
   const contexts = await listDockerContexts();

@@ -215,6 +215,7 @@ import { nestedDefault } from './variables/nested-default';
 import { swallowedText } from './variables/swallowed-text';
 import { unreadableEnv } from './variables/unreadable-env';
 import { unsetVariable } from './variables/unset-variable';
+import { unsharedVolume } from './data/unshared-volume';
 
 /** The causes by their family, which is also their folder. */
 export const families = {
@@ -389,6 +390,7 @@ export const families = {
     dataLeftBehind,
     splitVolume,
     splitData,
+    unsharedVolume,
     movedData,
     noVolume,
     firstStartSetting,

@@ -18,10 +18,11 @@ export function judgeProbe(
   plan: ProbePlan,
   matrix: Matrix,
   worksPlain: (row: number, column: number) => boolean,
+  passingMtu?: number,
 ): SwarmProblem[] {
   const { network, port, needsEveryManager } = plan;
   const paths = findBrokenPaths(plan, matrix.cells, worksPlain);
-  return runProbeRules({ network, port, needsEveryManager, paths, ...findBrokenBalancers(plan, matrix) });
+  return runProbeRules({ network, port, needsEveryManager, paths, passingMtu, ...findBrokenBalancers(plan, matrix) });
 }
 
 /** Groups the failed node pairs, blaming as few nodes as possible. */

@@ -348,6 +348,9 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   };
   const worksPlain = (from: number, to: number) =>
     isEncrypted(plan.network) && members[from]!.round!.reachesPlain(members[to]!.plainAddress);
-  const findings = judgeProbe(plan, matrix, worksPlain);
+  const measured = members.flatMap(({ round }, from) =>
+    members.flatMap(({ address }, to) => (cells[from]?.[to] === 'large' && round?.largestMtu(address)) || []),
+  );
+  const findings = judgeProbe(plan, matrix, worksPlain, measured.length > 0 ? Math.min(...measured) : undefined);
   return { matrix, findings, unchecked };
 }

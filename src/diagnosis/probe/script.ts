@@ -3,6 +3,11 @@ import { probeLifetime } from '../../observation/probed';
 /** The port on which the probe's tasks serve their files. */
 export const serverPort = 8080;
 
+/** The MTUs that the probe tries on a path that loses large packets. */
+const mtuSteps = [1450, 1400, 1350, 1300, 1250, 1200, 1100, 1000, 800, 576];
+/** The bytes of the headers of VXLAN, IP and TCP. A file that is so much smaller than an MTU fills a packet. */
+const packetHeaders = 50 + 20 + 32;
+
 /**
  * The script of each task. It serves a small and a large file. In each round it looks for the other tasks of `$SERVICE`,
  * fetches the files that it hasn't got yet, and prints all that has worked so far: `round 2 name-10.0.1.3 small-10.0.1.3`.
@@ -12,7 +17,8 @@ export const serverPort = 8080;
  * outcomes of the present round count there: `vip-ok mesh-refused`.
  *
  * One DNS answer has room for a dozen addresses, so it asks several times. `ping` would need root. The large file fills a few
- * packets; a longer one would take a slow path for a broken one.
+ * packets; a longer one would take a slow path for a broken one. From the first task whose large file doesn't arrive, it
+ * fetches one file for each smaller MTU: `mtu1400-10.0.1.3`. HTTP's headers may share that packet, so the result errs low.
  */
 export const probeScript = `
 end=$(($(date +%s) + ${probeLifetime}))
@@ -23,6 +29,7 @@ mkdir /dev/shm/www /dev/shm/ok && cd /dev/shm/ok || exit 1
 echo ok > ../www/small
 echo ok > ../www/plain
 printf '%4096s' x > ../www/large
+${mtuSteps.map((mtu) => `printf '%${mtu - packetHeaders}s' x > ../www/mtu${mtu}`).join('\n')}
 httpd -p ${serverPort} -h /dev/shm/www || exit 1
 fetch() {
   [ -e $1-$2 ] || { timeout 3 wget -q -O /dev/null http://$2:${serverPort}/$1 2>/dev/null && : > $1-$2; }
@@ -51,6 +58,14 @@ balance() {
   done
   wait
 }
+measure() {
+  for file in small-*; do
+    [ -e $file ] && [ ! -e large-\${file#small-} ] || continue
+    for mtu in ${mtuSteps.join(' ')}; do fetch mtu$mtu \${file#small-} & done
+    break
+  done
+  wait
+}
 works() {
   [ "$(echo $1-*)" = $1-ok ]
 }
@@ -64,6 +79,7 @@ until { all large && works vip && { [ -z "$gateway" ] || works mesh; }; } || [ $
     for file in name-*; do
       [ -e $file ] && fetch small \${file#name-} && fetch large \${file#name-} &
     done
+    measure &
     for file in peer-*; do
       [ -e $file ] && fetch plain \${file#peer-} &
     done
@@ -96,6 +112,8 @@ export interface Round {
   failedStep(address: string): Step | undefined;
   /** True if an address on the unencrypted network has answered. */
   reachesPlain(address: string): boolean;
+  /** Returns the largest MTU whose file has arrived from an address. */
+  largestMtu(address: string): number | undefined;
   through(balancer: Balancer): BalancerOutcome;
 }
 
@@ -107,6 +125,7 @@ export function lastRound(log: readonly string[]): Round | undefined {
       number: Number(words[1]),
       failedStep: (address) => probeSteps.find((step) => !passed.has(`${step}-${address}`)),
       reachesPlain: (address) => passed.has(`plain-${address}`),
+      largestMtu: (address) => mtuSteps.find((mtu) => passed.has(`mtu${mtu}-${address}`)),
       through(balancer) {
         const seen = (['ok', 'silent', 'refused'] as const).filter((outcome) => passed.has(`${balancer}-${outcome}`));
         return seen[0] === 'ok' && seen.length > 1 ? 'partly' : (seen[0] ?? 'unknown');

@@ -150,6 +150,10 @@ const sharingDriver = /rexray|cloudstor|portworx|pxd|storageos|linstor|rbd|rclon
 const diskFileSystem = /^(?:ext\d|xfs|btrfs|zfs)$/;
 const serverOption = /\baddr=/;
 
+/** True for the options of a local volume that mounts a folder of a file server. */
+export const mountsFileServer = ({ type = '', o = '', device = '' }: Readonly<Record<string, string>>): boolean =>
+  networkStorage.test(type) || serverOption.test(o) || device.startsWith(':');
+
 function placeOfVolume(mount: Mount, container: ContainerSpec, volumes?: readonly VolumeSummary[]): DataPlace {
   const { DriverConfig, Labels } = mount.VolumeOptions ?? {};
   // A stack labels the volumes that it declares. An external volume's driver isn't in the spec.
@@ -164,7 +168,7 @@ function placeOfVolume(mount: Mount, container: ContainerSpec, volumes?: readonl
   if (driver !== 'local') return networkStorage.test(driver) || sharingDriver.test(driver) ? 'shared' : 'unknown';
 
   if (type === 'tmpfs') return 'disposable';
-  if (networkStorage.test(type) || serverOption.test(o) || device.startsWith(':')) return 'shared';
+  if (mountsFileServer({ type, o, device })) return 'shared';
   if (diskFileSystem.test(type)) return 'node';
   return o.includes('bind') || ['', 'none', 'bind'].includes(type) ? placeOfPath(device) : 'unknown';
 }

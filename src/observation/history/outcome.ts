@@ -122,7 +122,8 @@ function outcomeOf(task: Task, duration: number, setting: Setting): Outcome {
 
   if (State === 'complete') {
     if (isJob(service)) return 'done';
-    return restartsAfterSuccess(task) ? restartedExit(task, duration, setting) : finalExit(task, duration, setting);
+    const exit = restartsAfterSuccess(task) ? restartedExit(task, duration, setting) : finalExit(task, duration, setting);
+    return exit === 'exited' && showsFailedCheck(task, setting) ? 'unhealthy' : exit;
   }
 
   if ((State !== 'failed' && State !== 'rejected') || Err.includes('no longer meets')) return 'stopped';
@@ -134,6 +135,10 @@ function outcomeOf(task: Task, duration: number, setting: Setting): Outcome {
   const mayRepeat = restartsAfterSuccess(task) && !isJob(service) && !publishesPorts(service);
   return hasTimedOut && mayRepeat ? 'repeated' : 'crashed';
 }
+
+/** True if the manager shows that the last health check has failed, in this task's container or in a like one. */
+const showsFailedCheck = (task: Task, { slot, swarm }: Setting): boolean =>
+  slot.some((other) => other.Status.State === 'complete' && swarm.failedChecks?.has(other.ID) && hasSpec(other, task.Spec));
 
 /** Judges an exit with 0 after which the swarm starts no further task. */
 function finalExit(task: Task, duration: number, setting: Setting): Outcome {

@@ -73,7 +73,7 @@ it('a word after -c names the stack, unless it is a file', () => {
   expect(stackArguments({}, ['shop'])).toEqual({ files: ['shop'] });
 });
 
-it('an empty --host names the engine that stands in, and an empty --context is refused', async () => {
+it('an empty --host or --context is refused', async () => {
   vi.stubEnv('DOCKER_CONFIG', folderWith({}));
   vi.stubEnv('DOCKER_HOST', 'unix:///other.sock');
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -81,7 +81,7 @@ it('an empty --host names the engine that stands in, and an empty --context is r
   const lookUp = ([host]: string[]) => endpointOf({ host }).then(() => 0);
 
   expect((await run(lookUp, 'unix:///given.sock')).err).toBe('');
-  expect((await run(lookUp, '')).err).toContain(`${(await endpointOf({ host: '' })).host} is used instead`);
+  for (const host of ['', ' ']) await expect(endpointOf({ host })).rejects.toThrow('--host is empty');
   await expect(endpointOf({ context: '' })).rejects.toThrow(/--context is empty.*other\.sock/);
 });
 

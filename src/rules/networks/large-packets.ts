@@ -35,16 +35,17 @@ function fixLargePackets({ network, largest }: { network: string; largest: numbe
 }
 
 function findLostLargePackets(probed: ProbedNetwork): Sign[] {
-  const { network } = probed;
+  const { network, passingMtu } = probed;
   const mtu = Number(network?.Options?.['com.docker.network.driver.mtu']) || 1500;
-  const lower = fixLargePackets({ network: network?.Name ?? 'NAME', largest: mtu - 100 });
+  const largest = passingMtu ?? mtu - 100;
+  const lower = fixLargePackets({ network: network?.Name ?? 'NAME', largest });
 
   return describePaths(probed, 'large', ({ where }) => ({
-    message: say("Small responses arrive {0}, but large ones don't: the path's MTU is probably below {1}.", where, mtu),
+    message: passingMtu ? say("Small responses arrive {0}, but large ones don't. The largest MTU that passed the probe is {1}.", where, passingMtu) : say("Small responses arrive {0}, but large ones don't: the path's MTU is probably below {1}.", where, mtu),
     fix: orInEditor(
       say('{0}. Repeat this for each overlay network, and then test one of them with --probe and --network.', [lower]),
       say('{0}. Repeat this for each overlay network, and then run the network probe on one of them.', [lower]),
     ),
-    command: `docker network create --driver overlay --opt com.docker.network.driver.mtu=${mtu - 100} NAME`,
+    command: `docker network create --driver overlay --opt com.docker.network.driver.mtu=${largest} NAME`,
   }));
 }

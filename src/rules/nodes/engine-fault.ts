@@ -1,3 +1,4 @@
+import { addressesOf } from '../../observation/observation';
 import type { NetworkResource, Node, Task } from '../../api';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
@@ -22,7 +23,7 @@ export const engineFault: Cause = {
     manual: 'upgrade-29.md#engines-with-known-faults',
   },
   layer: 'engines',
-  inSwarm: (swarm) => [...networkFaults(swarm), ...pullFaults(swarm)],
+  inSwarm: (swarm) => [...networkFaults(swarm), ...pullFaults(swarm), ...ownNodeFaults(swarm)],
   inProbe: findUnreadablePackets,
 };
 
@@ -102,6 +103,18 @@ const ignoredLocalImage: Omit<EngineFault, 'affects'> = {
   fix: say('Deploy with --with-registry-auth, or upgrade these engines to 29.7.2 or later.'),
 };
 
+/**
+ * On these engine releases, a task may not reach the routing mesh at its own node's address: on 29.8.0 and 29.8.1 without
+ * the userland proxy, and on all of them behind a firewall that drops input (moby/moby#53962). The API shows neither.
+ */
+const closedOwnNode: Omit<EngineFault, 'affects'> = {
+  report: 'moby/moby#53713',
+  releases: [['29.8.0', '29.9.99']],
+  message: (services) =>
+    say("Since engine 29.8.0, a task may not reach a published port at its own node's address, if the node has a firewall such as ufw or no userland proxy. These services use such an address: {0}.", services),
+  fix: say("Use the service's name on a shared network instead. Or upgrade an engine 29.8 to 29.9.0, and let the firewall accept that port on docker_gwbridge."),
+};
+
 /** These engine releases lose DNS records. Fixed by moby/moby#53142 and #53437 in 29.8.0, and by #53688 in 29.9.0. */
 const lostNames: Pick<EngineFault, 'releases'> = { releases: [['1.12.0', '29.8.99']] };
 
@@ -178,6 +191,33 @@ function pullFaults(swarm: Observation): Sign[] {
       serviceIDs: hit.map(({ ID }) => ID),
     },
   ];
+}
+
+const addressWithPort = /(?<![\w.])\d+\.\d+\.\d+\.\d+:\d+\b/g;
+
+/** Finds the services whose settings name a port of the routing mesh at the address of a node on which they run. */
+function ownNodeFaults(swarm: Observation): Sign[] {
+  const { nodes = [], services = [] } = swarm;
+  const ports = services
+    .flatMap(({ Endpoint }) => Endpoint?.Ports ?? [])
+    .flatMap(({ PublishMode, PublishedPort }) => (PublishMode === 'host' ? [] : PublishedPort));
+
+  const uses = nodes.filter((node) => has(node, closedOwnNode)).flatMap((node) => {
+    const own = new Set(addressesOf(node).flatMap((address) => ports.map((port) => `${address}:${port}`)));
+    const namesOwn = ({ Spec: { ContainerSpec } }: Task) =>
+      [ContainerSpec?.Env, ContainerSpec?.Command, ContainerSpec?.Args].join(' ').match(addressWithPort)?.some((text) => own.has(text));
+    const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => isRunning(task) && namesOwn(task));
+    return tasks.flatMap(({ ServiceID }) => byID(services, ServiceID) ?? []).map((service) => ({ node, service }));
+  });
+  if (uses.length === 0) return [];
+
+  return [{
+    ...findingOf(closedOwnNode, shortList(uses.map(({ service }) => service.Spec.Name))),
+    severity: 'note',
+    subject: theSwarm,
+    evidence: evidenceOf(closedOwnNode, uses.map(({ node }) => node)),
+    serviceIDs: [...new Set(uses.map(({ service }) => service.ID))],
+  }];
 }
 
 /** Finds networks whose use is known to break on the engine versions of their nodes. */

@@ -20,8 +20,12 @@ import type { NodeView } from '../../simulation/swarm/scheduler/node-info';
 import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../simulation/swarm/scheduler/node-info';
 import type { Requirements } from '../../simulation/swarm/scheduler/requirements';
 import type { Symptom } from '../in-swarm';
+import { tasksByNode } from '../../observation/observation';
+import { holdsRoom } from '../../observation/room';
+import { groupBy } from '../../formats/collections';
+import { compareNatural } from '../../formats/natural';
 
-type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'repair' | 'cause' | 'evidence'>>;
+type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'repair' | 'cause' | 'evidence'>> & { readonly holders?: readonly Message[] };
 
 /** Finds tasks for which the scheduler has no node. */
 export function findPendingTasks(view: ServiceView): Symptom[] {
@@ -40,7 +44,7 @@ export function findPendingTasks(view: ServiceView): Symptom[] {
   const task = waiting[0]?.current;
   if (!task) return [];
   const { needs, candidates } = candidatesFor(task, view);
-  const obstacle = obstacleOf(task, needs, candidates, view);
+  const { holders = [], ...obstacle } = obstacleOf(task, needs, candidates, view);
   const verdicts = candidates
     .filter(({ failed }) => failed.size > 0)
     .slice(0, 3)
@@ -56,7 +60,7 @@ export function findPendingTasks(view: ServiceView): Symptom[] {
       severity: 'error',
       holdsUpdate: true,
       needsRoom: candidates.some(({ info }) => suitsWhenEmpty(needs, info)),
-      evidence: [...(obstacle.evidence ?? verdicts), verbatim(task.Status.Err ?? '')],
+      evidence: [...(obstacle.evidence ?? verdicts), ...holders, verbatim(task.Status.Err ?? '')],
     },
   ];
 }
@@ -177,6 +181,8 @@ interface Resource extends Pick<SpecChange, 'flags' | 'key'> {
   readonly need: number;
   readonly free: (info: NodeView) => number;
   readonly text: (amount: number) => string;
+  /** Returns the amount that a task reserves. */
+  readonly held?: (task: Task) => number | undefined;
   /** The name of a generic resource. */
   readonly kind?: string;
 }
@@ -189,10 +195,11 @@ function shortage(
   view: ServiceView,
 ): Obstacle | undefined {
   const resources: readonly Resource[] = [
-    { need: footprint.memoryBytes, free: freeMemory, text: formatSize, flags: '--reserve-memory SIZE', key: 'memory' },
+    { need: footprint.memoryBytes, free: freeMemory, held: ({ Spec }) => Spec.Resources?.Reservations?.MemoryBytes, text: formatSize, flags: '--reserve-memory SIZE', key: 'memory' },
     {
       need: footprint.nanoCPUs,
       free: freeCPUs,
+      held: ({ Spec }) => Spec.Resources?.Reservations?.NanoCPUs,
       text: (nano: number) => `${formatCpus(nano)} CPU`,
       flags: '--reserve-cpu CPUS',
       key: 'cpus',
@@ -206,7 +213,8 @@ function shortage(
       kind,
     })),
   ];
-  for (const { need, free, text, flags, key, kind } of resources) {
+  for (const resource of resources) {
+    const { need, free, text, flags, key, kind } = resource;
     const [best] = nodes.toSorted((a, b) => free(b.info) - free(a.info));
     if (!best || free(best.info) >= need) continue;
     if (kind && nodes.every(({ info }) => describedGeneric(info.node, kind) === 0))
@@ -221,6 +229,7 @@ function shortage(
       };
     const hostname = hostnameOf(best.node);
     return {
+      holders: describeHolders(resource, best.node, view),
       ...(task.NodeID
         ? { reason: say("the node {0} doesn't have {1} free", hostname, text(need)) }
         : {
@@ -241,4 +250,15 @@ function shortage(
     };
   }
   return undefined;
+}
+
+/** Names the services that reserve a resource on a node, the largest first. */
+function describeHolders({ held, text }: Resource, node: Node, { swarm }: ServiceView): Message[] {
+  const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => holdsRoom(task) && held?.(task));
+  const holders = [...groupBy(tasks, ({ ServiceID }) => byID(swarm.services, ServiceID)?.Spec.Name)]
+    .flatMap(([name, own]) => (name ? { name, amount: own.reduce((sum, task) => sum + (held?.(task) ?? 0), 0) } : []))
+    .sort((a, b) => b.amount - a.amount || compareNatural(a.name, b.name))
+    .map(({ name, amount }) => `${name} (${text(amount)})`);
+
+  return holders.length > 0 ? [say('These services hold reservations on {0}: {1}.', hostnameOf(node), shortList(holders))] : [];
 }

@@ -2,6 +2,7 @@ import { say } from '../../formats/message';
 import type { SwarmProblem } from '../../observation/finding';
 import { theSwarm } from '../../observation/finding';
 import type { Cause } from '../cause';
+import { findLastSpell } from '../../observation/spells';
 
 export const siteFailed: Cause = {
   code: 'site-failed',
@@ -9,7 +10,8 @@ export const siteFailed: Cause = {
     title: 'A site doesn’t answer after a deployment',
     what: 'At the end of `doctor --wait`, an address of `--url` still gives no answer, a 5xx status or 404.',
     details: [
-      'A site fails if two of its last four requests failed, and one of the last two. Any other status counts as an answer, also a redirect or 401. A certificate that Node doesn’t trust is no answer: name your own authority in `NODE_EXTRA_CA_CERTS`.',
+      'A site fails if two of its last four requests failed, and one of the last two. It also fails if failures have kept returning since the tasks became steady, as when one of its replicas is broken. Twelve good answers in a row end that.',
+      'The wait follows a redirect to the same host. Any other redirect, a request for a login and the path `/ping` may be the proxy’s own answer, so they are listed under "Not checked". A certificate that Node doesn’t trust is no answer: name your own authority in `NODE_EXTRA_CA_CERTS`.',
     ],
     sample: 'Requests to https://shop.example.com/ still fail, with 502.',
     fix: 'Read the logs of the site and its proxy. If the application needs more than a minute to start, give it a health check, or raise `--min-uptime`.',
@@ -25,26 +27,43 @@ export interface Site {
   readonly name: string;
   /** One answer for each second so far, in the order of the requests. */
   readonly answers: readonly SiteAnswer[];
+  /** The number of answers from before the tasks became steady. */
+  readonly steadyFrom?: number;
 }
 
-/** So many answers decide. */
-export const decidingAnswers = 4;
+/** So many good answers in a row show that a site works. A broken replica lets fewer through. */
+export const provingAnswers = 12;
 
 export const isFailedAnswer = (answer: SiteAnswer): boolean =>
   typeof answer === 'string' || answer === 404 || answer >= 500;
 
 /** One lost request is no outage, and two answers in a row end one. */
-function stillFails({ answers }: Site): boolean {
-  const last = answers.slice(-decidingAnswers);
+function isDown({ answers }: Site): boolean {
+  const last = answers.slice(-4);
   return last.slice(-2).some(isFailedAnswer) && last.filter(isFailedAnswer).length >= Math.min(2, last.length);
 }
 
+function keepsFailing({ answers, steadyFrom = 0 }: Site): boolean {
+  const { failures, runs } = findLastSpell(answers.slice(steadyFrom), isFailedAnswer, provingAnswers);
+  return failures.length >= 3 && runs >= 2;
+}
+
+export const isFailingSite = (site: Site): boolean => isDown(site) || keepsFailing(site);
+
 export const findFailingSites = (sites: readonly Site[]): SwarmProblem[] =>
-  sites.filter(stillFails).map(({ name, answers }) => ({
-    code: siteFailed.code,
-    message: say('Requests to {0} still fail, with {1}.', name, String(answers.findLast(isFailedAnswer))),
-    fix: say("Read the logs of the site and its proxy. After a 404, check the route's host name and path."),
-    severity: 'error',
-    subject: { ...theSwarm, name },
-    evidence: [],
-  }));
+  sites.filter(isFailingSite).map((site) => {
+    const steady = site.answers.slice(site.steadyFrom);
+    const failed = steady.filter(isFailedAnswer).length;
+    const isPartial = keepsFailing(site);
+
+    return {
+      code: siteFailed.code,
+      severity: 'error',
+      subject: { ...theSwarm, name: site.name },
+      message: say('Requests to {0} still fail, with {1}.', site.name, String(site.answers.findLast(isFailedAnswer))),
+      evidence: isPartial ? [say('{0} of {1} requests have failed since the tasks became steady.', failed, steady.length)] : [],
+      fix: isPartial
+        ? say("Some requests work, so one replica or the way to its node may be broken. Read each task's log, and test the traffic between the nodes with --probe.")
+        : say("Read the logs of the site and its proxy. After a 404, check the route's host name and path."),
+    };
+  });

@@ -98,10 +98,21 @@ export function changedFields(
     return { ...fileService(spec, names), image: Image, volume: Object.fromEntries(options) };
   });
   const fields: FieldChange[] = JSON.parse(
-    JSON.stringify(fieldChanges(old, now), withBigints).replace(/\uE000\d+\uE000/g, ''),
+    JSON.stringify([...fieldChanges(old, now), ...findLostAliases(before, after, stack, names)], withBigints).replace(/\uE000\d+\uE000/g, ''),
   );
   // Some fields have no stack file notation, so fall back to their API names.
   return fields.length > 0 ? fields : members.map((member) => ({ path: [member] }));
+}
+
+/** A stack file gives a service its short name as an alias without saying so, and `docker service update` can drop it. */
+function findLostAliases(before: ServiceSpec, after: ServiceSpec, stack: string, names: FileNames): FieldChange[] {
+  const alias = shortName(stack, after.Name);
+
+  return (after.TaskTemplate.Networks ?? []).flatMap(({ Target = '', Aliases }) => {
+    const running = before.TaskTemplate.Networks?.find((attachment) => attachment.Target === Target);
+    const isLost = running && Aliases?.includes(alias) && !running.Aliases?.includes(alias);
+    return isLost ? { path: ['networks', names.network(Target), 'aliases'], new: alias } : [];
+  });
 }
 
 const textOf = (value: YamlValue | undefined): string => JSON.stringify(value, withBigints) ?? '';

@@ -52,10 +52,10 @@ export function mergeRunningMistakes(
   const hints = groupBy(open, (mistake) =>
     causeOf(mistake)?.mayExplainFailure ? failures.get(serviceOf(mistake)?.ID ?? '') : undefined,
   );
-  const explained = findings.map((finding) => ({
-    ...finding,
-    evidence: [...finding.evidence, ...(hints.get(finding) ?? []).slice(0, maxHints).map(describeHint)],
-  }));
+  const explained = findings.map((finding) => {
+    const own = (hints.get(finding) ?? []).slice(0, maxHints).map(describeHint);
+    return { ...finding, evidence: [...finding.evidence, ...own], hints: [...(finding.hints ?? []), ...own] };
+  });
 
   const alone = groupBy(hints.get(undefined) ?? [], ({ code }) => code);
   return [...explained, ...[...alone.values()].flatMap((same) => joinMistakes(same, serviceOf))];

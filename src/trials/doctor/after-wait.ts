@@ -1,4 +1,4 @@
-// Examines a stack whose tasks are steady, as a plain `doctor` does.
+// Examines a stack at the end of a wait, as a plain `doctor` does.
 
 import type { EngineClient } from '../../client/engine-client';
 import type { SwarmProblem } from '../../diagnosis';
@@ -15,9 +15,12 @@ import { logReader } from '../connections/logs/read';
 import { fullReport, readForReport } from './examine';
 import type { Report } from './report';
 import { describeSite } from './sites';
+import { describeProxyAnswers } from './sites';
+import { causeOf } from '../../rules/codes';
 
 export interface Examination {
-  readonly harms: readonly SwarmProblem[];
+  /** The errors and warnings. */
+  readonly faults: readonly SwarmProblem[];
   readonly unchecked: readonly Message[];
   /** What the proxies' access logs show. */
   readonly requests: readonly Message[];
@@ -36,7 +39,8 @@ export async function examineStack(client: EngineClient, stack: string, host: Ho
     const requests = statuses.map((log) =>
       say('Answers in the access log of {0} since the last change: {1}.', log.proxy, countAnswers(log.statuses)),
     );
-    return { harms: findings.filter(isHarm), unchecked, requests, isComplete: !failure, isSettling };
+    const faults = findings.filter(({ severity }) => severity !== 'note');
+    return { faults, unchecked, requests, isComplete: !failure, isSettling };
   } catch (error) {
     return notExamined(shownText((error as Error).message));
   }
@@ -44,34 +48,51 @@ export async function examineStack(client: EngineClient, stack: string, host: Ho
 
 function notExamined(why: string | readonly Message[]): Examination {
   const line = say("The stack's connections, data and logs weren't examined: {0}", why);
-  return { harms: [], unchecked: [line], requests: [], isComplete: false, isSettling: false };
+  return { faults: [], unchecked: [line], requests: [], isComplete: false, isSettling: false };
 }
 
 const noRequest = say("No request was seen. To judge what visitors get, add --url or turn on the proxy's access log.");
 
-/** Adds the sites' answers to a wait's report, and the examination of a steady stack, whose findings are warnings. */
+/** Adds the sites' answers and the examination to a wait's report. The examination's findings are warnings. */
 export function completeWaitReport(report: Report, sites: readonly Site[], examination?: Examination): Report {
-  const { harms = [], unchecked = [], isComplete = true } = examination ?? {};
+  const { faults = [], unchecked = [], isComplete = true } = examination ?? {};
   const failingSites = findFailingSites(sites);
   const requests = [...sites.map(describeSite), ...(examination?.requests ?? [])];
-  const lacksRequests = examination && isComplete && harms.length + requests.length === 0;
-
-  const isRepeated = ({ code, subject }: SwarmProblem) =>
-    harms.some((harm) => harm.code === code && harm.subject.id === subject.id);
-  const warnings = harms.map((finding): SwarmProblem => ({ ...finding, severity: 'warning' }));
+  const lacksRequests = examination && report.steady && isComplete && requests.length === 0 && !faults.some(isHarm);
+  const findings = report.steady ? addHarms(report.findings, faults) : addFaults(report.findings, faults);
 
   return {
     ...report,
     steady: report.steady && { ...report.steady, isUnexamined: !isComplete },
-    findings: mergeByCause([
-      ...warnings,
-      ...report.findings.filter((finding) => !isRepeated(finding)),
-      ...failingSites,
-    ]),
+    findings: mergeByCause([...findings, ...failingSites]),
     requests: lacksRequests ? [noRequest] : requests,
     unchecked: [
+      ...sites.flatMap(describeProxyAnswers),
       ...unchecked,
       ...report.unchecked.filter((line) => failingSites.length === 0 || line !== report.steady?.basis),
     ],
   };
+}
+
+const asWarning = (finding: SwarmProblem): SwarmProblem => ({ ...finding, severity: 'warning' });
+const isSame = (a: SwarmProblem, b: SwarmProblem): boolean => a.code === b.code && a.subject.id === b.subject.id;
+
+function addHarms(own: readonly SwarmProblem[], faults: readonly SwarmProblem[]): SwarmProblem[] {
+  const harms = faults.filter(isHarm);
+  return [...harms.map(asWarning), ...own.filter((finding) => !harms.some((harm) => isSame(harm, finding)))];
+}
+
+/** Adds what else is wrong with a stack that has failed. The wait has seen more of the tasks, so its words stay. */
+function addFaults(own: readonly SwarmProblem[], faults: readonly SwarmProblem[]): SwarmProblem[] {
+  const isAboutTasks = (finding: SwarmProblem) => causeOf(finding)?.isTaskFailure;
+  const repeats = (fault: SwarmProblem, finding: SwarmProblem) =>
+    isSame(fault, finding) || (fault.subject.id === finding.subject.id && isAboutTasks(fault) && isAboutTasks(finding));
+
+  const completed = own.map((finding) => {
+    const hints = faults.find((fault) => repeats(fault, finding))?.hints ?? [];
+    return { ...finding, evidence: [...finding.evidence, ...hints] };
+  });
+  const concernsStack = ({ severity, serviceIDs }: SwarmProblem) => severity === 'error' || serviceIDs !== undefined;
+  const others = faults.filter((fault) => concernsStack(fault) && !own.some((finding) => repeats(fault, finding)));
+  return [...completed, ...others.map(asWarning)];
 }

@@ -53,8 +53,7 @@ export function withBrokenConnections(
     const own = distinctBrokenConnections(byClient.get(finding) ?? []);
     const down = finding.code === 'mutual-wait' ? [] : (unserved.get(finding) ?? []);
     if (own.length + down.length === 0) return finding;
-    const evidence = [
-      ...finding.evidence,
+    const hints = [
       ...own.map((connection) =>
         quoteOf(connection)
           ? say('A connection fails: {0}', [connectionLine(connection)])
@@ -62,7 +61,7 @@ export function withBrokenConnections(
       ),
       ...down.map((connection) => say('A server that the service needs is down: {0}', [connectionTitle(connection)])),
     ];
-    return { ...finding, evidence, fix: joinSentences(finding.fix, own[0]?.fix), question: own[0]?.question };
+    return { ...finding, evidence: [...finding.evidence, ...hints], hints, fix: joinSentences(finding.fix, own[0]?.fix), question: own[0]?.question };
   });
   const groups = groupByCause(byClient.get(undefined) ?? []);
   return [...explained, ...groups.map((group) => findingOf(group, byName, quoteOf))];

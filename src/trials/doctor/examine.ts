@@ -18,6 +18,7 @@ import type { Connections, Report } from './report';
 import { reportOf } from './report';
 import { withTakenNames } from './taken-names';
 import { leaderProfile, withTriedRepairs } from './try-repairs';
+import { findRivals } from './rivals';
 
 export { readForReport } from './read-for-report';
 
@@ -51,15 +52,19 @@ export async function connectionsIn({ readLogs, ...options }: ExamineOptions): P
   }
 }
 
-/** A stack also answers for the ways of others to its services, and for the routes that its own proxy serves. */
+/**
+ * A stack also answers for the ways of others to its services, for the routes that its own proxy serves, and for the
+ * names and routes of others that it may have taken.
+ */
 function scopeOf(services: readonly Service[], stack: string | undefined) {
   const own = services.filter(inStack(stack));
   const names = new Set(own.map(({ Spec }) => Spec.Name));
   const hasProxy = stack !== undefined && own.some(readsRouteLabels);
+  const rivals = stack === undefined ? undefined : findRivals(own, services);
 
   return {
     alsoTries: (service: Service) =>
-      isStandIn(service) || isFileProxy(service) || (hasProxy && hasRouteLabels(service)),
+      isStandIn(service) || isFileProxy(service) || (hasProxy && hasRouteLabels(service)) || Boolean(rivals?.has(service)),
     concerns: ({ service, host, proxy = service, leadsTo = [] }: TriedConnection) =>
       [service, proxy, ...leadsTo].some((name) => names.has(name)) || host.startsWith(`${stack}_`),
   };

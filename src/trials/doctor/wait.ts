@@ -1,4 +1,4 @@
-// Waits for a stack after a deployment. It only reads, with four requests for each poll.
+// Waits for a stack after a deployment. It only reads, with four requests for each poll, and a few for starting tasks.
 
 import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
@@ -28,6 +28,7 @@ import { areSitesSettled } from './sites';
 import { withTriedRepairs } from './try-repairs';
 import type { WaitResult } from './wait-report';
 import { oneShotHint, reportOfWait } from './wait-report';
+import { StartingChecks } from '../../diagnosis/starting-checks';
 
 export { progressOf } from './wait-report';
 
@@ -97,6 +98,9 @@ export async function waitForStack(
   let problem: string | undefined;
   let examination: Examination | undefined;
   let unsteadyAt = 0;
+  let unsteadyAnswers: readonly number[] = [];
+  const listSites = () => (siteWatch?.sites ?? []).map((site, at) => ({ ...site, steadyFrom: unsteadyAnswers[at] ?? 0 }));
+  const checks = new StartingChecks(client);
   const crashed = new Set<string>();
   for (;;) {
     const requestTimeout = Math.min(times.look, Math.max(times.contact, timeout - elapsed()));
@@ -110,7 +114,7 @@ export async function waitForStack(
     } else {
       if (seen.services.length === 0) throw new Error(`the swarm has no stack ${stack}`);
       problem = undefined;
-      swarm = withMemory(swarm, seen);
+      swarm = withMemory(swarm, { ...seen, unrunnableChecks: await checks.read(seen) });
       do verdict = watch.evaluate(seen.services.filter(faults.isAwaited), swarm.tasks ?? [], swarm);
       while (await faults.update(verdict, swarm));
 
@@ -119,11 +123,14 @@ export async function waitForStack(
         if (guess) hint?.(guess);
       }
 
-      if (verdict.outcome !== 'well') unsteadyAt = elapsed();
+      if (verdict.outcome !== 'well') {
+        unsteadyAt = elapsed();
+        unsteadyAnswers = listSites().map(({ answers }) => answers.length);
+      }
       const awaitsSites =
         siteWatch &&
         verdict.outcome === 'well' &&
-        !areSitesSettled(siteWatch.sites, seen.now - latestChange(seen.services), elapsed() - unsteadyAt);
+        !areSitesSettled(listSites(), seen.now - latestChange(seen.services), elapsed() - unsteadyAt);
       if (awaitsSites) verdict = { ...verdict, outcome: undefined };
 
       progress?.(awaitsSites ? say("The tasks are steady. Waiting for the sites' answers") : verdict.services);
@@ -162,11 +169,11 @@ export async function waitForStack(
     faults,
     guess: hint ? undefined : guess,
   });
-  const sites = siteWatch?.sites ?? [];
+  const sites = listSites();
   if (!host) return completeWaitReport(report, sites);
 
   const findings = await withTriedRepairs({ findings: report.findings, cluster: whole ?? {}, host });
-  if (verdict.outcome === 'well') examination ??= await examineStack(client, stack, host);
+  if (problem === undefined) examination ??= await examineStack(client, stack, host);
   return completeWaitReport({ ...report, findings }, sites, examination);
 }
 

@@ -16,6 +16,16 @@ export interface LoggedRequest {
   };
 }
 
+export const redirectStatuses = [301, 302, 303, 307, 308];
+
+/** True for a redirect or a demand for a login, which a proxy often gives without asking a server. */
+export const mayBeProxyStatus = (status: number | string): boolean =>
+  [...redirectStatuses, 401, 403, 407].includes(Number(status));
+
+/** True for an answer that shows nothing about the site. Only Traefik logs whether it has asked a server. */
+export const isProxyAnswer = ({ status, traefik }: LoggedRequest): boolean =>
+  traefik ? status < 500 && traefik.server === undefined : mayBeProxyStatus(status);
+
 const commonFormat = /^\S+ - \S+ \[[^\]]+\] "[A-Z]+ (\S+) HTTP\/[\d.]+" (\d{3}) /;
 const traefikEnding = / (\d+) "([^"]*)" "?([^"\s]*)"? \d+ms$/;
 const hostInAddress = /^(?:\w+:\/\/)?(\w[\w.-]*)/;

@@ -1,5 +1,7 @@
 // Judges routes by the answers that their visitors got.
 
+import { joinSentences } from '../../../observation/fixes';
+import { describeCrossing, findFailingShare, isUnreached, listLastFailures, minFailures } from './shares';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
@@ -10,8 +12,12 @@ import { parseAccessLine } from './access-log';
 import type { LoggedSwarm, LogVerdict } from './logged-swarm';
 import { startTime } from './logged-swarm';
 import type { TimedRequest } from './route-requests';
-import { createRouteFinder, findProxy, isServerError, listRequests } from './route-requests';
+import { createRouteFinder, findProxy, listRequests } from './route-requests';
 import { isError, stripNumbers } from './signs';
+import { isProxyAnswer } from './access-log';
+import { noTask } from '../../../rules/connections/no-task';
+import { nodeNameOf } from '../../../observation/observation';
+import { errorResponses } from '../../../rules/routes/error-responses';
 
 /** The requests that a route got after its last change, the oldest first. */
 export interface RouteAnswers {
@@ -20,15 +26,8 @@ export interface RouteAnswers {
   readonly requests: readonly TimedRequest[];
 }
 
-/** So many failed requests in a row break a route. */
-const minFailures = 5;
 /** For so many milliseconds after a change, a proxy may still ask the old tasks, or new ones that don't listen yet. */
 const rolloutTime = 30_000;
-/** The statuses with which a proxy says that it reached no server. */
-const gatewayErrors = [502, 503, 504];
-
-const listLastFailures = (requests: readonly TimedRequest[]) =>
-  requests.slice(requests.findLastIndex((request) => !isServerError(request)) + 1);
 
 /** Counts the answers of each kind: "7 × 500, 1 × 502". */
 export const countAnswers = (answers: readonly (number | string)[]): string =>
@@ -44,7 +43,7 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
     if (!proxy) continue;
 
     const findRoutes = createRouteFinder(routes, logged);
-    const all = listRequests(proxy, logged);
+    const all = listRequests(proxy, logged).filter((request) => !isProxyAnswer(request));
     const taken = all.flatMap((request) => findRoutes(request).map((route) => ({ route, request })));
 
     for (const [route, own] of groupBy(taken, (entry) => entry.route)) {
@@ -75,48 +74,63 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
 /** True if a route's last request reached a server. */
 export function reachesServer({ requests }: RouteAnswers): boolean {
   const last = requests.at(-1);
-  if (!last || gatewayErrors.includes(last.status)) return false;
+  if (!last || isUnreached(last)) return false;
 
   return last.status < 300 || last.traefik?.server !== undefined;
 }
 
-export function judgeAnswers(
-  { service, leadsTo = [service], code }: TriedConnection,
-  { proxy, since, requests }: RouteAnswers,
-  logged: LoggedSwarm,
-): LogVerdict | undefined {
+export function judgeAnswers(route: TriedConnection, answers: RouteAnswers, logged: LoggedSwarm): LogVerdict | undefined {
+  // A server without tasks has its own finding.
+  if (route.code === noTask.code) return undefined;
+
+  const { proxy, since, requests } = answers;
+  const servers = route.leadsTo ?? [route.service];
+  const age = logged.swarm.now - since;
   const failures = listLastFailures(requests);
   const last = failures.at(-1);
-  // A server without tasks has its own finding.
-  if (!last || code === 'no-task') return undefined;
+  const isEarly = last && (isUnreached(last) ? last.time - since : age) < rolloutTime;
+  const count = (some: readonly TimedRequest[]) => countAnswers(some.map(({ status }) => status));
 
-  const age = logged.swarm.now - since;
-  const isUnreached = gatewayErrors.includes(last.status);
-  const counts = countAnswers(failures.map(({ status }) => status));
-
-  const isEarly = (isUnreached ? last.time - since : age) < rolloutTime;
-  if (isEarly || failures.length < minFailures) {
-    if (age >= startTime && failures.length < minFailures) return undefined;
-
-    const reason = say('The access log of {0} ends with errors from just after a change: {1}.', proxy, counts);
-    return { outcome: notChecked(reason), isSettling: age < startTime };
+  if (!isEarly && failures.length >= minFailures) {
+    const cause = say('The access log of {0} shows that its last {1} requests failed: {2}.', proxy, failures.length, count(failures));
+    return describeFailure(cause, failures, servers, answers, logged);
   }
 
-  const cause = say(
-    'The access log of {0} shows that its last {1} requests failed: {2}.',
-    proxy,
-    failures.length,
-    counts,
-  );
-  const servers = leadsTo.join(', ');
-  const fix = isUnreached
-    ? say("Check that {0} answers on the route's port, and that it listens on 0.0.0.0.", servers)
-    : say('Correct the error that the log of {0} shows, or roll the service back.', servers);
+  const share = findFailingShare(requests.filter(({ time }) => time >= since + rolloutTime), servers, logged);
+  if (share) {
+    const { backend, requests: judged, failures: failed } = share;
+    const cause = backend
+      ? say('The access log of {0} shows that its last {1} requests to the task {2} on {3} failed: {4}.', proxy, failed.length, backend.ID.slice(0, 12), nodeNameOf(logged.swarm, backend), count(failed))
+      : say('The access log of {0} shows that {1} of its last {2} requests failed: {3}.', proxy, failed.length, judged.length, count(judged));
+    return describeFailure(cause, failed, servers, answers, logged);
+  }
+
+  // While one of several tasks fails, the very last request may well have worked.
+  const doubtful = last ? failures : requests.slice(-minFailures).filter(isUnreached);
+  if (doubtful.length === 0 || (age >= startTime && failures.length < minFailures)) return undefined;
+
+  const reason = say('The access log of {0} ends with errors from just after a change: {1}.', proxy, count(doubtful));
+  return { outcome: notChecked(reason), isSettling: age < startTime };
+}
+
+function describeFailure(
+  cause: Message,
+  failures: readonly TimedRequest[],
+  servers: readonly string[],
+  { since, requests }: RouteAnswers,
+  logged: LoggedSwarm,
+): LogVerdict {
+  const reachedNone = failures.slice(-1).some(isUnreached);
+  const lastTime = failures.at(-1)?.time ?? since;
+  const fix = reachedNone
+    ? say("Check that {0} answers on the route's port, and that it listens on 0.0.0.0.", servers.join(', '))
+    : say('Correct the error that the log of {0} shows, or roll the service back.', servers.join(', '));
+
   return {
-    outcome: fails('error-responses', cause, fix),
+    outcome: fails(errorResponses.code, cause, joinSentences(fix, describeCrossing(failures, requests, servers, logged))),
     quote: cause,
-    detail: leadsTo.map((server) => quoteError(server, since, last.time, logged)).find(Boolean),
-    isSettling: isUnreached && age < startTime,
+    detail: servers.map((server) => quoteError(server, since, lastTime, logged)).find(Boolean),
+    isSettling: reachedNone && logged.swarm.now - since < startTime,
   };
 }
 

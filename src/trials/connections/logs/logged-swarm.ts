@@ -28,11 +28,15 @@ export interface LogVerdict {
 /** For so many milliseconds after its start, a server may not accept connections yet. */
 export const startTime = minute;
 
+const addressesOfTask = ({ NetworksAttachments = [] }: Task): string[] =>
+  NetworksAttachments.flatMap(({ Addresses = [] }) => Addresses).map(stripPrefixLength);
+
 /** A swarm's running tasks by the names of their services, with the logs that were read. */
 export class LoggedSwarm {
   logs: ReadonlyMap<string, TaskLog> = new Map();
   readonly #services: ReadonlyMap<string, Service>;
   #addresses: ReadonlySet<string> | undefined;
+  #tasksByAddress: ReadonlyMap<string, Task> | undefined;
 
   constructor(readonly swarm: Observation & Pick<ClusterView, 'images'>) {
     this.#services = new Map(swarm.services?.map((service) => [service.Spec.Name, service]));
@@ -56,8 +60,17 @@ export class LoggedSwarm {
 
   addressesOf(name: string): string[] {
     const virtual = this.service(name)?.Endpoint?.VirtualIPs?.map(({ Addr = '' }) => Addr) ?? [];
-    const attachments = this.tasksOf(name).flatMap(({ NetworksAttachments = [] }) => NetworksAttachments);
-    return [...virtual, ...attachments.flatMap(({ Addresses = [] }) => Addresses)].map(stripPrefixLength);
+    return [...virtual.map(stripPrefixLength), ...this.tasksOf(name).flatMap(addressesOfTask)];
+  }
+
+  /** Returns the running task of these services that has an address. */
+  taskAt(address: string, names: readonly string[]): Task | undefined {
+    this.#tasksByAddress ??= new Map(
+      (this.swarm.tasks ?? []).filter(isRunning).flatMap((task) => addressesOfTask(task).map((own) => [own, task] as const)),
+    );
+
+    const task = this.#tasksByAddress.get(address);
+    return names.some((name) => this.service(name)?.ID === task?.ServiceID) ? task : undefined;
   }
 
   /** Returns the time at which the newest task of these services started, or 0 if none runs. */

@@ -1,11 +1,16 @@
 // Says which route each request of a proxy's access log took.
+import type { Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import type { TriedConnection } from '../connection';
 import type { LoggedRequest } from './access-log';
 import { normalizeRouter, parseAccessLine } from './access-log';
 import type { LoggedSwarm } from './logged-swarm';
 
-export type TimedRequest = LoggedRequest & { readonly time: number };
+export type TimedRequest = LoggedRequest & {
+  readonly time: number;
+  /** The proxy's task that has logged it. */
+  readonly task: Task;
+};
 
 /** Traefik and nginx log this status if the visitor left before the answer. */
 const abandoned = 499;
@@ -18,10 +23,10 @@ export const findProxy = ({ kind, service, proxy }: TriedConnection): string | u
 
 /** Returns the answered requests of all of a proxy's tasks, the oldest first. */
 export function listRequests(proxy: string, logged: LoggedSwarm): TimedRequest[] {
-  const requests = logged.logsOf(proxy).flatMap(({ lines }) => {
+  const requests = logged.logsOf(proxy).flatMap(({ lines, task }) => {
     const own = lines.flatMap(({ text, time = logged.swarm.now }) => {
       const request = parseAccessLine(text);
-      return request ? { ...request, time } : [];
+      return request ? { ...request, time, task } : [];
     });
     return hidesSuccesses(own) ? [] : own;
   });

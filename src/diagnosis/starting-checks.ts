@@ -1,0 +1,57 @@
+// Finds the starting tasks whose health check can't run at all. The API shows that only for the manager's containers.
+import type { Task } from '../api';
+import type { EngineClient } from '../client/engine-client';
+import { commandLineOf } from '../observation/data/servers';
+import type { Observation } from '../observation/observation';
+import { timeInState } from '../observation/observation';
+import { forEachConcurrently, maxConcurrency, withTimeout } from '../observation/requests';
+import { isLive } from '../observation/slots';
+
+/** In milliseconds: the pause between two looks at a container, and the timeout of one. */
+const times = { pause: 5_000, answer: 2_000 };
+
+/** Capture the program that a shell or the engine doesn't find. */
+const missingProgram = [
+  /^\S*sh: (?:(?:line )?\d+: )?([\w./+-]+): (?:command )?not found$/m,
+  /exec: "([\w./+-]+)": executable file not found/,
+];
+/** Matches a check that may pass without its first program. */
+const hasFallback = /\|\|(?!\s*(?:exit|false)\b)|;|\n./;
+const installsPrograms = /\b(?:apk add|(?:apt|apt-get|yum|dnf|microdnf|pip3?|npm)\b.*\binstall)\b/;
+
+export class StartingChecks {
+  readonly #lastLooks = new Map<string, number>();
+  readonly #missing = new Map<string, string>();
+
+  constructor(private readonly client: EngineClient) {}
+
+  /** Looks at a few containers, and returns the program that each check lacks, by the ID of its task. */
+  async read(swarm: Observation, counts: (task: Task) => boolean = () => true): Promise<ReadonlyMap<string, string>> {
+    const lastLook = ({ ID }: Task) => this.#lastLooks.get(ID) ?? 0;
+    const due = (swarm.tasks ?? [])
+      .filter((task) => task.Status.State === 'starting' && isLive(task) && task.NodeID === swarm.self?.NodeID)
+      .filter((task) => counts(task) && Math.min(timeInState(task, swarm), swarm.now - lastLook(task)) >= times.pause)
+      .sort((a, b) => lastLook(a) - lastLook(b));
+
+    await forEachConcurrently(due.slice(0, maxConcurrency), async (task) => {
+      this.#lastLooks.set(task.ID, swarm.now);
+      const program = await withTimeout(times.answer, () => this.#findMissingProgram(task)).catch(() => undefined);
+      if (program) this.#missing.set(task.ID, program);
+    });
+    return new Map(this.#missing);
+  }
+
+  async #findMissingProgram({ Status, Spec }: Task): Promise<string | undefined> {
+    const id = Status.ContainerStatus?.ContainerID;
+    if (!id || installsPrograms.test(commandLineOf(Spec.ContainerSpec ?? {}))) return undefined;
+
+    const { State, Config } = await this.client.containers.inspect(id);
+    const check = State.Health?.Log.at(-1);
+    const test = Config?.Healthcheck?.Test?.join(' ') ?? '';
+    if (!check?.ExitCode || hasFallback.test(test)) return undefined;
+
+    // A script that the check runs may do without a program, so only one in the check itself counts.
+    const program = missingProgram.map((pattern) => pattern.exec(check.Output)?.[1]).find(Boolean);
+    return program && test.split(/[\s"'(]+/).includes(program) ? program : undefined;
+  }
+}
