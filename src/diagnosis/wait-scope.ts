@@ -35,6 +35,12 @@ function findDeploymentStart(services: readonly Service[]): number {
   return requests.find((time, index) => time - (requests[index + 1] ?? 0) > limits.pause) ?? 0;
 }
 
+/** Returns the start of the latest deployment, unless that is too long ago for a wait to follow it. */
+export function findRecentDeployment(services: readonly Service[], now: number): number | undefined {
+  const start = findDeploymentStart(services);
+  return now - start <= limits.age ? start : undefined;
+}
+
 /** Returns the services whose last update ended long ago, or before the latest deployment began. */
 export function updatedEarlier(services: readonly Service[], now: number): Service[] {
   const start = findDeploymentStart(services);

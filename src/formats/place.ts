@@ -12,7 +12,8 @@ export type Place =
   | FilePlace
   /** A `config` is a swarm's config that a proxy reads through the API, without a mount. */
   | { readonly kind: 'variable' | 'label' | 'config'; readonly name: string }
-  | { readonly kind: 'command' | 'ports' };
+  /** `log` is for a host that the service declares nowhere, and names only in its errors. */
+  | { readonly kind: 'command' | 'ports' | 'log' };
 
 export const inFile = (path: string, line?: number): FilePlace => ({ kind: 'file', path, line });
 export const inLabel = (name: string): Place => ({ kind: 'label', name });
@@ -45,6 +46,7 @@ export function readPlace(value: unknown): Place | undefined {
       return typeof name === 'string' ? { kind, name } : undefined;
     case 'command':
     case 'ports':
+    case 'log':
       return { kind };
     default:
       return undefined;

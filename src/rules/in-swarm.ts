@@ -38,6 +38,8 @@ export interface SwarmScope {
 export interface ReportScope extends SwarmScope {
   /** The connections that a copy has tried. */
   readonly tried: readonly { readonly code?: string | undefined; readonly host: string }[];
+  /** The worst repeated error of each service, unless it belongs to a connection. */
+  readonly errors?: readonly RepeatedError[] | undefined;
   /** The proxies through which requests from outside arrive. */
   readonly proxies: { readonly containers: readonly PlainContainer[]; readonly services: readonly Service[] };
   /** The first problem about failing tasks, by the ID of its service. */

@@ -431,6 +431,8 @@ export const families = {
     startFailed,
     startStalled,
     tasksMissing,
+    newError,
+    repeatedError,
   ],
   nodes: [
     managerDown,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TransportRequest } from '../../client/transport';
-import type { ServiceOptions } from '../../diagnosis/testing/swarm';
+import type { ServiceOptions, TestSwarm } from '../../diagnosis/testing/swarm';
 import { intercepted, testSwarm } from '../../diagnosis/testing/swarm';
 import { english } from '../../formats/message';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
@@ -20,18 +20,21 @@ interface Limits {
   readonly timeout?: number;
   /** Returns a site's status at a second of the wait. */
   readonly site?: (second: number) => number;
+  /** Runs before the wait, once the services exist. */
+  readonly prepare?: (swarm: TestSwarm) => Promise<unknown>;
   readonly forbids?: (request: TransportRequest) => boolean;
 }
 
 /** Starts the stack `shop`, and waits for it on the swarm's clock. */
 async function wait(
   services: Readonly<Record<string, ServiceOptions>>,
-  { timeout = 300_000, forbids, site }: Limits = {},
+  { timeout = 300_000, forbids, site, prepare }: Limits = {},
 ) {
   const swarm = await testSwarm({ nodes: 1 });
   await swarm.network('net');
   for (const [name, options] of Object.entries(services))
     await swarm.create(name, { network: 'net', Labels, ...options });
+  await prepare?.(swarm);
 
   let now = 0;
   const answers: number[] = [];
@@ -112,15 +115,15 @@ describe('a wait whose tasks are steady', () => {
 describe('a wait that meets a crash', () => {
   const crashing = worker('echo FATAL: no table; exit 1');
 
-  it('passes it on once, long before its grace period ends, and examines nothing else', async () => {
-    const { crashes, examinations, text } = await wait({
+  it('passes it on once, long before its grace period ends, and names the stack’s other faults', async () => {
+    const { crashes, text } = await wait({
       cache,
       worker: crashing,
       other: { script: 'sleep 1d', container: { Env: ['URL=http://cache:81'] } },
     });
     expect(crashes).toEqual(['early Log: FATAL: no table']);
-    expect(examinations).toBe(0);
-    expect(text).not.toContain('cache:81');
+    expect(text).toMatch(/error: worker keeps crashing.*warning: other → cache:81/s);
+    expect(text.match(/keeps crashing/g)).toHaveLength(1);
   });
 
   it('leaves it to the report if that follows at once', async () => {
@@ -134,13 +137,14 @@ describe('a wait that meets a crash', () => {
 
 describe('a wait that asks a site', () => {
   it.each<[string, (second: number) => number, RegExp]>([
-    ['passes a login page', () => 401, /is well after 2\ds.\n {2}No request to .* failed: \d+ × 401/],
-    ['outlasts a slow start', (second) => (second <= 40 ? 502 : 200), /is well after 44s.*failed for 40s of 44s/s],
+    ['passes a login page', () => 401, /is well after 2\ds.*No request to .* failed: \d+ × 401.*wasn't checked/s],
+    ['outlasts a slow start', (second) => (second <= 40 ? 502 : 200), /is well after 52s.*failed for 40s of 52s(?!.*wasn't checked)/s],
     [
       'sees a route that the proxy drops late',
       (second) => (second < 15 ? 200 : 404),
       /doesn't work.*error: .*with 404/s,
     ],
+    ['fails if failures come in turns', (second) => (second % 10 < 5 ? 502 : 200), /site-failed.*\d+ of \d+ requests have failed/s],
     ['fails if one of two replicas does', (second) => (second % 2 ? 500 : 200), /after 1m.*site-failed(?!.*status 0)/s],
   ])('%s', async (_, site, text) => {
     expect((await wait({ cache }, { site })).text).toMatch(text);
@@ -156,5 +160,44 @@ describe('a wait that asks a site', () => {
 
   it('says that no request was seen if it has no site', async () => {
     expect((await wait({ cache })).text).toMatch(/is well .*\n {2}No request was seen/);
+  });
+});
+
+describe('a wait that meets an error in a log', () => {
+  const noColumn = forever('ERROR no column total');
+  const updated = (before: string, after: string) =>
+    wait({ app: { script: before } }, {
+      prepare: async (swarm) => {
+        await swarm.pass(300);
+        await swarm.update('app', { network: 'net', Labels, script: `: new; ${after}` });
+      },
+    });
+
+  it('counts it as harm if it began with the deployment', async () => {
+    expect((await updated('sleep 1d', noColumn)).text).toMatch(/doesn't work as it should.*no column total \[new-error\]/s);
+  });
+
+  it.each([
+    ['the task before logged it too', noColumn, noColumn],
+    ['it ends with the start', 'sleep 1d', 'for i in $(seq 9); do echo ERROR no table; sleep 5; done; sleep 1d'],
+  ])('passes if %s', async (_, before, after) => {
+    expect((await updated(before, after)).text).toMatch(/^The stack shop is well/);
+  });
+});
+
+describe('a wait for a health check', () => {
+  const checked = (test: string): ServiceOptions => ({
+    script: 'sleep 1d',
+    container: { Healthcheck: { Test: ['CMD-SHELL', test], Interval: 10e9, StartPeriod: 200e9 } },
+  });
+
+  it("ends at once if the check's program is missing", async () => {
+    const { text, took } = await wait({ app: checked('curl -f http://127.0.0.1 || exit 1') });
+    expect(text).toMatch(/has failed.*can't run, because its container has no curl/s);
+    expect(took).toBeLessThan(30_000);
+  });
+
+  it.each(['wget -q http://127.0.0.1', 'curl -f http://127.0.0.1 || test -e /ready'])('goes on for: %s', async (test) => {
+    expect((await wait({ app: checked(test) }, { timeout: 40_000 })).text).toContain('the time is up');
   });
 });

@@ -1,5 +1,6 @@
 // Examines a stack at the end of a wait, as a plain `doctor` does.
 
+import { inStack } from '../connections/try-all';
 import type { EngineClient } from '../../client/engine-client';
 import type { SwarmProblem } from '../../diagnosis';
 import { mergeByCause } from '../../diagnosis/diagnose';
@@ -32,7 +33,9 @@ export interface Examination {
 export async function examineStack(client: EngineClient, stack: string, host: HostTimers): Promise<Examination> {
   try {
     const swarm = await readForReport(client, { stack });
-    const { findings, examined, connections } = await fullReport({ swarm, stack, host, readLogs: logReader(client) });
+    const deployedAt = findRecentDeployment(swarm.services?.filter(inStack(stack)) ?? [], swarm.now);
+    const readLogs = logReader(client);
+    const { findings, examined, connections } = await fullReport({ swarm, stack, host, readLogs, deployedAt });
     if (!examined) return notExamined(swarm.unread?.slice(0, 1).map(({ why }) => why) ?? []);
 
     const { failure, unchecked = [], isSettling = false, statuses = [] } = connections ?? {};
@@ -77,8 +80,9 @@ export function completeWaitReport(report: Report, sites: readonly Site[], exami
 const asWarning = (finding: SwarmProblem): SwarmProblem => ({ ...finding, severity: 'warning' });
 const isSame = (a: SwarmProblem, b: SwarmProblem): boolean => a.code === b.code && a.subject.id === b.subject.id;
 
+/** An old error in a log is no harm of this deployment, but "well" must not hide it. */
 function addHarms(own: readonly SwarmProblem[], faults: readonly SwarmProblem[]): SwarmProblem[] {
-  const harms = faults.filter(isHarm);
+  const harms = faults.filter((fault) => isHarm(fault) || fault.code === repeatedError.code);
   return [...harms.map(asWarning), ...own.filter((finding) => !harms.some((harm) => isSame(harm, finding)))];
 }
 

@@ -26,10 +26,12 @@ export interface ExamineOptions extends CopyTrialOptions {
   readonly cluster: CopyTrialOptions['cluster'] & Partial<Pick<Observation, 'now'>>;
   /** Without this function, or without the swarm's `now`, no log is read. */
   readonly readLogs?: ReadLogs | undefined;
+  /** The start of the deployment that a wait follows, in milliseconds since 1970. */
+  readonly deployedAt?: number | undefined;
 }
 
 /** Tries a swarm's connections on a copy. If copying fails, returns the reason instead of throwing. */
-export async function connectionsIn({ readLogs, ...options }: ExamineOptions): Promise<Connections> {
+export async function connectionsIn({ readLogs, deployedAt, ...options }: ExamineOptions): Promise<Connections> {
   // An exact copy has the files itself, and has no place for further services.
   const cluster = options.state ? options.cluster : withStandIns(options.cluster);
   const { nodes, tasks, networks, services = [], now } = cluster;
@@ -44,7 +46,8 @@ export async function connectionsIn({ readLogs, ...options }: ExamineOptions): P
     const all = judgeCutOffNodes(ofSwarm, swarm, cluster.onManager?.cutOffNodes ?? []);
     if (!readLogs || now === undefined) return { tried: all.filter(concerns) };
 
-    return await withLogEvidence(all, swarm, readLogs, { isContainer: isStandIn, concerns });
+    const searched = services.filter((service) => inStack(options.stack)(service) && !isStandIn(service) && !service.Spec.Labels?.[probeLabel]);
+    return await withLogEvidence(all, swarm, readLogs, { isContainer: isStandIn, concerns, searched, deployedAt });
   } catch (error) {
     options.signal?.throwIfAborted();
     const why = shownText((error as Error).message);

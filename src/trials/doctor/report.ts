@@ -124,6 +124,7 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
   const findings = runReportRules(diagnosis.findings, swarm, {
     services: services ?? [],
     tried,
+    errors: connections.errors,
     proxies: findEdgeProxies(swarm),
     failures: failuresByService(diagnosis.findings),
     awaitedBy,

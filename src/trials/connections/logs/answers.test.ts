@@ -38,7 +38,12 @@ describe.each<[string, Format, TriedConnection]>([
     ['fails', [200, ...five(500)]],
     ['fails', [...five(502), 499]],
     ['works', [...five(500), 200]],
-    ['works', [500, 200, 500, 500, 500, 500]],
+    ['fails', [500, 200, 500, 500, 500, 500]],
+    ['fails', [...five(502), ...five(200), ...five(502), ...five(200)]],
+    ['works', [...five(502), 200, ...five(502), ...Array(20).fill(200)]],
+    ['works', five(500).flatMap((status) => [status, 200, 200, 200])],
+    ['fails', five(502).flatMap((status) => [status, 200, 200, 200])],
+    ['works', [500, 200, 500, 500, 500]],
     ['works', five(404)],
   ])('gives "%s" after %j', async (result, statuses) => {
     expect((await judge([tried], { front: proxy(statuses, format) })).results).toEqual([result]);
@@ -117,4 +122,34 @@ it.each([
 
   expect(tried[0]?.cause?.values).toEqual(['front', 6, '1 × 502, 5 × 500']);
   expect([...quotes.values()].map(english)).toEqual([`Log of db: ${quote}`]);
+});
+
+describe('a route with two tasks', () => {
+  const inTurn = (second: number): Running =>
+    proxy(five(200).flatMap((status) => [second, status]), (status, count) => traefik(status, count, 'site', `10.0.1.${2 - (count % 2)}`));
+  const judged = async (second: number, node: 'up' | 'other') => {
+    const [{ result, cause, fix } = route] = (await judge([route], { front: inTurn(second), db: { logs: [[], []], node } })).tried;
+    return [result, cause && english(cause), fix && english(fix)].join(' ');
+  };
+
+  it('names the task that fails all its requests', async () => {
+    expect(await judged(502, 'up')).toMatch(/^fails .*last 5 requests to the task db\.2 on up failed(?!.*--probe)/);
+    expect(await judged(200, 'up')).toMatch(/^works/);
+  });
+
+  it("advises a probe only if no request gets to the task's node", async () => {
+    const front = proxy(five(504), (status, count) => traefik(status, count, 'site', '10.0.1.1'));
+    const { tried } = await judge([route], { front, db: { node: 'other' } });
+
+    expect(tried.map(({ fix }) => fix && english(fix)).join()).toMatch(/cross between nodes: up → other.*--probe/);
+    expect(await judged(502, 'other')).toMatch(/^fails(?!.*--probe)/);
+  });
+});
+
+it("doesn't take the proxy's own answer for one of the site", async () => {
+  const own: Format = (status, count) => (status === 301 ? `${nginx(status)} ${count} "site@swarm" "-" 0ms` : traefik(status, count));
+
+  expect((await judge([route], { front: proxy([...five(502), 301], own) })).results).toEqual(['fails']);
+  expect((await judge([route], { front: proxy([...five(502), 301]) })).results).toEqual(['works']);
+  expect((await judge([route], { front: proxy(five(301), own) })).statuses).toEqual([]);
 });

@@ -14,7 +14,7 @@ import type { Complaint } from './signs';
 import { complaintIn, isError, reportsSuccess, stripNumbers } from './signs';
 
 /** Errors that are older, in milliseconds, are history. */
-export const errorHistory = 2 * minute;
+const errorHistory = 2 * minute;
 
 /** In milliseconds. */
 const times = {
@@ -67,7 +67,7 @@ function stillContinues(
   logged: LoggedSwarm,
 ): boolean {
   const { now } = logged.swarm;
-  const { index = 0, time: last = now, complaint } = errors.at(-1) ?? {};
+  const { index = 0, complaint } = errors.at(-1) ?? {};
   const later = log.slice(index + 1);
   const names = [connection.host.toLowerCase(), logged.familyOf(connection) ?? ''];
   if (later.some(({ text }) => reportsSuccess(text, names))) return false;
@@ -78,6 +78,12 @@ function stillContinues(
     if (requests.length === 0 || !requests.every(isServerError)) return false;
   }
 
+  return isDueAgain(errors, later, now);
+}
+
+/** True unless an error's next line is overdue. `later` are the lines after its last one. */
+export function isDueAgain(errors: readonly LoggedLine[], later: readonly LoggedLine[], now: number): boolean {
+  const last = errors.at(-1)?.time ?? now;
   const gaps = errors.map(({ time = now }, at) => time - (errors[at - 1]?.time ?? time));
   const usualGap = Math.max(0, ...gaps.filter((gap) => gap >= times.moment).slice(-3));
   const isBusy = later.some(({ text, time = last }) => time - last >= times.moment && !isError(text));
@@ -87,7 +93,7 @@ function stillContinues(
 }
 
 /** Returns the connections that a line is about. Without a name, the words of a refused login must fit one server. */
-function meantBy(
+export function meantBy(
   { kind, addresses, families }: Complaint,
   connections: readonly TriedConnection[],
   logged: LoggedSwarm,

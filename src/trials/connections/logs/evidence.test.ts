@@ -54,12 +54,21 @@ describe("a running client's log", () => {
       `sleep 90; echo ${wrongPassword}; sleep 2; echo ${wrongPassword}; echo connected to redis; sleep 1d`,
       120,
     ],
-    ['an undeclared host', forever('getaddrinfo ENOTFOUND stats.example.com'), 120],
-    ['another kind of server', forever('password authentication failed for user shop'), 120],
     ['another error', forever('ERROR cache miss'), 120],
     ["lines during the server's start", forever('connect ECONNREFUSED cache:6379'), 40],
   ])('is no evidence with %s', async (_, script, seconds) => {
     expect(await troublesOf({ cache, worker: worker(script) }, seconds)).toEqual([]);
+  });
+
+  it.each([
+    ['an outside host', 'getaddrinfo ENOTFOUND stats.example.com', /^warning repeated-error worker/],
+    ['another kind of server', 'password authentication failed for user shop', /^warning repeated-error worker/],
+    ['a service on another network', 'getaddrinfo ENOTFOUND far', /worker → far \(log\) fails.*share no network/],
+    ['an unknown name', 'dial tcp: lookup stok on 127.0.0.11:53: no such host', /worker → stok \(log\) fails.*doesn't resolve/],
+    ['an undeclared server', 'connect ECONNREFUSED near:81', /worker → near:81 \(log\) fails.*refuses its connections/],
+  ])('gives one warning for an error about %s', async (_, line, pattern) => {
+    const services = { cache, near: {}, far: { network: '' }, worker: worker(forever(line)) };
+    expect(await troublesOf(services)).toEqual([expect.stringMatching(pattern)]);
   });
 
   it("is listed as not checked if it can't be read", async () => {
@@ -68,7 +77,7 @@ describe("a running client's log", () => {
       if (path.includes('/logs')) throw new Error('forbidden');
     });
     const report = await fullReport({ swarm: await readForReport(client), host, readLogs: logReader(guarded) });
-    expect(report.unchecked.map(english).join()).toMatch(/logs of these services weren't read.*: worker\./);
+    expect(report.unchecked.map(english).join()).toMatch(/logs of these services weren't read.*: worker, cache\./);
   });
 });
 

@@ -24,15 +24,22 @@ export interface LogEvidence {
   /** True if errors concern a server that may still be starting. A later look decides. */
   readonly isSettling: boolean;
   readonly unread: readonly Message[];
+  /** The worst repeated error of each service, among those that belong to no connection. */
+  readonly errors: readonly RepeatedError[];
 }
 
 interface EvidenceOptions {
   readonly isContainer?: (service: Service) => boolean;
   /** Selects the connections to judge. The others only keep their requests apart from those of the selected routes. */
   readonly concerns?: (connection: TriedConnection) => boolean;
+  /** The services whose logs are searched for any repeated error. */
+  readonly searched?: readonly Service[];
+  /** The start of the awaited deployment, in milliseconds since 1970. */
+  readonly deployedAt?: number | undefined;
 }
 
-const most = { tasks: 60, tasksOfService: 3 };
+/** The numbers of logs: for the connections, for each of their services, and in all. */
+const most = { tasks: 60, tasksOfService: 3, logs: 300 };
 
 /** With another driver, the engine shows a log only if it keeps a copy. */
 const readableDrivers = ['', 'json-file', 'local', 'journald'];
@@ -41,22 +48,24 @@ const logNote = say('This result comes from the log of a running task.');
 
 const isByName = ({ kind }: TriedConnection): boolean => kind === 'reference' || kind === 'upstream';
 
-/** Reads the logs of the proxies, the clients and the servers. */
+/** Reads the logs of the proxies, the clients and the servers, and then those of the other searched services. */
 export async function withLogEvidence(
   all: readonly TriedConnection[],
   swarm: LoggedSwarm['swarm'],
   readLogs: ReadLogs,
-  { isContainer = () => false, concerns = () => true }: EvidenceOptions = {},
+  { isContainer = () => false, concerns = () => true, searched = [], deployedAt }: EvidenceOptions = {},
 ): Promise<LogEvidence> {
-  const tried = all.filter(concerns);
+  const declared = all.filter(concerns);
   const logged = new LoggedSwarm(swarm);
-  const { names, requests } = chooseLogs(tried, logged, isContainer);
+  const { names, requests } = chooseLogs(declared, searched, logged, isContainer);
   if (requests.length > 0) logged.logs = await readLogs(requests);
 
   const { byRoute, unassigned } = collectAnswers(all, logged);
-  const calls = groupBy(tried.filter(isByName), ({ service }) => service);
+  const calls = groupBy(declared.filter(isByName), ({ service }) => service);
   const ofClients = new Map([...calls].flatMap(([client, own]) => [...judgeClient(client, own, logged)]));
-  const verdicts = tried.map((one) => chooseVerdict(one, ofClients.get(one), byRoute.get(one), logged));
+  const { found, others } = searchLogs(searched, calls, logged);
+  const tried = [...declared, ...found.keys()];
+  const verdicts = tried.map((one) => found.get(one) ?? chooseVerdict(one, ofClients.get(one), byRoute.get(one), logged));
 
   const quotes = new Map<string, Message>();
   const corrected = tried.map((connection, index) => {
@@ -78,18 +87,56 @@ export async function withLogEvidence(
     };
   });
 
+  // The finding about a broken route quotes its server, and one about a faulty proxy has said why it complains.
+  const explained = new Set(
+    corrected.flatMap(({ result, code, fault, leadsTo = [] }) => {
+      if (result !== 'fails') return [];
+      return code === errorResponses.code ? leadsTo : fault?.kind === 'networks' ? [] : (fault?.service ?? []);
+    }),
+  );
+  const unexplained = others.filter(({ service }) => !explained.has(service.Spec.Name));
+  const { errors, isSettling } = await judgeRepeats(unexplained, logged, readLogs, deployedAt);
+
   return {
+    errors,
     tried: corrected,
     quotes,
     statuses: listStatuses(tried.flatMap((connection) => byRoute.get(connection) ?? [])),
-    isSettling: verdicts.some((verdict, index) => verdict?.isSettling && tried[index]?.result !== 'fails'),
+    isSettling: isSettling || verdicts.some((verdict, index) => verdict?.isSettling && tried[index]?.result !== 'fails'),
     unread: [...describeUnread(names, logged), ...unassigned],
   };
 }
 
-/** The proxies come first, and then the services with an open question. */
+/** Returns the connections that only repeated errors show, and the repeated errors that are about no connection. */
+function searchLogs(searched: readonly Service[], calls: ReadonlyMap<string, readonly TriedConnection[]>, logged: LoggedSwarm) {
+  const found = new Map<TriedConnection, LogVerdict>();
+  const others: Repeat[] = [];
+  let names: SwarmNames | undefined;
+
+  for (const service of searched) {
+    const { Name } = service.Spec;
+    const known = [...(calls.get(Name) ?? [])];
+
+    for (const repeat of findRepeats(service, logged)) {
+      if (meantBy(repeat.complaint, known, logged).length > 0) continue;
+
+      names ??= new SwarmNames(logged.swarm.services ?? []);
+      const connection = findLoggedConnection(repeat, names, logged);
+      const verdict = connection && judgeClient(Name, [connection], logged).get(connection);
+      if (!connection || !verdict) others.push(repeat);
+      else if (!known.some((one) => connectionKey(one) === connectionKey(connection))) {
+        found.set(connection, verdict);
+        known.push(connection);
+      }
+    }
+  }
+  return { found, others };
+}
+
+/** The proxies come first, then the services with an open question, and last those without a connection. */
 function chooseLogs(
   tried: readonly TriedConnection[],
+  searched: readonly Service[],
   logged: LoggedSwarm,
   isContainer: (service: Service) => boolean,
 ) {
@@ -116,16 +163,23 @@ function chooseLogs(
         .map((task) => ({ name, task })),
     ),
   );
-  const requests = chosen.slice(0, most.tasks).map(({ name, task }) => ({
+  const forConnections = chosen.slice(0, most.tasks);
+  const covered = new Set(forConnections.map(({ name }) => name));
+  const searchedNames = searched.map(({ Spec }) => Spec.Name);
+  const forErrors = searchedNames
+    .filter((name) => !covered.has(name))
+    .flatMap((name) => logged.tasksOf(name).slice(0, 1).map((task) => ({ name, task })));
+
+  const requests = [...forConnections, ...forErrors].slice(0, most.logs).map(({ name, task }) => ({
     id: task.ID,
     isContainer: isContainer(logged.service(name)!),
     isTty: task.Spec.ContainerSpec?.TTY === true,
-    since: servers.has(name) || proxies.has(name) ? undefined : logged.swarm.now - errorHistory,
+    since: servers.has(name) || proxies.has(name) ? undefined : logged.swarm.now - logWindow,
     // A server says once where it listens, and that holds for as long as its task runs.
     needsStart: servers.has(name) && task === logged.tasksOf(name)[0],
     isProxy: proxies.has(name),
   }));
-  return { names, requests };
+  return { names: [...new Set([...names, ...searchedNames])], requests };
 }
 
 /** A request that arrived outweighs what the server says about its port. A failure's cause outweighs its effect. */
@@ -171,7 +225,7 @@ function describeUnread(names: readonly string[], logged: LoggedSwarm): Message[
     if (missed.length === 0) return [];
 
     return say(
-      'The recent logs of these services weren\'t read, so errors of their connections may be missing: {0}. Read them with "docker service logs", or examine one stack.',
+      'The recent logs of these services weren\'t read, so their errors may be missing: {0}. Read them with "docker service logs", or examine one stack.',
       shortList(missed),
     );
   });

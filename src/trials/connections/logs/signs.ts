@@ -36,6 +36,38 @@ export const isError = (line: string): boolean =>
 export const stripNumbers = (line: string): string =>
   line.replace(/[\da-f]+/gi, (word) => (/\d/.test(word) ? '' : word));
 
+/** Returns what the repetitions of a line have in common: all but the words with digits, such as times and IDs. */
+export const patternOf = (line: string): string => line.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
+
+/** Matches what a server says about the request or the connection of a visitor, who may send anything. */
+const byVisitor = [
+  /, client: (?!.*, upstream: )|FastCGI sent in stderr|upstream response is buffered/,
+  /handshake (?:error from|failure)|SSL_(?:do_handshake|read|accept)|peeking|client hello|ACME challenge|missing token/i,
+  /(?:from|to|accepting a) client\b|\bclient (?:closed|disconnected|aborted|sent|timed out)|startup packet|frontend protocol/i,
+  /(?:terminating|handling) (?:TCP )?connection.*(?:reset by peer|broken pipe|not connected|closed network)|context canceled/i,
+];
+
+export const isAboutVisitor = (line: string): boolean => byVisitor.some((pattern) => pattern.test(line));
+
+const killed = /out of memory|OutOfMemory|\bOOM ?kill|\bSIGKILL\b|(?:terminated|exited|killed) (?:by|on) signal 9\b|^Killed$|\d Killed\b/i;
+const missingDatabase = /database \S+ does not exist|unknown database/i;
+const unreached = /\bE(?:[A-Z]+UNREACH|TIMEDOUT)\b|no route to host|(?:network|host) is unreachable|dial tcp|connect(?:ion)? time(?:d )?out|(?:cannot|can't|could not|couldn't|unable to|failed to) connect/i;
+
+export const isKill = (line: string): boolean => killed.test(line);
+export const lacksDatabase = (line: string): boolean => missingDatabase.test(line);
+export const isUnreachedServer = (line: string): boolean => refused.test(line) || unreached.test(line);
+
+/** Capture the name that didn't resolve, in the words of the usual languages and tools. */
+const unresolvedName = [
+  /(?:ENOTFOUND|EAI_AGAIN|UnknownHostException:|resolve host:|getaddrinfo for|\blookup) ([\w.-]+)/,
+  /(?:translate host name|bad address|server host|to resolve) ["'\\]+([\w.-]+)/i,
+  /connecting to ([\w.-]+):\d+\. (?:Name or service|Name does not|Temporary failure)/,
+  /(?<![\w.-])([\w.-]+) could not be resolved/,
+];
+
+export const findUnresolvedName = (line: string): string | undefined =>
+  unresolvedName.map((pattern) => pattern.exec(line)?.[1]).find(Boolean)?.toLowerCase().replace(/\.$/, '');
+
 const hostInUrl = /:\/\/(?:[^\s/]*@)?([\w.-]+)(?![\w.@-]|:\S)/g;
 const hostAndPort = /(?<![\w.-])([\w.-]+)(?:\/[\d.]+)?:(\d{2,5})\b/g;
 /** A name counts only after such a word, because `api` or `db` may also be the name of a logger. */

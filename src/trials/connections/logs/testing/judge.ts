@@ -10,15 +10,15 @@ export interface Running {
   /** The log of each task. A line has its age in seconds. A task without a log doesn't answer. */
   readonly logs?: readonly (readonly (readonly [age: number, text: string])[] | undefined)[];
   readonly age?: number;
-  readonly node?: 'up' | 'down';
+  readonly node?: 'up' | 'other' | 'down';
   readonly spec?: Partial<ContainerSpec>;
   readonly isCut?: boolean;
   readonly firstLine?: string;
   readonly driver?: string;
 }
 
-/** Judges connections by the logs of a swarm, which also has quiet services `web` and `db`. Only `db` is at 10.0.0.5. */
-export async function judge(tried: readonly TriedConnection[], given: Readonly<Record<string, Running>> = {}) {
+/** Judges connections by the logs of a swarm, which also has quiet services `web` and `db`. Only `db` has addresses: 10.0.0.5, and 10.0.1.N for its tasks. */
+export async function judge(tried: readonly TriedConnection[], given: Readonly<Record<string, Running>> = {}, { searches = false } = {}) {
   const running = Object.entries<Running>({ web: {}, db: {}, ...given });
   const services = running.map(([Name, { spec }]) => ({
     ID: Name,
@@ -31,6 +31,7 @@ export async function judge(tried: readonly TriedConnection[], given: Readonly<R
         ID: `${name}.${index + 1}`,
         ServiceID: name,
         NodeID: node,
+        NetworksAttachments: [{ Addresses: name === 'db' ? [`10.0.1.${index + 1}/24`] : [] }],
         DesiredState: 'running',
         Spec: { LogDriver: { Name: driver }, ContainerSpec: { Image: 'acme/app', ...spec } },
         Status: { State: 'running', Timestamp: new Date(now - age * 1_000).toISOString() },
@@ -51,6 +52,6 @@ export async function judge(tried: readonly TriedConnection[], given: Readonly<R
     asked.push([...requests]);
     const wanted = tasks.filter(({ ID }) => requests.some(({ id }) => id === ID));
     return new Map(wanted.flatMap(({ ID, log }) => (log ? [[ID, log] as const] : [])));
-  });
+  }, { searched: searches ? swarm.services ?? [] : [] });
   return { ...evidence, asked, results: evidence.tried.map(({ result }) => result) };
 }

@@ -1,0 +1,61 @@
+import { say } from '../../formats/message';
+import { quoteIfNeeded } from '../../formats/words';
+import { aboutService } from '../../observation/finding';
+import type { Cause } from '../cause';
+
+export const repeatedError: Cause = {
+  code: 'repeated-error',
+  page: {
+    title: 'A running task keeps logging an error',
+    what: 'The log of a running task has the same error at least three times, and the error still returns. Lines that differ only in numbers, times and IDs count as the same.',
+    details: [
+      'It is a warning if it comes from a proxy, or is about a name, a connection, a login, a missing database or a killed process. Otherwise it is a note. What visitors and scanners cause, such as a missing page or a broken handshake, doesn’t count.',
+    ],
+    sample: 'shop_worker keeps logging an error: FATAL: database "shop" does not exist',
+    fix: 'Read the lines around the error with `docker service logs SERVICE`, and correct its cause.',
+    manual: 'doctor.md#logs',
+  },
+  inReport: (_, scope) => listErrors(scope).filter(({ isNew }) => !isNew).map(describeError),
+};
+
+export const newError: Cause = {
+  code: 'new-error',
+  level: 'harm',
+  isCaseOf: repeatedError,
+  page: {
+    title: 'A task has kept logging an error since the deployment',
+    what: '`doctor --wait` has found a repeated error that began with the deployment, and has gone on for a minute.',
+    details: [
+      'The error is new if the service is, or if the service’s log from before the deployment lacks it. If that log is gone, the error counts as an old one.',
+    ],
+    sample: 'shop_worker has kept logging an error since the deployment: column "total" does not exist',
+    fix: 'Correct the error that the message quotes, or roll the service back.',
+    manual: 'doctor.md#logs',
+  },
+  inReport: (_, scope) =>
+    listErrors(scope).filter(({ isNew }) => isNew).map((error) => ({
+      ...describeError(error),
+      severity: 'warning',
+      message: say('{0} has kept logging an error since the deployment: {1}', error.service.Spec.Name, error.quote),
+    })),
+};
+
+/** The problem of a service whose tasks fail quotes its log already. */
+const listErrors = ({ errors = [], failures }: ReportScope): RepeatedError[] =>
+  errors.filter(({ service }) => !failures.has(service.ID));
+
+function describeError({ service, task, quote, count, since, isSerious }: RepeatedError): Sign {
+  const { Name } = service.Spec;
+  const time = new Date(since).toISOString().replace(/\.\d+Z$/, 'Z');
+
+  return {
+    severity: isSerious ? 'warning' : 'note',
+    subject: aboutService(service),
+    message: say('{0} keeps logging an error: {1}', Name, quote),
+    evidence: [say('Task {0} has logged it at least {1} times since {2}.', task.ID.slice(0, 12), count, time)],
+    fix: say('Correct the error that the log shows.'),
+    command: `docker service logs --tail 20 ${quoteIfNeeded(Name)}`,
+    task: task.ID,
+    serviceIDs: [service.ID],
+  };
+}
