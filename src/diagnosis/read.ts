@@ -12,8 +12,8 @@ import type { Observation, Unread } from '../observation/observation';
 import { byID, isDown, tasksByService } from '../observation/observation';
 import { forEachConcurrently, logOf, maxConcurrency, NoAnswer, withTimeout } from '../observation/requests';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
-import { diagnoseService } from './state';
 import { StartingChecks } from './starting-checks';
+import { diagnoseService } from './state';
 
 /** The timeout of a list request, in milliseconds. A log or a network gets a third of it. */
 const listTimeout = 15_000;

@@ -84,7 +84,10 @@ export function stateOf(
     findings: all,
     reason: all[0]!.reason,
     retriesSince: retriesSince(open),
-    isFinal: all[0]!.isFinal || all[0]!.code === updatePaused.code || open.some(({ current }) => current.DesiredState === 'shutdown'),
+    isFinal:
+      all[0]!.isFinal ||
+      all[0]!.code === updatePaused.code ||
+      open.some(({ current }) => current.DesiredState === 'shutdown'),
   });
   if (findings[0]?.severity === 'error') return sick(findings);
   if (!swarm.nodes) return { ...counts, kind: 'unknown', findings, reason: say("the list of nodes couldn't be read") };

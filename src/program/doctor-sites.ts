@@ -1,11 +1,11 @@
 // Asks the sites of `doctor --wait --url`, as a visitor does. Only that option names an address.
 import * as http from 'node:http';
 import * as https from 'node:https';
+import { hiddenValue } from '../formats/credentials';
 import type { SiteAnswer } from '../rules/routes/site-failed';
+import { redirectStatuses } from '../trials/connections/logs/access-log';
 import type { SiteWatch } from '../trials/doctor/sites';
 import { UsageError } from './usage';
-import { redirectStatuses } from '../trials/connections/logs/access-log';
-import { hiddenValue } from '../formats/credentials';
 
 /** In milliseconds. */
 const times = { pause: 1_000, answer: 5_000 };
@@ -67,7 +67,11 @@ const tokenLike = /^(?=.{16})(?=.*(?:\d.*\d|[a-z][A-Z].*[a-z][A-Z]))/;
 
 /** Returns an address without its login, its query and the tokens in its path. */
 const nameSite = ({ origin, pathname }: URL): string =>
-  origin + pathname.split('/').map((part) => (tokenLike.test(part) ? hiddenValue : part)).join('/');
+  origin +
+  pathname
+    .split('/')
+    .map((part) => (tokenLike.test(part) ? hiddenValue : part))
+    .join('/');
 
 /** Asks each site once a second, also while an earlier request is open. */
 export function watchSites(urls: readonly URL[]): SiteWatch {

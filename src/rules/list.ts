@@ -22,6 +22,7 @@ import { noVolume } from './data/no-volume';
 import { sharedData } from './data/shared-data';
 import { splitData } from './data/split-data';
 import { splitVolume } from './data/split-volume';
+import { unsharedVolume } from './data/unshared-volume';
 import { badImage } from './images/bad-image';
 import { goneImage } from './images/gone-image';
 import { imageMissing } from './images/image-missing';
@@ -171,6 +172,7 @@ import { diskFull } from './tasks/disk-full';
 import { exitLoop } from './tasks/exit-loop';
 import { localhostIpv6 } from './tasks/localhost-ipv6';
 import { mutualWait } from './tasks/mutual-wait';
+import { newError, repeatedError } from './tasks/repeated-error';
 import { restartGivesUp } from './tasks/restart-gives-up';
 import { startFailed } from './tasks/start-failed';
 import { startStalled } from './tasks/start-stalled';
@@ -215,7 +217,6 @@ import { nestedDefault } from './variables/nested-default';
 import { swallowedText } from './variables/swallowed-text';
 import { unreadableEnv } from './variables/unreadable-env';
 import { unsetVariable } from './variables/unset-variable';
-import { unsharedVolume } from './data/unshared-volume';
 
 /** The causes by their family, which is also their folder. */
 export const families = {

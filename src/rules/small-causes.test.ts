@@ -9,7 +9,9 @@ import { english } from '../formats/message';
 it('names the services that hold the memory that a pending task needs', async () => {
   const swarm = await testSwarm({ nodes: 1 });
   const total = (await swarm.client.nodes.inspect('swarm-1')).Description.Resources?.MemoryBytes ?? 0;
-  const reserving = (share: number) => ({ task: { Resources: { Reservations: { MemoryBytes: Math.round(share * total) } } } });
+  const reserving = (share: number) => ({
+    task: { Resources: { Reservations: { MemoryBytes: Math.round(share * total) } } },
+  });
   await swarm.create('small', reserving(0.25));
   await swarm.create('large', reserving(0.5));
   await swarm.create('free');
@@ -18,13 +20,21 @@ it('names the services that hold the memory that a pending task needs', async ()
   await swarm.pass(30);
 
   const [pending] = diagnose(await readObservation(swarm.client)).findings;
-  expect(pending?.evidence.map(english).join()).toMatch(/hold reservations on swarm-1: large \([^)]+\), small \([^)]+\)\./);
+  expect(pending?.evidence.map(english).join()).toMatch(
+    /hold reservations on swarm-1: large \([^)]+\), small \([^)]+\)\./,
+  );
 });
 
 it("blames the image's health check for a server's exits, if the manager shows that it failed", () => {
-  const exits = [['complete', 100, 130], ['complete', 130, 165], ['ready', 165, 165]] as const;
+  const exits = [
+    ['complete', 100, 130],
+    ['complete', 130, 165],
+    ['ready', 165, 165],
+  ] as const;
 
-  expect(findingsAt(167, port, exits, { failedChecks: new Map([[taskAt(130), '']]) })).toMatchObject([{ code: 'unhealthy' }]);
+  expect(findingsAt(167, port, exits, { failedChecks: new Map([[taskAt(130), '']]) })).toMatchObject([
+    { code: 'unhealthy' },
+  ]);
   expect(findingsAt(167, port, exits)).toMatchObject([{ code: 'exit-loop' }]);
 });
 
@@ -32,15 +42,18 @@ it.each([
   ['29.8.1', 'swarm-2', 1],
   ['29.7.2', 'swarm-2', 0],
   ['29.8.1', 'swarm-3', 0],
-])('on engine %s, a task on swarm-2 that calls the published port of %s gives %i notes', async (version, called, count) => {
-  const swarm = await testSwarm();
-  const { Addr } = (await swarm.client.nodes.inspect(called)).Status;
-  await swarm.create('api', { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080 }] } });
-  await swarm.create('web', { on: 'swarm-2', container: { Env: [`API_URL=http://${Addr}:8080/v1`] } });
-  await swarm.pass(30);
+])(
+  'on engine %s, a task on swarm-2 that calls the published port of %s gives %i notes',
+  async (version, called, count) => {
+    const swarm = await testSwarm();
+    const { Addr } = (await swarm.client.nodes.inspect(called)).Status;
+    await swarm.create('api', { EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 8080 }] } });
+    await swarm.create('web', { on: 'swarm-2', container: { Env: [`API_URL=http://${Addr}:8080/v1`] } });
+    await swarm.pass(30);
 
-  const seen = await readObservation(swarm.client);
-  const { findings } = diagnose({ ...seen, nodes: withEngines(seen.nodes ?? [], { 'swarm-2': version }) });
-  expect(findings.filter(({ code }) => code === 'engine-fault')).toHaveLength(count);
-  expect(troubles(findings)).toEqual([]);
-});
+    const seen = await readObservation(swarm.client);
+    const { findings } = diagnose({ ...seen, nodes: withEngines(seen.nodes ?? [], { 'swarm-2': version }) });
+    expect(findings.filter(({ code }) => code === 'engine-fault')).toHaveLength(count);
+    expect(troubles(findings)).toEqual([]);
+  },
+);

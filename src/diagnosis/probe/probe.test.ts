@@ -28,7 +28,11 @@ describe('the network probe', () => {
   it.each<[string, LabFaultRequest, RegExp]>([
     ['name', { kind: 'cut', node: 'swarm-3', plane: 'gossip' }, /^error gossip-blocked swarm-3.*7946/],
     ['small', { kind: 'cut', node: 'swarm-3', plane: 'data' }, /^error vxlan-blocked swarm-3.*4789/],
-    ['large', { kind: 'large packets', node: 'swarm-3', largest: 1280 }, /^error mtu-too-large swarm-3.*passed the probe is 1[012]\d0\./],
+    [
+      'large',
+      { kind: 'large packets', node: 'swarm-3', largest: 1280 },
+      /^error mtu-too-large swarm-3.*passed the probe is 1[012]\d0\./,
+    ],
   ])('the network probe names the node on which its step "%s" fails', async (step, fault, pattern) => {
     const swarm = await testSwarm();
     await swarm.client.lab.addFault(fault);

@@ -122,7 +122,9 @@ function outcomeOf(task: Task, duration: number, setting: Setting): Outcome {
 
   if (State === 'complete') {
     if (isJob(service)) return 'done';
-    const exit = restartsAfterSuccess(task) ? restartedExit(task, duration, setting) : finalExit(task, duration, setting);
+    const exit = restartsAfterSuccess(task)
+      ? restartedExit(task, duration, setting)
+      : finalExit(task, duration, setting);
     return exit === 'exited' && showsFailedCheck(task, setting) ? 'unhealthy' : exit;
   }
 
@@ -138,7 +140,9 @@ function outcomeOf(task: Task, duration: number, setting: Setting): Outcome {
 
 /** True if the manager shows that the last health check has failed, in this task's container or in a like one. */
 const showsFailedCheck = (task: Task, { slot, swarm }: Setting): boolean =>
-  slot.some((other) => other.Status.State === 'complete' && swarm.failedChecks?.has(other.ID) && hasSpec(other, task.Spec));
+  slot.some(
+    (other) => other.Status.State === 'complete' && swarm.failedChecks?.has(other.ID) && hasSpec(other, task.Spec),
+  );
 
 /** Judges an exit with 0 after which the swarm starts no further task. */
 function finalExit(task: Task, duration: number, setting: Setting): Outcome {

@@ -13,9 +13,17 @@ it.each<[string, number, string, Record<string, string>, Mount['VolumeOptions']]
   ['a mount with the options', 0, 'swarm-2', nfs, { DriverConfig: { Name: 'local', Options: nfs } }],
 ])("the manager's volume with %s gives %i warnings", async (_, count, on, Options, VolumeOptions) => {
   const swarm = await testSwarm();
-  await swarm.create('gallery', { on, container: { Mounts: [{ Type: 'volume', Source: 'photos', Target: '/srv', VolumeOptions }] } });
+  await swarm.create('gallery', {
+    on,
+    container: { Mounts: [{ Type: 'volume', Source: 'photos', Target: '/srv', VolumeOptions }] },
+  });
   await swarm.pass(30);
 
-  const { findings } = reportOf({ ...(await readObservation(swarm.client)), volumes: [{ Name: 'photos', Driver: 'local', Options }] });
-  expect(troubles(findings)).toEqual(Array(count).fill(expect.stringMatching(/^warning unshared-volume gallery.*swarm-2/)));
+  const { findings } = reportOf({
+    ...(await readObservation(swarm.client)),
+    volumes: [{ Name: 'photos', Driver: 'local', Options }],
+  });
+  expect(troubles(findings)).toEqual(
+    Array(count).fill(expect.stringMatching(/^warning unshared-volume gallery.*swarm-2/)),
+  );
 });

@@ -1,11 +1,11 @@
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
+import { mountsFileServer } from '../../observation/data/mounts';
 import { aboutService, shortList } from '../../observation/finding';
 import { isRunning, nodeNameOf, tasksByService } from '../../observation/observation';
 import type { Cause } from '../cause';
 import type { ExaminedSwarm, Sign } from '../in-swarm';
-import { mountsFileServer } from '../../observation/data/mounts';
 
 export const unsharedVolume: Cause = {
   code: 'unshared-volume',
@@ -25,7 +25,9 @@ export const unsharedVolume: Cause = {
 function findUnsharedVolumes(service: Service, swarm: ExaminedSwarm): Sign[] {
   const { Name, TaskTemplate } = service.Spec;
   const { self, volumes = [] } = swarm;
-  const elsewhere = (tasksByService(swarm).get(service.ID) ?? []).filter((task) => isRunning(task) && task.NodeID !== self?.NodeID);
+  const elsewhere = (tasksByService(swarm).get(service.ID) ?? []).filter(
+    (task) => isRunning(task) && task.NodeID !== self?.NodeID,
+  );
   if (!self || elsewhere.length === 0) return [];
 
   return (TaskTemplate.ContainerSpec?.Mounts ?? []).flatMap(({ Type, Source, VolumeOptions }): Sign[] => {
@@ -34,14 +36,24 @@ function findUnsharedVolumes(service: Service, swarm: ExaminedSwarm): Sign[] {
     if (volume?.Driver !== 'local' || hasOptions || !mountsFileServer(volume.Options ?? {})) return [];
 
     const nodes = shortList(elsewhere.map((task) => nodeNameOf(swarm, task)).sort());
-    return [{
-      severity: 'warning',
-      subject: aboutService(service),
-      message: say('The volume {0} is on a file server only where it was created with its options. Unless you did that on {1} too, {2} uses an empty local volume there.', volume.Name, nodes, Name),
-      evidence: [say("The manager's volume has the options of a file server, and the service's mount has none.")],
-      fix: say("Inspect the volume on {0}. If it lacks the options, save its files, and mount a volume with a new name and with the options in the service's spec.", nodes),
-      command: `docker volume inspect ${quoteIfNeeded(volume.Name)}`,
-      serviceIDs: [service.ID],
-    }];
+    return [
+      {
+        severity: 'warning',
+        subject: aboutService(service),
+        message: say(
+          'The volume {0} is on a file server only where it was created with its options. Unless you did that on {1} too, {2} uses an empty local volume there.',
+          volume.Name,
+          nodes,
+          Name,
+        ),
+        evidence: [say("The manager's volume has the options of a file server, and the service's mount has none.")],
+        fix: say(
+          "Inspect the volume on {0}. If it lacks the options, save its files, and mount a volume with a new name and with the options in the service's spec.",
+          nodes,
+        ),
+        command: `docker volume inspect ${quoteIfNeeded(volume.Name)}`,
+        serviceIDs: [service.ID],
+      },
+    ];
   });
 }

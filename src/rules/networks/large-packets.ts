@@ -41,7 +41,13 @@ function findLostLargePackets(probed: ProbedNetwork): Sign[] {
   const lower = fixLargePackets({ network: network?.Name ?? 'NAME', largest });
 
   return describePaths(probed, 'large', ({ where }) => ({
-    message: passingMtu ? say("Small responses arrive {0}, but large ones don't. The largest MTU that passed the probe is {1}.", where, passingMtu) : say("Small responses arrive {0}, but large ones don't: the path's MTU is probably below {1}.", where, mtu),
+    message: passingMtu
+      ? say(
+          "Small responses arrive {0}, but large ones don't. The largest MTU that passed the probe is {1}.",
+          where,
+          passingMtu,
+        )
+      : say("Small responses arrive {0}, but large ones don't: the path's MTU is probably below {1}.", where, mtu),
     fix: orInEditor(
       say('{0}. Repeat this for each overlay network, and then test one of them with --probe and --network.', [lower]),
       say('{0}. Repeat this for each overlay network, and then run the network probe on one of them.', [lower]),

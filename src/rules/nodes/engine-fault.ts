@@ -1,4 +1,3 @@
-import { addressesOf } from '../../observation/observation';
 import type { NetworkResource, Node, Task } from '../../api';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
@@ -7,7 +6,15 @@ import { compareNatural } from '../../formats/natural';
 import { hostnameOf, shortList, theSwarm } from '../../observation/finding';
 import { joinSentences } from '../../observation/fixes';
 import type { Observation } from '../../observation/observation';
-import { byID, isDown, isEncrypted, isRunning, tasksByNode, tasksByService } from '../../observation/observation';
+import {
+  addressesOf,
+  byID,
+  isDown,
+  isEncrypted,
+  isRunning,
+  tasksByNode,
+  tasksByService,
+} from '../../observation/observation';
 import type { ProbedNetwork } from '../../observation/probed';
 import { pullErrorIn } from '../../observation/pull-errors';
 import type { Cause } from '../cause';
@@ -111,8 +118,13 @@ const closedOwnNode: Omit<EngineFault, 'affects'> = {
   report: 'moby/moby#53713',
   releases: [['29.8.0', '29.9.99']],
   message: (services) =>
-    say("Since engine 29.8.0, a task may not reach a published port at its own node's address, if the node has a firewall such as ufw or no userland proxy. These services use such an address: {0}.", services),
-  fix: say("Use the service's name on a shared network instead. Or upgrade an engine 29.8 to 29.9.0, and let the firewall accept that port on docker_gwbridge."),
+    say(
+      "Since engine 29.8.0, a task may not reach a published port at its own node's address, if the node has a firewall such as ufw or no userland proxy. These services use such an address: {0}.",
+      services,
+    ),
+  fix: say(
+    "Use the service's name on a shared network instead. Or upgrade an engine 29.8 to 29.9.0, and let the firewall accept that port on docker_gwbridge.",
+  ),
 };
 
 /** These engine releases lose DNS records. Fixed by moby/moby#53142 and #53437 in 29.8.0, and by #53688 in 29.9.0. */
@@ -202,22 +214,32 @@ function ownNodeFaults(swarm: Observation): Sign[] {
     .flatMap(({ Endpoint }) => Endpoint?.Ports ?? [])
     .flatMap(({ PublishMode, PublishedPort }) => (PublishMode === 'host' ? [] : PublishedPort));
 
-  const uses = nodes.filter((node) => has(node, closedOwnNode)).flatMap((node) => {
-    const own = new Set(addressesOf(node).flatMap((address) => ports.map((port) => `${address}:${port}`)));
-    const namesOwn = ({ Spec: { ContainerSpec } }: Task) =>
-      [ContainerSpec?.Env, ContainerSpec?.Command, ContainerSpec?.Args].join(' ').match(addressWithPort)?.some((text) => own.has(text));
-    const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => isRunning(task) && namesOwn(task));
-    return tasks.flatMap(({ ServiceID }) => byID(services, ServiceID) ?? []).map((service) => ({ node, service }));
-  });
+  const uses = nodes
+    .filter((node) => has(node, closedOwnNode))
+    .flatMap((node) => {
+      const own = new Set(addressesOf(node).flatMap((address) => ports.map((port) => `${address}:${port}`)));
+      const namesOwn = ({ Spec: { ContainerSpec } }: Task) =>
+        [ContainerSpec?.Env, ContainerSpec?.Command, ContainerSpec?.Args]
+          .join(' ')
+          .match(addressWithPort)
+          ?.some((text) => own.has(text));
+      const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => isRunning(task) && namesOwn(task));
+      return tasks.flatMap(({ ServiceID }) => byID(services, ServiceID) ?? []).map((service) => ({ node, service }));
+    });
   if (uses.length === 0) return [];
 
-  return [{
-    ...findingOf(closedOwnNode, shortList(uses.map(({ service }) => service.Spec.Name))),
-    severity: 'note',
-    subject: theSwarm,
-    evidence: evidenceOf(closedOwnNode, uses.map(({ node }) => node)),
-    serviceIDs: [...new Set(uses.map(({ service }) => service.ID))],
-  }];
+  return [
+    {
+      ...findingOf(closedOwnNode, shortList(uses.map(({ service }) => service.Spec.Name))),
+      severity: 'note',
+      subject: theSwarm,
+      evidence: evidenceOf(
+        closedOwnNode,
+        uses.map(({ node }) => node),
+      ),
+      serviceIDs: [...new Set(uses.map(({ service }) => service.ID))],
+    },
+  ];
 }
 
 /** Finds networks whose use is known to break on the engine versions of their nodes. */

@@ -1,7 +1,9 @@
 // Finds pending tasks in a running swarm, and what keeps each node from taking them.
 import type { Node, Task } from '../../api';
+import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { compareNatural } from '../../formats/natural';
 import { formatCpus, formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
 import { hostnameOf, shortList, verbatim } from '../../observation/finding';
@@ -9,23 +11,22 @@ import type { Advice, SpecChange } from '../../observation/fixes';
 import { changeFix, localSources, unpinFix, writtenSources } from '../../observation/fixes';
 import { hadContainer } from '../../observation/history/tasks';
 import { labelCommand, lostLabels, successorOf } from '../../observation/nodes';
-import { byID, isDown, nodeNameOf } from '../../observation/observation';
+import { byID, isDown, nodeNameOf, tasksByNode } from '../../observation/observation';
 import { buildTargets, imagePlatforms } from '../../observation/platforms';
 import type { NodeChange } from '../../observation/repair';
 import type { Candidate } from '../../observation/room';
-import { candidatesFor, suitsWhenEmpty } from '../../observation/room';
+import { candidatesFor, holdsRoom, suitsWhenEmpty } from '../../observation/room';
 import type { ServiceView, Slot } from '../../observation/slots';
 import { isLive, nodeMeetsConstraints } from '../../observation/slots';
 import type { NodeView } from '../../simulation/swarm/scheduler/node-info';
 import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../simulation/swarm/scheduler/node-info';
 import type { Requirements } from '../../simulation/swarm/scheduler/requirements';
 import type { Symptom } from '../in-swarm';
-import { tasksByNode } from '../../observation/observation';
-import { holdsRoom } from '../../observation/room';
-import { groupBy } from '../../formats/collections';
-import { compareNatural } from '../../formats/natural';
 
-type Obstacle = Pick<Symptom, 'reason'> & Partial<Pick<Symptom, 'fix' | 'command' | 'repair' | 'cause' | 'evidence'>> & { readonly holders?: readonly Message[] };
+type Obstacle = Pick<Symptom, 'reason'> &
+  Partial<Pick<Symptom, 'fix' | 'command' | 'repair' | 'cause' | 'evidence'>> & {
+    readonly holders?: readonly Message[];
+  };
 
 /** Finds tasks for which the scheduler has no node. */
 export function findPendingTasks(view: ServiceView): Symptom[] {
@@ -195,7 +196,14 @@ function shortage(
   view: ServiceView,
 ): Obstacle | undefined {
   const resources: readonly Resource[] = [
-    { need: footprint.memoryBytes, free: freeMemory, held: ({ Spec }) => Spec.Resources?.Reservations?.MemoryBytes, text: formatSize, flags: '--reserve-memory SIZE', key: 'memory' },
+    {
+      need: footprint.memoryBytes,
+      free: freeMemory,
+      held: ({ Spec }) => Spec.Resources?.Reservations?.MemoryBytes,
+      text: formatSize,
+      flags: '--reserve-memory SIZE',
+      key: 'memory',
+    },
     {
       need: footprint.nanoCPUs,
       free: freeCPUs,
@@ -260,5 +268,7 @@ function describeHolders({ held, text }: Resource, node: Node, { swarm }: Servic
     .sort((a, b) => b.amount - a.amount || compareNatural(a.name, b.name))
     .map(({ name, amount }) => `${name} (${text(amount)})`);
 
-  return holders.length > 0 ? [say('These services hold reservations on {0}: {1}.', hostnameOf(node), shortList(holders))] : [];
+  return holders.length > 0
+    ? [say('These services hold reservations on {0}: {1}.', hostnameOf(node), shortList(holders))]
+    : [];
 }

@@ -1,8 +1,8 @@
 import { say } from '../../formats/message';
 import type { SwarmProblem } from '../../observation/finding';
 import { theSwarm } from '../../observation/finding';
-import type { Cause } from '../cause';
 import { findLastSpell } from '../../observation/spells';
+import type { Cause } from '../cause';
 
 export const siteFailed: Cause = {
   code: 'site-failed',
@@ -61,9 +61,13 @@ export const findFailingSites = (sites: readonly Site[]): SwarmProblem[] =>
       severity: 'error',
       subject: { ...theSwarm, name: site.name },
       message: say('Requests to {0} still fail, with {1}.', site.name, String(site.answers.findLast(isFailedAnswer))),
-      evidence: isPartial ? [say('{0} of {1} requests have failed since the tasks became steady.', failed, steady.length)] : [],
+      evidence: isPartial
+        ? [say('{0} of {1} requests have failed since the tasks became steady.', failed, steady.length)]
+        : [],
       fix: isPartial
-        ? say("Some requests work, so one replica or the way to its node may be broken. Read each task's log, and test the traffic between the nodes with --probe.")
+        ? say(
+            "Some requests work, so one replica or the way to its node may be broken. Read each task's log, and test the traffic between the nodes with --probe.",
+          )
         : say("Read the logs of the site and its proxy. After a 404, check the route's host name and path."),
     };
   });

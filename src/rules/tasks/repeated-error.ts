@@ -1,7 +1,9 @@
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { aboutService } from '../../observation/finding';
+import type { RepeatedError } from '../../observation/logged-errors';
 import type { Cause } from '../cause';
+import type { ReportScope, Sign } from '../in-swarm';
 
 export const repeatedError: Cause = {
   code: 'repeated-error',
@@ -15,7 +17,10 @@ export const repeatedError: Cause = {
     fix: 'Read the lines around the error with `docker service logs SERVICE`, and correct its cause.',
     manual: 'doctor.md#logs',
   },
-  inReport: (_, scope) => listErrors(scope).filter(({ isNew }) => !isNew).map(describeError),
+  inReport: (_, scope) =>
+    listErrors(scope)
+      .filter(({ isNew }) => !isNew)
+      .map(describeError),
 };
 
 export const newError: Cause = {
@@ -33,11 +38,13 @@ export const newError: Cause = {
     manual: 'doctor.md#logs',
   },
   inReport: (_, scope) =>
-    listErrors(scope).filter(({ isNew }) => isNew).map((error) => ({
-      ...describeError(error),
-      severity: 'warning',
-      message: say('{0} has kept logging an error since the deployment: {1}', error.service.Spec.Name, error.quote),
-    })),
+    listErrors(scope)
+      .filter(({ isNew }) => isNew)
+      .map((error) => ({
+        ...describeError(error),
+        severity: 'warning',
+        message: say('{0} has kept logging an error since the deployment: {1}', error.service.Spec.Name, error.quote),
+      })),
 };
 
 /** The problem of a service whose tasks fail quotes its log already. */

@@ -19,7 +19,9 @@ export const failingHealthCheck: Cause = {
   page: {
     title: 'A health check fails',
     what: 'The engine stops a container when its health check fails several times in a row. The service’s name resolves only to healthy tasks.',
-    details: ['The report has the check’s own output only for a container on the manager. There, a check whose program is missing fails `doctor --wait` at its first attempt.'],
+    details: [
+      'The report has the check’s own output only for a container on the manager. There, a check whose program is missing fails `doctor --wait` at its first attempt.',
+    ],
     sample: 'The health check of shop_web fails, so the engine stops its tasks.',
     fix: 'Read the output of the health check with `docker inspect CONTAINER` on the task’s node. Correct the check, or raise its `start_period` if the application starts slowly.',
     manual: 'doctor.md#findings',
@@ -42,20 +44,24 @@ const labelHint = say("If the service's tasks are meant to exit, give it the lab
 
 /** Finds a starting task whose image lacks the program of its health check. */
 function findUnrunnableCheck({ name, slots, swarm }: ServiceView): Symptom[] | undefined {
-  const task = slots.find(({ current }) => current.Status.State === 'starting' && swarm.unrunnableChecks?.has(current.ID))?.current;
+  const task = slots.find(
+    ({ current }) => current.Status.State === 'starting' && swarm.unrunnableChecks?.has(current.ID),
+  )?.current;
   const program = task && swarm.unrunnableChecks?.get(task.ID);
   if (!program) return undefined;
 
-  return [{
-    severity: 'error',
-    isFinal: true,
-    reason: say('its health check lacks {0}', program),
-    message: say("The health check of {0} can't run, because its container has no {1}.", name, program),
-    evidence: healthCheckEvidence(task, swarm),
-    task: task.ID,
-    fix: say('Use a program that the image has in the health check, or add {0} to the image.', program),
-    command: healthCommandOf(task),
-  }];
+  return [
+    {
+      severity: 'error',
+      isFinal: true,
+      reason: say('its health check lacks {0}', program),
+      message: say("The health check of {0} can't run, because its container has no {1}.", name, program),
+      evidence: healthCheckEvidence(task, swarm),
+      task: task.ID,
+      fix: say('Use a program that the image has in the health check, or add {0} to the image.', program),
+      command: healthCommandOf(task),
+    },
+  ];
 }
 
 /** Finds tasks that the engine stops because their health check fails. */

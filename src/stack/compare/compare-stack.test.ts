@@ -4,7 +4,8 @@ import { loadStack } from '../compose/load';
 import { wantedSpec } from '../convert/wanted-spec';
 import { compareStack } from './compare-stack';
 
-const load = (image: string) => loadStack({ files: [{ name: 'a.yml', text: `services: {web: {image: ${image}}}` }], folder: '/', env: {} }).config;
+const load = (image: string) =>
+  loadStack({ files: [{ name: 'a.yml', text: `services: {web: {image: ${image}}}` }], folder: '/', env: {} }).config;
 
 function changesWith(Aliases: string[]) {
   const spec = wantedSpec('web', load('nginx'), 'shop');

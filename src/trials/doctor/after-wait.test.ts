@@ -138,13 +138,21 @@ describe('a wait that meets a crash', () => {
 describe('a wait that asks a site', () => {
   it.each<[string, (second: number) => number, RegExp]>([
     ['passes a login page', () => 401, /is well after 2\ds.*No request to .* failed: \d+ × 401.*wasn't checked/s],
-    ['outlasts a slow start', (second) => (second <= 40 ? 502 : 200), /is well after 52s.*failed for 40s of 52s(?!.*wasn't checked)/s],
+    [
+      'outlasts a slow start',
+      (second) => (second <= 40 ? 502 : 200),
+      /is well after 52s.*failed for 40s of 52s(?!.*wasn't checked)/s,
+    ],
     [
       'sees a route that the proxy drops late',
       (second) => (second < 15 ? 200 : 404),
       /doesn't work.*error: .*with 404/s,
     ],
-    ['fails if failures come in turns', (second) => (second % 10 < 5 ? 502 : 200), /site-failed.*\d+ of \d+ requests have failed/s],
+    [
+      'fails if failures come in turns',
+      (second) => (second % 10 < 5 ? 502 : 200),
+      /site-failed.*\d+ of \d+ requests have failed/s,
+    ],
     ['fails if one of two replicas does', (second) => (second % 2 ? 500 : 200), /after 1m.*site-failed(?!.*status 0)/s],
   ])('%s', async (_, site, text) => {
     expect((await wait({ cache }, { site })).text).toMatch(text);
@@ -166,15 +174,20 @@ describe('a wait that asks a site', () => {
 describe('a wait that meets an error in a log', () => {
   const noColumn = forever('ERROR no column total');
   const updated = (before: string, after: string) =>
-    wait({ app: { script: before } }, {
-      prepare: async (swarm) => {
-        await swarm.pass(300);
-        await swarm.update('app', { network: 'net', Labels, script: `: new; ${after}` });
+    wait(
+      { app: { script: before } },
+      {
+        prepare: async (swarm) => {
+          await swarm.pass(300);
+          await swarm.update('app', { network: 'net', Labels, script: `: new; ${after}` });
+        },
       },
-    });
+    );
 
   it('counts it as harm if it began with the deployment', async () => {
-    expect((await updated('sleep 1d', noColumn)).text).toMatch(/doesn't work as it should.*no column total \[new-error\]/s);
+    expect((await updated('sleep 1d', noColumn)).text).toMatch(
+      /doesn't work as it should.*no column total \[new-error\]/s,
+    );
   });
 
   it.each([
@@ -197,7 +210,10 @@ describe('a wait for a health check', () => {
     expect(took).toBeLessThan(30_000);
   });
 
-  it.each(['wget -q http://127.0.0.1', 'curl -f http://127.0.0.1 || test -e /ready'])('goes on for: %s', async (test) => {
-    expect((await wait({ app: checked(test) }, { timeout: 40_000 })).text).toContain('the time is up');
-  });
+  it.each(['wget -q http://127.0.0.1', 'curl -f http://127.0.0.1 || test -e /ready'])(
+    'goes on for: %s',
+    async (test) => {
+      expect((await wait({ app: checked(test) }, { timeout: 40_000 })).text).toContain('the time is up');
+    },
+  );
 });

@@ -1,23 +1,23 @@
 // Examines a stack at the end of a wait, as a plain `doctor` does.
 
-import { inStack } from '../connections/try-all';
 import type { EngineClient } from '../../client/engine-client';
 import type { SwarmProblem } from '../../diagnosis';
 import { mergeByCause } from '../../diagnosis/diagnose';
+import { findRecentDeployment } from '../../diagnosis/wait-scope';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { isHarm } from '../../rules/codes';
+import { causeOf, isHarm } from '../../rules/codes';
 import type { Site } from '../../rules/routes/site-failed';
 import { findFailingSites } from '../../rules/routes/site-failed';
+import { repeatedError } from '../../rules/tasks/repeated-error';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { countAnswers } from '../connections/logs/answers';
 import { logReader } from '../connections/logs/read';
+import { inStack } from '../connections/try-all';
 import { fullReport, readForReport } from './examine';
 import type { Report } from './report';
-import { describeSite } from './sites';
-import { describeProxyAnswers } from './sites';
-import { causeOf } from '../../rules/codes';
+import { describeProxyAnswers, describeSite } from './sites';
 
 export interface Examination {
   /** The errors and warnings. */

@@ -61,7 +61,13 @@ export function withBrokenConnections(
       ),
       ...down.map((connection) => say('A server that the service needs is down: {0}', [connectionTitle(connection)])),
     ];
-    return { ...finding, evidence: [...finding.evidence, ...hints], hints, fix: joinSentences(finding.fix, own[0]?.fix), question: own[0]?.question };
+    return {
+      ...finding,
+      evidence: [...finding.evidence, ...hints],
+      hints,
+      fix: joinSentences(finding.fix, own[0]?.fix),
+      question: own[0]?.question,
+    };
   });
   const groups = groupByCause(byClient.get(undefined) ?? []);
   return [...explained, ...groups.map((group) => findingOf(group, byName, quoteOf))];

@@ -57,15 +57,25 @@ it("a stack answers for another stack's name or route that it takes", async () =
   const { trial, deploy } = await openSwarm();
   await trial.client.networks.create({ Name: 'shared', Driver: 'overlay' });
   await deploy({ proxy: shared(traefik()) }, 'gate');
-  await deploy({ site: shared(whoami(routed(80))), web: shared(client({ API_URL: 'http://api' })), api: shared(whoami()) }, 'shop');
+  await deploy(
+    { site: shared(whoami(routed(80))), web: shared(client({ API_URL: 'http://api' })), api: shared(whoami()) },
+    'shop',
+  );
   await deploy({ other: shared(whoami()) }, 'blog');
   await deploy({ api: shared(whoami()) }, 'staging');
-  const labels = { 'traefik.enable': 'true', 'traefik.http.routers.all.rule': 'Host(`site.test`)', 'traefik.http.routers.all.priority': '999', 'traefik.http.services.all.loadbalancer.server.port': '80' };
+  const labels = {
+    'traefik.enable': 'true',
+    'traefik.http.routers.all.rule': 'Host(`app.test`)',
+    'traefik.http.routers.all.priority': '999',
+    'traefik.http.services.all.loadbalancer.server.port': '80',
+  };
   await deploy({ page: shared(whoami({ deploy: { labels } })) }, 'thief');
 
   const cluster = await readForReport(trial.client);
   const harmed = async (stack: string) =>
-    (await connectionsIn({ cluster, stack, host })).tried.filter(({ result }) => result === 'fails').map(({ service }) => service);
+    (await connectionsIn({ cluster, stack, host })).tried
+      .filter(({ result }) => result === 'fails')
+      .map(({ service }) => service);
   expect(await harmed('staging')).toEqual(['shop_web']);
   expect(await harmed('thief')).toEqual(['shop_site']);
   expect(await harmed('blog')).toEqual([]);

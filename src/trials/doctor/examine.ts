@@ -4,6 +4,7 @@ import type { Service } from '../../api';
 import type { Observation } from '../../diagnosis';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
+import { probeLabel } from '../../observation/probed';
 import type { ExaminedSwarm } from '../../rules/in-swarm';
 import type { TriedConnection } from '../connections/connection';
 import { withLogEvidence } from '../connections/logs/evidence';
@@ -16,9 +17,9 @@ import { tryOnCopy } from '../connections/try-on-copy';
 import { judgeCutOffNodes } from './cut-off';
 import type { Connections, Report } from './report';
 import { reportOf } from './report';
+import { findRivals } from './rivals';
 import { withTakenNames } from './taken-names';
 import { leaderProfile, withTriedRepairs } from './try-repairs';
-import { findRivals } from './rivals';
 
 export { readForReport } from './read-for-report';
 
@@ -46,7 +47,9 @@ export async function connectionsIn({ readLogs, deployedAt, ...options }: Examin
     const all = judgeCutOffNodes(ofSwarm, swarm, cluster.onManager?.cutOffNodes ?? []);
     if (!readLogs || now === undefined) return { tried: all.filter(concerns) };
 
-    const searched = services.filter((service) => inStack(options.stack)(service) && !isStandIn(service) && !service.Spec.Labels?.[probeLabel]);
+    const searched = services.filter(
+      (service) => inStack(options.stack)(service) && !isStandIn(service) && !service.Spec.Labels?.[probeLabel],
+    );
     return await withLogEvidence(all, swarm, readLogs, { isContainer: isStandIn, concerns, searched, deployedAt });
   } catch (error) {
     options.signal?.throwIfAborted();
@@ -67,7 +70,10 @@ function scopeOf(services: readonly Service[], stack: string | undefined) {
 
   return {
     alsoTries: (service: Service) =>
-      isStandIn(service) || isFileProxy(service) || (hasProxy && hasRouteLabels(service)) || Boolean(rivals?.has(service)),
+      isStandIn(service) ||
+      isFileProxy(service) ||
+      (hasProxy && hasRouteLabels(service)) ||
+      Boolean(rivals?.has(service)),
     concerns: ({ service, host, proxy = service, leadsTo = [] }: TriedConnection) =>
       [service, proxy, ...leadsTo].some((name) => names.has(name)) || host.startsWith(`${stack}_`),
   };

@@ -93,7 +93,7 @@ describe('the report of a wait with steady tasks', () => {
   };
   const examined = (harms: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
     completeWaitReport({ ...steady, findings }, [], {
-      harms,
+      faults,
       requests: [],
       unchecked: [],
       isComplete,

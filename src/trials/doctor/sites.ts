@@ -2,12 +2,10 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Site } from '../../rules/routes/site-failed';
-import { isFailedAnswer } from '../../rules/routes/site-failed';
+import { isFailedAnswer, isFailingSite, provingAnswers } from '../../rules/routes/site-failed';
+import { mayBeProxyStatus } from '../connections/logs/access-log';
 import { countAnswers } from '../connections/logs/answers';
 import { startTime } from '../connections/logs/logged-swarm';
-import { provingAnswers } from '../../rules/routes/site-failed';
-import { isFailingSite } from '../../rules/routes/site-failed';
-import { mayBeProxyStatus } from '../connections/logs/access-log';
 
 export interface SiteWatch {
   readonly sites: readonly Site[];

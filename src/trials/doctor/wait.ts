@@ -5,6 +5,7 @@ import type { EngineClient } from '../../client/engine-client';
 import type { Observation, SwarmProblem } from '../../diagnosis';
 import { readObservation, stateOf } from '../../diagnosis';
 import { latestChange } from '../../diagnosis/read';
+import { StartingChecks } from '../../diagnosis/starting-checks';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { atTimeout, DeploymentWatch, isCrash } from '../../diagnosis/wait';
 import { shownText } from '../../formats/credentials';
@@ -28,7 +29,6 @@ import { areSitesSettled } from './sites';
 import { withTriedRepairs } from './try-repairs';
 import type { WaitResult } from './wait-report';
 import { oneShotHint, reportOfWait } from './wait-report';
-import { StartingChecks } from '../../diagnosis/starting-checks';
 
 export { progressOf } from './wait-report';
 
@@ -99,7 +99,8 @@ export async function waitForStack(
   let examination: Examination | undefined;
   let unsteadyAt = 0;
   let unsteadyAnswers: readonly number[] = [];
-  const listSites = () => (siteWatch?.sites ?? []).map((site, at) => ({ ...site, steadyFrom: unsteadyAnswers[at] ?? 0 }));
+  const listSites = () =>
+    (siteWatch?.sites ?? []).map((site, at) => ({ ...site, steadyFrom: unsteadyAnswers[at] ?? 0 }));
   const checks = new StartingChecks(client);
   const crashed = new Set<string>();
   for (;;) {

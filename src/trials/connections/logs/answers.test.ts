@@ -126,9 +126,14 @@ it.each([
 
 describe('a route with two tasks', () => {
   const inTurn = (second: number): Running =>
-    proxy(five(200).flatMap((status) => [second, status]), (status, count) => traefik(status, count, 'site', `10.0.1.${2 - (count % 2)}`));
+    proxy(
+      five(200).flatMap((status) => [second, status]),
+      (status, count) => traefik(status, count, 'site', `10.0.1.${2 - (count % 2)}`),
+    );
   const judged = async (second: number, node: 'up' | 'other') => {
-    const [{ result, cause, fix } = route] = (await judge([route], { front: inTurn(second), db: { logs: [[], []], node } })).tried;
+    const [{ result, cause, fix } = route] = (
+      await judge([route], { front: inTurn(second), db: { logs: [[], []], node } })
+    ).tried;
     return [result, cause && english(cause), fix && english(fix)].join(' ');
   };
 
@@ -147,7 +152,8 @@ describe('a route with two tasks', () => {
 });
 
 it("doesn't take the proxy's own answer for one of the site", async () => {
-  const own: Format = (status, count) => (status === 301 ? `${nginx(status)} ${count} "site@swarm" "-" 0ms` : traefik(status, count));
+  const own: Format = (status, count) =>
+    status === 301 ? `${nginx(status)} ${count} "site@swarm" "-" 0ms` : traefik(status, count);
 
   expect((await judge([route], { front: proxy([...five(502), 301], own) })).results).toEqual(['fails']);
   expect((await judge([route], { front: proxy([...five(502), 301]) })).results).toEqual(['works']);

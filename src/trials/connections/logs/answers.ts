@@ -1,23 +1,22 @@
 // Judges routes by the answers that their visitors got.
 
-import { joinSentences } from '../../../observation/fixes';
-import { describeCrossing, findFailingShare, isUnreached, listLastFailures, minFailures } from './shares';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { findErrorLine } from '../../../observation/failures';
+import { joinSentences } from '../../../observation/fixes';
+import { nodeNameOf } from '../../../observation/observation';
+import { noTask } from '../../../rules/connections/no-task';
+import { errorResponses } from '../../../rules/routes/error-responses';
 import type { TriedConnection } from '../connection';
 import { fails, notChecked } from '../outcomes';
-import { parseAccessLine } from './access-log';
+import { isProxyAnswer, parseAccessLine } from './access-log';
 import type { LoggedSwarm, LogVerdict } from './logged-swarm';
 import { startTime } from './logged-swarm';
 import type { TimedRequest } from './route-requests';
 import { createRouteFinder, findProxy, listRequests } from './route-requests';
+import { describeCrossing, findFailingShare, isUnreached, listLastFailures, minFailures } from './shares';
 import { isError, stripNumbers } from './signs';
-import { isProxyAnswer } from './access-log';
-import { noTask } from '../../../rules/connections/no-task';
-import { nodeNameOf } from '../../../observation/observation';
-import { errorResponses } from '../../../rules/routes/error-responses';
 
 /** The requests that a route got after its last change, the oldest first. */
 export interface RouteAnswers {
@@ -79,7 +78,11 @@ export function reachesServer({ requests }: RouteAnswers): boolean {
   return last.status < 300 || last.traefik?.server !== undefined;
 }
 
-export function judgeAnswers(route: TriedConnection, answers: RouteAnswers, logged: LoggedSwarm): LogVerdict | undefined {
+export function judgeAnswers(
+  route: TriedConnection,
+  answers: RouteAnswers,
+  logged: LoggedSwarm,
+): LogVerdict | undefined {
   // A server without tasks has its own finding.
   if (route.code === noTask.code) return undefined;
 
@@ -92,16 +95,38 @@ export function judgeAnswers(route: TriedConnection, answers: RouteAnswers, logg
   const count = (some: readonly TimedRequest[]) => countAnswers(some.map(({ status }) => status));
 
   if (!isEarly && failures.length >= minFailures) {
-    const cause = say('The access log of {0} shows that its last {1} requests failed: {2}.', proxy, failures.length, count(failures));
+    const cause = say(
+      'The access log of {0} shows that its last {1} requests failed: {2}.',
+      proxy,
+      failures.length,
+      count(failures),
+    );
     return describeFailure(cause, failures, servers, answers, logged);
   }
 
-  const share = findFailingShare(requests.filter(({ time }) => time >= since + rolloutTime), servers, logged);
+  const share = findFailingShare(
+    requests.filter(({ time }) => time >= since + rolloutTime),
+    servers,
+    logged,
+  );
   if (share) {
     const { backend, requests: judged, failures: failed } = share;
     const cause = backend
-      ? say('The access log of {0} shows that its last {1} requests to the task {2} on {3} failed: {4}.', proxy, failed.length, backend.ID.slice(0, 12), nodeNameOf(logged.swarm, backend), count(failed))
-      : say('The access log of {0} shows that {1} of its last {2} requests failed: {3}.', proxy, failed.length, judged.length, count(judged));
+      ? say(
+          'The access log of {0} shows that its last {1} requests to the task {2} on {3} failed: {4}.',
+          proxy,
+          failed.length,
+          backend.ID.slice(0, 12),
+          nodeNameOf(logged.swarm, backend),
+          count(failed),
+        )
+      : say(
+          'The access log of {0} shows that {1} of its last {2} requests failed: {3}.',
+          proxy,
+          failed.length,
+          judged.length,
+          count(judged),
+        );
     return describeFailure(cause, failed, servers, answers, logged);
   }
 
@@ -127,7 +152,11 @@ function describeFailure(
     : say('Correct the error that the log of {0} shows, or roll the service back.', servers.join(', '));
 
   return {
-    outcome: fails(errorResponses.code, cause, joinSentences(fix, describeCrossing(failures, requests, servers, logged))),
+    outcome: fails(
+      errorResponses.code,
+      cause,
+      joinSentences(fix, describeCrossing(failures, requests, servers, logged)),
+    ),
     quote: cause,
     detail: servers.map((server) => quoteError(server, since, lastTime, logged)).find(Boolean),
     isSettling: reachedNone && logged.swarm.now - since < startTime,

@@ -64,7 +64,11 @@ describe("a running client's log", () => {
     ['an outside host', 'getaddrinfo ENOTFOUND stats.example.com', /^warning repeated-error worker/],
     ['another kind of server', 'password authentication failed for user shop', /^warning repeated-error worker/],
     ['a service on another network', 'getaddrinfo ENOTFOUND far', /worker → far \(log\) fails.*share no network/],
-    ['an unknown name', 'dial tcp: lookup stok on 127.0.0.11:53: no such host', /worker → stok \(log\) fails.*doesn't resolve/],
+    [
+      'an unknown name',
+      'dial tcp: lookup stok on 127.0.0.11:53: no such host',
+      /worker → stok \(log\) fails.*doesn't resolve/,
+    ],
     ['an undeclared server', 'connect ECONNREFUSED near:81', /worker → near:81 \(log\) fails.*refuses its connections/],
   ])('gives one warning for an error about %s', async (_, line, pattern) => {
     const services = { cache, near: {}, far: { network: '' }, worker: worker(forever(line)) };

@@ -4,15 +4,21 @@ import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { shortList } from '../../../observation/finding';
+import type { RepeatedError } from '../../../observation/logged-errors';
+import { errorResponses } from '../../../rules/routes/error-responses';
 import type { TriedConnection } from '../connection';
 import { connectionKey } from '../connection';
+import { SwarmNames } from '../names';
 import type { RouteAnswers } from './answers';
 import { collectAnswers, judgeAnswers, reachesServer } from './answers';
-import { errorHistory, judgeClient } from './client-errors';
+import { judgeClient, meantBy } from './client-errors';
 import { confirmPort, findUnprovenPort, judgePort } from './listeners';
+import { findLoggedConnection } from './logged-hosts';
 import type { LogVerdict } from './logged-swarm';
 import { LoggedSwarm } from './logged-swarm';
 import type { ReadLogs } from './read';
+import type { Repeat } from './repeats';
+import { findRepeats, judgeRepeats, logWindow } from './repeats';
 import { findProxy } from './route-requests';
 
 export interface LogEvidence {
@@ -65,7 +71,9 @@ export async function withLogEvidence(
   const ofClients = new Map([...calls].flatMap(([client, own]) => [...judgeClient(client, own, logged)]));
   const { found, others } = searchLogs(searched, calls, logged);
   const tried = [...declared, ...found.keys()];
-  const verdicts = tried.map((one) => found.get(one) ?? chooseVerdict(one, ofClients.get(one), byRoute.get(one), logged));
+  const verdicts = tried.map(
+    (one) => found.get(one) ?? chooseVerdict(one, ofClients.get(one), byRoute.get(one), logged),
+  );
 
   const quotes = new Map<string, Message>();
   const corrected = tried.map((connection, index) => {
@@ -102,13 +110,18 @@ export async function withLogEvidence(
     tried: corrected,
     quotes,
     statuses: listStatuses(tried.flatMap((connection) => byRoute.get(connection) ?? [])),
-    isSettling: isSettling || verdicts.some((verdict, index) => verdict?.isSettling && tried[index]?.result !== 'fails'),
+    isSettling:
+      isSettling || verdicts.some((verdict, index) => verdict?.isSettling && tried[index]?.result !== 'fails'),
     unread: [...describeUnread(names, logged), ...unassigned],
   };
 }
 
 /** Returns the connections that only repeated errors show, and the repeated errors that are about no connection. */
-function searchLogs(searched: readonly Service[], calls: ReadonlyMap<string, readonly TriedConnection[]>, logged: LoggedSwarm) {
+function searchLogs(
+  searched: readonly Service[],
+  calls: ReadonlyMap<string, readonly TriedConnection[]>,
+  logged: LoggedSwarm,
+) {
   const found = new Map<TriedConnection, LogVerdict>();
   const others: Repeat[] = [];
   let names: SwarmNames | undefined;
@@ -168,7 +181,12 @@ function chooseLogs(
   const searchedNames = searched.map(({ Spec }) => Spec.Name);
   const forErrors = searchedNames
     .filter((name) => !covered.has(name))
-    .flatMap((name) => logged.tasksOf(name).slice(0, 1).map((task) => ({ name, task })));
+    .flatMap((name) =>
+      logged
+        .tasksOf(name)
+        .slice(0, 1)
+        .map((task) => ({ name, task })),
+    );
 
   const requests = [...forConnections, ...forErrors].slice(0, most.logs).map(({ name, task }) => ({
     id: task.ID,

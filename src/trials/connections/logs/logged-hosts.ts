@@ -12,7 +12,11 @@ import type { Address } from './signs';
 import { findUnresolvedName, isUnreachedServer } from './signs';
 
 /** Returns the connection that an error is about, with the result that the specs alone give it. */
-export function findLoggedConnection(repeat: Repeat, names: SwarmNames, logged: LoggedSwarm): TriedConnection | undefined {
+export function findLoggedConnection(
+  repeat: Repeat,
+  names: SwarmNames,
+  logged: LoggedSwarm,
+): TriedConnection | undefined {
   const { service: client, complaint } = repeat;
   const findOwners = (host: string) => [...names.meant(client, host), ...names.elsewhere(client, host)];
   const address = findServerAddress(repeat, findOwners);
@@ -29,7 +33,15 @@ export function findLoggedConnection(repeat: Repeat, names: SwarmNames, logged: 
     near.length === 0 && owner
       ? explainFarOwner(host, client, owner, logged)
       : { ...works, leadsTo: near.map(({ Spec }) => Spec.Name) };
-  return { kind: 'reference', service, declaredIn: { kind: 'log' }, host, port, question: { from: service, name: host, port }, ...outcome };
+  return {
+    kind: 'reference',
+    service,
+    declaredIn: { kind: 'log' },
+    host,
+    port,
+    question: { from: service, name: host, port },
+    ...outcome,
+  };
 }
 
 /** Any word may look like a host, so only another service's name counts, or a short name that surely didn't resolve. */
@@ -59,5 +71,8 @@ function explainFarOwner(host: string, client: Service, owner: Service, { swarm 
   const server = owner.Spec.Name;
 
   if (shared !== undefined) return explainMissingAlias(server, host, shared);
-  return { ...explainNoSharedNetwork(host, client.Spec.Name, server, theirs), fault: { kind: 'networks', service: server } };
+  return {
+    ...explainNoSharedNetwork(host, client.Spec.Name, server, theirs),
+    fault: { kind: 'networks', service: server },
+  };
 }

@@ -66,7 +66,9 @@ export class LoggedSwarm {
   /** Returns the running task of these services that has an address. */
   taskAt(address: string, names: readonly string[]): Task | undefined {
     this.#tasksByAddress ??= new Map(
-      (this.swarm.tasks ?? []).filter(isRunning).flatMap((task) => addressesOfTask(task).map((own) => [own, task] as const)),
+      (this.swarm.tasks ?? [])
+        .filter(isRunning)
+        .flatMap((task) => addressesOfTask(task).map((own) => [own, task] as const)),
     );
 
     const task = this.#tasksByAddress.get(address);

@@ -66,7 +66,10 @@ describe('a repeated line', () => {
 
   it('is left to the connection that it names', async () => {
     const tried = [connection('web', 'db', { port: 5432 })];
-    expect(await search('connect ECONNREFUSED db:5432', undefined, recent, tried)).toMatchObject({ results: ['fails'], errors: [] });
+    expect(await search('connect ECONNREFUSED db:5432', undefined, recent, tried)).toMatchObject({
+      results: ['fails'],
+      errors: [],
+    });
   });
 });
 

@@ -13,7 +13,15 @@ import type { LoggedSwarm } from './logged-swarm';
 import { startTime } from './logged-swarm';
 import type { LoggedLine, ReadLogs } from './read';
 import type { Complaint } from './signs';
-import { complaintIn, isAboutVisitor, isKill, isUnreachedServer, lacksDatabase, patternOf, reportsSuccess } from './signs';
+import {
+  complaintIn,
+  isAboutVisitor,
+  isKill,
+  isUnreachedServer,
+  lacksDatabase,
+  patternOf,
+  reportsSuccess,
+} from './signs';
 
 /** The end of a log that is read, in milliseconds. */
 export const logWindow = 10 * minute;
@@ -70,7 +78,8 @@ export const isProxy = ({ Spec }: Service, logged: LoggedSwarm): boolean =>
   likelySoftware(logged.imageOf(Spec.Name)).role === 'proxy';
 
 function isSerious({ service, text, complaint }: Repeat, logged: LoggedSwarm): boolean {
-  if (isProxy(service, logged) || complaint.kind === 'unresolved' || isUnreachedServer(text) || isKill(text)) return true;
+  if (isProxy(service, logged) || complaint.kind === 'unresolved' || isUnreachedServer(text) || isKill(text))
+    return true;
   if (logsClientMistakes(service, logged)) return false;
 
   // An application also logs the failed logins of its users, so only a known server's words count.
@@ -102,13 +111,20 @@ export async function judgeRepeats(
 
     const { service, task, text, lines, since } = repeat;
     const quote = logged.quote(text, task);
-    return [{ service, task, quote, count: lines.length, since, isSerious: isSerious(repeat, logged), isNew: isNew(repeat) }];
+    return [
+      { service, task, quote, count: lines.length, since, isSerious: isSerious(repeat, logged), isNew: isNew(repeat) },
+    ];
   });
   return { errors, isSettling: !fresh.every(isNew) };
 }
 
 /** Keeps the errors that began with a deployment. It reads the log of a task from before, if the present one is younger. */
-async function keepNew(repeats: readonly Repeat[], deployedAt: number, logged: LoggedSwarm, readLogs: ReadLogs): Promise<Repeat[]> {
+async function keepNew(
+  repeats: readonly Repeat[],
+  deployedAt: number,
+  logged: LoggedSwarm,
+  readLogs: ReadLogs,
+): Promise<Repeat[]> {
   const { swarm } = logged;
   const isOld = ({ CreatedAt }: Task | Service) => Date.parse(CreatedAt) < deployedAt;
   const findEarlierTask = ({ service }: Repeat) =>
@@ -118,7 +134,12 @@ async function keepNew(repeats: readonly Repeat[], deployedAt: number, logged: L
 
   const begun = repeats.filter(({ since }) => since >= deployedAt);
   const earlier = new Set(begun.flatMap((repeat) => (isOld(repeat.task) ? [] : (findEarlierTask(repeat) ?? []))));
-  const requests = [...earlier].map(({ ID, Spec }) => ({ id: ID, isContainer: false, isTty: Spec.ContainerSpec?.TTY === true, since: undefined }));
+  const requests = [...earlier].map(({ ID, Spec }) => ({
+    id: ID,
+    isContainer: false,
+    isTty: Spec.ContainerSpec?.TTY === true,
+    since: undefined,
+  }));
   const logs = requests.length > 0 ? await readLogs(requests) : undefined;
 
   return begun.filter((repeat) => {
@@ -126,7 +147,9 @@ async function keepNew(repeats: readonly Repeat[], deployedAt: number, logged: L
     if (isOld(repeat.task)) return coversTimeBefore(repeat.task, deployedAt, logged);
 
     const pattern = patternOf(repeat.text);
-    return logs?.get(findEarlierTask(repeat)?.ID ?? '')?.lines.every(({ text }) => patternOf(text) !== pattern) ?? false;
+    return (
+      logs?.get(findEarlierTask(repeat)?.ID ?? '')?.lines.every(({ text }) => patternOf(text) !== pattern) ?? false
+    );
   });
 }
 

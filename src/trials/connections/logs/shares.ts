@@ -6,10 +6,10 @@ import { say } from '../../../formats/message';
 import { minute } from '../../../observation/ends';
 import { shortList } from '../../../observation/finding';
 import { nodeNameOf } from '../../../observation/observation';
+import { findLastSpell } from '../../../observation/spells';
 import type { LoggedSwarm } from './logged-swarm';
 import type { TimedRequest } from './route-requests';
 import { isServerError } from './route-requests';
-import { findLastSpell } from '../../../observation/spells';
 
 /** So many failed requests break a route. */
 export const minFailures = 5;
@@ -46,9 +46,13 @@ export function findFailingShare(
     if (backend && goesOn(failures)) return { requests: failures, failures, backend };
   }
 
-  for (const [isFailure, minShare] of [[isServerError, minShares.any], [isUnreached, minShares.unreached]] as const) {
+  for (const [isFailure, minShare] of [
+    [isServerError, minShares.any],
+    [isUnreached, minShares.unreached],
+  ] as const) {
     const { results, failures, runs } = findLastSpell(recent, isFailure, calm);
-    if (runs >= 2 && goesOn(failures) && failures.length >= minShare * results.length) return { requests: results, failures };
+    if (runs >= 2 && goesOn(failures) && failures.length >= minShare * results.length)
+      return { requests: results, failures };
   }
   return undefined;
 }

@@ -49,9 +49,11 @@ const byVisitor = [
 
 export const isAboutVisitor = (line: string): boolean => byVisitor.some((pattern) => pattern.test(line));
 
-const killed = /out of memory|OutOfMemory|\bOOM ?kill|\bSIGKILL\b|(?:terminated|exited|killed) (?:by|on) signal 9\b|^Killed$|\d Killed\b/i;
+const killed =
+  /out of memory|OutOfMemory|\bOOM ?kill|\bSIGKILL\b|(?:terminated|exited|killed) (?:by|on) signal 9\b|^Killed$|\d Killed\b/i;
 const missingDatabase = /database \S+ does not exist|unknown database/i;
-const unreached = /\bE(?:[A-Z]+UNREACH|TIMEDOUT)\b|no route to host|(?:network|host) is unreachable|dial tcp|connect(?:ion)? time(?:d )?out|(?:cannot|can't|could not|couldn't|unable to|failed to) connect/i;
+const unreached =
+  /\bE(?:[A-Z]+UNREACH|TIMEDOUT)\b|no route to host|(?:network|host) is unreachable|dial tcp|connect(?:ion)? time(?:d )?out|(?:cannot|can't|could not|couldn't|unable to|failed to) connect/i;
 
 export const isKill = (line: string): boolean => killed.test(line);
 export const lacksDatabase = (line: string): boolean => missingDatabase.test(line);
@@ -66,7 +68,11 @@ const unresolvedName = [
 ];
 
 export const findUnresolvedName = (line: string): string | undefined =>
-  unresolvedName.map((pattern) => pattern.exec(line)?.[1]).find(Boolean)?.toLowerCase().replace(/\.$/, '');
+  unresolvedName
+    .map((pattern) => pattern.exec(line)?.[1])
+    .find(Boolean)
+    ?.toLowerCase()
+    .replace(/\.$/, '');
 
 const hostInUrl = /:\/\/(?:[^\s/]*@)?([\w.-]+)(?![\w.@-]|:\S)/g;
 const hostAndPort = /(?<![\w.-])([\w.-]+)(?:\/[\d.]+)?:(\d{2,5})\b/g;

@@ -18,7 +18,11 @@ export interface Running {
 }
 
 /** Judges connections by the logs of a swarm, which also has quiet services `web` and `db`. Only `db` has addresses: 10.0.0.5, and 10.0.1.N for its tasks. */
-export async function judge(tried: readonly TriedConnection[], given: Readonly<Record<string, Running>> = {}, { searches = false } = {}) {
+export async function judge(
+  tried: readonly TriedConnection[],
+  given: Readonly<Record<string, Running>> = {},
+  { searches = false } = {},
+) {
   const running = Object.entries<Running>({ web: {}, db: {}, ...given });
   const services = running.map(([Name, { spec }]) => ({
     ID: Name,
@@ -48,10 +52,15 @@ export async function judge(tried: readonly TriedConnection[], given: Readonly<R
   const swarm = { now, images, services, tasks, poweredOff: new Set(['down']) } as unknown as Observation;
 
   const asked: LogRequest[][] = [];
-  const evidence = await withLogEvidence(tried, swarm, async (requests) => {
-    asked.push([...requests]);
-    const wanted = tasks.filter(({ ID }) => requests.some(({ id }) => id === ID));
-    return new Map(wanted.flatMap(({ ID, log }) => (log ? [[ID, log] as const] : [])));
-  }, { searched: searches ? swarm.services ?? [] : [] });
+  const evidence = await withLogEvidence(
+    tried,
+    swarm,
+    async (requests) => {
+      asked.push([...requests]);
+      const wanted = tasks.filter(({ ID }) => requests.some(({ id }) => id === ID));
+      return new Map(wanted.flatMap(({ ID, log }) => (log ? [[ID, log] as const] : [])));
+    },
+    { searched: searches ? (swarm.services ?? []) : [] },
+  );
   return { ...evidence, asked, results: evidence.tried.map(({ result }) => result) };
 }
