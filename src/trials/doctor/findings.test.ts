@@ -91,7 +91,7 @@ describe('the report of a wait with steady tasks', () => {
     findings: [],
     unchecked: [basis],
   };
-  const examined = (harms: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
+  const examined = (faults: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
     completeWaitReport({ ...steady, findings }, [], {
       faults,
       requests: [],

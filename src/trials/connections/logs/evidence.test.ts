@@ -69,7 +69,12 @@ describe("a running client's log", () => {
       'dial tcp: lookup stok on 127.0.0.11:53: no such host',
       /worker → stok \(log\) fails.*doesn't resolve/,
     ],
-    ['an undeclared server', 'connect ECONNREFUSED near:81', /worker → near:81 \(log\) fails.*refuses its connections/],
+    // The quotes keep the command from declaring the host.
+    [
+      'an undeclared server',
+      "connect ECONNREFUSED ne''ar:81",
+      /worker → near:81 \(log\) fails.*refuses its connections/,
+    ],
   ])('gives one warning for an error about %s', async (_, line, pattern) => {
     const services = { cache, near: {}, far: { network: '' }, worker: worker(forever(line)) };
     expect(await troublesOf(services)).toEqual([expect.stringMatching(pattern)]);
