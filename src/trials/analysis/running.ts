@@ -8,7 +8,7 @@ import { causeOf } from '../../rules/codes';
 import { ambiguousName } from '../../rules/names/ambiguous-name';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
-import type { FileContents } from '../../stack/checks/rules/files';
+import type { FileContents } from '../../stack/checks/contents';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { shortName } from '../../stack/convert/namespace';
