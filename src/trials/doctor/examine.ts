@@ -4,6 +4,7 @@ import type { Service } from '../../api';
 import type { Observation } from '../../diagnosis';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
+import { probeLabel } from '../../observation/probed';
 import type { ExaminedSwarm } from '../../rules/in-swarm';
 import type { TriedConnection } from '../connections/connection';
 import { withLogEvidence } from '../connections/logs/evidence';
@@ -16,6 +17,7 @@ import { tryOnCopy } from '../connections/try-on-copy';
 import { judgeCutOffNodes } from './cut-off';
 import type { Connections, Report } from './report';
 import { reportOf } from './report';
+import { findRivals } from './rivals';
 import { withTakenNames } from './taken-names';
 import { leaderProfile, withTriedRepairs } from './try-repairs';
 
@@ -25,10 +27,12 @@ export interface ExamineOptions extends CopyTrialOptions {
   readonly cluster: CopyTrialOptions['cluster'] & Partial<Pick<Observation, 'now'>>;
   /** Without this function, or without the swarm's `now`, no log is read. */
   readonly readLogs?: ReadLogs | undefined;
+  /** The start of the deployment that a wait follows, in milliseconds since 1970. */
+  readonly deployedAt?: number | undefined;
 }
 
 /** Tries a swarm's connections on a copy. If copying fails, returns the reason instead of throwing. */
-export async function connectionsIn({ readLogs, ...options }: ExamineOptions): Promise<Connections> {
+export async function connectionsIn({ readLogs, deployedAt, ...options }: ExamineOptions): Promise<Connections> {
   // An exact copy has the files itself, and has no place for further services.
   const cluster = options.state ? options.cluster : withStandIns(options.cluster);
   const { nodes, tasks, networks, services = [], now } = cluster;
@@ -43,7 +47,10 @@ export async function connectionsIn({ readLogs, ...options }: ExamineOptions): P
     const all = judgeCutOffNodes(ofSwarm, swarm, cluster.onManager?.cutOffNodes ?? []);
     if (!readLogs || now === undefined) return { tried: all.filter(concerns) };
 
-    return await withLogEvidence(all, swarm, readLogs, { isContainer: isStandIn, concerns });
+    const searched = services.filter(
+      (service) => inStack(options.stack)(service) && !isStandIn(service) && !service.Spec.Labels?.[probeLabel],
+    );
+    return await withLogEvidence(all, swarm, readLogs, { isContainer: isStandIn, concerns, searched, deployedAt });
   } catch (error) {
     options.signal?.throwIfAborted();
     const why = shownText((error as Error).message);
@@ -51,15 +58,22 @@ export async function connectionsIn({ readLogs, ...options }: ExamineOptions): P
   }
 }
 
-/** A stack also answers for the ways of others to its services, and for the routes that its own proxy serves. */
+/**
+ * A stack also answers for the ways of others to its services, for the routes that its own proxy serves, and for the
+ * names and routes of others that it may have taken.
+ */
 function scopeOf(services: readonly Service[], stack: string | undefined) {
   const own = services.filter(inStack(stack));
   const names = new Set(own.map(({ Spec }) => Spec.Name));
   const hasProxy = stack !== undefined && own.some(readsRouteLabels);
+  const rivals = stack === undefined ? undefined : findRivals(own, services);
 
   return {
     alsoTries: (service: Service) =>
-      isStandIn(service) || isFileProxy(service) || (hasProxy && hasRouteLabels(service)),
+      isStandIn(service) ||
+      isFileProxy(service) ||
+      (hasProxy && hasRouteLabels(service)) ||
+      Boolean(rivals?.has(service)),
     concerns: ({ service, host, proxy = service, leadsTo = [] }: TriedConnection) =>
       [service, proxy, ...leadsTo].some((name) => names.has(name)) || host.startsWith(`${stack}_`),
   };

@@ -91,9 +91,9 @@ describe('the report of a wait with steady tasks', () => {
     findings: [],
     unchecked: [basis],
   };
-  const examined = (harms: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
+  const examined = (faults: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
     completeWaitReport({ ...steady, findings }, [], {
-      harms,
+      faults,
       requests: [],
       unchecked: [],
       isComplete,
