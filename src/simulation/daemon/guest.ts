@@ -1,8 +1,10 @@
 // The interface between the daemon and its guests: the imitations of other software, such as nginx or Redis, in
 // src/imitations/guests.
+
 import type { TlsAnswer } from '../../api';
 import type { Micros, Simulation } from '../runtime';
 import type { GuestPrograms, HttpOutcome, HttpRequest, Process, Program, Wait } from '../unix';
+import { derive } from '../unix/derive';
 import type { Files } from '../unix/files';
 import type { DatabaseQuery } from '../unix/programs/http/http';
 import type { Run } from '../unix/run-command';
@@ -95,6 +97,12 @@ export class GuestHost {
   /** The command line with which a shell started the server. */
   get argv(): readonly string[] | undefined {
     return this.started?.argv;
+  }
+
+  /** The process as the server sees it: with its own command line, and not that of a shell which started it. */
+  get ownProcess(): Process {
+    const { process, argv } = this;
+    return argv ? derive(process, { argv }) : process;
   }
 
   get image(): string | undefined {

@@ -71,6 +71,8 @@ export interface Backend {
   readonly protocol?: ServerProtocol | undefined;
   /** True if the server gets requests only while the others are down. */
   readonly isBackup?: boolean | undefined;
+  /** Set if the server gets only the requests for some of its route's host names. */
+  readonly forHosts?: readonly string[] | undefined;
   /** The file that names the server, with the line if it is known. */
   readonly declaredIn?: Place;
   /**

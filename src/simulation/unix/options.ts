@@ -1,3 +1,4 @@
+import { noteGap, reportGap } from './gap';
 import { isGnu } from './gnu';
 import type { Process } from './process';
 
@@ -102,15 +103,22 @@ export function readOptions(words: readonly string[], spec: OptionSpec): Options
  * would change the result.
  */
 export function refuse(process: Process, option: string): number {
-  process.stderr(`${process.argv[0]}: ${option} isn't simulated\n`);
+  reportGap(process, `${process.argv[0]}: ${option} isn't simulated\n`);
   return 2;
 }
 
 /** The GNU programs whose exit code for a usage error isn't 1. */
 const gnuCodes: Readonly<Record<string, number>> = { ls: 2, sort: 2, timeout: 125 };
 
+/** Matches the error for an option that a real program could have. None has a space in its name. */
+const unknownOption = /^(?:unrecognized option '[^\s=]*(?:=.*)?|invalid option -- '\w)'$/s;
+
 /** Prints a usage error and the usage text, and returns the exit code. */
 export function usage(process: Process, text: string, wrong?: string): number {
+  // GNU's programs have more options than ours, and so may those of an image that we haven't seen.
+  if (wrong !== undefined && unknownOption.test(wrong) && (isGnu(process) || process.hasUnknownTools))
+    noteGap(process, wrong);
+
   if (isGnu(process)) {
     const name = process.argv[0] ?? '';
     if (wrong !== undefined || name !== 'timeout') process.stderr(`${name}: ${wrong ?? 'missing operand'}\n`);

@@ -116,6 +116,13 @@ export interface Process {
   lacks?(path: string, isIncluded?: boolean): boolean;
   /** Notes that a script's course depends on the file at an absolute path, whether or not the simulation has it. */
   dependsOn?(path: string): void;
+  /**
+   * Notes that the imitation lacks something which the real program may have, so that its failure proves nothing. `what`
+   * names an option or a program, and never a value.
+   */
+  noteGap?(what: string): void;
+  /** True if we only assume which programs the image has, and which editions of them. */
+  readonly hasUnknownTools?: boolean;
   /** True for a program of the host machine that shares only the container's network. */
   readonly isOfMachine?: boolean;
   /** True if the process runs as a build step. */

@@ -3,6 +3,7 @@ import { isAtOrBelow } from '../../formats/paths';
 import { markStandIn } from './built-program';
 import { derive } from './derive';
 import { normalizePath } from './files/file-system';
+import { reportGap } from './gap';
 import { isGnu } from './gnu';
 import { withLongOptions } from './long-options';
 import { isOnNoExec } from './machine';
@@ -84,7 +85,7 @@ const brought = (name: string, process: Process): Program =>
   process.serverFor?.(process.argv, process.takesPlace ?? false) ??
   withInteractiveVersion(name, (process) => {
     markStandIn(process);
-    process.stderr(`${process.argv[0]}: what this program does is not simulated\n`);
+    reportGap(process, `${process.argv[0]}: what this program does is not simulated\n`);
     // Succeed in builds, because Dockerfiles check a download with `--version`.
     return process.isBuild ? 0 : 126;
   });

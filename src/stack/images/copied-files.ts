@@ -100,7 +100,10 @@ class ImageFiles {
     for (const { name, text: content, expands } of documents)
       this.#write(targetOf(name), expands ? expandHeredoc(content, variables) : content);
 
-    const patterns = await readBuildFile(toAbsolutePath(build.context, '.dockerignore'), this.source);
+    // A Dockerfile's own list replaces that of the context.
+    const patterns =
+      (await readBuildFile(`${build.dockerfile}.dockerignore`, this.source)) ??
+      (await readBuildFile(toAbsolutePath(build.context, '.dockerignore'), this.source));
     const ignored = new IgnoreList(patterns ?? '');
     const isIgnored = (path: string) => ignored.ignores(relativePath(build.context, path));
 

@@ -12,6 +12,7 @@ import type { TrialCluster } from '../copy/trial-cluster';
 import type { Outcome } from './connection';
 import type { TextFile } from './files';
 import { textFilesOf } from './files';
+import type { ExampleValues } from './invented';
 import { SwarmNames } from './names';
 import { isProxy } from './ports';
 
@@ -47,6 +48,7 @@ export class CopyView {
   constructor(
     readonly trial: TrialCluster,
     readonly earlier?: CopyView,
+    readonly examplesOf: ExampleValues = earlier?.examplesOf ?? (() => []),
   ) {
     const services: readonly Service[] = trial.all('service');
     this.names = new SwarmNames(services);

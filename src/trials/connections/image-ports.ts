@@ -12,8 +12,11 @@ import type { Fact } from '../../simulation/daemon/images/facts';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { Outcome } from './connection';
 import type { RunningTask } from './copy-view';
+import { CopyView } from './copy-view';
 import { openPort, partly, works } from './outcomes';
-import { hasHiddenPort, hasUnreadSettings, hintedPorts } from './ports';
+import type { PortSources } from './port-sources';
+import { findPortSources } from './port-sources';
+import { hasHiddenPort, hasMovingSettings, hasUnreadSettings, mayStayOnLoopback } from './ports';
 
 const otherPort = (cause: Message, service: string, ports: readonly number[]): Outcome => ({
   ...partly('other-port', cause),
@@ -26,50 +29,82 @@ const otherPort = (cause: Message, service: string, ports: readonly number[]): O
   hasOpenPort: true,
 });
 
-export function judgePortByImage(target: RunningTask, port: number): Outcome {
+/** A connection names a port. A second source that agrees confirms it, and one that disagrees is a warning. */
+export function judgePortBySources(copy: CopyView, target: RunningTask, port: number): Outcome {
   const { service, container } = target;
-  const { variable, checked } = hintedPorts(container);
+  const sources = findPortSources(copy, target);
+  const { variable, configured, checked } = sources;
   if (variable !== undefined && variable !== port) {
     const cause = say('The connection uses port {0}, but {1} has PORT={2}.', port, service, variable);
     return otherPort(cause, service, [variable]);
   }
 
-  const exposed = exposedPortsOf(container);
-  if (exposed && exposed.source.kind !== 'other-tag') return judgeExposed(target, port, exposed);
+  const confirmed = mayStayOnLoopback(container) ? openPort : works;
+  if (configured.includes(port) || checked.includes(port)) return confirmed;
 
-  if (variable === undefined && checked.length > 0 && !checked.includes(port)) {
+  const exposed = exposedPortsOf(container, port);
+  if (exposed && exposed.source.kind !== 'other-tag') {
+    if (exposed.value.includes(port))
+      return configuredPorts(container, true).every((other) => exposed.value.includes(other)) ? confirmed : openPort;
+
+    // EXPOSE can be stale, so another port is only a doubt.
+    if (!mentionsPort(container, port) && !hasUnreadSettings(container))
+      return otherPort(mismatch(service, port, exposed), service, exposed.value);
+  } else if (checked.length > 0 && !mentionsPort(container, port) && !isNamedTwice(sources, port)) {
     const ports = checked.join(', ');
     const cause = say('The connection uses port {0}, but the health check of {1} uses {2}.', port, service, ports);
     return otherPort(cause, service, checked);
   }
 
+  const inside = sources.published.map((published) => published.inside);
+  const isUncontested = checked.length + configured.length === 0 && !exposed;
+  if (isUncontested && isNamedTwice(sources, port)) return confirmed;
+
+  const mapped = sources.published.find(({ outside }) => outside === port);
+  if (mapped && !inside.includes(port) && !mentionsPort(container, port)) {
+    const cause = say(
+      'The connection uses port {0}, which {1} only publishes on the nodes. Inside the swarm, it has port {2}.',
+      port,
+      service,
+      mapped.inside,
+    );
+    return otherPort(cause, service, [mapped.inside]);
+  }
+
   const open = { ...openPort, nextStep: mayBeInRegistry(container) ? 'read-images' : undefined } as const;
-  if (!exposed || exposed.value.includes(port) || mentionsPort(container, port)) return open;
+  const isOtherTag = exposed?.source.kind === 'other-tag';
+  if (!isOtherTag || exposed.value.includes(port) || mentionsPort(container, port)) return open;
 
   return { ...open, code: 'unknown-port', cause: mismatch(service, port, exposed) };
 }
 
-/** Returns the ports of a container's image, unless another program or an unread file may choose others. */
-function exposedPortsOf(container: Container): Fact<readonly number[]> | undefined {
+/** Returns true if a published port and a route's label agree. */
+const isNamedTwice = ({ published, routed }: PortSources, port: number): boolean =>
+  routed.includes(port) && published.some(({ inside }) => inside === port);
+
+/** Returns the ports of a container's image, unless another program or a file that we can read may choose others. */
+function exposedPortsOf(container: Container, port: number): Fact<readonly number[]> | undefined {
   const { argv, definition, given } = container;
   const { ports } = imageFacts(definition);
   if (argv.includes(standIn) || hasHiddenPort([...argv, ...(given.Env ?? [])])) return undefined;
 
   // Many commands start the server of an own image. The simulation knows which start that of a catalogue's image.
-  const isOtherProgram = ports?.source.kind === 'catalogue' && argv !== usualArgv(definition);
-  return isOtherProgram || hasUnreadSettings(container) ? undefined : ports;
+  const isOtherProgram = ports?.source.kind === 'catalogue' && !runsImageServer(container, port);
+  return isOtherProgram || hasMovingSettings(container, port) ? undefined : ports;
 }
 
-function judgeExposed({ service, container }: RunningTask, port: number, exposed: Fact<readonly number[]>): Outcome {
-  const configured = configuredPorts(container, true);
-  if (configured.includes(port)) return works;
-  if (exposed.value.includes(port))
-    return configured.every((other) => exposed.value.includes(other)) ? works : openPort;
+/** Returns true for the usual command, and for the same server with arguments that name no port of its own. */
+function runsImageServer(container: Container, port: number): boolean {
+  const { argv, definition, shellServer } = container;
+  if (argv === usualArgv(definition)) return true;
 
-  // EXPOSE can be stale, so another port is only a doubt.
-  if (mentionsPort(container, port)) return openPort;
-  return otherPort(mismatch(service, port, exposed), service, exposed.value);
+  const main = mainProcessOf(container);
+  const behaviour = main.kind === 'server' ? main.behaviour : shellServer?.behaviour;
+  const named = container.serverArgv.join(' ').replace(remoteAddress, '').match(portInArgument) ?? [];
+  return behaviour === definition.behaviour && named.every((other) => Number(other) === port);
 }
+
+const portInArgument = /(?<=:|port\S*[ =]|-p )\d{2,5}\b/gi;
 
 const mismatch = (service: string, port: number, { value, source }: Fact<readonly number[]>) =>
   say(

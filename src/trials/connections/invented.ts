@@ -2,11 +2,20 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { containsWords } from '../../formats/word-search';
+import { otherPort } from '../../rules/ports/other-port';
 import type { TriedConnection } from './connection';
 import { notChecked } from './outcomes';
 
-/** Returns the example values in a service's settings. `what` names the real value. */
-export type ExampleValues = (service: string) => readonly { readonly value: string; readonly what: Message }[];
+export interface ExampleValue {
+  readonly value: string;
+  /** Names the real value. */
+  readonly what: Message;
+  /** Leads to the value's place in the service, and starts with a key such as `environment`. */
+  readonly path: readonly string[];
+}
+
+/** Returns the example values in a service's settings. */
+export type ExampleValues = (service: string) => readonly ExampleValue[];
 
 /** Returns the names, ports and URLs that a cause is about. */
 const factsOf = ({ values }: Message): string[] =>
@@ -27,14 +36,16 @@ export function hasInventedHost({ kind, service, host, leadsTo }: TriedConnectio
 }
 
 export function withoutInventedFailure(tried: TriedConnection, examplesOf: ExampleValues): TriedConnection {
-  const { result, cause, service, proxy = service, leadsTo = [] } = tried;
-  if (result !== 'fails' || !cause) return tried;
+  const { result, code, cause, service, proxy = service, leadsTo = [] } = tried;
+  if ((result !== 'fails' && code !== otherPort.code) || !cause) return tried;
 
   const facts = secretFacts.get(cause) ?? factsOf(cause);
   const example = [service, proxy, ...leadsTo]
     .flatMap((name) => examplesOf(name))
     .find(({ value }) => value !== '' && facts.some((fact) => containsWords(fact, value)));
   if (!example) return tried;
+  if (result !== 'fails')
+    return { ...tried, code: undefined, cause: undefined, fix: undefined, servedPorts: undefined };
 
   const reason = say('The connection fails, but the test used an example value in place of the real {0}.', [
     example.what,

@@ -37,9 +37,6 @@ const addressFlag =
   /(?:\bhttp\.server\b.*? (?:-b|--bind)|\bhttpd\b.*? -p|\bphp\b.*? -S|--web\.listen-address)[ =](\S+)/g;
 const memcachedFlag = / (?:-l|--listen)[ =](\S+)/g;
 const loopbackAddress = /^(?:127\.[\d.]+|localhost)(?::\d+)?$/;
-/** Matches a container's own address with a port, which it captures, or in a URL without one. */
-const ownAddress =
-  /(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])[: ](\d{2,5})\b|http:\/\/(?:localhost|127\.0\.0\.1)(?![:\w.])/g;
 
 export const isTraefik = ({ definition }: Container): boolean => imageFacts(definition).family?.value === 'traefik';
 export const isProxy = ({ definition }: Container): boolean => imageFacts(definition).role?.value === 'proxy';
@@ -88,12 +85,27 @@ export function hasUnknownSetup(container: Container): boolean {
   return paths.some((path) => settingsPlace.test(path) || named.includes(path));
 }
 
-/** Returns true if a container's server is known, and a file may choose its port. */
-export function hasUnreadSettings(container: Container): boolean {
+/** Returns true if a file that the copy lacks may choose the port of a container's server. */
+export const hasUnreadSettings = (container: Container): boolean =>
+  unknownPaths(container).some((path) => maySetPort(container, path));
+
+/** Returns true if a container's server is known, and a file that the copy has may take it off a port. */
+export function hasMovingSettings(container: Container, port: number): boolean {
   const { family, ports } = imageFacts(container.definition);
   if (!family && ports?.source.kind !== 'catalogue') return false;
 
-  return unknownPaths(container).some((path) => maySetPort(container, path)) || mayMovePort(container);
+  // The imitation of a proxy reads its files, so only a proxy with unread ones gets here.
+  return isProxy(container) ? portSettingsOf(container).some(movesOff(container, port)) : mayMovePort(container, port);
+}
+
+/** Matches a variable or a flag that keeps a server on its loopback address. */
+const loopbackVariable =
+  /^(?:--?|(?:APP|HTTP|SERVER)_)?(?:HOST(?:NAME)?|BIND|LISTEN|ADDR(?:ESS)?)(?:[_-](?:ADDR(?:ESS)?|HOST|IP))?[= ](?:127\.|localhost\b)/i;
+
+/** Returns true if an unknown server may answer its own health check, and no other container. */
+export function mayStayOnLoopback({ serverArgv, given }: Container): boolean {
+  const flags = serverArgv.join(' ').split(/ (?=-)/);
+  return [...(given.Env ?? []), ...flags].some((setting) => loopbackVariable.test(setting));
 }
 
 const hiddenPort = /(?:port|listen|bind|addr)\S*[ =]\(/i;
@@ -105,7 +117,7 @@ export function hasHiddenPort(settings: readonly string[]): boolean {
 }
 
 /** Returns true if an unread path may replace Traefik's flags. A Traefik whose flags name a provider is taken to use them. */
-function hidesTraefikSettings({ argv, given }: Container, path: string): boolean {
+function hidesTraefikSettings({ serverArgv: argv, given }: Container, path: string): boolean {
   const files = argv.filter((word, index) => traefikFileFlag.test(word) || traefikFileFlag.test(argv[index - 1] ?? ''));
   if (traefikFile.test(path) || files.some((word) => word.includes(path))) return true;
 
@@ -135,14 +147,18 @@ const portSettingsOf = memoizeByObject((container: Container) =>
 function mayMovePort(container: Container, port?: number): boolean {
   if (isProxy(container)) return container.mounts.some(({ target }) => isSetting(target)) || hasSettingsFile(container);
 
-  return portSettingsOf(container).some(({ path, lines }) => {
+  return portSettingsOf(container).some(movesOff(container, port));
+}
+
+function movesOff(container: Container, port: number | undefined) {
+  return ({ path, lines }: { readonly path: string; readonly lines: readonly string[] }): boolean => {
     // A file that replaces the image's own also drops the image's address, and many servers then listen on loopback.
     if (lines.length === 0) return namedFilesOf(container).includes(path);
     if (lines.some((line) => loopbackSetting.test(line) || unreadValue.test(line))) return true;
 
     const ports = lines.flatMap((line) => line.match(portNumber) ?? []);
     return ports.length > 0 && !ports.includes(String(port));
-  });
+  };
 }
 
 /** Returns true if a container certainly listens on a port. Call it only if `hasUnknownSetup` is false. */
@@ -173,17 +189,6 @@ export function listensOnlyOnLoopback(container: Container, port: number): boole
 
   const probe = httpRequest('/', { isProbe: true, isHandshake: true, client: '127.0.0.1' });
   return container.home!.answer(container, port, probe, []).kind === 'answer';
-}
-
-/** Returns the ports in a container's variable `PORT`, and in the addresses that its health check asks for. */
-export function hintedPorts({ given, config }: Container) {
-  const value = given.Env?.findLast((pair) => pair.startsWith('PORT='))?.slice('PORT='.length);
-  const addresses = [...(config.Healthcheck?.Test ?? []).join(' ').matchAll(ownAddress)];
-
-  return {
-    variable: Number(value) || undefined,
-    checked: [...new Set(addresses.map(([, port = 80]) => Number(port)))],
-  };
 }
 
 export const isOnHostNetwork = ({ sandbox }: Container): boolean =>

@@ -111,7 +111,7 @@ export async function compareAroundChange(
     return [...(groups.get(true) ?? []), ...(groups.get(false) ?? [])];
   };
 
-  const old = new CopyView(trial);
+  const old = new CopyView(trial, undefined, examplesOf);
   const isReal = (connection: TriedConnection) => !hasInventedHost(connection, examplesOf);
   const before = (await tryEach(old, ordered(old))).filter(isReal);
 

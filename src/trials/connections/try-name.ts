@@ -17,7 +17,7 @@ import { bareName, findMeantHost } from '../../stack/checks/discovery/names';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
-import { judgePortByImage } from './image-ports';
+import { judgePortBySources } from './image-ports';
 import { explainMissingAlias, explainNoSharedNetwork } from './name-failures';
 import {
   fails,
@@ -117,7 +117,7 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
   }
 
   if (port === 0) return openPort;
-  if (hasUnknownSetup(container)) return judgePortByImage(target, port);
+  if (hasUnknownSetup(container)) return judgePortBySources(copy, target, port);
 
   if (outcome === 'answer' ? hasLoopbackFlag(container) : listensOnlyOnLoopback(container, port)) {
     const cause = say(
@@ -129,7 +129,7 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
     return { ...fails('loopback-only', cause, fix), fault: { kind: 'settings', service } };
   }
 
-  if (outcome === 'answer') return surelyListens(container, port) ? works : judgePortByImage(target, port);
+  if (outcome === 'answer') return surelyListens(container, port) ? works : judgePortBySources(copy, target, port);
 
   const others = isStarting(container, copy.trial.clock * 1_000) ? [] : portsInsteadOf(container, port);
   if (others.length === 0)

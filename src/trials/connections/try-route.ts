@@ -39,7 +39,8 @@ export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly s
 
   const isMeant = ({ host, port }: Backend) => host === server.host && port === (server.port ?? port);
   const intended = route.servers.flatMap((other) => tryServer(copy, proxy, other).leadsTo ?? []);
-  const sent = tryRequests(copy, { proxy, route, intended, isMeant });
+  const requests = route.requests.filter(({ host }) => server.forHosts?.includes(host) ?? true);
+  const sent = tryRequests(copy, { proxy, route: { ...route, requests }, intended, isMeant });
   const outcome = worstOf([unknownSettings(proxy.service, route.unknown), lastHop, sent]);
 
   // The request may have gone to another server of the route, or to none.
@@ -146,7 +147,10 @@ const networkSetting = /\.network=([^_]+_(.+))/i;
  */
 function namesOtherStack(copy: CopyView, proxy: RunningTask, service: string): boolean {
   const own = copy.service(service);
-  const settings = [...Object.entries(own.Spec.Labels ?? {}).map((label) => label.join('=')), ...proxy.container.argv];
+  const settings = [
+    ...Object.entries(own.Spec.Labels ?? {}).map((label) => label.join('=')),
+    ...proxy.container.serverArgv,
+  ];
   const shared = copy
     .networksOf(copy.service(proxy.service))
     .filter((network) => copy.networksOf(own).includes(network));

@@ -141,6 +141,8 @@ export interface TaskEnd {
   readonly usedFiles?: readonly string[];
   /** A file of the image on which the end may rest, and whose contents or owner we haven't seen. */
   readonly unseenFile?: string | undefined;
+  /** The program or option that an imitation lacked, so that the real task may not end this way. */
+  readonly gap?: string | undefined;
 }
 
 export async function containerExitOf(trial: TrialCluster, task: Task, nodes: readonly Node[]) {
@@ -169,12 +171,13 @@ async function readContainerExit(
   const found = await containers.inspect(id).catch(() => undefined);
   if (!found) return undefined;
   const { ExitCode, Health, OOMKilled } = found.State;
+  const container = trial.engines.find(({ name }) => name === hostname)?.daemon.containers.find(id);
   const checked = Health?.Status === 'unhealthy' ? Health.Log?.at(-1) : undefined;
   // Docker calls every stopped container unhealthy, also one whose last check has passed.
   if (checked && checked.ExitCode !== 0) {
     const output = stripRuntimePrefix(checked.Output).trim().split('\n').at(-1)!;
     const message = `its health check ends with ${checked.ExitCode}: ${output || 'no output'}`;
-    return { reason: 'unhealthy', exitCode: checked.ExitCode, output, message };
+    return { reason: 'unhealthy', exitCode: checked.ExitCode, output, message, gap: container?.checkGap };
   }
   const isComplete = Status.State === 'complete';
   if (!isComplete && !Status.Err?.startsWith('task: non-zero exit')) return undefined;
@@ -186,10 +189,10 @@ async function readContainerExit(
   }
   const output = (await lastLine(containers.logs(id, { stdout: true, stderr: true, tail: '20' }))) ?? '';
   const message = `exits with ${ExitCode}${output ? `: ${output}` : ' and writes nothing'}`;
-  const container = trial.engines.find(({ name }) => name === hostname)?.daemon.containers.find(id);
   const files = container && {
     usedFiles: [...(container.usedFiles ?? [])],
     unseenFile: findUnseenFile(container, output),
+    gap: container.scriptGap,
   };
   if (!isComplete) return { ...exit, ...files, output, message };
   const image = found.Config.Cmd?.length ? undefined : (await images.inspect(found.Config.Image ?? '')).Config;

@@ -59,6 +59,7 @@ export function guessFor(
   if (end.isProven) return undefined;
   return (
     guessForGap(service, end, context, evidence) ??
+    guessForLack(service, end) ??
     guessForInvention(service, end, context) ??
     guessForDockerfile(service, end, context) ??
     guessForImageFile(service, end, context)
@@ -81,6 +82,27 @@ export function guessForPeer(trial: TrialCluster, service: string, end: End): Gu
     kind: isUnhealthy ? 'healthy' : 'runs',
     doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', service, doubt),
   };
+}
+
+/** Handles a script or health check for which an imitation has said that it lacks something. */
+function guessForLack({ name }: FailedService, { gap, reason, output }: End): Guess | undefined {
+  if (gap === undefined || unknownHost.test(output)) return undefined;
+
+  if (reason === 'unhealthy') {
+    const doubt = say(
+      'Swarmscope doesn’t know whether the health check of {0} passes, because the simulation lacks "{1}".',
+      name,
+      gap,
+    );
+    return { service: name, kind: 'healthy', doubt: specificDoubt('health-check', name, doubt) };
+  }
+
+  const doubt = say(
+    'Swarmscope doesn’t know whether {0} keeps running, because the simulation lacks "{1}".',
+    name,
+    gap,
+  );
+  return { service: name, kind: 'runs', doubt: specificDoubt('program', name, doubt) };
 }
 
 /** Handles a failure that may rest on a file which only the real build of a Dockerfile makes. */

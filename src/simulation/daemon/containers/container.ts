@@ -149,6 +149,9 @@ export class Container {
   oomKilled = false;
   /** The files that the main script has run, read or looked for. They aren't part of the stored state. */
   declare usedFiles?: Set<string>;
+  /** What an imitation lacked for the main script, and for the latest health check. They aren't stored either. */
+  declare scriptGap?: string;
+  declare checkGap?: string | undefined;
   /**
    * Set if the container runs a build step, so its programs always exit. `guessed` lists programs with unknown results,
    * and `origin` is the stage's base image.
@@ -285,6 +288,11 @@ export class Container {
   /** The server that the container's shell runs in the foreground, or else the last server that the shell started. */
   get shellServer(): StartedServer | undefined {
     return this.shellServers?.at(-1);
+  }
+
+  /** The command line that reaches the server, also through a shell's start script. */
+  get serverArgv(): readonly string[] {
+    return this.shellServer?.argv ?? this.argv;
   }
 
   /**

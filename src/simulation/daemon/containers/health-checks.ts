@@ -149,6 +149,7 @@ function probe(
       ((isDoubtful && (notes.guessed || runsUnknownProgram(container))) ||
         (exitCode !== 0 && output.includes('this server has no data'))) &&
       host.trouble(container) === undefined;
+    if (notes.gap ?? container.checkGap) container.checkGap = notes.gap;
     done({ exitCode: passes ? 0 : exitCode, output, ...(logged.length > 0 && { logged }) });
   });
   return () => {

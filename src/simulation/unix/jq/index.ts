@@ -1,6 +1,7 @@
 import { messageOf } from '../../../api/errors';
 import { second } from '../../runtime';
 import { normalizePath } from '../files/file-system';
+import { noteGap } from '../gap';
 import { moreInput, readAll } from '../input';
 import { ExpressionError } from '../library/expression';
 import { OverLimit } from '../limit';
@@ -190,6 +191,7 @@ export const jq: Program = function* (process) {
     invocation = read(process);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
+    if (error.message.startsWith('Unknown option')) noteGap(process, error.message);
     if (error.code === 0) process.stdout(`${error.message}\n`);
     else complain(`jq: ${error.message}`);
     return error.code;
@@ -218,6 +220,8 @@ export const jq: Program = function* (process) {
     });
   } catch (error) {
     if (!(error instanceof JqSyntaxError)) throw error;
+    // The real jq has more functions and forms than this one.
+    noteGap(process);
     complain(
       `jq: error: ${error.message} at <top-level>, line 1:\n${program}${' '.repeat(error.spaces)}\njq: 1 compile error`,
     );

@@ -2,6 +2,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { toBase64 } from '../../runtime/base64';
 import { markStandIn } from '../built-program';
 import { normalizePath } from '../files/file-system';
+import { reportGap } from '../gap';
 import type { Process, Program } from '../process';
 import { opensslPasswd } from './accounts/passwords';
 import { seededRandomNumbers } from './chance';
@@ -122,6 +123,6 @@ export const openssl: Program = function* (process) {
     return kind === 'open' ? 0 : 1;
   }
   markStandIn(process);
-  process.stderr(`openssl: ${command || 'a prompt'} isn't simulated\n`);
+  reportGap(process, `openssl: ${command || 'a prompt'} isn't simulated\n`);
   return 1;
 };

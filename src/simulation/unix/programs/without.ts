@@ -1,3 +1,4 @@
+import { noteGap, reportGap } from '../gap';
 import type { Process, Program } from '../process';
 
 const reasons = {
@@ -13,8 +14,10 @@ const reasons = {
 /** Builds a program for a tool that can't work in the simulation. It prints the reason and exits with 1. */
 export const unavailableTool =
   (reason: keyof typeof reasons): Program =>
-  ({ argv: [name = ''], stderr }) => {
-    stderr(`${name.replace(/^.*\//, '')}: ${reasons[reason]}\n`);
+  (process) => {
+    const [name = ''] = process.argv;
+    if (reason !== 'server') noteGap(process);
+    process.stderr(`${name.replace(/^.*\//, '')}: ${reasons[reason]}\n`);
     return 1;
   };
 
@@ -22,9 +25,11 @@ export const unavailableTool =
  * Reports that a tool's option or argument isn't simulated. Returns exit code 1, or 0 in a health check, so that the
  * check passes.
  */
-export function reportUnsimulated({ argv: [name = ''], stderr, isProbe }: Process, what: string): number {
-  stderr(
+export function reportUnsimulated(process: Process, what: string): number {
+  const [name = ''] = process.argv;
+  reportGap(
+    process,
     `${name.replace(/^.*\//, '')}: the simulated program doesn't know ${what.replace(/^(?:unrecognized|invalid)/, 'the')}\n`,
   );
-  return isProbe ? 0 : 1;
+  return process.isProbe ? 0 : 1;
 }

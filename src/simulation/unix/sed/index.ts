@@ -1,5 +1,6 @@
 import { rewrite, whyUnread, writeLike } from '../files';
 import { busy, normalizePath } from '../files/file-system';
+import { reportGap } from '../gap';
 import { isGnu } from '../gnu';
 import { moreInput, readAll } from '../input';
 import type { Expression } from '../library/expression';
@@ -213,7 +214,7 @@ class Editor {
       switch (command.name) {
         case 's':
           if (command.replacement!.byLines && this.#pattern.includes('\n')) {
-            process.stderr("sed: the flag `M' isn't simulated\n");
+            reportGap(process, "sed: the flag `M' isn't simulated\n");
             return -2;
           }
           if (this.#substitute(command)) yield* this.#substituted(command);

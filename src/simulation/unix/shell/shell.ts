@@ -1,5 +1,6 @@
 import { normalizePath } from '../files/file-system';
 import { usualMask } from '../files/masked';
+import { noteGap } from '../gap';
 import type { CommandReader } from '../line-editor/editor';
 import type { Descriptor } from '../pipe';
 import { Source } from '../pipe';
@@ -285,6 +286,12 @@ export class Shell {
   /** Ends the script with an error message. */
   fail(message: string, code = this.isBash ? 1 : 2): never {
     throw new ShellFailure(message, code, true);
+  }
+
+  /** Fails for a form that the real shell has. */
+  lack(form: string): never {
+    noteGap(this.process);
+    this.fail(`${form} isn't simulated`);
   }
 
   /** Records the script line, and the command, that the shell is about to run. */

@@ -145,6 +145,11 @@ export async function completeStack(
       () => true,
     );
   const whole = await readStack(names, { ...from, env });
+  // A sample's value is only one choice, so Docker's refusal has to survive our own examples too.
+  if (whole.refusal !== undefined && filled.some(({ sample }) => sample)) {
+    const other = await completeStack(names, disk, { ...options, samples: [] });
+    if (other.loaded.refusal === undefined) return other;
+  }
   const variables = variableFiles(whole, folder);
   const contents = contentFiles(whole);
   const isFilled = (text = '') =>

@@ -8,8 +8,8 @@ import { baseName, isInFolder } from '../../../stack/project/disk';
 import type { OpenVariable } from './variables';
 
 const sampleName = /(?:^|\.)env(?:\.\w+)?[._-](?:example|sample|template|dist)$|^\.?(?:example|sample)\.env$/i;
-/** Matches what a sample has in place of a value: nothing, `<your domain>` or `...`. */
-const placeholder = /^$|<.*>|\.{3}/;
+/** Matches what a sample has in place of a value: nothing, `<your domain>`, `...`, or a mark for a tool to replace. */
+const placeholder = /^$|<.*>|\.{3}|\{\{|\{%|#\{|\$[({]|^(__|%%?|@@?)\w+\1$|^\{\w+\}$/;
 const startsWithDigit = /^\d/;
 
 export const isSampleFile = (path: string): boolean => sampleName.test(baseName(path));

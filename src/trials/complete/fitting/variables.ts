@@ -1,3 +1,4 @@
+import { isSetByScript } from '../../../formats/script-variables';
 import type { Lookup } from '../../../stack/compose/template';
 import { variablesIn } from '../../../stack/compose/template';
 import type { Path, YamlValue } from '../../../stack/yaml/values';
@@ -33,6 +34,9 @@ interface Use {
 /** Matches a required variable, and captures its operator: `?` accepts an empty value, and `:?` doesn't. */
 const requiredForm = /^\$\{?\w+(:?\?)/;
 
+const isScriptPlace = (path: Path): boolean =>
+  path.some((key) => key === 'command' || key === 'entrypoint' || key === 'healthcheck');
+
 /** Returns the variables with no value that some place uses without a default, in file order. */
 export function openVariables(files: readonly YamlValue[], lookup: Lookup): OpenVariable[] {
   const found = new Map<string, Use[]>();
@@ -58,6 +62,8 @@ export function openVariables(files: readonly YamlValue[], lookup: Lookup): Open
       const given = lookup(name);
       const isMissing = given === undefined || (given === '' && demand === ':?');
       if (!isMissing) continue;
+      // Nobody sets the script's own variable for the deployment, so Docker leaves it empty.
+      if (demand === undefined && isScriptPlace(path) && isSetByScript(name, value.slice(0, start))) continue;
 
       const plainKind = demand === undefined ? 'plain' : 'required';
       const kind = fallback === undefined ? plainKind : 'default';

@@ -1,7 +1,7 @@
 // Decides whether a task's failure in a copy may rest on something that we invented.
 
 import type { ContainerSpec } from '../../../api';
-import { isAtOrBelow } from '../../../formats/paths';
+import { isAtOrBelow, pathsOverlap } from '../../../formats/paths';
 import { hasTraefikSettingError } from '../../../formats/proxies/traefik/faults';
 import { closestSpelling } from '../../../formats/spelling';
 import { commandLineOf } from '../../../observation/data/servers';
@@ -23,13 +23,18 @@ export function inventionBehind(task: FailedTask, inventions: readonly Invention
   if (task.end.reason === 'out-of-memory')
     return inventions.find((invention) => isValueOf(invention, ['limits']) && isValueOf(invention, ['memory']));
 
-  // If the image asks for a variable, only an env file or the real value of that variable could satisfy it.
+  // If the image asks for a variable, only an env file or the real value of that variable could satisfy it. The first
+  // account isn't needed if the nodes already have the server's data.
   const requirement = findUnmetRequirement(task);
   if (requirement) {
     const names = requirement.any.map((pair) => pair.split('=')[0]);
     const isGiven = (value: string) =>
       names.some((name) => task.container.Env?.includes(value === '' ? `${name}` : `${name}=${value}`));
-    return inventions.find((one) => one.kind === 'variables' || (one.kind === 'value' && isGiven(one.value)));
+    const isFirstAccount = names.some((name = '') => accountVariable.test(name));
+    return inventions.find((one) => {
+      if (one.kind === 'value') return isGiven(one.value);
+      return one.kind === 'variables' || (isFirstAccount && mayHoldData(one, task.image));
+    });
   }
 
   return (
@@ -37,6 +42,13 @@ export function inventionBehind(task: FailedTask, inventions: readonly Invention
     inventions.find((invention) => isRead(invention, task))
   );
 }
+
+const accountVariable = /_(?:PASSWORD|EMAIL)$/;
+
+const mayHoldData = (invention: Invention, image: ImageDefinition | undefined): boolean =>
+  invention.kind === 'folder' &&
+  invention.isOnNodes &&
+  (image?.volumes ?? []).some((folder) => pathsOverlap(folder, invention.target));
 
 /** Returns the image's own file that a failed script has touched, unless its error shows another cause. */
 export function unseenFileBehind(task: FailedTask): string | undefined {
@@ -95,7 +107,11 @@ function isRead(invention: Invention, task: FailedTask): boolean {
   const readsVariables = complains || line.includes('$');
   if (invention.kind === 'variables') return readsVariables;
   if (isValueOf(invention, ['environment'])) return line.includes('$');
-  if (invention.kind === 'value') return isValueOf(invention, isUnhealthy ? ['test'] : ['command', 'entrypoint']);
+  if (invention.kind === 'value') {
+    const mayBeKilled = killCommand.test((container.Healthcheck?.Test ?? []).join(' '));
+    if (isValueOf(invention, ['test'])) return isUnhealthy || mayBeKilled;
+    return !isUnhealthy && isValueOf(invention, ['command', 'entrypoint']);
+  }
 
   return (
     namesPath(line, invention.target) ||
@@ -104,6 +120,9 @@ function isRead(invention: Invention, task: FailedTask): boolean {
     (complains && (runsInFolder || settingsPath.test(invention.target)))
   );
 }
+
+/** A health check may end its container by itself. */
+const killCommand = /\bp?kill(?:all)?\b/;
 
 const placeholderOrLineEnd = /\{\{.*?\}\}|\n/;
 

@@ -2,6 +2,7 @@
 import type { ContainerSpec } from '../../../api';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
+import { isAtOrBelow } from '../../../formats/paths';
 import { toAbsolutePath } from '../../../stack/compose/paths';
 import { variablesIn } from '../../../stack/compose/template';
 import { scopedName, shortName } from '../../../stack/convert/namespace';
@@ -13,7 +14,9 @@ import { universalPath } from '../fields';
 
 /** `what` names the real thing, as in "the real config main". */
 export type Invention = { readonly what: Message } & (
-  | { readonly kind: 'file' | 'folder'; readonly target: string }
+  | { readonly kind: 'file'; readonly target: string }
+  /** `isOnNodes` is true for a bound folder that isn't beside the stack file, and so was there before it. */
+  | { readonly kind: 'folder'; readonly target: string; readonly isOnNodes: boolean }
   /** An example value. `path` leads to its place in the service, and starts with a key such as `command`. */
   | { readonly kind: 'value'; readonly value: string; readonly path: readonly string[] }
   | { readonly kind: 'variables' }
@@ -56,8 +59,9 @@ function* assumedFolders({ Mounts }: ContainerSpec, { loaded, disk, cluster }: C
     if (!Source || copied?.has(VolumeOptions?.DriverConfig?.Options?.device ?? Source)) continue;
 
     const mayBeFilled = cluster || external.has(Source) || VolumeOptions?.DriverConfig;
+    const isOnNodes = Type === 'bind' && !isAtOrBelow(Source, loaded?.folder ?? '/');
     if (Type === 'bind' ? !universalPath.test(Source) : mayBeFilled)
-      yield { kind: 'folder', target: toAbsolutePath('/', Target), what: say('contents of {0}', Source) };
+      yield { kind: 'folder', target: toAbsolutePath('/', Target), isOnNodes, what: say('contents of {0}', Source) };
   }
 }
 

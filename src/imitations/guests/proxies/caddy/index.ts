@@ -4,14 +4,14 @@ import { caddyPassword } from '../../../../simulation/unix/programs/accounts/pas
 import { failedStartWith, mayHaveCustomFiles } from '../../common/start';
 import { Caddy, caddyCommand, caddyTrouble, hasCaddyfile, isPlainCaddy } from './caddy';
 
-const open = ({ process, neighbours }: GuestHost) =>
-  hasCaddyfile(process) ? new Caddy(process, neighbours) : undefined;
+const open = ({ ownProcess, neighbours }: GuestHost) =>
+  hasCaddyfile(ownProcess) ? new Caddy(ownProcess, neighbours) : undefined;
 
 function check(host: GuestHost): FailedStart | undefined {
-  const { container, process } = host;
+  const { container, ownProcess } = host;
   if (!mayHaveCustomFiles(container)) return undefined;
   host.keep(open(host));
-  return failedStartWith(!hasUnknownSettings(container) && isPlainCaddy(container) && caddyTrouble(process));
+  return failedStartWith(!hasUnknownSettings(container) && isPlainCaddy(container) && caddyTrouble(ownProcess));
 }
 
 export const caddy: Guest = {

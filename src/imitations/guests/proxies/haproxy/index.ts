@@ -6,7 +6,7 @@ import { Haproxy, haproxyCheck } from './haproxy';
 /** Loads the configuration and resolves its servers. Returns the error message, if any. */
 function read(host: GuestHost): string | undefined {
   if (hasUnknownSettings(host.container)) return undefined;
-  const site = new Haproxy(host.process);
+  const site = new Haproxy(host.ownProcess);
   const { trouble } = site;
   if (trouble) return trouble;
   site.findServers();
@@ -17,7 +17,7 @@ function read(host: GuestHost): string | undefined {
 export const haproxy: Guest = {
   servers: {
     haproxy: {
-      open: ({ process }) => new Haproxy(process),
+      open: ({ ownProcess }) => new Haproxy(ownProcess),
       check: (host) => failedStartWith(mayHaveCustomFiles(host.container) && read(host)),
       reload: { signals: [1, 12], read },
     },

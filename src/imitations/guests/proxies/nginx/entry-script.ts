@@ -7,7 +7,6 @@ import { toolName } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { call, derive, finish } from '../../../../simulation/unix/run-command';
-import { nginxRegex } from './request';
 
 const folder = '/docker-entrypoint.d';
 const ofResolvers = '15-local-resolvers.envsh';

@@ -5,10 +5,7 @@ import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
 import { readLocation } from './locations';
 import type { Scope } from './request';
-import { nginxRegex } from './request';
 
-/** Matches the parts of PCRE that JavaScript accepts with another meaning. */
-const pcreOnly = /\\[AzZhKQ]|\[:\w+:\]/;
 const dockerResolver = /^(?:127\.0\.0\.11(?::53)?|\w+=.*)$/;
 
 function patternsOf(directive: Directive): readonly string[] {
@@ -23,7 +20,7 @@ function patternsOf(directive: Directive): readonly string[] {
 const isKnown = (directive: Directive): boolean =>
   nginxFormsOf(directive.name) !== undefined &&
   understoodByNginx(directive.name, directive.args.join(' ')) &&
-  patternsOf(directive).every((pattern) => nginxRegex(pattern) && !pcreOnly.test(pattern));
+  patternsOf(directive).every(isPortableRegex);
 
 /** Caches each block's unknown directives, because all requests pass the `http` block. */
 const unknownByBlock = new WeakMap<readonly Directive[], readonly string[]>();

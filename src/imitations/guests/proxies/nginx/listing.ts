@@ -9,7 +9,6 @@ import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
 import { isOpenTo, portsOf } from './listen';
 import { readLocation } from './locations';
-import { nginxRegex } from './request';
 import type { Upstreams } from './upstreams';
 
 const passDirective = /^(?:proxy|fastcgi|grpc|scgi|uwsgi)_pass$/;
@@ -40,11 +39,17 @@ export function routeName(server: Directive, location: Directive | undefined): s
   return [`${name}:${portsOf(server)[0]}`, ...(location?.args ?? [])].join(' ');
 }
 
+/** What nginx does on its ports. */
+interface Ports {
+  speaksTls(port: number): boolean;
+  serverFor(port: number, host: string): Directive;
+}
+
 /** Returns the routes of the `http` and `stream` blocks, each by the block that holds its directive. */
 export function nginxRoutes(
   contexts: readonly (readonly Directive[])[],
   upstreams: Upstreams,
-  speaksTls: (port: number) => boolean,
+  ports: Ports,
 ): Map<Directive, ProxyRoute> {
   const routes = new Map<Directive, ProxyRoute>();
   const counts = new Map<string, number>();
@@ -54,23 +59,29 @@ export function nginxRoutes(
       const { pass, server, blocks } = found;
       const location = blocks.find(({ name }) => name === 'location');
       const scope = [...[...blocks, server].map(({ block = [] }) => block), context];
-      const servers = upstreams.serversOf(pass, location, scope);
-      if (servers?.length === 0) continue;
+      const fixed = upstreams.serversOf(pass, location, scope);
+      if (fixed?.length === 0) continue;
 
       const name = routeName(server, location);
       const count = (counts.get(name) ?? 0) + 1;
       counts.set(name, count);
 
-      const listeners = portsOf(server).map((port) => ({ port, isTls: speaksTls(port) }));
+      const listeners = portsOf(server).map((port) => ({ port, isTls: ports.speaksTls(port) }));
+      const takesHost = (host: string) => listeners.every(({ port }) => ports.serverFor(port, host) === server);
+      const mapped =
+        fixed || !location
+          ? undefined
+          : findMappedServers({ pass, location, scope }, namesOf(server), upstreams, takesHost);
+      const servers = fixed ?? mapped?.servers;
       const obstacle = servers ? obstacleOf(found) : pass.name;
-      const requests = obstacle ? [] : requestsFor(found, listeners);
+      const requests = obstacle ? [] : requestsByHost(found, listeners, mapped?.hosts);
       routes.set(blocks[0] ?? server, {
         id: count > 1 ? `${name} #${count}` : name,
         name,
         declaredIn: inFile(pass.file, pass.line),
         requests,
         servers: servers ?? [],
-        unknown: requests.length > 0 ? undefined : [obstacle ?? `location ${location?.args.join(' ')}`],
+        unknown: requests.length > 0 ? mapped?.unknown : [obstacle ?? `location ${location?.args.join(' ')}`],
       });
     }
   }
@@ -87,9 +98,19 @@ function obstacleOf({ pass, server, blocks }: Pass): string | undefined {
   return blocks.find(({ name }) => name !== 'location')?.name;
 }
 
-function requestsFor({ server, blocks }: Pass, listeners: readonly Listener[]): RouteRequest[] {
+/** Returns the requests for the server's names, or for each of the `hosts` that a map tells apart. */
+function requestsByHost(found: Pass, listeners: readonly Listener[], hosts?: readonly string[]): RouteRequest[] {
+  if (!hosts) return requestsFor(found, listeners, namesOf(found.server));
+
+  return hosts.flatMap((host) => requestsFor(found, listeners, [host]).filter((request) => request.host === host));
+}
+
+function requestsFor(
+  { server, blocks }: Pass,
+  listeners: readonly Listener[],
+  names: readonly string[],
+): RouteRequest[] {
   const parts = new RequestParts();
-  const names = namesOf(server);
   for (const name of names) {
     if (name.startsWith('~')) parts.addHostPattern(name.slice(1));
     else parts.hosts.push(name.replace(/^\./, '').replace('*', anyWord));

@@ -6,7 +6,7 @@ import { anyHost } from '../trial/requests';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
 import type { Question } from './request';
-import { directiveArguments, expandNginxVariables, nginxRegex, storeCaptures } from './request';
+import { directiveArguments, expandNginxVariables, storeCaptures } from './request';
 import { nginxStatusPage } from './response';
 
 const locationSign = /^(=|\^~|~\*?)?(.*)$/s;

@@ -20,7 +20,7 @@ import { locationOf, runRewrites } from './locations';
 import { logAnswer, logError } from './log';
 import { checkHttp, unknownVariables } from './mistakes';
 import type { Question, Scope } from './request';
-import { directiveArguments, expandNginxVariables, inheritedDirectives, nginxRegex, storeCaptures } from './request';
+import { directiveArguments, expandNginxVariables, inheritedDirectives, storeCaptures } from './request';
 import { fixedPages, nginxHeaderNames, nginxStatusPage, plainRequest, withHeaders } from './response';
 import { sharedConfiguration } from './shared-configuration';
 import { startRisks } from './start-risks';
@@ -119,7 +119,10 @@ export class Nginx implements Server {
   }
 
   get #routes(): ReadonlyMap<Directive, ProxyRoute> {
-    this.#listing ??= nginxRoutes([this.#http, this.#stream], this.upstreams, (port) => this.speaksTls(port) === true);
+    this.#listing ??= nginxRoutes([this.#http, this.#stream], this.upstreams, {
+      speaksTls: (port) => this.speaksTls(port) === true,
+      serverFor: (port, host) => this.#server(port, host),
+    });
     return this.#listing;
   }
 

@@ -40,14 +40,6 @@ export interface Question {
   readonly hops: string[];
 }
 
-export function nginxRegex(text: string, ignoreCase = false): RegExp | undefined {
-  try {
-    return new RegExp(text.replace(/\(\?<(\w+)>/g, '(?<$1>').replace(/\(\?P</g, '(?<'), ignoreCase ? 'i' : '');
-  } catch {
-    return undefined;
-  }
-}
-
 /** Returns a directive's arguments from the innermost block that has it. */
 export function directiveArguments(scope: Scope, name: string): readonly string[] | undefined {
   for (const block of scope) {
@@ -102,16 +94,10 @@ export function expandNginxVariables(
     const inner = { ...more, [name]: '' };
     const value = expandNginxVariables(map.args.at(-2) ?? '$remote_addr', question, process, inner);
     if (map.name !== 'map') return (map.name === 'geo' ? placeOf : shareOf)(map, value);
-    const fits = ({ name: key }: Directive) => {
-      const match = key.startsWith('~') && nginxRegex(key.replace(/^~\*?/, ''), key[1] === '*')?.exec(value);
-      if (match) storeCaptures(match, question);
-      return match;
-    };
-    const line =
-      nginxDirectivesNamed(map.block, value)[0] ??
-      map.block?.find(fits) ??
-      nginxDirectivesNamed(map.block, 'default')[0];
-    return expandNginxVariables(line?.args[0] ?? '', question, process, inner);
+
+    const { text: found, match } = lookUpInMap(map, value);
+    if (match) storeCaptures(match, question);
+    return expandNginxVariables(found, question, process, inner);
   });
 }
 

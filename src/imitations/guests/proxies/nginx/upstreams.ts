@@ -41,18 +41,6 @@ const placeOf = (scheme: string, authority: string): string =>
   (/:\d+$/.test(authority) ? authority : `${authority}:${usualPorts[scheme] ?? 80}`).toLowerCase();
 
 const passTarget = /^(?:(\w+):\/\/)?([\w.-]+(?::\d+)?)(?:$|\/|\$(?:request_)?uri)/;
-const variableUse = /\$\{?(\w+)\}?/g;
-
-/** Returns the argument of a pass, with the values that `set` gives its variables. */
-function targetOf({ args: [written = ''] }: Directive, scope: Scope): string {
-  if (!written.includes('$')) return written;
-
-  const sets = scope.flatMap((block) => nginxDirectivesNamed(block, 'set').toReversed());
-  return written.replace(
-    variableUse,
-    (whole, name) => sets.find(({ args }) => args[0] === `$${name}`)?.args[1] ?? whole,
-  );
-}
 
 function protocolOf({ pass, location }: PassPlace, scheme: string): ServerProtocol {
   if (!location) return 'tcp';
@@ -135,9 +123,12 @@ export class Upstreams {
     walk(this.directives);
   }
 
-  /** Lists the servers of a `proxy_pass` or similar directive. Returns undefined if they depend on the request. */
-  serversOf(pass: Directive, location: Directive | undefined, scope: Scope): Backend[] | undefined {
-    const url = targetOf(pass, scope);
+  /**
+   * Lists the servers of a `proxy_pass` or similar directive. Returns undefined if they depend on more of the request
+   * than `asked`, its host name.
+   */
+  serversOf(pass: Directive, location: Directive | undefined, scope: Scope, asked?: string): Backend[] | undefined {
+    const { url } = findPassTarget(pass, scope, asked);
     const [, scheme = '', authority] = passTarget.exec(url) ?? [];
     if (!authority) return url.includes('unix:') ? [] : undefined;
 
@@ -174,8 +165,14 @@ export class Upstreams {
   }
 
   /** Records the unknown settings of a pass for a trial request, and returns its servers. */
-  #notePass(visit: ProxyVisit, { pass, location, group }: PassPlace, scope: Scope, isLookedUp: boolean): Backend[] {
-    const servers = this.serversOf(pass, location, scope) ?? [];
+  #notePass(
+    visit: ProxyVisit,
+    { pass, location, group }: PassPlace,
+    scope: Scope,
+    isLookedUp: boolean,
+    asked?: string,
+  ): Backend[] {
+    const servers = this.serversOf(pass, location, scope, asked) ?? [];
     if (servers.length === 0) visit.unknown.add(pass.name);
     if (group) noteUnknown(visit, unknownInUpstream(group));
 
@@ -190,7 +187,7 @@ export class Upstreams {
     const [pass] = nginxDirectivesNamed(scope[0], 'proxy_pass');
     if (!pass) return closed;
 
-    const authority = targetOf(pass, scope);
+    const authority = findPassTarget(pass, scope).url;
     const isLookedUp = this.#isLookedUp(pass, '', authority);
     const place = { pass, location: undefined, group: this.#upstream(authority) };
     const listed = visit && this.#notePass(visit, place, scope, isLookedUp);
@@ -258,7 +255,7 @@ export class Upstreams {
     const { hops, visit, isPart, scope = [] } = question;
     const source = { ...written, group: this.#upstream(authority) };
     const isVariable = this.#isLookedUp(source.pass, scheme, authority);
-    const listed = visit && this.#notePass(visit, source, scope, isVariable);
+    const listed = visit && this.#notePass(visit, source, scope, isVariable, askedHost(question.request));
     if (!isPart) noteEnd(visit, 'no server');
     if (isVariable && !directiveArguments(scope, 'resolver')) {
       logError(this.process, question, `no resolver defined to resolve ${authority.replace(/:\d+$/, '')}`);

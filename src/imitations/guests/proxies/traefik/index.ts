@@ -7,8 +7,8 @@ import { outsideBuilds, serverTool } from '../../common/tools';
 import { Traefik } from './traefik';
 import { traefikVersion } from './version';
 
-const open = ({ container, process, neighbours, image = '' }: GuestHost) =>
-  new Traefik(process, neighbours, image, proxyVersionOf(image, container.definition));
+const open = ({ container, ownProcess, neighbours, image = '' }: GuestHost) =>
+  new Traefik(ownProcess, neighbours, image, proxyVersionOf(image, container.definition));
 
 const server: GuestServer = {
   open,

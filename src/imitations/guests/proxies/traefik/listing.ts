@@ -114,7 +114,7 @@ export class Listing {
     // Files that the simulation can't read are assumed to override nothing.
     for (const [provider, setting] of this.http.unread)
       if (provider !== 'file' || matching.length === 0) visit.unknown.add(setting);
-    if (request.tls) noteUnknown(visit, unknownOptions('tls.options', 'default', this.http.defaultTls));
+    if (request.tls) noteUnknown(visit, unknownTlsOptions(matching[0], this.http));
     for (const { name, entryPoints, rule } of this.tcp.routers) {
       const mayMatch = matchesAnyHost.test(rule) || rule.includes(askedHost(request));
       if (mayMatch && entryPoints.includes(entryPoint)) visit.unknown.add(`tcp.routers.${withoutProvider(name)}`);

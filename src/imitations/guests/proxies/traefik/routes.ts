@@ -87,8 +87,8 @@ export interface Routes {
   readonly unread: ReadonlyMap<string, string>;
   /** The `serversTransports`, which only files can define. */
   readonly transports: ReadonlyMap<string, Options>;
-  /** The TLS options of the routers that name none. */
-  readonly defaultTls: Options;
+  /** The sets of TLS options, which only files can define. `default@file` serves the routers that name none. */
+  readonly tlsOptions: ReadonlyMap<string, Options>;
   /** True if the routes are for trial requests, which pass whatever the simulation doesn't know. */
   readonly isTrial: boolean;
 }
@@ -203,7 +203,7 @@ class Gathered {
   readonly doubts = new Map<string, readonly string[]>();
   readonly lost: LostRouter[] = [];
   readonly transports = new Map<string, Map<string, string>>();
-  readonly defaultTls = new Map<string, string>();
+  readonly tlsOptions = new Map<string, Map<string, string>>();
   swarmFault: DroppedRoute | undefined = { reason: 'no access' };
   /** The definitions that different services and containers gave to each name, by kind and name. */
   readonly #meanings = new Map<string, Map<string, string>>();
@@ -499,14 +499,13 @@ function addFile({ name: file, labels }: RoutesFile, found: Gathered): void {
   found.add(labels, '@file', { file }, routers);
   for (const [name, options] of earlier) found.middlewares.set(name, options);
 
-  for (const { key, kind, name, option, value } of readTraefikLabels(labels)) {
-    if (kind === 'options' && name.toLowerCase() === 'default' && option)
-      found.defaultTls.set(key.slice(-option.length), value);
-    if (kind !== 'serverstransports' || name === '') continue;
+  for (const { kind, name, option, value } of readTraefikLabels(labels)) {
+    if ((kind !== 'options' && kind !== 'serverstransports') || name === '') continue;
 
-    const settings = found.transports.get(`${name}@file`) ?? new Map<string, string>();
+    const sets = kind === 'options' ? found.tlsOptions : found.transports;
+    const settings = sets.get(`${name}@file`) ?? new Map<string, string>();
     if (option) settings.set(option, value);
-    found.transports.set(`${name}@file`, settings);
+    sets.set(`${name}@file`, settings);
   }
 }
 

@@ -59,6 +59,8 @@ export interface ProbeNotes {
   guessed: boolean;
   /** True if a tool was missing or a server didn't answer. */
   failed: boolean;
+  /** What an imitation lacked. */
+  gap?: string;
   readonly log: NonNullable<HttpRequest['check']>['log'];
 }
 
@@ -290,6 +292,15 @@ export class ContainerProcess implements Process {
 
     this.container.usedFiles ??= new Set();
     if (this.container.usedFiles.size < maxUsedFiles) this.container.usedFiles.add(path);
+  }
+
+  noteGap(what: string): void {
+    if (this.extra?.probe) this.extra.probe.gap ??= what;
+    else if (this.extra?.first) this.container.scriptGap = what;
+  }
+
+  get hasUnknownTools(): boolean {
+    return this.container.definition.anyTool === true;
   }
 
   get hasUnlistedFiles(): boolean {

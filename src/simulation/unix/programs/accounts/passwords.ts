@@ -2,6 +2,7 @@ import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { encodeBase64, hashSync } from 'bcryptjs';
 import { normalizePath } from '../../files/file-system';
+import { reportGap } from '../../gap';
 import { hasKeyboard, readAll, readNewPassword, readPassword } from '../../input';
 import { readOptions, refuse } from '../../options';
 import type { Process, Program } from '../../process';
@@ -107,7 +108,7 @@ export function* opensslPasswd(process: Process): Run {
   const [, given] = at < 0 ? [] : words.splice(at, 2);
   const other = words.find((word) => word.startsWith('-') && !['-1', '-apr1', '-stdin', '-noverify'].includes(word));
   if (other) {
-    process.stderr(`openssl passwd: ${other} isn't simulated: use -apr1 or -1\n`);
+    reportGap(process, `openssl passwd: ${other} isn't simulated: use -apr1 or -1\n`);
     return 1;
   }
   const operands = words.filter((word) => !word.startsWith('-'));

@@ -1,9 +1,11 @@
 // Info-ZIP's `zip` and `unzip`, with the options that backup scripts usually need.
+
 import type { Zippable } from 'fflate';
 import { deflateSync, unzipSync, zipSync } from 'fflate';
 import { asText, bytesOf, contentOf } from '../../../../formats/octets';
 import { keepFacts } from '../../files';
 import { normalizePath } from '../../files/file-system';
+import { reportGap } from '../../gap';
 import { readOptions } from '../../options';
 import type { Program } from '../../process';
 import type { Run } from '../../run-command';
@@ -73,7 +75,7 @@ export const zip: Program = function* (process) {
   const [given = '', ...names] = operands;
   const say = (text: string) => (has('q') ? undefined : process.stdout(`${text}\n`));
   if (wrong !== undefined) {
-    process.stderr(`zip: the simulation doesn't take this: ${wrong}\n`);
+    reportGap(process, `zip: the simulation doesn't take this: ${wrong}\n`);
     return 16;
   }
   const archive = /\.[^/]*$/.test(given) ? given : `${given}.zip`;
@@ -119,7 +121,7 @@ export const unzip: Program = function* (process) {
   const [given = '', ...wanted] = operands;
   const say = (text: string) => (has('q') || has('p') ? undefined : process.stdout(`${text}\n`));
   if (wrong !== undefined) {
-    process.stderr(`unzip: the simulation doesn't take this: ${wrong}\n`);
+    reportGap(process, `unzip: the simulation doesn't take this: ${wrong}\n`);
     return 10;
   }
   const archive = fs.read(normalizePath(given, cwd)) === undefined ? `${given}.zip` : given;

@@ -2,6 +2,7 @@ import type { Micros } from '../../../runtime';
 import { second } from '../../../runtime';
 import type { FileStat } from '../../files/file-facts';
 import { normalizePath } from '../../files/file-system';
+import { noteGap } from '../../gap';
 import { isGnu } from '../../gnu';
 import { Expression } from '../../library/expression';
 import type { Process, Program } from '../../process';
@@ -504,6 +505,7 @@ export const find: Program = function* (process) {
     );
   } catch (error) {
     if (!(error instanceof FindError)) throw error;
+    if (error.message.startsWith('unknown predicate')) noteGap(process, error.message);
     process.stderr(`find: ${error.message}\n`);
     return 1;
   }

@@ -66,6 +66,8 @@ export interface CurlRequest extends Cookies {
 export interface CurlMistake {
   readonly code: number;
   readonly text: string;
+  /** True if the real curl may accept the command. */
+  readonly isGap?: boolean;
 }
 
 const shorts: Readonly<Record<string, string>> = {
@@ -227,6 +229,9 @@ function isIn<Table extends object>(table: Table, name: string): name is keyof T
   return Object.hasOwn(table, name);
 }
 
+/** Matches what could be an option of some version of curl, unlike `-f http://…` as one word. */
+const optionForm = /^--?[\w.-]+$/;
+
 function mistake(text: string): CurlMistake {
   return { code: 2, text };
 }
@@ -293,7 +298,7 @@ function withValue(request: CurlRequest, name: string, value: string, process: P
     const [, count, units, unit = 'h'] = /^(\d+)(?:\/(\d*)([smhd]).*)?$/.exec(value) ?? [];
     if (!Number(count)) return mistake('option --rate: is badly used here');
     request.spacing = parseSleepDuration(`${units || 1}${unit}`)! / Number(count);
-  } else if (refused.includes(name)) return mistake(`option --${name}: is not simulated`);
+  } else if (refused.includes(name)) return { ...mistake(`option --${name}: is not simulated`), isGap: true };
   else if (lacksFile(name, value, process))
     return { code: 26, text: '(26) Failed to open/read local data from file/application' };
   else others[name]?.(request, value, process);
@@ -362,7 +367,8 @@ export function readCurl(process: Process): CurlRequest | CurlMistake {
       }
       if (name !== undefined && isIn(switches, name)) request[switches[name]] = true;
       else if (name !== undefined && /^http(?:1\.[01]|2)$/.test(name)) request.protocol = name;
-      else if (name === undefined || !ignored.has(name)) return mistake(`option ${word}: is unknown`);
+      else if (name === undefined || !ignored.has(name))
+        return { ...mistake(`option ${word}: is unknown`), isGap: optionForm.test(word) };
     }
   }
   addForm(request, process);

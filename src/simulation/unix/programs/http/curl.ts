@@ -3,6 +3,7 @@ import { millisecond, second } from '../../../runtime';
 import { awaitSlowAnswer } from '../../answer-time';
 import { derive } from '../../derive';
 import { normalizePath } from '../../files/file-system';
+import { noteGap } from '../../gap';
 import { isGnu } from '../../gnu';
 import { readAll } from '../../input';
 import type { Process, Program } from '../../process';
@@ -481,6 +482,7 @@ export const curl: Program = function* (process) {
   );
   const options = readCurl(readsInput ? derive(process, { stdin: textInput(yield* readAll(process)) }) : process);
   if ('code' in options) {
+    if (options.isGap) noteGap(process, options.text);
     process.stderr(`curl: ${options.text}\ncurl: try 'curl --help' or 'curl --manual' for more information\n`);
     return options.code;
   }

@@ -1,6 +1,7 @@
 import { stripPrefixLength } from '../../../network/address';
 import { cidrsOverlap } from '../../../network/ipam';
 import { formatPrefix, parsePrefix } from '../../../network/ipam/prefix';
+import { reportGap } from '../../gap';
 import { isOfPackage } from '../../gnu';
 import { refuse, usage } from '../../options';
 import type { Process, Program } from '../../process';
@@ -324,7 +325,7 @@ export const ip: Program = (process) => {
   const rest = sets ? ['set', ...given.slice(1)] : given.slice(Number(shows));
   if (/^(add|del|delete|set|flush|change|append|replace|a|d)$/.test(rest[0] ?? '')) {
     if (object === 'netns' && process.outside && /^a/.test(rest[0]!)) {
-      process.stderr("ip netns add: namespaces other than Docker's aren't simulated\n");
+      reportGap(process, "ip netns add: namespaces other than Docker's aren't simulated\n");
       return 1;
     }
     // Root on a machine may change the network, so the command succeeds, but the simulation changes nothing.

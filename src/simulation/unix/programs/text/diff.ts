@@ -1,4 +1,5 @@
 import { normalizePath } from '../../files/file-system';
+import { reportGap } from '../../gap';
 import { isOfPackage } from '../../gnu';
 import { readAll } from '../../input';
 import { libraryProgram } from '../../library/command';
@@ -131,7 +132,7 @@ export const diff: Program = function* (process) {
   const refused = given.find((word) => /^-[a-zA-Z]*[Iy]|^--(?:side-by-side|[\w-]+-format|ignore-matching)/.test(word));
   if (refused) {
     // Exits with 2, because 1 would mean that the files differ.
-    process.stderr(`diff: ${refused} isn't simulated\n`);
+    reportGap(process, `diff: ${refused} isn't simulated\n`);
     return 2;
   }
   // BusyBox's diff prints only the unified format.

@@ -244,7 +244,7 @@ function* declared(words: readonly string[], shell: Shell): Run {
     if (letters.includes('n') && !words.includes('+n')) {
       const own = shell.variables.referenceOf(name) ?? shell.variables.text(name) ?? '';
       const reference = word === name ? own : word.slice(name.length + 1);
-      if (reference.includes('[')) shell.fail(`${reference}: a reference to an element isn't simulated`);
+      if (reference.includes('[')) shell.lack(`${reference}: a reference to an element`);
       if (/\W/.test(reference)) throw new ShellFailure(`\`${reference}': invalid variable name for name reference`, 1);
       shell.variables.forget(name);
       shell.variables.declare(name, { reference });

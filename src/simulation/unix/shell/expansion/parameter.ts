@@ -124,7 +124,7 @@ function* ofList(
     return list.length === 0 ? '' : `set -- ${list.map((one) => transformed('Q', one)).join(' ')}`;
   }
   if (operation.type === 'Transform' && /k/i.test(operation.operator))
-    shell.fail(`\${${parameter}@${operation.operator}} isn't simulated`);
+    shell.lack(`\${${parameter}@${operation.operator}}`);
   if (operation.type === 'Substring') {
     const all = parameter === '@' || parameter === '*' ? [shell.name, ...list] : list;
     const offset = Number(yield* shell.calculator.value(operation.offset));
@@ -217,7 +217,7 @@ function* applied(
     }
     case 'Transform': {
       const { operator } = operation;
-      if (operator === 'P' && /(?<!\\)\$[\w({]|`/.test(value ?? '')) shell.fail(`\${${parameter}@P} isn't simulated`);
+      if (operator === 'P' && /(?<!\\)\$[\w({]|`/.test(value ?? '')) shell.lack(`\${${parameter}@P}`);
       if (operator === 'P') return decodedPrompt(value ?? '', shell);
       if (!/a/i.test(operator)) return value === undefined ? '' : transformed(operator.replace(/k/i, 'Q'), value);
       const name = subscript(parameter)?.name ?? parameter;
