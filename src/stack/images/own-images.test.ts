@@ -143,6 +143,17 @@ describe('an own proxy', () => {
     expect([behaviour?.site, String(files?.['/etc/nginx/conf.d/site.conf']).trim()]).toEqual(['nginx', site]);
   });
 
+  it('takes the Dockerfile’s own ignore list in place of .dockerignore', async () => {
+    const files = {
+      'conf/a.conf': site,
+      'conf/b.conf': site,
+      '.dockerignore': 'conf/a.conf',
+      'Dockerfile.dockerignore': 'conf/b.conf',
+    };
+    const image = await nginx('COPY conf /etc/nginx/own', files);
+    expect(Object.keys(image?.files ?? {}).filter((path) => path.includes('/own/'))).toEqual(['/etc/nginx/own/a.conf']);
+  });
+
   it('loses what a step removes or .dockerignore leaves out, and never holds a key', async () => {
     const files = {
       'conf/a.conf': site,

@@ -3,6 +3,7 @@
 import type { ContainerSpec, Service } from '../../api';
 import type { Place } from '../../formats/place';
 import { inCommand, inFile, inVariable } from '../../formats/place';
+import { readScrapeTargets } from '../../formats/prometheus';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { Login } from '../../stack/checks/discovery/logins';
 import { loginFor } from '../../stack/checks/discovery/logins';
@@ -11,7 +12,7 @@ import { referencesIn } from '../../stack/checks/discovery/references';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import type { TextFile } from './files';
 import type { Variables } from './given-ports';
-import { portOf } from './given-ports';
+import { portOf, validPort } from './given-ports';
 import { varnishBackends } from './varnish';
 
 export interface Mention {
@@ -108,7 +109,7 @@ export function mentionsInFile({ path, text }: TextFile, isKnown: HostFilter): M
   const backends = varnishBackends({ path, text });
   if (backends.length > 0) return backends;
 
-  return text.split(/\r?\n/).flatMap((line, index) => {
+  const inLines = text.split(/\r?\n/).flatMap((line, index) => {
     if (!line.includes(':') || line.length > maxLineLength) return [];
     // Most lines name no known host, and a look at their words is much cheaper than reading them.
     if (!line.match(hostWord)?.some((word) => isKnown(word))) return [];
@@ -125,6 +126,20 @@ export function mentionsInFile({ path, text }: TextFile, isKnown: HostFilter): M
         isDoubtful: passiveFile.test(path) || printing.test(textBefore(reference)),
       }));
   });
+  return [...inLines, ...discoveredNames({ path, text }).filter(({ host }) => isKnown(host))];
+}
+
+/** Finds the names of Prometheus's `dns_sd_configs`, whose port has a key of its own. */
+function discoveredNames({ path, text }: TextFile): Mention[] {
+  const names = readScrapeTargets(text).filter(({ kind }) => kind === 'dns');
+  return names.map(({ host, port, offset }, index) => ({
+    host,
+    port: validPort(port),
+    scheme: undefined,
+    declaredIn: inFile(path, text.slice(0, offset).split('\n').length),
+    slot: `${path} dns_sd_configs ${index}`,
+    isDoubtful: passiveFile.test(path),
+  }));
 }
 
 function textOf(place: ServiceText['place'], key: string, text: string, before = ''): ServiceText {

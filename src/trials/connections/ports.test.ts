@@ -48,11 +48,11 @@ describe('the port of a known server', () => {
     ['a file that names its usual port', 'works', mysqlWith('port = 3306'), 3306],
     ['a file that includes others', 'partly', mysqlWith('!includedir /etc/more'), 3306],
     ['a file that names the asked port', 'works', mysqlWith('port = 3307'), 3307],
-    ['an unread folder of settings', 'partly', mysql(unread('/etc/mysql/conf.d')), 3306],
+    ['an unread folder of settings', 'works', mysql(unread('/etc/mysql/conf.d')), 3306],
     ["a file in place of the image's own, without an address", 'partly', mosquitto, 1883],
     [
       'an unread folder that its command names',
-      'partly',
+      'works',
       postgres({ command: '-c config_file=/own/db.conf', ...unread('/own') }),
       5432,
     ],

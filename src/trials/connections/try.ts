@@ -2,6 +2,7 @@
 import { say } from '../../formats/message';
 import { hasTls } from '../../simulation/daemon/guest';
 import { traceConnection } from '../../simulation/engine/lab/http';
+import { judgeBoundName } from './bound-name';
 import { judgeChangedServer } from './changed-server';
 import type { Declared } from './collect';
 import type { Outcome } from './connection';
@@ -54,9 +55,12 @@ function tryPort(copy: CopyView, task: RunningTask, { service, port, targetPort,
   if (published === undefined || targetPort === undefined) return unknownSetup(service);
 
   const response = traceConnection(task.engine, undefined, task.engine.address, published);
-  const outcome = outcomeOfTrace(copy, response, task, targetPort);
-  const isTls = [published, targetPort].some((one) => hasTls(undefined, one));
   const ports = copy.service(service).Spec.EndpointSpec?.Ports ?? [];
+  const usesMesh = ports.every(({ TargetPort, PublishMode }) => TargetPort !== targetPort || PublishMode !== 'host');
+  const traced = outcomeOfTrace(copy, response, task, targetPort);
+  const outcome = (usesMesh && traced.result === 'works' && judgeBoundName(copy, task, targetPort)) || traced;
+
+  const isTls = [published, targetPort].some((one) => hasTls(undefined, one));
   const taken = ports.flatMap(({ Protocol = 'tcp', TargetPort }) => (Protocol === 'tcp' ? TargetPort : []));
 
   return {

@@ -84,3 +84,30 @@ describe('a variable’s example', () => {
     expect((await complete(stackOf(web))).env.X).toBe(example);
   });
 });
+
+it.each([
+  ['{{ REPLICAS }}', '1'],
+  ['__REPLICAS__', '1'],
+  ['2 or 3', '1'],
+  ['3', '3'],
+])('a sample’s %j gives the example %j', async (value, example) => {
+  const stack = stackOf({ deploy: { replicas: '$REPLICAS' }, environment: ['A=$REPLICAS'] });
+  const { env } = await complete(stack, { samples: ['/repo/.env.dist'] }, { '/repo/.env.dist': `REPLICAS=${value}` });
+  expect(env.REPLICAS).toBe(example);
+});
+
+it('a sample’s placeholder is no value, even where Docker’s reader accepts any text', async () => {
+  const files = { '/repo/.env.dist': 'PASSWORD={{PASSWORD}}' };
+  const { env } = await complete(stackOf({ environment: ['A=$PASSWORD'] }), { samples: ['/repo/.env.dist'] }, files);
+  expect(env.PASSWORD).toBe('changeme');
+});
+
+it.each([
+  ['code=`curl -s localhost`; test $code = 200', []],
+  ['for code in 1 2; do echo $code; done', []],
+  ['code=$code; echo $code', ['code']],
+  ['probe --set code=1; echo $code', ['code']],
+])('the script %j needs examples for %j', async (test, variables) => {
+  const { examples } = await complete(stackOf({ healthcheck: { test } }));
+  expect(examples.variables).toEqual(variables);
+});
