@@ -3,10 +3,9 @@
 import path from 'node:path';
 import { english } from '../formats/message';
 import { escapeCiCommands, oneLine } from '../formats/one-line';
-import type { Entry } from '../problems/problem';
 import type { FileProblem } from '../stack/checks';
 import type { SourceDocument } from '../stack/yaml/source';
-import type { Report } from '../trials/report/report';
+import type { Entry, Report } from '../trials/report/report';
 
 const escapeText = (text: string): string => escapeCiCommands(oneLine(text)).replaceAll('%', '%25');
 const escapeProperty = (text: string): string => escapeText(text).replace(/[:,]/g, encodeURIComponent);
@@ -30,7 +29,7 @@ function annotate(level: 'error' | 'warning', { places = [], code, message, evid
 /** Marks a report's problems, and its other entries that have a line. */
 export function annotateReport({ problems, sections }: Report): void {
   for (const problem of problems) {
-    const [first, ...others] = problem.kind === 'refusal' ? (problem.affects ?? []) : [];
+    const [first, ...others] = problem.rank === 'refusal' ? (problem.affects ?? []) : [];
     for (const entry of [first ?? problem, ...others]) annotate(problem.mood === 'bad' ? 'error' : 'warning', entry);
   }
   for (const entry of sections.flatMap(({ entries }) => entries)) if (entry.places?.length) annotate('warning', entry);

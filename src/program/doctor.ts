@@ -10,33 +10,34 @@ import { english } from '../formats/message';
 import { oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
 import type { Gate } from '../problems/gate';
-import { gateOf, isAccepted } from '../problems/gate';
+import { isAccepted } from '../problems/gate';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { logReader } from '../trials/connections/logs/read';
 import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
-import { reportData, reportMarkdown, reportText } from '../trials/doctor/formats';
 import type { Excuse } from '../trials/doctor/known-faults';
 import type { Report } from '../trials/doctor/report';
 import {
   applyGate,
+  dropSilenced,
   reportOfSnapshot,
   withFailure,
   withoutIgnored,
   withProbe,
   withWhatIf,
 } from '../trials/doctor/report';
-import { dropSilenced } from '../trials/doctor/silences';
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { whatIf } from '../trials/doctor/what-if';
-import { problemOfFinding } from '../trials/problems/of-findings';
+import { reportOfSwarm } from '../trials/report/of-swarm';
+import { swarmData, swarmMarkdown, swarmText } from '../trials/report/swarm-formats';
 import { parseDurationOption } from './arguments';
 import { readProjectSilences } from './doctor-project';
 import { waitWithProgress } from './doctor-wait';
 import { readIgnoredCodes } from './explain/codes';
+import { readGate } from './gate';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
@@ -47,9 +48,9 @@ import { isUsageError, printError, UsageError } from './usage';
 type Values = OptionValues<'doctor'>;
 
 const printers = {
-  text: (report: Report) => reportText(report, paletteOf()),
-  markdown: reportMarkdown,
-  json: (report: Report) => `${JSON.stringify(reportData(report), null, 2)}\n`,
+  text: (report: Report) => swarmText(reportOfSwarm(report), paletteOf()),
+  markdown: (report: Report) => swarmMarkdown(reportOfSwarm(report)),
+  json: (report: Report) => `${JSON.stringify(swarmData(report), null, 2)}\n`,
 };
 
 export async function doctor(args: readonly string[]): Promise<number> {
@@ -96,20 +97,12 @@ export async function doctor(args: readonly string[]): Promise<number> {
     for (const text of idle) printError(`--accept ${text} matches no finding`);
 
     if (report.findings.some(({ severity }) => severity === 'error')) return 1;
-    if (gate.failOn === 'harm' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;
+    if (gate.failOn !== 'failure' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;
     return report.examined || values.wait ? 0 : 2;
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError((error as Error).message);
     return 2;
-  }
-}
-
-function readGate(values: Values): Gate {
-  try {
-    return gateOf({ failOn: values['fail-on'], accept: values.accept });
-  } catch (error) {
-    throw new UsageError((error as Error).message);
   }
 }
 
@@ -123,7 +116,7 @@ async function wait(
 ): Promise<Report> {
   const isSilenced = await readProjectSilences(stack);
   const excuses: Excuse = async (finding, wasFailing) =>
-    isAccepted(problemOfFinding({ ...finding, severity: 'error' }, stack), gate) || (wasFailing && isSilenced(finding));
+    isAccepted({ ...finding, severity: 'error', stack }, gate) || (wasFailing && isSilenced(finding));
 
   const report = await waitWithProgress(values, stack, { ...limits, excuses }, urls);
   return dropSilenced(

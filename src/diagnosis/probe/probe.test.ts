@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { LabFaultRequest, ServiceSpec } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { english } from '../../formats/message';
+import { probeLabel } from '../../observation/probed';
 import { diagnose } from '../diagnose';
 import { readObservation } from '../read';
-import { probeLabel } from '../rules/leftovers';
 import type { TestSwarm } from '../testing/swarm';
 import { intercepted, testSwarm, troubles, withEngines } from '../testing/swarm';
 import { queryDnsFromJob } from './ask';
-import { balancerFindings } from './findings';
+import { judgeProbe } from './findings';
 import { planProbe, probe } from './probe';
 
 const timeOf = (swarm: TestSwarm) => ({ pause: (milliseconds: number) => swarm.pass(milliseconds / 1_000) });
@@ -102,7 +102,8 @@ describe('the network probe', () => {
     const plan = planProbe(await readObservation((await testSwarm()).client));
     const cells = plan.nodes.map(() => plan.nodes.map(() => 'ok' as const));
     const mesh = { port: 80, nodes: ['silent', 'partly', 'ok'] } as const;
-    const findings = balancerFindings(plan, { network: '', nodes: [], cells, virtualIP: ['silent', 'ok', 'ok'], mesh });
+    const matrix = { network: '', nodes: [], cells, virtualIP: ['silent', 'ok', 'ok'], mesh } as const;
+    const findings = judgeProbe(plan, matrix, () => false);
     expect(findings.map(({ code, subject }) => `${code} ${subject.name}`)).toEqual([
       'vip-failed swarm-1',
       'mesh-failed swarm-2',

@@ -2,10 +2,11 @@ import * as vscode from 'vscode';
 import type { EngineClient } from '../../client/engine-client';
 import type { LoadedStack, StackHost } from '../../stack';
 import { beforeDeploy, deployStack } from '../../stack';
+import { imagesOf } from '../../stack/change/registry';
+import { findDefaultedValues } from '../../stack/change/unset-uses';
 import type { DeployedService } from '../../stack/deploy/deploy';
 import { readingOnce } from '../../trials/analysis/read-stacks';
-import { imagesOf } from '../../trials/plan/registry';
-import { defaultedValues, unsetVariables } from '../../trials/plan/unset-variables';
+import { unsetVariables } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
@@ -136,7 +137,7 @@ function defaultsFinder(app: App, client: EngineClient, stack: string) {
   return async (loaded: LoadedStack, env: Variables['env']) => {
     if (!usesVariables(loaded)) return [];
     const cluster = { ...(await snapshotStack(client, stack)), networks: app.model.objects.networks.values() };
-    return defaultedValues(cluster, loaded, stack, env);
+    return findDefaultedValues(cluster, loaded, stack, env);
   };
 }
 

@@ -1,4 +1,7 @@
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import type { Cause } from '../cause';
+import { effectOf } from '../on-copy';
 
 export const rivalPorts: Cause = {
   code: 'rival-stacks',
@@ -9,3 +12,16 @@ export const rivalPorts: Cause = {
     fix: 'If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in `swarmscope.yml`.',
   },
 };
+
+export function describeRivalPorts(stack: string, rival: string, ports: string, services: readonly string[]): Problem {
+  const message = say(
+    'Docker refuses the stack {0} while {1} publishes {2}. Swarmscope doesn’t know whether you deploy both.',
+    stack,
+    rival,
+    ports,
+  );
+  const fix = say(
+    'If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in swarmscope.yml.',
+  );
+  return effectOf(rivalPorts, services, message, fix);
+}

@@ -1,5 +1,11 @@
 // How an imitated program says that it lacks something. A failing exit status alone would look like the real program's.
-import type { Process } from './process';
+
+/** A process that may keep notes. The type is spelt out here, because the processes' own file reports gaps too. */
+interface Process {
+  readonly argv: readonly string[];
+  stderr(text: string): void;
+  noteGap?(what: string): void;
+}
 
 /** Matches an option's name in an error, without its value. */
 const optionName = /(?<![\w-])--?[a-z\d][\w.-]*|(?<=-- ')\w/i;

@@ -5,6 +5,7 @@ import type { Micros, Simulation } from '../runtime';
 import { millisecond } from '../runtime';
 import type { Ping, Tap } from './capture';
 import type { Files } from './files';
+import { noteGap } from './gap';
 import { OverLimit } from './limit';
 import type { Machine } from './machine';
 import type { Outside } from './outside';
@@ -315,6 +316,7 @@ function brokenOff(error: unknown, process: Process): number {
   if (isBeyond && !process.turn) return 139;
   const failure = isBeyond ? 'too deep or too large for the simulation' : 'the simulation of this program failed';
   const why = isWriteError(error) ? 'write error' : failure;
+  if (!isWriteError(error)) noteGap(process);
   try {
     process.stderr(
       `${process.argv[0]}: ${limit instanceof OverLimit ? limit.message : `${why}: ${messageOf(error)}`}\n`,

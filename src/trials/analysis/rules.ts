@@ -3,11 +3,12 @@
 import { messageOf } from '../../api/errors';
 import { groupBy } from '../../formats/collections';
 import { runToCompletion } from '../../formats/steps';
+import type { CheckOptions, StackToCheck } from '../../rules/check/check';
+import { checkEachStack } from '../../rules/check/check';
+import { levelOf, withLevel } from '../../rules/codes';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
-import type { FileProblem, StackToCheck } from '../../stack/checks';
+import type { FileProblem } from '../../stack/checks';
 import { readContents } from '../../stack/checks';
-import type { CheckOptions } from '../../stack/checks/check';
-import { checkEachStack } from '../../stack/checks/check';
 import { folderOf } from '../../stack/compose/paths';
 import { repositoryOf } from '../../stack/project/disk';
 import { isIgnoredByGit } from '../../stack/project/git-ignore';
@@ -64,13 +65,8 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   if (typeof found !== 'string') {
     const results = stacks.map(({ opened, stack, written }, index) => {
       const { diagnostics = [], silenced = [] } = found[index] ?? {};
-      return {
-        opened,
-        stack,
-        written,
-        diagnostics: isGuess(opened) ? diagnostics.map(asWarning) : diagnostics,
-        silenced,
-      };
+      const problems = diagnostics.map(isGuess(opened) ? asDoubt : withLevel);
+      return { opened, stack, written, diagnostics: problems, problems, silenced };
     });
     return { stacks: results, unread: [] };
   }
@@ -89,8 +85,9 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   return { stacks: [], unread };
 }
 
-const asWarning = (finding: FileProblem): FileProblem =>
-  finding.severity === 'error' ? { ...finding, severity: 'warning' } : finding;
+/** The problems of a file that may be no stack are at most doubts. */
+const asDoubt = (finding: FileProblem): FileProblem =>
+  levelOf(finding) ? { ...finding, severity: 'warning', level: 'doubt' } : finding;
 
 /** Returns the message of an error in the steps. An error of their runner, such as a cancellation, passes. */
 function* catching<Result>(steps: Generator<void, Result>): Generator<void, Result | string> {

@@ -1,11 +1,13 @@
 // Judges a change: the base is presumed to work, so only the problems that it lacks count.
+
+import { isFileProblem } from '../../stack/checks/diagnostic';
 import type { OpenedProject } from '../../stack/project/open';
 import { roundsOf } from '../analysis/analyse';
 import type { AnalysisRequest } from '../analysis/analysis';
+import { compareSides } from '../analysis/earlier';
 import { applyRules } from '../analysis/rules';
 import { readSettings } from '../analysis/settings';
 import type { Base, Comparison } from './comparison';
-import { compareFindings } from './findings';
 import { findEarlierRound, readSides } from './sides';
 
 /** Works as `analyse` does. Both sides get the swarm, the images file and the silenced codes that the project has now. */
@@ -29,11 +31,11 @@ export async function compareWithBase(
 
   const checked = after.stacks.map((stack) => {
     const old = before.stacks.find(({ opened }) => opened === sides.earlier.get(stack.opened)?.opened);
-    const findings = compareFindings(old, stack);
-    return { ...stack, findings, diagnostics: findings.added.map(({ source }) => source) };
+    const findings = compareSides(old, stack);
+    return { ...stack, findings, problems: findings.added, diagnostics: findings.added.filter(isFileProblem) };
   });
   const list = (part: 'kept' | 'gone') =>
-    checked.flatMap(({ findings }) => findings[part]).filter(({ level }) => level);
+    checked.flatMap(({ findings }) => findings[part]).filter(({ severity }) => severity !== 'note');
   const ofRules = {
     stacks: checked,
     unread: [],
@@ -58,7 +60,7 @@ export async function compareWithBase(
     difference: {
       stackCount: sides.stacks.length + sides.unread.length + sides.stillUnread,
       olderCount: olderCount + sides.stillUnread,
-      repaired: repaired.map(({ code, message }) => ({ code, message })),
+      repaired: repaired.map(({ code, severity, message }) => ({ code, severity, message })),
       removed: sides.removed.map(({ stack }) => stack),
       assumptions,
     },

@@ -7,6 +7,7 @@ import { standIn } from '../../simulation/daemon/agent/stand-in';
 import { usualArgv } from '../../simulation/daemon/containers/configuration';
 import type { Container } from '../../simulation/daemon/containers/container';
 import { configuredPorts } from '../../simulation/daemon/containers/network/answered-ports';
+import { mainProcessOf } from '../../simulation/daemon/containers/processes/main-process';
 import { nameOfSource } from '../../simulation/daemon/images/fact-sources';
 import type { Fact } from '../../simulation/daemon/images/facts';
 import { imageFacts } from '../../simulation/daemon/images/facts';

@@ -1,6 +1,6 @@
 // Turns the results of connection tests into the doctor's findings.
 import type { Service } from '../../api';
-import type { Finding, Observation } from '../../diagnosis';
+import type { Observation, SwarmProblem } from '../../diagnosis';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
@@ -9,6 +9,7 @@ import { editFix, joinSentences } from '../../observation/fixes';
 import { stackOf } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
 import { describeBrokenConnection } from '../../rules/connections/broken-connection';
+import { failuresByService } from '../analysis/merge-running';
 import type { CauseGroup } from '../connections/causes';
 import { groupByCause } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
@@ -22,18 +23,16 @@ import {
   reasonLines,
 } from '../connections/words';
 import type { Connections, ReportedFinding } from './report';
-import type { Risk } from './risks';
-import { failuresByService } from './risks';
 
 /** Adds a warning for each cause of broken connections. The connection of a failing client goes into that client's finding. */
 export function withBrokenConnections(
-  findings: readonly Finding[],
+  findings: readonly SwarmProblem[],
   { tried: connections, quotes }: Connections,
   { services = [] }: Observation,
-): Finding[] {
+): SwarmProblem[] {
   const byName = new Map(services.map((service) => [service.Spec.Name, service]));
   const failures = failuresByService(findings);
-  const reported = new Set(findings.flatMap(({ code, services = [] }) => services.map((id) => `${code} ${id}`)));
+  const reported = new Set(findings.flatMap(({ code, serviceIDs = [] }) => serviceIDs.map((id) => `${code} ${id}`)));
   const isReported = (connection: TriedConnection) => {
     const servers = (connection.leadsTo ?? []).flatMap((name) => byName.get(name) ?? []);
     // If the server has replicas but no running task, another finding already reports that.
@@ -50,7 +49,7 @@ export function withBrokenConnections(
     connections.filter((connection) => connection.code === 'no-task' && isReported(connection)),
     failureOf,
   );
-  const explained = findings.map((finding): Finding => {
+  const explained = findings.map((finding): SwarmProblem => {
     const own = distinctBrokenConnections(byClient.get(finding) ?? []);
     const down = finding.code === 'mutual-wait' ? [] : (unserved.get(finding) ?? []);
     if (own.length + down.length === 0) return finding;
@@ -103,8 +102,9 @@ function findingOf(
       connections.map(quoteOf).find(Boolean) ?? copyNote,
     ],
     affects,
+    services: affects.map((affected) => affected.service),
     connections,
-    services: [...new Set([name, ...involved])].flatMap((other) => byName.get(other)?.ID ?? []),
+    serviceIDs: [...new Set([name, ...involved])].flatMap((other) => byName.get(other)?.ID ?? []),
     question: service && first.question,
   };
 }
@@ -116,26 +116,6 @@ function affectedLine(titles: readonly Message[]): Message {
 }
 
 const copyNote = say('This result comes from a simulated copy. No request was sent to your running services.');
-
-/** Drops the findings of `check` that a broken connection already reports. */
-export function withoutConnectionRisks(risks: readonly Risk[], connections: readonly TriedConnection[]): Risk[] {
-  const broken = groupBy(
-    connections.filter(({ result }) => result === 'fails'),
-    ({ service }) => service,
-  );
-  // A broken connection also covers check's `unknown-name` for the same host, which the copy may resolve because it
-  // contains all stacks.
-  const shows = (connection: TriedConnection, { code, host }: Risk) =>
-    connection.kind === 'reference'
-      ? [...connectionCodes(connection), 'unknown-name'].includes(code) && host === connection.host
-      : connectionCodes(connection).includes(code);
-  const faults = new Set(
-    connections.flatMap(({ result, fault }) => (result === 'fails' && fault ? `${fault.kind} ${fault.service}` : [])),
-  );
-  const isShown = (risk: Risk) =>
-    faults.has(`${risk.code} ${risk.name}`) || broken.get(risk.name)?.some((connection) => shows(connection, risk));
-  return risks.filter((risk) => !isShown(risk));
-}
 
 /** Returns one line for each reason why connections weren't checked, and for each doubt that a partial result names. */
 export function uncheckedConnections(connections: readonly TriedConnection[]): Message[] {

@@ -1,25 +1,29 @@
 import { describe, expect, it } from 'vitest';
 import type { ServiceSpec } from '../../api';
-import type { Finding } from '../../diagnosis';
+import type { SwarmProblem } from '../../diagnosis';
 import { english, say } from '../../formats/message';
 import { aboutService } from '../../observation/finding';
+import { mergeRunningMistakes } from '../analysis/merge-running';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import { managerWith, serviceOf } from '../connections/manager/testing/facts';
+import { doctorText } from '../report/testing/drawn';
 import { broken, gate } from '../report/testing/plans';
 import { completeWaitReport } from './after-wait';
-import { withBrokenConnections, withoutConnectionRisks } from './broken';
-import { reportText } from './formats';
+import { withBrokenConnections } from './broken';
 import { withRivals } from './repair-scope';
 import type { Report } from './report';
 import { applyGate, reportOf } from './report';
-import type { Risk } from './risks';
 
-const finding = (code: Finding['code'], name: string, severity: Finding['severity'] = 'warning'): Finding => ({
+const finding = (
+  code: SwarmProblem['code'],
+  name: string,
+  severity: SwarmProblem['severity'] = 'warning',
+): SwarmProblem => ({
   code,
   severity,
   subject: aboutService(serviceOf(name)),
-  services: [name],
+  serviceIDs: [name],
   message: say('{0} has a problem.', name),
   evidence: [],
   fix: say('Solve it.'),
@@ -27,7 +31,7 @@ const finding = (code: Finding['code'], name: string, severity: Finding['severit
 
 describe('broken connections', () => {
   const services = ['shop_web', 'shop_db', 'gate'].map((name) => serviceOf(name));
-  const found = (tried: readonly TriedConnection[], known: readonly Finding[] = [], quotes = new Map()) =>
+  const found = (tried: readonly TriedConnection[], known: readonly SwarmProblem[] = [], quotes = new Map()) =>
     withBrokenConnections(known, { tried, quotes }, { now: 0, services });
   const fault = { kind: 'old-client', service: 'gate' } as const;
   const question = { from: 'shop_web', name: 'db' };
@@ -68,13 +72,14 @@ describe('broken connections', () => {
   });
 
   it("replace check's finding about the service at fault, but only if they fail", () => {
-    const risks = [
-      { code: 'old-client', name: 'gate' },
-      { code: 'old-client', name: 'other' },
-    ] as Risk[];
-    const one = broken('shop_web', 'db', { fault });
-    expect(withoutConnectionRisks(risks, [one])).toEqual(risks.slice(1));
-    expect(withoutConnectionRisks(risks, [{ ...one, result: 'not checked' }])).toEqual(risks);
+    const mistakes = ['gate', 'other'].map(
+      (name) => ({ code: 'old-client', severity: 'warning', services: [name], message: say('') }) as const,
+    );
+    const one = broken('shop_web', 'db', { kind: 'route', fault });
+    const left = (tried: TriedConnection) =>
+      mergeRunningMistakes([], mistakes, [tried], []).flatMap(({ services }) => services);
+    expect(left(one)).toEqual(['other']);
+    expect(left({ ...one, result: 'not checked' })).toEqual(['gate', 'other']);
   });
 });
 
@@ -86,7 +91,7 @@ describe('the report of a wait with steady tasks', () => {
     findings: [],
     unchecked: [basis],
   };
-  const examined = (harms: Finding[], isComplete = true, findings: Finding[] = []) =>
+  const examined = (harms: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
     completeWaitReport({ ...steady, findings }, [], {
       harms,
       requests: [],
@@ -97,9 +102,9 @@ describe('the report of a wait with steady tasks', () => {
   const harm = finding('old-task', 'shop_web');
 
   it('says "well" only after a whole examination without harm', () => {
-    expect(reportText(examined([]))).toMatch(/^It is well/);
-    expect(reportText(examined([harm]))).toMatch(/^The tasks of shop are steady after 30s, but the stack doesn't work/);
-    expect(reportText(examined([], false))).toMatch(/but the rest couldn't be examined/);
+    expect(doctorText(examined([]))).toMatch(/^It is well/);
+    expect(doctorText(examined([harm]))).toMatch(/^The tasks of shop are steady after 30s, but the stack doesn't work/);
+    expect(doctorText(examined([], false))).toMatch(/but the rest couldn't be examined/);
   });
 
   it('has each harm once, as a warning', () => {
@@ -123,7 +128,7 @@ describe('the report of a wait with steady tasks', () => {
   });
 
   it('prints the command of a fix on a line of its own', () => {
-    expect(reportText({ ...steady, findings: [{ ...harm, command: 'docker stop a' }] })).toContain(
+    expect(doctorText({ ...steady, findings: [{ ...harm, command: 'docker stop a' }] })).toContain(
       'Solve it.\n    docker stop a\n',
     );
   });

@@ -1,38 +1,38 @@
 import type { Service } from '../../api';
-import type { Diagnosis, Finding, Observation } from '../../diagnosis';
+import type { Diagnosis, SwarmProblem } from '../../diagnosis';
 import { diagnose, mergeByCause } from '../../diagnosis/diagnose';
 import type { Matrix, ProbeResult } from '../../diagnosis/probe/probe';
 import { latestChange } from '../../diagnosis/read';
-import { probeLabel } from '../../diagnosis/rules/leftovers';
+import { runReportRules } from '../../diagnosis/run-rules';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
 import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../observation/finding';
 import { attachmentsOf, byID, stackOf } from '../../observation/observation';
+import { probeLabel } from '../../observation/probed';
 import type { Gate } from '../../problems/gate';
 import { idleAcceptances, isBlocking } from '../../problems/gate';
-import { codesMeantBy } from '../../rules/codes';
+import type { Problem } from '../../problems/problem';
+import { codesMeantBy, withLevel } from '../../rules/codes';
+import type { ExaminedSwarm, ReportScope } from '../../rules/in-swarm';
 import { describeProbeFailed } from '../../rules/unchecked/probe-failed';
 import { describeWhatIfFailed } from '../../rules/unchecked/what-if-failed';
 import type { ClusterView } from '../../stack/checks';
-import { runningTextsOn, usesName } from '../../stack/checks/discovery/name-users';
+import type { OpenedProject } from '../../stack/project/open';
+import type { AnalysisRequest } from '../analysis/analysis';
+import { failuresByService, mergeRunningMistakes } from '../analysis/merge-running';
+import { readSilences } from '../analysis/project-silences';
+import { checkRunningSpecs, runningStacks } from '../analysis/running';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
-import { problemOfFinding } from '../problems/of-findings';
-import { uncheckedConnections, withBrokenConnections, withoutConnectionRisks } from './broken';
-import { movedFromData } from './moved';
-import { withMutualWaits } from './mutual-wait';
-import type { Risk } from './risks';
-import { runningSpecRisks, runningStacks, withRisks } from './risks';
-import { findSplitVolumes, splitDatabases } from './split-data';
-import { stoppedProxies } from './stopped-proxy';
+import { uncheckedConnections, withBrokenConnections } from './broken';
+import { findEdgeProxies, readDeclaredWaits } from './report-scope';
 import type { PowerLoss, WhatIf } from './what-if';
 
 /** A finding with its parts, each of which a comment in a stack file can silence. */
-export interface ReportedFinding extends Finding {
+export interface ReportedFinding extends SwarmProblem {
   readonly connections?: readonly TriedConnection[];
-  readonly serviceNames?: readonly string[];
 }
 
 export interface Report extends Diagnosis {
@@ -55,9 +55,6 @@ export interface Report extends Diagnosis {
   readonly whatIf?: readonly PowerLoss[];
   readonly probe?: Matrix;
 }
-
-/** An observation with the objects that only the report needs. */
-export type ExaminedSwarm = Observation & Pick<ClusterView, 'configs' | 'volumes' | 'onManager' | 'images'>;
 
 /** The results of a swarm's connections on a copy, or the reason why there are none. */
 export interface Connections extends Partial<LogEvidence> {
@@ -89,24 +86,18 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
   const diagnosis = diagnose(swarm, stackServiceFilter(stack));
-  let findings = [
-    ...diagnosis.findings.map((finding) => asNoteIfUnused(finding, swarm, tried)),
-    ...stoppedProxies(swarm, services ?? []),
-    ...movedFromData(swarm, services ?? []),
-    ...findSplitVolumes(swarm, services ?? []),
-    ...splitDatabases(swarm, services ?? []),
-  ];
   const open = [
     ...(failure ? [failure] : uncheckedConnections(tried)),
     ...unreadOnManager(swarm, services ?? []),
     ...unread,
   ];
   const unchecked = [...diagnosis.unchecked, ...open];
-  let risks: Risk[] = [];
+  let mistakes: Problem[] = [];
+  let awaitedBy: ReportScope['awaitedBy'];
   try {
     const stacks = services && networks ? runningStacks(swarm, services) : [];
-    findings = withMutualWaits(findings, swarm, stacks);
-    risks = withoutConnectionRisks(runningSpecRisks(swarm, stacks), tried);
+    mistakes = checkRunningSpecs(swarm, stacks);
+    if (stacks.length > 0) awaitedBy = readDeclaredWaits(swarm, stacks);
   } catch (error) {
     // A spec that no stack file can express must not abort the diagnosis.
     const reason = shownText((error as Error).message);
@@ -130,12 +121,24 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
       ),
     ),
   );
+  const findings = runReportRules(diagnosis.findings, swarm, {
+    services: services ?? [],
+    tried,
+    proxies: findEdgeProxies(swarm),
+    failures: failuresByService(diagnosis.findings),
+    awaitedBy,
+  });
   const examined = nodes &&
     services &&
     networks &&
     tasks && { nodes: nodes.length, services: services.length, networks: networks.length };
   return {
-    findings: withRisks(withBrokenConnections(findings, connections, swarm), risks).sort(bySeverity),
+    findings: mergeRunningMistakes(
+      withBrokenConnections(findings, connections, swarm),
+      mistakes,
+      tried,
+      swarm.services ?? [],
+    ).sort(bySeverity),
     unchecked,
     examined,
     connections: {
@@ -158,29 +161,34 @@ function unreadOnManager({ onManager, services: all }: ExaminedSwarm, services: 
   return onManager.unread.filter(({ owner }) => isNear(byID(all, owner))).map(({ why }) => why);
 }
 
-/** Turns an ambiguous name into a note if no service on its network uses it. */
-function asNoteIfUnused(finding: Finding, swarm: ExaminedSwarm, tried: readonly TriedConnection[]): Finding {
-  const { code, host, subject } = finding;
-  if (code !== 'ambiguous-name' || host === undefined) return finding;
-
-  const isUsed =
-    tried.some((connection) => connection.code === code && connection.host === host) ||
-    usesName(runningTextsOn(swarm, subject.name), host, subject.name);
-  return isUsed ? finding : { ...finding, severity: 'note' };
-}
-
 /** Leaves out the findings with these codes, in any tool's spelling, and says how many they were. */
 export function withoutIgnored(report: Report, spellings: readonly string[], { keepsErrors = false } = {}): Report {
   const codes = new Set(spellings.flatMap(codesMeantBy));
-  const isIgnored = ({ code, otherCodes = [], severity }: Finding) =>
+  const isIgnored = ({ code, otherCodes = [], severity }: SwarmProblem) =>
     [code, ...otherCodes].some((own) => codes.has(own)) && !(keepsErrors && severity === 'error');
 
   return hideFindings(report, isIgnored, (count) => say('Number of findings that --ignore hides: {0}.', count));
 }
 
+export async function dropSilenced(
+  report: Report,
+  isSilenced: (finding: ReportedFinding) => Promise<boolean>,
+): Promise<Report> {
+  const silenced = await Promise.all(report.findings.map(isSilenced));
+  return hideFindings(
+    report,
+    (_, index) => silenced[index] === true,
+    (count) => say('Number of findings that the project silences: {0}.', count),
+  );
+}
+
+/** Takes both steps in one call, for a caller in another thread. */
+export const silenceReport = async (report: Report, opened: OpenedProject, request: AnalysisRequest): Promise<Report> =>
+  dropSilenced(report, await readSilences(opened, request));
+
 export function hideFindings(
   report: Report,
-  isHidden: (finding: Finding, index: number) => boolean,
+  isHidden: (finding: SwarmProblem, index: number) => boolean,
   describe: (count: number) => Message,
 ): Report {
   const findings = report.findings.filter((finding, index) => !isHidden(finding, index));
@@ -190,20 +198,17 @@ export function hideFindings(
 
 /** Returns the report in which just the findings that the gate stops are errors, and the acceptances that match nothing. */
 export function applyGate(report: Report, gate: Gate, stack: string | undefined) {
-  const judged = report.findings.map((finding) => ({ finding, problem: problemOfFinding(finding, stack) }));
+  const judged = report.findings.map((finding) => ({ ...withLevel(finding), stack }));
   const findings = judged.map(
-    ({ finding, problem }): Finding =>
-      problem.level ? { ...finding, severity: isBlocking(problem, gate) ? 'error' : 'warning' } : finding,
+    (finding): SwarmProblem =>
+      finding.severity === 'note' ? finding : { ...finding, severity: isBlocking(finding, gate) ? 'error' : 'warning' },
   );
 
   const passes = findings.every(({ severity }) => severity !== 'error');
   const unchecked = report.unchecked.filter((line) => passes || line !== report.steady?.basis);
   return {
     report: { ...report, findings: findings.sort(bySeverity), unchecked },
-    idle: idleAcceptances(
-      judged.map(({ problem }) => problem),
-      gate,
-    ),
+    idle: idleAcceptances(judged, gate),
   };
 }
 

@@ -3,16 +3,17 @@
 import type { ContainerSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
+import type { Evidence, TrialService } from '../../stack/change/changed-service';
+import { uncertainSettings } from '../../stack/change/fields';
 import { shortName } from '../../stack/convert/namespace';
 import { imageDefinitionOf } from '../complete/fitting/assumed-images';
 import { unknownHost } from '../complete/fitting/neighbours';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { Doubt } from './doubts';
+import type { ChangeContext } from './context';
 import { specificDoubt } from './doubts';
-import type { ChangeContext, Evidence, TrialService } from './evidence';
-import { uncertainSettings } from './fields';
 import { inventionBehind, unlistedProgram, unseenFileBehind } from './inventions/blame';
 import { inventionsOf } from './inventions/inventions';
 import { unknownRefuser } from './inventions/refused-peer';
@@ -27,7 +28,7 @@ export interface Guess {
   /** The outcome that the copy should force for the service's tasks. */
   readonly kind: 'starts' | 'healthy' | 'runs';
   readonly waives?: NodeSetting;
-  readonly doubt?: Doubt;
+  readonly doubt?: Problem;
   readonly warning?: Message;
 }
 

@@ -12,8 +12,9 @@ import { readSettings } from '../../../trials/analysis/settings';
 import { compareWithBase } from '../../../trials/compare/compare';
 import type { Difference } from '../../../trials/compare/comparison';
 import { assumedLines } from '../../../trials/complete/fitting/assumption';
-import type { Plan } from '../../../trials/plan/plan';
-import { wordsFor } from '../../../trials/run/change/result';
+import { wordsFor } from '../../../trials/plan/context';
+import type { JudgedPlan } from '../../../trials/plan/plan';
+import { emptyPlan } from '../../../trials/plan/plan';
 import { openCommit } from './git';
 import type { EditorInputs, EditorStack } from './request';
 import { requestFor, withoutDescribedSwarm } from './request';
@@ -25,7 +26,7 @@ export interface ComparedCommit extends Difference {
 /** Plans the first stack, with the others as its neighbours. Throws if its files or the commit can't be read. */
 export async function planAgainstCommit(
   inputs: EditorInputs & { readonly base: string },
-): Promise<{ readonly plan: Plan; readonly compared: ComparedCommit }> {
+): Promise<{ readonly plan: JudgedPlan; readonly compared: ComparedCommit }> {
   const { sources, base, read } = inputs;
   const own = sources[0]!;
   const { commit, disk } = await openCommit(folderOf(own.files[0] ?? ''), base).catch((error: unknown) => {
@@ -34,8 +35,8 @@ export async function planAgainstCommit(
 
   // The user has chosen the commit in place of the project's snapshot.
   const hasSnapshot = (await readSettings(own.project, requestFor(inputs)[1])).cluster?.tasks;
-  const [{ stacks: all }, request] = requestFor(hasSnapshot ? withoutDescribedSwarm(inputs) : inputs);
-  const opened = { stacks: all.slice(0, 1), neighbours: all.slice(1), folders: [] };
+  const [all, request] = requestFor(hasSnapshot ? withoutDescribedSwarm(inputs) : inputs);
+  const opened = { ...all, stacks: all.stacks.slice(0, 1), neighbours: [...all.stacks.slice(1), ...all.neighbours] };
 
   const variablesOf = ({ files }: OpenedStack) =>
     readEarlierVariables(sources.find((source) => source.files[0] === files[0]) ?? own, read, disk.read);
@@ -43,15 +44,7 @@ export async function planAgainstCommit(
   const { stacks, unread, difference } = await compareWithBase(opened, request, { files, mounts: disk.mounts });
   if (unread[0]) throw new Error(unread[0].error);
 
-  const unchanged = {
-    stack: own.stack,
-    objects: [],
-    rollouts: [],
-    pending: [],
-    lostNames: [],
-    doubts: [],
-    settledAt: 0,
-  };
+  const unchanged = { ...emptyPlan(own.stack), settledAt: 0 };
   const { assumptions } = difference;
   return {
     plan: { ...(stacks[0]?.plan ?? unchanged), assumptions, assumed: assumedLines(assumptions) },

@@ -1,9 +1,11 @@
 // Names the directives of nginx on a trial request's way that the simulation doesn't understand.
+
 import { nginxFormsOf } from '../../../../formats/proxies/nginx/table';
 import { understoodByNginx, understoodInNginxUpstream } from '../../../../formats/proxies/nginx/understood';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
 import { readLocation } from './locations';
+import { isPortableRegex } from './regex';
 import type { Scope } from './request';
 
 const dockerResolver = /^(?:127\.0\.0\.11(?::53)?|\w+=.*)$/;

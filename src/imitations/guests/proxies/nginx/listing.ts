@@ -1,4 +1,5 @@
 // Lists nginx's routes for the connection checks: each `proxy_pass` or similar directive is one.
+
 import { inFile } from '../../../../formats/place';
 import type { ProxyRoute, RouteRequest } from '../../../../simulation/daemon/proxy-routes';
 import { anyWord } from '../../../../simulation/daemon/proxy-routes';
@@ -9,6 +10,8 @@ import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
 import { isOpenTo, portsOf } from './listen';
 import { readLocation } from './locations';
+import { findMappedServers } from './mapped-servers';
+import { nginxRegex } from './regex';
 import type { Upstreams } from './upstreams';
 
 const passDirective = /^(?:proxy|fastcgi|grpc|scgi|uwsgi)_pass$/;

@@ -19,6 +19,7 @@ import { nginxRoutes, routeName } from './listing';
 import { locationOf, runRewrites } from './locations';
 import { logAnswer, logError } from './log';
 import { checkHttp, unknownVariables } from './mistakes';
+import { nginxRegex } from './regex';
 import type { Question, Scope } from './request';
 import { directiveArguments, expandNginxVariables, inheritedDirectives, storeCaptures } from './request';
 import { fixedPages, nginxHeaderNames, nginxStatusPage, plainRequest, withHeaders } from './response';

@@ -10,6 +10,7 @@ import { seededRandomNumbers } from '../../../../simulation/unix/programs/chance
 import { askedHost } from '../../common/site';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
+import { lookUpInMap } from './map';
 
 /** Nested blocks of directives, innermost first. */
 export type Scope = readonly (readonly Directive[])[];

@@ -16,6 +16,7 @@ import {
 } from '../../../../simulation/unix/programs/network/connection';
 import { passedHeaders } from '../../common/forward';
 import { WeightedRoundRobin } from '../../common/round-robin';
+import { askedHost } from '../../common/site';
 import { KeepAlive, noteCachedAddress } from '../../common/upstreams';
 import { noteEnd, noteUnknown } from '../trial/visits';
 import type { Directive } from './conf';
@@ -25,6 +26,7 @@ import { keepAliveTerms, keepsAlive } from './keep-alive';
 import { isDockerResolver, unknownInUpstream } from './known';
 import { readLocation } from './locations';
 import { logError, refuseUrl } from './log';
+import { findPassTarget } from './pass-target';
 import type { Question, Scope } from './request';
 import { directiveArguments, expandNginxVariables, inheritedDirectives, noteUpstream } from './request';
 import type { PassPlace } from './resolver-advice';

@@ -1,5 +1,8 @@
 // Names the settings of Traefik on a trial request's way that the simulation doesn't understand.
+
 import { findClashingOptions, understoodByTraefik as lists } from '../../../../formats/proxies/traefik/understood';
+import type { Router, Routes } from './routes';
+import { withProviderSuffix } from './routes';
 import type { Options, Setup } from './setup';
 
 const pluginSettings = /(?<=^plugin\.[^.]+)\..*/;

@@ -22,7 +22,7 @@ import { askedHost } from '../../common/site';
 import type { Listener } from '../trial/requests';
 import { noteUnknown } from '../trial/visits';
 import { servicesWithContainerLabels } from './containers';
-import { unknownOptions, unknownStaticOptions, withoutProvider } from './known';
+import { unknownOptions, unknownStaticOptions, unknownTlsOptions, withoutProvider } from './known';
 import { replaced } from './middlewares';
 import { expandChains, mayExist, routerError } from './router-errors';
 import type { Protocol, Router, Routes } from './routes';
