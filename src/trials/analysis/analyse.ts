@@ -2,6 +2,7 @@
 import { groupBy } from '../../formats/collections';
 import type { OpenedProject } from '../../stack/project/open';
 import type { Analysis, AnalysisRequest } from './analysis';
+import { confineToRepository } from './node-paths';
 import type { ReadStack } from './read-stacks';
 import { readStacks } from './read-stacks';
 import type { Round } from './rules';
@@ -15,7 +16,7 @@ export async function analyse(opened: OpenedProject, request: AnalysisRequest): 
   const rounds = roundsOf(read.stacks, read.neighbours);
 
   // The trial loads the simulation, which `check` must not wait for.
-  const { trial } = request;
+  const trial = request.trial && (await confineToRepository(request.trial, opened, settings));
   const result = trial
     ? await (await import('./trial')).tryRounds(rounds, read.absent, { ...settings, trial })
     : await applyRules(rounds, request);

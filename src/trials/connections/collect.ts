@@ -160,6 +160,7 @@ function upstreamsOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
         host: copy.ownerOf(server.host) ?? server.host,
         port: server.port,
         routeID: route.id,
+        ...(server.forHosts && { site: server.forHosts[0] }),
         detail: { upstream: { proxy, route, server } },
       }));
   });

@@ -86,7 +86,7 @@ export function compareConnections(
     const worked = earlier?.result === 'works' && !isAssumed(tried) ? earlier : undefined;
     const before = isAssumed(tried) ? 'not checked' : resultBefore(earlier, tried, old.copy, now.copy);
     const connection = before ? { ...tried, before } : tried;
-    const change = worked ? changeOfWorking(worked, connection, old.copy, now.copy) : newlyBroken(connection);
+    const change = worked ? changeOfWorking(worked, connection, old.copy, now.copy) : changeOfNew(earlier, connection);
 
     // The tasks of other stacks may come and go by themselves, and the limit may cut their list elsewhere.
     const isTouched = worked && change && tried.code !== 'no-task' && tried.code !== 'too-many';
@@ -169,6 +169,15 @@ function changeOf(kind: Change['kind'], connection: TriedConnection, message = c
 const newlyBroken = (connection: TriedConnection): Change | undefined =>
   connection.result === 'fails' && connection.before !== 'fails' ? changeOf('broken', connection) : undefined;
 
+/** Two sources that disagree about a port are a doubt, even if nothing shows that the connection has ever worked. */
+function disputedPort(earlier: TriedConnection | undefined, tried: TriedConnection): Change | undefined {
+  const isNew = tried.code === otherPort.code && earlier?.code !== otherPort.code;
+  return isNew ? { ...changeOf('mismatched', tried), level: 'doubt' } : undefined;
+}
+
+const changeOfNew = (earlier: TriedConnection | undefined, tried: TriedConnection): Change | undefined =>
+  newlyBroken(tried) ?? disputedPort(earlier, tried);
+
 function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: CopyView, now: CopyView) {
   const title = [connectionTitle(tried)];
   const former = serversOf(earlier);
@@ -206,8 +215,8 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
     return changeOf('redirected', tried, say('{0} reaches {1} instead of {2}.', title, serversOf(tried), former));
   }
 
-  const shifted = shiftedPort(earlier, tried, old, now);
-  if (shifted) return shifted;
+  const ofPort = shiftedPort(earlier, tried, old, now) ?? disputedPort(earlier, tried);
+  if (ofPort) return ofPort;
 
   if (!tried.isPartial || earlier.isPartial) return undefined;
 

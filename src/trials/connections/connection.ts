@@ -21,6 +21,8 @@ export interface Connection {
   readonly router?: string | undefined;
   /** Tells apart the routes in a proxy's files. Set only for an upstream. */
   readonly routeID?: string | undefined;
+  /** The host name for which a proxy chooses an upstream, if that doesn't serve its whole route. */
+  readonly site?: string | undefined;
 }
 
 /** One step of a connection: the address that was asked for, and the service that has it, if one does. */

@@ -148,7 +148,7 @@ describe('a password', () => {
 
   it('and a host that come from example values fail nothing', async () => {
     const { trial, deploy } = await openSwarm();
-    const examples = ['made-up', 'https://made.example.com'].map((value) => ({ value, what: say('a variable') }));
+    const examples = ['made-up', 'https://made.example.com'].map((value) => ({ value, path: [], what: say('a variable') }));
     const compare = await compareAroundChange(trial, undefined, undefined, () => examples);
     await deploy({
       cache,

@@ -114,7 +114,7 @@ describe('the port of a known server', () => {
 
 describe('the port 80 of an own image', () => {
   it.each<[string, string, Server]>([
-    ['a health check on that port', 'partly read-images', { image: 'acme/other', ...checking(80) }],
+    ['a health check on that port', 'works', { image: 'acme/other', ...checking(80) }],
     ['a health check on another port', 'partly other-port', { image: 'acme/other', ...checking(81) }],
     ['a record without ports', 'partly', { image: 'acme/bare:1' }],
     ['the record of another tag', 'partly unknown-port read-images', { image: 'acme/web:2' }],

@@ -85,14 +85,18 @@ export function hasUnknownSetup(container: Container): boolean {
   return paths.some((path) => settingsPlace.test(path) || named.includes(path));
 }
 
-/** Returns true if a file that the copy lacks may choose the port of a container's server. */
+function isKnownServer({ definition }: Container): boolean {
+  const { family, ports } = imageFacts(definition);
+  return family !== undefined || ports?.source.kind === 'catalogue';
+}
+
+/** Returns true if a container's server is known, and a file that the copy lacks may choose its port. */
 export const hasUnreadSettings = (container: Container): boolean =>
-  unknownPaths(container).some((path) => maySetPort(container, path));
+  isKnownServer(container) && unknownPaths(container).some((path) => maySetPort(container, path));
 
 /** Returns true if a container's server is known, and a file that the copy has may take it off a port. */
 export function hasMovingSettings(container: Container, port: number): boolean {
-  const { family, ports } = imageFacts(container.definition);
-  if (!family && ports?.source.kind !== 'catalogue') return false;
+  if (!isKnownServer(container)) return false;
 
   // The imitation of a proxy reads its files, so only a proxy with unread ones gets here.
   return isProxy(container) ? portSettingsOf(container).some(movesOff(container, port)) : mayMovePort(container, port);

@@ -41,6 +41,7 @@ export function connectionTitle({
   targetPort = 0,
   portCount = 1,
   router = '',
+  site,
   declaredIn,
 }: Connection): Message {
   if (kind === 'route') return say('Route {0} → {1}', router, service);
@@ -48,7 +49,11 @@ export function connectionTitle({
   const range = (first: number) => (portCount > 1 ? `${first}-${first + portCount - 1}` : first);
   if (kind === 'port') return say('Published port {0} → {1}:{2}', port ? range(port) : '*', service, range(targetPort));
 
-  return say('{0} → {1} ({2})', service, port === undefined ? host : `${host}:${port}`, placeText(declaredIn));
+  const address = port === undefined ? host : `${host}:${port}`;
+  // The line of a `proxy_pass` with a variable doesn't say which site it serves.
+  if (site !== undefined) return say('Route {0} → {1} ({2})', site, address, placeText(declaredIn));
+
+  return say('{0} → {1} ({2})', service, address, placeText(declaredIn));
 }
 
 /** Returns a connection's title with the cause of its result. */

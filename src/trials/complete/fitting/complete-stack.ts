@@ -57,6 +57,8 @@ export interface CompleteStack {
   /** The missing files that Git ignores, and that have a stand-in. */
   readonly ignoredFiles: readonly string[];
   readonly assumptions: readonly Assumption[];
+  /** The mounted paths that have the repository's own files, and so no data. */
+  readonly trackedMounts?: readonly string[];
   /** What the repository's Dockerfiles say about the stack's images. */
   readonly imageRecords?: readonly ImageRecord[] | undefined;
 }

@@ -19,6 +19,8 @@ const dataPlace = /^\/var\/(?:lib|log|cache)\/|\/(?:data|db|logs?|cache|backups?
 /** Matches the folders whose files aren't deployed as they are. */
 const undeployedFolder = /^(?:templates?|examples?|samples?|tests?|fixtures|docs?|archived?|old|backup.*)$/i;
 const notice = /^\.|\.md$/i;
+/** Matches the files that keep a folder for untracked data in Git. */
+const keepsFolder = /^\.(?:gitignore|gitkeep|keep)$/;
 const versionEnding = /[._-](?:v?\d+|[\da-f]{7,})$/;
 const fileEnding = /\.\w+$/;
 
@@ -54,6 +56,14 @@ export class RepositoryFiles {
     const inner = [...folders].filter((folder) => folder.length > this.repository.root.length);
     this.#knownNames = groupBy([...this.#files, ...inner], baseName);
     return this.#knownNames;
+  }
+
+  /** Returns true for a file of the repository, or a folder with such files and no sign that a server fills it. */
+  isTracked(path: string): boolean {
+    if (!this.#byName.get(baseName(path))?.includes(path)) return false;
+
+    const { files = [] } = this.repository;
+    return !files.some((file) => keepsFolder.test(baseName(file)) && isInFolder(path, file));
   }
 
   /** Returns the copy of a path or config that the project file states. */
@@ -162,8 +172,16 @@ export function withRepositoryFiles<Stack extends CompleteStack>(
   return {
     ...stack,
     assumptions: [...assumptions, ...stack.assumptions],
+    trackedMounts: findTrackedMounts(config, repository),
     loaded: { ...loaded, config: { ...config, services, configs } },
   };
+}
+
+function findTrackedMounts({ services }: ComposeConfig, repository: RepositoryFiles): string[] {
+  return Object.values(services)
+    .flatMap(({ volumes = [] }) => volumes)
+    .filter(({ type, target = '' }) => type === 'bind' && !dataPlace.test(target))
+    .flatMap(({ source = '' }) => (repository.isTracked(source) ? source : []));
 }
 
 function copiesOfMounts(

@@ -74,7 +74,7 @@ it.each<[string, string, object, Record<string, string>?]>([
     'health-check',
     { image: 'acme/web', ...checks('curl -x socks5://a b 2>/dev/null') },
   ],
-  ['an option that our sed lacks', 'program', script('echo a | sed s/a/b/M 2>/dev/null')],
+  ['an option that our find lacks', 'program', script('find /tmp -context a 2>/dev/null')],
   ['a word that no curl accepts', 'fails', { image: 'acme/web', ...checks('curl "-f http://localhost"') }],
   [
     'no first account, and data on the nodes',
