@@ -3,6 +3,9 @@
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import { closestSpelling } from '../../formats/spelling';
+import { labelsOf } from './roles';
 import { shortList } from '../../observation/finding';
 import type { Cause } from '../../rules/cause';
 import { copiedRouter } from '../../rules/routes/copied-router';
@@ -12,7 +15,7 @@ import { unknownEntryPoint } from '../../rules/routes/unknown-entry-point';
 import type { DroppedRoute } from '../../simulation/daemon/proxy-routes';
 import type { Fault, Outcome, Subject } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';
-import { fails } from './outcomes';
+import { fails, notChecked } from './outcomes';
 
 const refuses = (cause: Message, fix: Message, subject: Subject, fault?: Fault): Outcome => ({
   ...fails('proxy-error', cause, fix, subject),
@@ -69,6 +72,20 @@ const errors = {
   noVirtualIP: /dnsrr endpoint-mode not supported/,
 };
 
+const labelledName = /^(.+)@(?:docker|swarm)$/;
+
+/** An invented swarm runs only the project's stacks. A name that is close to one of their services is a slip. */
+function mayBeOfOtherStack(copy: CopyView, error: string, missing: string): boolean {
+  const [, name] = labelledName.exec(missing) ?? [];
+  if (name === undefined || !copy.isFromFiles || !error.startsWith('the service')) return false;
+
+  const known = [...copy.services.values()].flatMap((service) => [
+    ...service.Spec.Name.split('_'),
+    ...readTraefikLabels(labelsOf(service)).map((label) => label.name),
+  ]);
+  return !known.includes(name) && closestSpelling(name, known) === undefined;
+}
+
 const position = /\bline \d+|\d+:\d+/g;
 
 function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: ListedRoute, error: string): Outcome {
@@ -115,6 +132,10 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
 
   const [, missing] = errors.missingName.exec(error) ?? [];
   if (missing) {
+    if (route.owner === undefined && mayBeOfOtherStack(copy, error, missing)) {
+      return notChecked(say('No stack in these files defines {0}. A stack from elsewhere may define it.', missing));
+    }
+
     const fix = say('Define {0}, or correct its name or its provider in the routers that use it.', missing);
     return because(unknownTraefikName, refuses(cause, fix, { name: missing }, { kind: 'definition' }));
   }

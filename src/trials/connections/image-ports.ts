@@ -51,7 +51,7 @@ export function judgePortBySources(copy: CopyView, target: RunningTask, port: nu
     // EXPOSE can be stale, so another port is only a doubt.
     if (!mentionsPort(container, port) && !hasUnreadSettings(container))
       return otherPort(mismatch(service, port, exposed), service, exposed.value);
-  } else if (checked.length > 0 && !mentionsPort(container, port) && !isNamedTwice(sources, port)) {
+  } else if (checked.length > 0 && !mentionsPort(container, port) && !mayBeFurtherPort(container, sources, port)) {
     const ports = checked.join(', ');
     const cause = say('The connection uses port {0}, but the health check of {1} uses {2}.', port, service, ports);
     return otherPort(cause, service, checked);
@@ -77,6 +77,13 @@ export function judgePortBySources(copy: CopyView, target: RunningTask, port: nu
   if (!isOtherTag || exposed.value.includes(port) || mentionsPort(container, port)) return open;
 
   return { ...open, code: 'unknown-port', cause: mismatch(service, port, exposed) };
+}
+
+/** Returns true if a server seems to have several ports, so that its health check on another one contradicts nothing. */
+function mayBeFurtherPort({ definition }: Container, sources: PortSources, port: number): boolean {
+  const inside = new Set(sources.published.map((published) => published.inside));
+  const isOfImage = imageFacts(definition).ports?.value.includes(port) ?? false;
+  return isOfImage || isNamedTwice(sources, port) || (inside.has(port) && inside.size > 1);
 }
 
 /** Returns true if a published port and a route's label agree. */

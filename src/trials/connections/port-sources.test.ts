@@ -31,6 +31,7 @@ it.each<[string, string, object]>([
   ['another published port', 'partly', { ports: ['2222:22'] }],
   ['a port that only the nodes have', 'partly other-port', { ports: ['3000:8000'] }],
   ['another variable', 'partly other-port', { environment: { PORT: 4000 }, ports: ['3000:3000'] }],
+  ['another health check, and several published ports', 'partly', { ...checking(4000), ports: ['1:3000', '2:22'] }],
   ['another health check', 'partly other-port', checking(4000)],
   ['a health check of a server on loopback', 'partly', { ...checking(3000), environment: { HOST: '127.0.0.1' } }],
   ['a usual port and a flag', 'works', { image: 'grafana/grafana', command: '--packaging=docker' }],

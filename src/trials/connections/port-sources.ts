@@ -1,4 +1,5 @@
 // Lists the ports that a service's own settings name for its server.
+import type { Service } from '../../api';
 import { readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import type { Container } from '../../simulation/daemon/containers/container';
 import { configuredPorts } from '../../simulation/daemon/containers/network/answered-ports';
@@ -22,8 +23,10 @@ export interface PortSources {
 const ownAddress =
   /(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])[: ](\d{2,5})\b|http:\/\/(?:localhost|127\.0\.0\.1)(?![:\w.])/g;
 
-function checkedPorts({ config }: Container): number[] {
-  const addresses = [...(config.Healthcheck?.Test ?? []).join(' ').matchAll(ownAddress)];
+/** The spec comes first, because a stand-in has a health check of its own. */
+function checkedPorts({ Spec }: Service, { config }: Container): number[] {
+  const test = Spec.TaskTemplate.ContainerSpec?.Healthcheck?.Test ?? config.Healthcheck?.Test ?? [];
+  const addresses = [...test.join(' ').matchAll(ownAddress)];
   return [...new Set(addresses.map(([, port = 80]) => Number(port)))];
 }
 
@@ -44,7 +47,7 @@ export function findPortSources(copy: CopyView, { service, container }: RunningT
   return {
     variable: [Number(variable)].filter(Boolean).find(isGiven('environment')),
     configured: configuredPorts(container, true).filter(isGiven('environment')).filter(isGiven('command')),
-    checked: checkedPorts(container).filter(isGiven('healthcheck')),
+    checked: checkedPorts(spec, container).filter(isGiven('healthcheck')),
     published: published.map(({ PublishedPort, TargetPort = 0 }) => ({ outside: PublishedPort, inside: TargetPort })),
     routed: routed.map(({ value }) => Number(value)),
   };

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import '../../imitations/guests/install';
 import { useShellLibrary } from '../../simulation/engine/listeners/shell-library';
 import type { Services } from './testing/stacks';
-import { openSwarm, routedSite, traefik, traefikWith, whoami } from './testing/stacks';
-import { tryAll, whenListening } from './try-all';
+import { openSwarm, routed, routedSite, traefik, traefikWith, whoami } from './testing/stacks';
+import { compareAroundChange, tryAll, whenListening } from './try-all';
 
 useShellLibrary();
 
@@ -76,6 +76,31 @@ describe('a setting of Traefik', () => {
     expect(await routesOf({ proxy, a: routedSite('a', { entrypoints: 'tls', 'tls.options': name }) })).toEqual([
       result,
     ]);
+  });
+});
+
+describe('on an invented swarm', () => {
+  async function resultsOf(services: Services) {
+    const { trial, deploy } = await openSwarm();
+    const compare = await compareAroundChange(trial);
+    await deploy(services);
+    return (await compare()).connections.filter(({ kind }) => kind === 'route').map(({ result }) => result);
+  }
+
+  it.each([
+    ['elsewhere', 'not checked'],
+    ['gallerry', 'fails'],
+  ])('a file’s route to the service %s@swarm: %s', async (name, result) => {
+    const text = `http: {routers: {r: {rule: "Host(\`r.test\`)", service: ${name}@swarm}}}`;
+    const proxy = traefikWith(['--providers.file.filename=/r.yml'], { files: { '/r.yml': text } });
+    expect(await resultsOf({ proxy, gallery: whoami() })).toEqual([result]);
+  });
+
+  it('a redirect that loses a host doesn’t fail a route which Traefik named itself', async () => {
+    const flags = ['--entrypoints.tls.address=:443', '--entrypoints.web.http.redirections.entrypoint.to=tls'];
+    const proxy = traefikWith(flags, { ports: ['80:80', '443:443'] });
+    const unnamed = whoami(routed(80, { 'traefik.http.routers.app.rule': undefined }));
+    expect(await resultsOf({ proxy, a: routedSite('a'), unnamed })).toEqual(['fails', 'not checked']);
   });
 });
 

@@ -4,7 +4,7 @@ import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import { stackOf } from '../../observation/observation';
-import type { Backend } from '../../simulation/daemon/proxy-routes';
+import type { Backend, ProxyRoute } from '../../simulation/daemon/proxy-routes';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
 import { droppedOutcome } from './dropped-routes';
@@ -100,6 +100,8 @@ function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outco
   const outcome = worstOf([judgeSharing(copy, listed, reached), unknown, ...lastHops, sent]);
   if (outcome.code === 'wrong-network' && namesOtherStack(copy, proxy, service)) return unknownSetup(service);
 
+  if (outcome.code === noRoute.code && outcome.cause && hasDefaultHost(route)) return notChecked(outcome.cause);
+
   const meant = reached.length > 0 ? reached : [service];
   const isOnLastHop = outcome.result === 'works' || lastHops.some(({ code }) => code === outcome.code);
   const canAsk = servers.length > 0 && isOnLastHop && outcome.code !== 'wrong-network';
@@ -113,6 +115,12 @@ function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outco
     hops: sent.hops,
   };
 }
+
+/** Returns true if Traefik has made a route's host from its service's name. No visitor asks for such a host. */
+const hasDefaultHost = ({ owner, declaredIn, requests }: ProxyRoute): boolean =>
+  owner !== undefined &&
+  !placeName(declaredIn).toLowerCase().includes('.routers.') &&
+  requests.every(({ host }) => !host.includes('.'));
 
 /** Fails a route whose servers include a service that has other routes, because two services chose one name. */
 function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: readonly string[]): Outcome {

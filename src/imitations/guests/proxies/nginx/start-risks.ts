@@ -54,7 +54,7 @@ function isAccepted({ name, args }: Directive, scope: Scope, process: Process): 
   if (readsFile(name)) return isProvided(first, process);
   if (name === 'include' && certbotOptions.test(first))
     return isProvided(first, process) && !scope[0]?.some((other) => isSetByCertbot(other.name));
-  if (writesFile(name, first)) return mayHaveFolder(normalizePath(`${first}/..`), process);
+  if (writesFile(name, first)) return process.fs.isFolder(normalizePath(`${first}/..`));
   if (name === 'add_header') return (args[2] ?? 'always') === 'always';
   if (name === 'limit_req') return hasZone('limit_req_zone', 'zone', namedArgument(args, 'zone'));
   if (name === 'limit_conn') return hasZone('limit_conn_zone', 'zone', first);
@@ -72,12 +72,6 @@ function isProvided(file: string, { fs, machine }: Process): boolean {
   const folder = normalizePath(`${path}/..`);
   const isFilled = fs.isFolder(folder) && fs.list(folder).some((name) => keyFile.test(name));
   return !isFilled && (machine?.mounts.some(({ target }) => isAtOrBelow(path, target)) ?? false);
-}
-
-/** Returns true if a folder exists, or belongs in a mounted folder whose contents only the real nodes have. */
-function mayHaveFolder(path: string, { fs, machine }: Process): boolean {
-  const isOnNodes = machine?.mounts.some(({ assumed, target }) => assumed && isAtOrBelow(path, target)) ?? false;
-  return isOnNodes || fs.isFolder(path);
 }
 
 function bytesOf(text: string | undefined): number | undefined {
