@@ -5,7 +5,6 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { closestSpelling } from '../../formats/spelling';
-import { labelsOf } from './roles';
 import { shortList } from '../../observation/finding';
 import type { Cause } from '../../rules/cause';
 import { copiedRouter } from '../../rules/routes/copied-router';
@@ -16,6 +15,7 @@ import type { DroppedRoute } from '../../simulation/daemon/proxy-routes';
 import type { Fault, Outcome, Subject } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';
 import { fails, notChecked } from './outcomes';
+import { labelsOf } from './roles';
 
 const refuses = (cause: Message, fix: Message, subject: Subject, fault?: Fault): Outcome => ({
   ...fails('proxy-error', cause, fix, subject),

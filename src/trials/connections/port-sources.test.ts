@@ -35,7 +35,11 @@ it.each<[string, string, object]>([
   ['another health check', 'partly other-port', checking(4000)],
   ['a health check of a server on loopback', 'partly', { ...checking(3000), environment: { HOST: '127.0.0.1' } }],
   ['a usual port and a flag', 'works', { image: 'grafana/grafana', command: '--packaging=docker' }],
-  ['a usual port and an unread folder', 'works', { image: 'grafana/grafana', volumes: ['v:/etc/grafana/provisioning'] }],
+  [
+    'a usual port and an unread folder',
+    'works',
+    { image: 'grafana/grafana', volumes: ['v:/etc/grafana/provisioning'] },
+  ],
 ])('a route’s port with %s: %s', async (_, result, more) => {
   expect(await resultOf('route', behindProxy(more))).toBe(result);
 });

@@ -4,6 +4,7 @@ import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import { stackOf } from '../../observation/observation';
+import { noRoute } from '../../rules/routes/no-route';
 import type { Backend, ProxyRoute } from '../../simulation/daemon/proxy-routes';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
