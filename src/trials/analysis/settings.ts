@@ -1,6 +1,7 @@
 import { messageOf } from '../../api/errors';
 import { runToCompletion } from '../../formats/steps';
 import { decodeStrictText } from '../../formats/text';
+import { faultOfCode } from '../../rules/codes';
 import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
 import { readCluster } from '../../stack/checks';
 import type { Project } from '../../stack/project/types';
@@ -24,7 +25,19 @@ async function readAnew(project: Project | undefined, request: AnalysisRequest):
   const cluster = request.cluster ?? (await parseFile(project?.cluster, files, readCluster));
   const imagesFile = request.imagesFile ?? (await parseFile(project?.images, files, checkImagesFile));
 
-  return { ...request, cluster, imagesFile, ignore: [...ignore, ...(project?.ignore ?? [])] };
+  return { ...request, cluster, imagesFile, ignore: [...ignore, ...readIgnoredByProject(project)] };
+}
+
+/** Throws if the project file lists a word that is no code. */
+export function readIgnoredByProject(project: Project | undefined): string[] {
+  const listed = project?.ignore ?? [];
+  const faults = listed.flatMap(({ code, place }) => {
+    const fault = faultOfCode(code);
+    return fault ? `${place}: ${fault}` : [];
+  });
+  if (faults.length > 0) throw new Error(faults.join('\n'));
+
+  return listed.map(({ code }) => code);
 }
 
 /** Throws if the text is too large, or has a mistake. */
