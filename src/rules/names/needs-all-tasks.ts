@@ -1,6 +1,7 @@
+import { readScrapeTargets } from '../../formats/prometheus';
 import { choosesVirtualIP, disablesTraefik, pinsClients } from '../../formats/proxies/traefik/labels';
 import { changePartTo } from '../../stack/checks/change-to';
-import { settingFiles } from '../../stack/checks/contents';
+import { settingFiles, settingTexts } from '../../stack/checks/contents';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
@@ -25,6 +26,7 @@ export const needsAllTasks: Cause = {
 
 function checkVirtualAddresses(facts: FileFacts, report: Report): void {
   for (const lookup of listLookups(facts, 'reached')) checkMembers(facts.view, report, lookup);
+  checkScrapeTargets(facts, report);
   checkStickiness(facts, report);
 }
 
@@ -60,6 +62,27 @@ function checkMembers(view: StackView, report: Report, { client: name, reference
     wanted,
   );
   report.add(text.layer ?? view, text.path, 'warning', message, { part, fixes });
+}
+
+/** Reports a static target of Prometheus that is the virtual IP of several tasks. */
+function checkScrapeTargets({ view, names, contents }: FileFacts, report: Report): void {
+  for (const [name, service] of contents.size > 0 ? view.services : []) {
+    const targets = settingTexts(view, service, contents).flatMap(readScrapeTargets);
+    const hosts = targets.flatMap(({ kind, host }) => (kind === 'static' && !host.startsWith('tasks.') ? host : []));
+
+    for (const host of new Set(hosts)) {
+      const [target] = names.find(host);
+      const server = target && target.kind !== 'hostname' && view.config.services[target.service];
+      if (!server || !balancesTasks(view, server)) continue;
+
+      const message = say(
+        '"{0}" scrapes only one task of "{1}" at a time, because that name resolves to one virtual IP. List "tasks.{1}" in dns_sd_configs, with the type A.',
+        name,
+        host,
+      );
+      report.add(view, ['services', name], 'warning', message, { key: true, host });
+    }
+  }
 }
 
 /** How a proxy's files write a group of servers, the setting that pins a client, and each server's host. */

@@ -1,5 +1,8 @@
 import { say } from '../../stack/checks/diagnostic';
-import { mountsSocket, watchesSwarm } from '../../stack/checks/watchers';
+import type { StackNames } from '../../stack/checks/discovery/names';
+import type { StackView } from '../../stack/checks/stack-view';
+import { commandAndEnvText, mountsSocket, watchesSwarm } from '../../stack/checks/watchers';
+import type { ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { editFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
@@ -23,22 +26,40 @@ export const needsManager: Cause = {
 /** Matches a constraint that may keep a service on the managers. */
 const choosesNodes = /node\.(role\s*==\s*manager|role\s*!=\s*worker|id|hostname|ip|labels)/i;
 
-function checkPlacement({ view, cluster }: FileFacts, report: Report): void {
+function checkPlacement({ view, names, cluster }: FileFacts, report: Report): void {
   if (cluster?.nodes?.every(({ Spec }) => Spec.Role === 'manager')) return;
 
   for (const [name, service] of view.services) {
     const constraints = service.deploy?.placement?.constraints ?? [];
     const isPlaced = constraints.some((text) => choosesNodes.test(text) || hasUnknownPart(text));
-    if (!mountsSocket(service) || isPlaced || !watchesSwarm(service)) continue;
+    if (!mountsSocket(service) || isPlaced) continue;
+
+    const watcher = watchesSwarm(service) ? name : findWatcherBehind(view, names, name);
+    if (watcher === undefined) continue;
 
     const path = ['services', name];
-    const message = say(
-      '"{0}" lists the swarm’s services, which works only on a manager. On a worker it finds no services.',
-      name,
-    );
+    const message =
+      watcher === name
+        ? say(
+            '"{0}" lists the swarm’s services, which works only on a manager. On a worker it finds no services.',
+            name,
+          )
+        : say('"{0}" lists the swarm’s services through "{1}", which can answer only on a manager.', watcher, name);
     const constrain = editFix(view.sourceOf(path), say('Run the service on managers only'), (yaml) =>
       yaml.append([...path, 'deploy', 'placement', 'constraints'], 'node.role == manager'),
     );
     report.add(view, path, 'warning', message, { key: true, fixes: [constrain] });
   }
+}
+
+/** Captures the host of the engine that a flag or a variable names. */
+const engineAddress = /(?:endpoint|docker_host)[= ](?:tcp|https?):\/\/([\w.-]+)/gi;
+
+/** Returns a service that lists the swarm's services through a socket proxy. */
+function findWatcherBehind(view: StackView, names: StackNames, socketProxy: string): string | undefined {
+  const asksProxy = (service: ComposeService) =>
+    [...commandAndEnvText(service).matchAll(engineAddress)].some(([, host = '']) =>
+      names.find(host).some((entry) => entry.service === socketProxy),
+    );
+  return view.services.find(([, service]) => asksProxy(service) && watchesSwarm(service))?.[0];
 }

@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
-import type { ComposeConfig } from '../../stack/compose/types';
+import type { ComposeConfig, ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { joinedNetworks } from '../../stack/convert/objects';
 import type { Cause } from '../cause';
@@ -29,6 +29,8 @@ function checkExternalObjects(facts: FileFacts, report: Report): void {
 
   for (const { kind, key, object, name, existing } of findRunningObjects(facts)) {
     if (!object.external || existing || name === undefined || isCreated(project?.[kind][name])) continue;
+    // Docker looks an object up only for a service that uses it.
+    if (!view.services.some(([, service]) => usesObject(service, kind, key))) continue;
 
     const message =
       kind === 'secrets'
@@ -36,6 +38,11 @@ function checkExternalObjects(facts: FileFacts, report: Report): void {
         : say('The swarm has no config "{0}". Create it before you deploy the stack.', name);
     report.add(view, [kind, key], 'error', message, { key: true, isAboutCluster: true });
   }
+}
+
+function usesObject(service: ComposeService, kind: 'secrets' | 'configs', key: string): boolean {
+  const isCredential = kind === 'configs' && service.credential_spec?.config === key;
+  return isCredential || (service[kind] ?? []).some(({ source = '' }) => source === key || hasUnknownPart(source));
 }
 
 const isCreated = (object?: { readonly external?: boolean }): boolean => object !== undefined && !object.external;

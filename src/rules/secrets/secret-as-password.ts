@@ -2,6 +2,7 @@ import { say } from '../../stack/checks/diagnostic';
 import { describedImage } from '../../stack/checks/discovery/served-ports';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
+import { isTraefik } from '../../stack/checks/discovery/traefik';
 import type { ComposeService } from '../../stack/compose/types';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
@@ -37,7 +38,7 @@ function checkSecretPaths({ view }: FileFacts, report: Report): void {
       const setting = findSettingWithPath(service, text);
       if (!setting) continue;
 
-      const isSure = runsKnownServer(service) && !tokenVariable.test(setting);
+      const isSure = takesOnlyValues(service) || (runsKnownServer(service) && !tokenVariable.test(setting));
       const message = isSure
         ? say(
             '"{0}" takes the path in {1} as the password, and doesn’t read the secret. Use the image’s setting for a password file.',
@@ -55,16 +56,22 @@ function checkSecretPaths({ view }: FileFacts, report: Report): void {
 }
 
 /** Returns the name of a credential's variable or flag, if its value is a secret's path. */
-function findSettingWithPath(
-  { entrypoint = [], command = [] }: ComposeService,
-  { place, key, text, before }: ServiceText,
-): string | undefined {
+function findSettingWithPath(service: ComposeService, { place, key, text, before }: ServiceText): string | undefined {
   if (place === 'command') return passwordFlag.exec(secretPath.test(text) ? before + text : text)?.[1];
   if (place !== 'environment' || !secretPath.test(text) || fileVariable.test(key)) return undefined;
 
-  const isReadByCommand = [...entrypoint, ...command].some((word) => word.includes(key));
-  return !isReadByCommand && (passwordVariable.test(key) || tokenVariable.test(key)) ? key : undefined;
+  const { entrypoint = [], command = [] } = service;
+  if ([...entrypoint, ...command].some((word) => word.includes(key))) return undefined;
+  if (takesOnlyValues(service)) return pathVariable.test(key) ? undefined : key;
+
+  return passwordVariable.test(key) || tokenVariable.test(key) ? key : undefined;
 }
+
+/** Matches Traefik's own settings, and the variables of its libraries that name a file without saying so. */
+const pathVariable = /^TRAEFIK_|CREDENTIALS$|CERT|CA_BUNDLE|CONFIG|_DIR$/i;
+
+/** Traefik's DNS providers take each variable as it is, whatever it is called. Only `NAME_FILE` names a file. */
+const takesOnlyValues = ({ image = '', entrypoint }: ComposeService): boolean => !entrypoint && isTraefik(image);
 
 /** An own entry point or an own program may read the file. */
 const runsKnownServer = (service: ComposeService): boolean =>

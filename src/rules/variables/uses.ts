@@ -1,5 +1,6 @@
 // Finds out what the dollar signs in a stack file are meant for.
 
+import { isSetByScript } from '../../formats/script-variables';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { TextRange } from '../../stack/checks/diagnostic';
 import { serviceFacts } from '../../stack/checks/effective-service';
@@ -61,12 +62,20 @@ function isForContainer(view: StackView, path: Path, name: string): boolean {
   const [section, service, key, part] = path;
   const isRun = key === 'command' || key === 'entrypoint' || (key === 'healthcheck' && part === 'test');
   if (section !== 'services' || !isRun) return false;
+  if (isOfScript(view, path, name)) return true;
 
   const own = view.loaded.config.services[String(service)]?.environment?.[name];
   if (own === undefined) return false;
 
   // Without a shell, only the deployer's environment can fill in a variable that the service takes from there too.
   return isReadByShell(view, path) || (own !== null && !hasUnknownPart(own));
+}
+
+/** Returns true if a script sets a variable itself before its first use. */
+function isOfScript(view: StackView, path: Path, name: string): boolean {
+  const raw = valueAt(view.sourceOf(path).raw, path);
+  const first = typeof raw === 'string' ? variablesIn(raw).find((use) => use.name === name) : undefined;
+  return first !== undefined && isSetByScript(name, String(raw).slice(0, first.start));
 }
 
 const shellProgram = /(?:^|\/)(?:(?:a|ba|da|k|z)?sh|su)$/;

@@ -84,9 +84,13 @@ export async function readContents(
 }
 
 /** Returns the text of a service's configs and mounted configuration files, without comments. */
-export function settingFiles(view: StackView, service: ComposeService, contents: FileContents): string {
+export const settingFiles = (view: StackView, service: ComposeService, contents: FileContents): string =>
+  settingTexts(view, service, contents).join('\n');
+
+/** Returns the same text for each file. */
+export function settingTexts(view: StackView, service: ComposeService, contents: FileContents): string[] {
   const configs = (service.configs ?? []).map(({ source = '' }) => view.config.configs[source]?.file ?? '');
-  return [...configs, ...mountedSettings(service)]
-    .map((file) => decodeUtf8File(fromBase64(contents.get(file) ?? '')).replace(/#.*/g, ''))
-    .join('\n');
+  return [...configs, ...mountedSettings(service)].map((file) =>
+    decodeUtf8File(fromBase64(contents.get(file) ?? '')).replace(/#.*/g, ''),
+  );
 }

@@ -102,8 +102,8 @@ function addressesIn(text: ServiceText, names: KnownNames): Reference[] {
   return found;
 }
 
-/** A name that starts with `tasks.` is always a host. */
-const tasksName = /(?<![\w.-])tasks\.[a-z0-9][a-z0-9_.-]*[a-z0-9]/gi;
+/** A name that starts with `tasks.` is always a host, unless a range such as `{1...4}` completes it. */
+const tasksName = /(?<![\w.-])tasks\.[a-z0-9][a-z0-9_.-]*[a-z0-9](?![\w.-]*\{\d)/gi;
 
 /** Matches `'DB_HOST', 'db'` and `"host": "db"` in embedded configuration. Group 2 is everything before the value. */
 const setting = /(?=['"]([\w.-]+)['"])(['"][\w.-]+['"]\s*(?:,|:|=>?)\s*['"])([\w.-]+)(?=['"])/g;

@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import { findingsOf, isReported } from './check/testing/findings';
+
+it.each([
+  [[], true],
+  [['node.role == manager'], false],
+])('a socket proxy of Traefik with the constraints %j needs a manager: %s', (constraints, expected) => {
+  const services = {
+    edge: { image: 'traefik:v3.6', command: ['--providers.swarm.endpoint=tcp://sock:2375'] },
+    sock: {
+      image: 'acme/sock',
+      volumes: ['/var/run/docker.sock:/var/run/docker.sock'],
+      deploy: { placement: { constraints } },
+    },
+  };
+  expect(isReported('needs-manager', { services })).toBe(expected);
+});
+
+it.each([
+  ['static_configs: [{targets: ["gauge:9100"]}]', { mode: 'global' }, true],
+  ['static_configs: [{targets: ["gauge:9100"]}]', { replicas: 1 }, false],
+  ['dns_sd_configs: [{names: [tasks.gauge], type: A, port: 9100}]', { mode: 'global' }, false],
+  [
+    '{static_configs: [{targets: ["gauge:80"]}], relabel_configs: [{target_label: __address__}]}',
+    { mode: 'global' },
+    false,
+  ],
+])('the job %s for a service with %j misses tasks: %s', (job, deploy, expected) => {
+  const services = { monitor: { image: 'prom/prometheus', configs: ['jobs'] }, gauge: { image: 'acme/gauge', deploy } };
+  const stack = { services, configs: { jobs: { file: 'jobs.yml' } } };
+  expect(isReported('needs-all-tasks', stack, { files: { 'jobs.yml': `scrape_configs:\n- ${job}\n` } })).toBe(expected);
+});
+
+it.each([
+  ['mc ready local', 1],
+  ['curl -f http://localhost:9000/minio/health/live', 0],
+])('members of MinIO with the check %j get %i findings, and their range is no unknown name', (test, count) => {
+  const member = { image: 'minio/minio', command: 'server http://tasks.store{1...2}/data', healthcheck: { test } };
+  const stack = { services: { store1: member, store2: member } };
+  expect(findingsOf('health-check-cycle', stack)).toHaveLength(count);
+  expect(findingsOf('unknown-name', stack)).toEqual([]);
+});
+
+it.each([
+  [['key'], true],
+  [[], false],
+])('an absent external secret of a service with %j is missing: %s', (secrets, expected) => {
+  const stack = { services: { web: { image: 'nginx', secrets } }, secrets: { key: { external: true } } };
+  expect(isReported('missing-object', stack, { cluster: { secrets: [] } })).toBe(expected);
+});
+
+it.each([
+  ['code=`probe`; test $code = 200', true],
+  ['code=`probe`; test $$code = 200', false],
+  ['test $code = 200', false],
+])('Docker empties a variable of the script %j: %s', (test, expected) => {
+  expect(isReported('container-variable', { services: { web: { image: 'nginx', healthcheck: { test } } } })).toBe(
+    expected,
+  );
+});
