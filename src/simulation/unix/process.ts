@@ -5,6 +5,7 @@ import type { Micros, Simulation } from '../runtime';
 import { millisecond } from '../runtime';
 import type { Ping, Tap } from './capture';
 import type { Files } from './files';
+import { noteGap } from './gap';
 import { OverLimit } from './limit';
 import type { Machine } from './machine';
 import type { Outside } from './outside';
@@ -116,6 +117,13 @@ export interface Process {
   lacks?(path: string, isIncluded?: boolean): boolean;
   /** Notes that a script's course depends on the file at an absolute path, whether or not the simulation has it. */
   dependsOn?(path: string): void;
+  /**
+   * Notes that the imitation lacks something which the real program may have, so that its failure proves nothing. `what`
+   * names an option or a program, and never a value.
+   */
+  noteGap?(what: string): void;
+  /** True if we only assume which programs the image has, and which editions of them. */
+  readonly hasUnknownTools?: boolean;
   /** True for a program of the host machine that shares only the container's network. */
   readonly isOfMachine?: boolean;
   /** True if the process runs as a build step. */
@@ -308,6 +316,7 @@ function brokenOff(error: unknown, process: Process): number {
   if (isBeyond && !process.turn) return 139;
   const failure = isBeyond ? 'too deep or too large for the simulation' : 'the simulation of this program failed';
   const why = isWriteError(error) ? 'write error' : failure;
+  if (!isWriteError(error)) noteGap(process);
   try {
     process.stderr(
       `${process.argv[0]}: ${limit instanceof OverLimit ? limit.message : `${why}: ${messageOf(error)}`}\n`,

@@ -4,7 +4,8 @@ import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import { stackOf } from '../../observation/observation';
-import type { Backend } from '../../simulation/daemon/proxy-routes';
+import { noRoute } from '../../rules/routes/no-route';
+import type { Backend, ProxyRoute } from '../../simulation/daemon/proxy-routes';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
 import { droppedOutcome } from './dropped-routes';
@@ -39,7 +40,8 @@ export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly s
 
   const isMeant = ({ host, port }: Backend) => host === server.host && port === (server.port ?? port);
   const intended = route.servers.flatMap((other) => tryServer(copy, proxy, other).leadsTo ?? []);
-  const sent = tryRequests(copy, { proxy, route, intended, isMeant });
+  const requests = route.requests.filter(({ host }) => server.forHosts?.includes(host) ?? true);
+  const sent = tryRequests(copy, { proxy, route: { ...route, requests }, intended, isMeant });
   const outcome = worstOf([unknownSettings(proxy.service, route.unknown), lastHop, sent]);
 
   // The request may have gone to another server of the route, or to none.
@@ -99,6 +101,8 @@ function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outco
   const outcome = worstOf([judgeSharing(copy, listed, reached), unknown, ...lastHops, sent]);
   if (outcome.code === 'wrong-network' && namesOtherStack(copy, proxy, service)) return unknownSetup(service);
 
+  if (outcome.code === noRoute.code && outcome.cause && hasDefaultHost(route)) return notChecked(outcome.cause);
+
   const meant = reached.length > 0 ? reached : [service];
   const isOnLastHop = outcome.result === 'works' || lastHops.some(({ code }) => code === outcome.code);
   const canAsk = servers.length > 0 && isOnLastHop && outcome.code !== 'wrong-network';
@@ -112,6 +116,12 @@ function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outco
     hops: sent.hops,
   };
 }
+
+/** Returns true if Traefik has made a route's host from its service's name. No visitor asks for such a host. */
+const hasDefaultHost = ({ owner, declaredIn, requests }: ProxyRoute): boolean =>
+  owner !== undefined &&
+  !placeName(declaredIn).toLowerCase().includes('.routers.') &&
+  requests.every(({ host }) => !host.includes('.'));
 
 /** Fails a route whose servers include a service that has other routes, because two services chose one name. */
 function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: readonly string[]): Outcome {
@@ -146,7 +156,10 @@ const networkSetting = /\.network=([^_]+_(.+))/i;
  */
 function namesOtherStack(copy: CopyView, proxy: RunningTask, service: string): boolean {
   const own = copy.service(service);
-  const settings = [...Object.entries(own.Spec.Labels ?? {}).map((label) => label.join('=')), ...proxy.container.argv];
+  const settings = [
+    ...Object.entries(own.Spec.Labels ?? {}).map((label) => label.join('=')),
+    ...proxy.container.serverArgv,
+  ];
   const shared = copy
     .networksOf(copy.service(proxy.service))
     .filter((network) => copy.networksOf(own).includes(network));

@@ -57,6 +57,8 @@ export interface CompleteStack {
   /** The missing files that Git ignores, and that have a stand-in. */
   readonly ignoredFiles: readonly string[];
   readonly assumptions: readonly Assumption[];
+  /** The mounted paths that have the repository's own files, and so no data. */
+  readonly trackedMounts?: readonly string[];
   /** What the repository's Dockerfiles say about the stack's images. */
   readonly imageRecords?: readonly ImageRecord[] | undefined;
 }
@@ -145,6 +147,11 @@ export async function completeStack(
       () => true,
     );
   const whole = await readStack(names, { ...from, env });
+  // A sample's value is only one choice, so Docker's refusal has to survive our own examples too.
+  if (whole.refusal !== undefined && filled.some(({ sample }) => sample)) {
+    const other = await completeStack(names, disk, { ...options, samples: [] });
+    if (other.loaded.refusal === undefined) return other;
+  }
   const variables = variableFiles(whole, folder);
   const contents = contentFiles(whole);
   const isFilled = (text = '') =>

@@ -10,6 +10,7 @@ import { seededRandomNumbers } from '../../../../simulation/unix/programs/chance
 import { askedHost } from '../../common/site';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
+import { lookUpInMap } from './map';
 
 /** Nested blocks of directives, innermost first. */
 export type Scope = readonly (readonly Directive[])[];
@@ -38,14 +39,6 @@ export interface Question {
   args: string;
   readonly variables: Map<string, string>;
   readonly hops: string[];
-}
-
-export function nginxRegex(text: string, ignoreCase = false): RegExp | undefined {
-  try {
-    return new RegExp(text.replace(/\(\?<(\w+)>/g, '(?<$1>').replace(/\(\?P</g, '(?<'), ignoreCase ? 'i' : '');
-  } catch {
-    return undefined;
-  }
 }
 
 /** Returns a directive's arguments from the innermost block that has it. */
@@ -102,16 +95,10 @@ export function expandNginxVariables(
     const inner = { ...more, [name]: '' };
     const value = expandNginxVariables(map.args.at(-2) ?? '$remote_addr', question, process, inner);
     if (map.name !== 'map') return (map.name === 'geo' ? placeOf : shareOf)(map, value);
-    const fits = ({ name: key }: Directive) => {
-      const match = key.startsWith('~') && nginxRegex(key.replace(/^~\*?/, ''), key[1] === '*')?.exec(value);
-      if (match) storeCaptures(match, question);
-      return match;
-    };
-    const line =
-      nginxDirectivesNamed(map.block, value)[0] ??
-      map.block?.find(fits) ??
-      nginxDirectivesNamed(map.block, 'default')[0];
-    return expandNginxVariables(line?.args[0] ?? '', question, process, inner);
+
+    const { text: found, match } = lookUpInMap(map, value);
+    if (match) storeCaptures(match, question);
+    return expandNginxVariables(found, question, process, inner);
   });
 }
 
