@@ -19,6 +19,16 @@ export interface Revision {
   readonly root: string;
   /** The files that differ from the work tree, by Git's paths. The commit lacks those without a value. */
   readonly files: ReadonlyMap<string, CommittedFile | undefined>;
+  /** The files and submodules that may differ, but whose two sides can't be compared. `files` doesn't have them. */
+  readonly unread: ReadonlyMap<string, UnreadChange>;
+  /** The paths of all files of the commit. */
+  readonly committed: ReadonlySet<string>;
+}
+
+/** Why a change can't be seen, and the one step that would show it. */
+export interface UnreadChange {
+  readonly reason: Message;
+  readonly step: Message;
 }
 
 /** Says why a commit can't be read, and what the user can do. */

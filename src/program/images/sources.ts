@@ -40,18 +40,18 @@ export async function selectSources(
     const { stacks, neighbours, folders } = await openForTrial(values, positionals);
     const [project] = folders;
     const wanted = values.stack === undefined && project?.file !== undefined ? [...stacks, ...neighbours] : stacks;
-    return { sources: wanted.map(sourceOf), project, folder: path.resolve(first) };
+    return { sources: wanted.map(sourceOf), project, folder: await homeOf(path.resolve(first)) };
   }
 
   const { own, shownPath } = await openOneStack('images', values, positionals);
   for (const file of own.files)
     if (!(await projectDisk.stat(file))) throw new Error(`open ${shownPath(file)}: no such file or directory`);
-  return { sources: [sourceOf(own)], project: own.project, folder: await homeOf(path.resolve(first)) };
+  return { sources: [sourceOf(own)], project: own.project, folder: await homeOf(path.dirname(path.resolve(first))) };
 }
 
-/** A project file beside the stack would hide that folder from a search of the current folder. */
-async function homeOf(file: string): Promise<string> {
+/** A plan of the current folder wouldn't read a project file further down. */
+async function homeOf(folder: string): Promise<string> {
   const here = process.cwd();
-  const isOwn = isInFolder(here, file) && (await repositoryOf(here, projectDisk)) !== undefined;
-  return isOwn ? here : path.dirname(file);
+  const isOwn = isInFolder(here, folder) && (await repositoryOf(here, projectDisk)) !== undefined;
+  return isOwn ? here : folder;
 }

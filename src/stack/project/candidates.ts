@@ -11,7 +11,7 @@ import { isMap } from '../yaml/values';
 import type { Deployment, FileUses } from './deployments';
 import type { ProjectDisk } from './disk';
 import { baseName, relativePath } from './disk';
-import { findUnjudged, leaveTemplateOut } from './evidence';
+import { findUnjudged } from './evidence';
 import { onlyRunsOnce } from './helper-jobs';
 import { isForTests, nameFromPath, wordsOf } from './names';
 import { yamlEnding } from './search';
@@ -56,7 +56,7 @@ async function readYamlFiles(paths: readonly string[], disk: ProjectDisk) {
   for (const path of paths) {
     const text = await readSmallText(path, disk);
     if (!yamlEnding.test(path)) {
-      if (isStackFile(baseName(path), text ?? '')) skipped.push(leaveTemplateOut(path));
+      if (text !== undefined && isStackFile(baseName(path), text)) singles.set(path, single(path, text));
     } else if (text !== undefined && hasServices(text) && !nodesKey.test(text)) {
       singles.set(path, single(path, text));
     } else if (stackWord.test(baseName(path)) && (text === undefined || isDamagedStack(text))) {

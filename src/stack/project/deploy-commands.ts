@@ -17,12 +17,14 @@ export interface DeployCommand {
   readonly files: readonly WrittenPath[];
   /** Undefined if an unknown variable gives the name. */
   readonly name: string | undefined;
+  readonly prunes: boolean;
 }
 
 const stackName = /^[a-z0-9][\w-]*$/i;
 /** Matches the words that a manual writes in place of a name. */
 const placeholder = /^(?:[A-Z_]+|(?:your|my)?[-_]?stack[-_]?name|your[-_].*)$/;
 const deployOption = /^(?:-c|--compose-file|--resolve-image|--orchestrator)$/;
+const pruneOption = /^--prune(?:=(?:true|1))?$/;
 const composeOption = /^(?:-[fpo]|--(?:file|project-name|project-directory|env-file|profile|output))$/;
 const yamlPath = /^[^\s=]+\.ya?ml(?:\.\w+)?$/i;
 const standardInput = /^(?:-|\/dev\/stdin)$/;
@@ -106,11 +108,11 @@ class MadeFiles {
 }
 
 /** Returns a command, unless it is a manual's example for any stack. */
-function toDeployCommand(files: readonly WrittenPath[], name: string): DeployCommand[] {
+function toDeployCommand(files: readonly WrittenPath[], name: string, prunes: boolean): DeployCommand[] {
   if (files.length === 0) return [];
-  if (name.includes(anyText)) return [{ files, name: undefined }];
+  if (name.includes(anyText)) return [{ files, name: undefined, prunes }];
 
-  return stackName.test(name) && !placeholder.test(name) ? [{ files, name }] : [];
+  return stackName.test(name) && !placeholder.test(name) ? [{ files, name, prunes }] : [];
 }
 
 function readDeployCommand(command: ShellCommand, made: MadeFiles): DeployCommand[] {
@@ -124,7 +126,9 @@ function readDeployCommand(command: ShellCommand, made: MadeFiles): DeployComman
   const files = [...paths].flatMap((path) => (standardInput.test(path) ? piped : trace(path)));
 
   // A variable may hold more options.
-  return toDeployCommand(files, operands.find((name) => name !== anyText) ?? operands[0] ?? '');
+  const name = operands.find((operand) => operand !== anyText) ?? operands[0] ?? '';
+  const prunes = words.some((word) => pruneOption.test(word));
+  return toDeployCommand(files, name, prunes);
 }
 
 const stackAction = /stack|swarm/i;
@@ -142,6 +146,7 @@ function readDeployAction({ action, inputs }: ActionStep, made: MadeFiles): Depl
   return toDeployCommand(
     paths.flatMap((path) => made.trace({ path, folder: undefined })),
     input(nameInput),
+    inputs.prune === 'true',
   );
 }
 

@@ -7,6 +7,7 @@ import type { ProjectDisk } from './disk';
 import { baseName, pathParts, sharedEnd } from './disk';
 import { isForTests, subjectOf } from './names';
 import type { RepositoryScripts, Script } from './scripts/repository-scripts';
+import { isManual } from './scripts/repository-scripts';
 import { joinPath } from './scripts/shell';
 import { anyText, fitsPattern } from './scripts/variables';
 import type { ProjectStack } from './types';
@@ -21,13 +22,16 @@ export interface Deployment {
   /** True if a script gives Docker the repository's own files, so that nothing can fill in a placeholder. */
   readonly isVerbatim: boolean;
   readonly rewrite: WrittenPath['rewrite'];
+  readonly prunes: boolean;
+  /** True if the script has deployed these files under another name before. It may do so to another swarm. */
+  readonly isRepeat?: boolean;
   /** The lowest rank is the most credible. */
   readonly rank: number;
 }
 
 /** What a repository's commands do with its files. */
 export interface FileUses {
-  /** The most credible come first. A list of files that has several names appears once. */
+  /** The most credible come first. A list of files appears once, unless one script deploys it under several names. */
   readonly deployments: readonly Deployment[];
   /** The files that `docker compose up` starts. */
   readonly ofCompose: ReadonlySet<string>;
@@ -61,13 +65,25 @@ export async function findFileUses(
   }
 
   found.sort((a, b) => a.rank - b.rank);
-  const deployments = [...groupBy(found, ({ files }) => files.join('\n')).values()].flatMap((same) => {
-    const [best] = same;
-    const named = same.find(({ name, isCertain }) => name !== undefined && isCertain === best?.isCertain) ?? best;
-    const rewrite = strongestRewrite(same.map((deployment) => deployment.rewrite));
-    return named ? { ...named, rewrite, isVerbatim: named.isVerbatim && !rewrite } : [];
-  });
+  const deployments = [...groupBy(found, ({ files }) => files.join('\n')).values()].flatMap(joinDeployments);
   return { deployments, ofCompose, parts };
+}
+
+/** Joins the commands that deploy the same files. The most credible comes first. */
+function joinDeployments(same: readonly Deployment[]): Deployment[] {
+  const [best] = same;
+  const main = same.find(({ name, isCertain }) => name !== undefined && isCertain === best?.isCertain) ?? best;
+  if (!main) return [];
+
+  const rewrite = strongestRewrite(same.map((deployment) => deployment.rewrite));
+  const joined = { rewrite, isVerbatim: main.isVerbatim && !rewrite };
+  const peers = same.filter(({ rank }) => rank === main.rank);
+  const prunes = peers.some((peer) => peer.prunes && (peer.name ?? main.name) === main.name);
+
+  const isRepeat = ({ name, script, isCertain }: Deployment) =>
+    name !== undefined && name !== main.name && script === main.script && isCertain && !isManual(script);
+  const repeats = new Map(peers.filter(isRepeat).map((peer) => [peer.name, { ...peer, ...joined, isRepeat: true }]));
+  return [{ ...main, ...joined, prunes }, ...repeats.values()];
 }
 
 interface Match {
@@ -97,7 +113,8 @@ function listDeployments(command: DeployCommand, matches: readonly Match[], scri
     // A command for production counts more than one for a test, and one that runs counts more than one in a manual.
     const isTest = isForTests([name ?? '', ...chosen, script.path].map(baseName).join('/'));
     const rank = 4 * Number(!isCertain) + 2 * Number(isTest) + Number(script.isManual);
-    return { files: [first, ...overrides] as const, name, script: script.path, isCertain, isVerbatim, rewrite, rank };
+    const files = [first, ...overrides] as const;
+    return { files, name, script: script.path, isCertain, isVerbatim, rewrite, prunes: command.prunes, rank };
   });
 }
 

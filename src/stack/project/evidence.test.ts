@@ -67,6 +67,12 @@ describe('a file beside a stack', () => {
     ['that is sound before its pipeline', 'read', file(), script('yq x a/compose.yml | GO - a')],
     ['with a mistake that envsubst leaves', 'read', file('prots: []'), script('envsubst < a/compose.yml | GO - a')],
     ['with a key that envsubst fills in', 'template', file('', '$NAME'), script('envsubst < a/compose.yml | GO - a')],
+    [
+      'with placeholders and a mistake that filling them in leaves',
+      'read',
+      file('user: "{{ user }}", prots: []'),
+      script('sed -i x a/compose.yml; GO a/compose.yml a'),
+    ],
     ['with a condition', 'template', `{% if a %}\n${file(placed)}{% endif %}`],
     ['that fits a path with a variable', 'read', file(), script('GO "a/$1.yml" "$1"')],
     ['that fits such a path on a server', 'read', file(), script('GO "/srv/a/$1.yml" "$1"')],
@@ -81,9 +87,21 @@ describe('a file beside a stack', () => {
     expect(await judge('a/stack.yml', { 'a/stack.yml': override })).toBe('read');
   });
 
-  it('is a template by its ending, if it is for a swarm', async () => {
-    expect(await judge('a.yml.j2', { 'a.yml.j2': file(placed) })).toBe('template');
-    expect(await judge('a.yml.j2', { 'a.yml.j2': file() })).toBeUndefined();
+  it.each([
+    ['placeholders', 'read', file(`user: "{{ user }}", ${placed}`)],
+    ['a misspelt key', 'read', file(`prots: [], ${placed}`)],
+    ['a loop', 'template', `{% for a in b %}\n${file(placed)}{% endfor %}`],
+    ['markup that we can’t read', 'template', `${file(placed)}%{ endif }`],
+    ['no sign of a swarm', undefined, file()],
+  ])('with the ending .j2 and %s is %s', async (_, expected, text) => {
+    expect(await judge('a.yml.j2', { 'a.yml.j2': text })).toBe(expected);
+  });
+
+  it('without a swarm setting is suspected only among files for Compose', async () => {
+    const near = (settings: string) => ({ 'box/a/compose.yml': joining(), 'box/compose.yml': file(settings, 'db') });
+
+    expect(await judge('box/a/compose.yml', near('container_name: db'))).toBe('suspected');
+    expect(await judge('box/a/compose.yml', near(placed))).toBe('read');
   });
 });
 
@@ -110,6 +128,27 @@ it.each<[string, Files, string]>([
     'production wins among the files that a variable fits',
     { 'c.prod.yml': file(), 'c.qa.yml': file(), ...script('GO c.$1.yml a') },
     'a=c.prod.yml',
+  ],
+  [
+    'production wins over a manual’s command for staging',
+    {
+      'c.prod.yml': file(placed),
+      'c.staging.yml': file(placed),
+      'README.md': 'docker stack deploy -c c.staging.yml a',
+    },
+    'c-prod=c.prod.yml',
+  ],
+  ['one file may be two stacks', { 'c.yml': file(), ...script('GO c.yml a; GO c.yml b') }, 'a=c.yml b=c.yml'],
+  ['a template has the name of its result', { 'blog-stack.yml.j2': file(placed) }, 'blog=blog-stack.yml.j2'],
+  [
+    'the project file of "images" hides no stack, unlike any other',
+    {
+      ...store,
+      'store/swarmscope.yml': 'images: images.yml\n',
+      'b/stack.yml': file(),
+      'b/swarmscope.yml': 'ignore: []',
+    },
+    'store=store/stack.yml',
   ],
   [
     'a variable may choose the override',
@@ -166,4 +205,16 @@ it('a long manual hides no script, and only its limit gets a line', async () => 
 
   expect(project.stacks).toMatchObject([{ name: 'shop' }]);
   expect(leftOutLines(project, '/repo').map(english)).toEqual([expect.stringContaining('its limit of 1000 files')]);
+});
+
+it.each([
+  ['GO stack.yml a --prune', true],
+  ['GO stack.yml a --prune=false', false],
+  ['GO stack.yml a; GO stack.yml a-test --prune', false],
+  ['', undefined],
+])('the script %j says whether a stack is pruned, also beside a project file', async (text, prunes) => {
+  for (const more of [{}, { 'swarmscope.yml': 'stacks: {a: stack.yml}' }] as Files[]) {
+    const { stacks } = await open({ 'stack.yml': file(), ...script(text), ...more });
+    expect(stacks.map((stack) => stack.prunes)).toEqual([prunes]);
+  }
 });

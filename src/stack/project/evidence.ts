@@ -3,14 +3,16 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isComposeOnlyEntry, isComposeOnlyForm } from '../checks/rules/compose-only';
 import type { LoadProblem } from '../compose/load';
+import { folderOf } from '../compose/paths';
 import { findTemplates, isUnreadTemplate } from '../compose/rendering';
 import { beforeDeploy } from '../deploy/read';
 import { isMap } from '../yaml/values';
 import type { Candidate } from './candidates';
 import type { FileUses } from './deployments';
-import { baseName } from './disk';
+import { baseName, foldersUpFrom, isInFolder } from './disk';
 import { productionWord, wordsOf } from './names';
 import { findGaps, findParts } from './parts';
+import { templateEnding } from './search';
 import { isPlainlyForSwarm } from './stack-file';
 import type { LeftOut, ProjectStack, StackEvidence } from './types';
 
@@ -49,10 +51,32 @@ function looksLikeCompose(candidate: Candidate, { ofCompose }: FileUses): boolea
   return matched ? hasServiceKey(candidate, ['build']) && !isForProduction : hasComposeKey;
 }
 
+const showsSwarm = (candidate: Candidate): boolean => candidate.isForSwarm || hasServiceKey(candidate, ['deploy']);
+
+/** True for a file without any swarm setting, if the nearest other files with services are all meant for Compose. */
+function isAmongComposeFiles(candidate: Candidate, all: readonly Candidate[]): boolean {
+  if (candidate.matched || showsSwarm(candidate)) return false;
+
+  const others = all.filter(
+    (other) => !candidate.files.includes(other.path) && hasServiceKey(other, ['image', 'build']),
+  );
+  for (const folder of foldersUpFrom(folderOf(candidate.path))) {
+    const nearest = others.filter(({ path }) => isInFolder(folder, path));
+    if (nearest.length > 0)
+      return !nearest.some(showsSwarm) && nearest.every((other) => hasServiceKey(other, composeKeys));
+  }
+  return false;
+}
+
+const isNamedTemplate = ({ files }: Candidate): boolean => files.some((file) => templateEnding.test(file));
+
 /** True if Docker would refuse the files as they are, for a reason that their pipeline may remove. */
 function needsRewrite(candidate: Candidate): boolean {
   const { loaded, deployed, matched } = candidate;
-  const rewrite = (deployed ?? matched)?.rewrite;
+  // Placeholders show what the tool does to the file.
+  const ofPipeline = (deployed ?? matched)?.rewrite;
+  const isFilledIn = isNamedTemplate(candidate) || (ofPipeline && findTemplates(loaded).length > 0);
+  const rewrite = isFilledIn ? 'variables' : ofPipeline;
   if (!rewrite) return false;
 
   const { services, networks, volumes, secrets, configs } = loaded.config;
@@ -87,8 +111,9 @@ export function findUnjudged(
     const { path, loaded, deployed } = candidate;
     const suspect = (reason: Message) => unjudged.set(candidate, { path, kind: 'suspected', reason });
 
-    if (isUnreadTemplate(loaded) || needsRewrite(candidate)) unjudged.set(candidate, leaveTemplateOut(path));
-    else if (!deployed && looksLikeCompose(candidate, uses))
+    if (isUnreadTemplate(loaded) || needsRewrite(candidate))
+      unjudged.set(candidate, { ...leaveTemplateOut(path), isDeployed: deployed !== undefined });
+    else if (!deployed && (looksLikeCompose(candidate, uses) || isAmongComposeFiles(candidate, all)))
       suspect(say('the file seems to be for docker compose; to include it, name it or list it in swarmscope.yml'));
     else if (parts.has(candidate))
       suspect(
@@ -101,15 +126,16 @@ export function findUnjudged(
 function weighEvidence(candidate: Candidate): StackEvidence {
   const { deployed, matched, isForSwarm, loaded } = candidate;
   const command = deployed ?? matched;
-  const isVerbatim = deployed?.isVerbatim ?? false;
-  const isRead = deployed || isForSwarm || !hasServiceKey(candidate, composeKeys);
+  const isVerbatim = (deployed?.isVerbatim ?? false) && !isNamedTemplate(candidate);
+  const isTemplate = isNamedTemplate(candidate) || (!isVerbatim && findTemplates(loaded).length > 0);
+  const isRead = deployed ? !deployed.isRepeat : isForSwarm || !hasServiceKey(candidate, composeKeys);
 
   return {
     level: isRead ? 'read' : 'guessed',
     source: command ? 'command' : 'contents',
     file: command?.script,
     isVerbatim,
-    isRewritten: command?.rewrite === 'anything' || (!isVerbatim && findTemplates(loaded).length > 0),
+    isRewritten: command?.rewrite === 'anything' || isTemplate,
   };
 }
 
@@ -117,6 +143,7 @@ export const toProjectStack = (candidate: Candidate, name: string): ProjectStack
   name,
   isNameGuessed: name !== (candidate.deployed ?? candidate.matched)?.name,
   evidence: weighEvidence(candidate),
+  prunes: (candidate.deployed ?? candidate.matched)?.prunes,
   files: candidate.files,
   variables: [],
 });

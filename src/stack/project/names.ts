@@ -5,7 +5,7 @@ import { guessStackName, statedStackName } from '../language/stack-name';
 import type { Candidate } from './candidates';
 import { baseName, pathParts } from './disk';
 import { findImpliedNames } from './implied-names';
-import { yamlEnding } from './search';
+import { templateEnding, yamlEnding } from './search';
 
 /** Words that say what kind of file or folder this is, and nothing about the stack. */
 const usualWord = /^(?:docker|compose|stacks?|swarm|deploy|deployments?|base|ops|envs?|environments?)$/;
@@ -14,8 +14,11 @@ export const productionWord = /^(?:prod|production|live)$/;
 export const variantWord =
   /^(?:prod|production|live|override|dev|develop|development|stage|staging|test|testing|qa|uat|local|debug|examples?|sample|template|old|new|bak|copy|archived?|v\d+)$/;
 
+/** Returns `stack.yml` for `stack.yml.j2`. */
+const renderedName = (file: string): string => file.replace(templateEnding, '.yml');
+
 export const wordsOf = (text: string): string[] =>
-  text
+  renderedName(text)
     .replace(yamlEnding, '')
     .toLowerCase()
     .split(/[\s._()/\\-]+/)
@@ -54,7 +57,7 @@ export function nameFromPath(candidate: Candidate): string {
   const isUsual = startsAsUsual(file) && ownWords(baseName(file)).length === 0;
   if (isUsual) return asStackName(pathParts(file).at(-2) ?? '', candidate);
 
-  return guessStackName(file, Object.keys(candidate.loaded.config.services));
+  return guessStackName(renderedName(file), Object.keys(candidate.loaded.config.services));
 }
 
 const maxServiceName = 63;

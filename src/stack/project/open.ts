@@ -185,16 +185,21 @@ function chooseInFolders(folders: readonly Project[], { name, includesVariants }
       .map((stack) => ({ stack: { ...renamed(stack, name), project }, inPlaceOf: [stack] }));
     if (!includesVariants || name !== undefined) return chosen;
 
-    const variants = variantsOf(project).map((variant) => {
-      const [replaces] = (project.stacks.find((stack) => stack.name === variant.name) ?? variant).files;
-      return { stack: { ...variant, project, replaces }, inPlaceOf: [] };
-    });
-    return [...chosen, ...variants];
+    return [...chosen, ...listVariants(project).map((stack) => ({ stack, inPlaceOf: [] }))];
   });
 }
 
-const variantsOf = ({ leftOut }: Project): ProjectStack[] =>
-  leftOut.flatMap(({ kind, stack }) => ((kind === 'variant' || kind === 'job') && stack) || []);
+/** Returns the variants and jobs that a project leaves out. Each is judged on its own. */
+export function listVariants(project: Project): OpenedStack[] {
+  const variants = project.leftOut.flatMap(
+    ({ kind, stack }) => ((kind === 'variant' || kind === 'job') && stack) || [],
+  );
+
+  return variants.map((variant) => {
+    const [replaces] = (project.stacks.find((stack) => stack.name === variant.name) ?? variant).files;
+    return { ...variant, project, replaces };
+  });
+}
 
 /** Finds the project of a file or folder, and searches each repository once. */
 class ProjectFinder {

@@ -180,7 +180,7 @@ async function findStacks(scope: SearchScope, disk: ProjectDisk): Promise<Found>
       ...unrun.flatMap(({ stack }) => stack ?? []),
       ...[...nameStacks(unjudged)].map((named) => toProjectStack(...named)),
     ],
-    undeployed: [...names].flatMap(([{ deployed }, name]) => (deployed ? [] : name)),
+    undeployed: [...names].flatMap(([{ deployed }, name]) => (deployed && !deployed.isRepeat ? [] : name)),
     files,
   };
 }
@@ -223,9 +223,13 @@ function withSettings(root: string, file: ProjectFile, searched: Found): Project
 function listedStacks(file: ProjectFile, searched: Found): Found {
   const evidence: StackEvidence = { level: 'stated', source: 'project-file', file: file.path };
   const stacks = file.stacks.map(({ name, place, files: [first, ...overrides], variables }): ProjectStack => {
-    if (first !== undefined) return { name, isNameGuessed: false, evidence, files: [first, ...overrides], variables };
+    const known = [...searched.stacks, ...(searched.listable ?? [])];
+    if (first !== undefined) {
+      const { prunes } = known.find(({ files }) => files[0] === first) ?? {};
+      return { name, isNameGuessed: false, evidence, prunes, files: [first, ...overrides], variables };
+    }
 
-    const found = [...searched.stacks, ...(searched.listable ?? [])].find((stack) => stack.name === name);
+    const found = known.find((stack) => stack.name === name);
     if (found) return { ...found, isNameGuessed: false, evidence, variables };
 
     const message = `"${name}" needs "files", because the search found no stack of that name`;

@@ -2,6 +2,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import { skippedFolders } from '../../formats/paths';
+import { decodeTextFile } from '../../formats/text';
 import { toAbsolutePath } from '../compose/paths';
 import type { FolderEntry, ProjectDisk } from './disk';
 import { foldersUpFrom, isInFolder, relativePath, repositoryOf, staysInRepository } from './disk';
@@ -70,7 +71,8 @@ export async function searchFiles(
 
     const names = entries.map(({ name }) => name);
     const has = (wanted: string) => names.includes(wanted);
-    if (folder !== start && projectFileNames.some(has))
+    const projectFile = folder === start ? undefined : projectFileNames.find(has);
+    if (projectFile && !(await onlyNamesImages(toAbsolutePath(folder, projectFile), disk)))
       return leave('project', say('the folder has its own swarmscope.yml'));
 
     seen += entries.length;
@@ -131,6 +133,17 @@ export async function searchFiles(
     await gitViewOf(repository, isIgnoredBy(above, start, true) ? [] : rulesInside(above, start), disk),
   );
   return { files, yamlFiles, leftOut };
+}
+
+const imagesEntry = /^images: \S+\s*$/;
+const maxEntryBytes = 1_024;
+
+/** True for the project file that `swarmscope images` writes. It says nothing about stacks, so it hides none. */
+async function onlyNamesImages(file: string, disk: ProjectDisk): Promise<boolean> {
+  const stat = await disk.stat(file);
+  if (stat?.kind !== 'file' || stat.size > maxEntryBytes) return false;
+
+  return imagesEntry.test(await disk.read(file).then(decodeTextFile, () => ''));
 }
 
 const usualScriptFolders = ['.github/workflows', 'scripts'];

@@ -24,6 +24,8 @@ export interface ProjectStack {
   /** True if neither the user nor a deploy command gives the name. */
   readonly isNameGuessed: boolean;
   readonly evidence: StackEvidence;
+  /** True if its deploy command has `--prune`. Undefined if no command is known. */
+  readonly prunes?: boolean | undefined;
   /** Later files override earlier ones. */
   readonly files: readonly [string, ...string[]];
   /** The files with its variables: the project's, then its own, which wins. */
@@ -48,6 +50,8 @@ export interface LeftOut {
     | 'project'
     | 'unread';
   readonly reason: Message;
+  /** True for a template that a command deploys. */
+  readonly isDeployed?: boolean;
   /** The stack that a variant or a job would make. */
   readonly stack?: ProjectStack;
 }

@@ -4,7 +4,8 @@ import { folderOf } from '../compose/paths';
 import type { ComposeService } from '../compose/types';
 import type { Candidate } from './candidates';
 import { baseName, relativePath } from './disk';
-import { productionWord, startsAsUsual, subjectOf, variantWord, wordsOf } from './names';
+import { isForTests, productionWord, startsAsUsual, subjectOf, variantWord, wordsOf } from './names';
+import { isManual } from './scripts/repository-scripts';
 import { hasSwarmName, hasSwarmOnlySettings } from './stack-file';
 
 interface Traits {
@@ -47,9 +48,11 @@ function traitsOf(folder: string, candidate: Candidate): Traits {
   const { services } = candidate.loaded.config;
   const words = wordsOf(relativePath(folder, candidate.path)).filter((word) => variantWord.test(word));
   const isProduction = words.some((word) => productionWord.test(word));
+  // A manual's command for staging doesn't say that production is less deployed.
+  const isExample = isManual(candidate.deployed?.script ?? '') && isForTests(baseName(candidate.path));
   // Each drawback outweighs all that follow it.
   const drawbacks = [
-    !candidate.deployed,
+    !candidate.deployed || isExample,
     !candidate.isForSwarm && !candidate.matched,
     words.length > 0 && !isProduction,
     !candidate.matched,

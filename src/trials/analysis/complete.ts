@@ -52,7 +52,8 @@ export async function completeRound(round: Round, request: RequestWithTrial) {
     const complete = await completeOne(one.source, request, { ...filling, ...examples, isIgnored });
     const imageRecords = await ownImages.recordsOf(complete.loaded);
     const fitted = cluster ? {} : translateDesktopPaths(complete.loaded);
-    return { ...complete, ...fitted, imageRecords, oversizedBuilds: [...ownImages.oversized] };
+    const pruning = one.source.opened.prunes && { prune: true };
+    return { ...complete, ...fitted, ...pruning, imageRecords, oversizedBuilds: [...ownImages.oversized] };
   });
 
   const reported = new Map(round.stacks.map(({ stack, opened }) => [stack, opened]));

@@ -1,4 +1,4 @@
-// Runs Git's plumbing, which then writes nothing, starts no other program and never fetches.
+// Runs Git's plumbing, which then writes nothing and never fetches. It starts no filter unless it is asked to.
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { say } from '../../../formats/message';
@@ -20,7 +20,7 @@ export class Git {
   ) {}
 
   /** Rejects only if Git isn't installed. */
-  attempt(args: readonly string[], input = ''): Promise<GitResult> {
+  attempt(args: readonly string[], input = '', timeout = 0): Promise<GitResult> {
     const settings = ['core.fsmonitor=', ...this.settings].flatMap((setting) => ['-c', setting]);
     // Windows looks for a program in the current folder first, where a pull request could put one.
     const cwd = path.dirname(process.execPath);
@@ -29,6 +29,7 @@ export class Git {
       env: { ...process.env, ...offline },
       encoding: 'buffer',
       maxBuffer: Infinity,
+      timeout,
       windowsHide: true,
     } as const;
 

@@ -1,10 +1,10 @@
-// The user's disk as it was at a commit. Ignored files, submodules and all outside the repository are as they are now.
+// The user's disk as it was at a commit. Ignored and unread files, and all outside the repository, are as they are now.
 import fs from 'node:fs';
 import path from 'node:path';
 import { attempt } from '../../../api/errors';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import type { Files } from '../../../simulation/unix/files';
-import type { Revision } from '../../revision';
+import type { Revision, UnreadChange } from '../../revision';
 import { disk, nativePath, shownPath } from '../../user-files/node/disk';
 
 interface Entry {
@@ -58,6 +58,19 @@ export class RevisionDisk {
     if (real === undefined) throw missing(file);
     return real;
   };
+
+  /** False for a file that this disk only borrows from the work tree, because Git ignores it or it lies outside. */
+  readonly isCommitted = (file: string): boolean => {
+    const { committed, unread } = this.revision;
+    const key = this.#keyOf(this.#resolve(file) ?? file);
+    return committed.has(key) || [...unread.keys()].some((folder) => key.startsWith(`${folder}/`));
+  };
+
+  /** The files and submodules that differ from the work tree, by their absolute paths. */
+  get changes(): Map<string, UnreadChange | undefined> {
+    const { root, files, unread } = this.revision;
+    return new Map([...files.keys(), ...unread.keys()].map((key) => [path.resolve(root, key), unread.get(key)]));
+  }
 
   /** The same files for bind mounts. A trial only lists and reads those. */
   readonly mounts: Files = {
@@ -122,7 +135,7 @@ export class RevisionDisk {
     const committed = files.get(key);
     if (committed) return committed;
 
-    // Git also lists a submodule as changed, but its folder stays.
+    // A folder may have taken the place of a file.
     const now = entryOnDisk(real);
     return files.has(key) && now?.kind !== 'folder' ? undefined : now;
   }

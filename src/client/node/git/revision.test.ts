@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { listUsualBases, readRevision } from './read-revision';
@@ -5,7 +6,9 @@ import { RevisionDisk } from './revision-disk';
 import { makeRepository } from './testing/repository';
 
 async function openDisk(root: string, name = 'HEAD') {
-  const disk = new RevisionDisk(await readRevision(root, name), (file) => fs.promises.readFile(file));
+  const disk = new RevisionDisk(await readRevision(root, name, { runsFilters: true }), (file) =>
+    fs.promises.readFile(file),
+  );
   const text = (file: string) => disk.read(`${root}/${file}`).then(String, ({ code }) => code);
   return { disk, texts: (...files: string[]) => Promise.all(files.map(text)) };
 }
@@ -50,6 +53,103 @@ describe('the disk of a commit', () => {
     const { root } = makeRepository({ '.gitattributes': '* text eol=crlf', file: 'a\r\n' });
     expect(await (await openDisk(root)).texts('file')).toEqual(['a\r\n']);
   });
+});
+
+describe('a file that Git stores in another form', () => {
+  function makeSealed(filter: string, settings: Record<string, string>, text = 'first') {
+    const repository = makeRepository({ '.gitattributes': `key filter=${filter}` });
+    for (const [name, command] of Object.entries(settings))
+      repository.git('config', `filter.${filter}.${name}`, command);
+    repository.commit({ key: text });
+    fs.utimesSync(repository.at('key'), 1, 1);
+    return repository;
+  }
+  const rotate = 'tr a-z n-za-m';
+
+  it('is compared as it would be checked out', async () => {
+    const { root, write } = makeSealed('seal', { clean: rotate, smudge: rotate });
+    expect((await openDisk(root)).disk.changes.size).toBe(0);
+
+    write({ key: 'other' });
+    expect(await (await openDisk(root)).texts('key')).toEqual(['first']);
+  });
+
+  it('is unread if its filter fails, or may not run', async () => {
+    const { root, at } = makeSealed('seal', { clean: rotate, smudge: 'touch ../ran; false' });
+
+    expect([...(await readRevision(root, 'HEAD')).unread.keys()]).toEqual(['key']);
+    expect(fs.existsSync(at('../ran'))).toBe(false);
+    expect((await openDisk(root)).disk.changes.get(at('key'))?.reason.values).toEqual(['seal']);
+  });
+
+  it('comes from the store of Git LFS, whose filter never runs', async () => {
+    const hash = createHash('sha256').update('first').digest('hex');
+    const pointer = `version https://git-lfs.github.com/spec/v1\\noid sha256:${hash}\\nsize 5\\n`;
+    const { root, at, write } = makeSealed('lfs', {
+      clean: `cat >/dev/null; printf "${pointer}"`,
+      smudge: 'touch ../ran',
+    });
+    expect((await openDisk(root)).disk.changes.size).toBe(0);
+
+    write({ key: 'other' });
+    expect((await openDisk(root)).disk.changes.get(at('key'))).toBeDefined();
+
+    write({ [`.git/lfs/objects/${hash.slice(0, 2)}/${hash.slice(2, 4)}/${hash}`]: 'first' });
+    expect(await (await openDisk(root)).texts('key')).toEqual(['first']);
+    expect(fs.existsSync(at('../ran'))).toBe(false);
+  });
+
+  it.each([
+    ['* text eol=crlf', 'false', 'a\r\n'],
+    ['', 'true', 'a\r\n'],
+    ['* -text', 'true', 'a\n'],
+    ['* text', 'input', 'a\n'],
+  ])('has the line ends that "%s" and autocrlf=%s give', async (attributes, setting, expected) => {
+    const { root, git, write } = makeRepository({ '.gitattributes': attributes, file: 'a\n' });
+    git('config', 'core.autocrlf', setting);
+    write({ file: 'b' });
+
+    expect(await (await openDisk(root)).texts('file')).toEqual([expected]);
+    expect(git('cat-file', '--filters', 'HEAD:file')).toBe(expected);
+  });
+});
+
+describe('a submodule', () => {
+  function makeOuter() {
+    const inner = makeRepository({ file: 'first' });
+    const outer = makeRepository({});
+    outer.git('-c', 'protocol.file.allow=always', 'submodule', 'add', inner.root, 'inner');
+    return outer;
+  }
+
+  it('has only new files if the commit lacks it', async () => {
+    expect(await (await openDisk(makeOuter().root)).texts('inner/file')).toEqual(['ENOENT']);
+  });
+
+  it('has the files of its earlier commit, and is unread if it isn’t checked out', async () => {
+    const { root, at, git, write, commit } = makeOuter();
+    commit();
+    write({ 'inner/file': 'second' });
+    git('-C', 'inner', 'commit', '--all', '--message', 'Change');
+    commit();
+
+    const { disk, texts } = await openDisk(root, 'HEAD^');
+    expect(await texts('inner/file')).toEqual(['first']);
+    expect([disk.isCommitted(at('inner/file')), [...disk.changes.keys()]]).toEqual([true, [at('inner/file')]]);
+
+    git('submodule', 'deinit', '--force', 'inner');
+    expect([...(await readRevision(root, 'HEAD^')).unread.keys()]).toEqual(['inner']);
+    expect((await readRevision(root, 'HEAD')).unread.size).toBe(0);
+  });
+});
+
+it('a changed file outside a sparse checkout is unread, and not removed', async () => {
+  const { root, git, commit } = makeRepository({ 'a/file': 'old', 'b/file': 'old', 'b/same': 'old' });
+  commit({ 'a/file': 'new', 'b/file': 'new' });
+  git('sparse-checkout', 'set', 'a');
+  const { files, unread } = await readRevision(root, 'HEAD^');
+
+  expect([[...files.keys()], [...unread.keys()]]).toEqual([['a/file'], ['b/file']]);
 });
 
 describe('reading a commit', () => {

@@ -36,7 +36,8 @@ export async function completeStacks<
   const distinct = distinctExamples([...read.values()]);
   const proxy = proxyNamesIn([...read.values()]);
   for (const [source, stack] of read) {
-    const values = new Map([...(distinct.get(stack) ?? []), ...(proxy ? proxyExamples(stack, proxy) : [])]);
+    const own = [...(distinct.get(stack) ?? [])].filter(([name]) => !isSharedPort(name, stack, [...read.values()]));
+    const values = new Map([...own, ...(proxy ? proxyExamples(stack, proxy) : [])]);
     if (values.size > 0) read.set(source, { ...source, ...(await complete(source, values)) });
   }
 
@@ -46,4 +47,15 @@ export async function completeStacks<
     (a, b) => Number(!a.isNeighbour) - Number(!b.isNeighbour) || Number(hasProxy(b)) - Number(hasProxy(a)),
   );
   return { stacks: inDeploymentOrder(sorted), unread };
+}
+
+const portNumber = /^\d+$/;
+
+/** True if another stack takes a port from the same variable of the same sample. That clash isn't our invention. */
+function isSharedPort(variable: string, stack: CompleteStack, all: readonly CompleteStack[]): boolean {
+  const findSample = ({ gaps }: CompleteStack) =>
+    gaps.variables.find(({ name, example }) => name === variable && portNumber.test(example))?.sample;
+  const sample = findSample(stack);
+
+  return sample !== undefined && all.some((other) => other !== stack && findSample(other) === sample);
 }

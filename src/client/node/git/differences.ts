@@ -1,0 +1,154 @@
+// Lists how a commit differs from the work tree, also inside submodules.
+import fs from 'node:fs';
+import path from 'node:path';
+import { say } from '../../../formats/message';
+import type { CommittedFile, Revision, UnreadChange } from '../../revision';
+import { readBlobs } from './blobs';
+import { Checkout } from './checkout';
+import type { Git } from './git';
+import { openRepository } from './git';
+
+type Differences = Pick<Revision, 'files' | 'unread' | 'committed'>;
+
+interface Entry {
+  readonly mode: number;
+  readonly id: string;
+  readonly path: string;
+}
+
+const treeEntry = /^(\d+) \w+ (\w+)\t(.*)$/s;
+/** `S` marks a file that a sparse checkout skips. */
+const indexEntry = /^(\S) (\d+) (\w+) \d\t(.*)$/s;
+const linkMode = 0o120000;
+const submoduleMode = 0o160000;
+
+const sparse: UnreadChange = {
+  reason: say('the sparse checkout lacks it'),
+  step: say('Add its folder with "git sparse-checkout add".'),
+};
+const absentSubmodule: UnreadChange = {
+  reason: say('the submodule isn’t checked out'),
+  step: say('Run "git submodule update --init".'),
+};
+const shallowSubmodule: UnreadChange = {
+  reason: say('the submodule lacks its earlier commit'),
+  step: say('Run "git submodule foreach git fetch --unshallow".'),
+};
+const removedSubmodule: UnreadChange = {
+  reason: say('the submodule is removed, so its earlier files are unknown'),
+  step: say('Remove its stacks from your swarm, if it had any.'),
+};
+
+/** Throws RevisionError. */
+export async function readDifferences(git: Git, commit: string, runsFilters: boolean): Promise<Differences> {
+  const [tree, index, staged, edited] = await Promise.all([
+    readTree(git, commit),
+    readIndex(git),
+    git.list('diff-index', '--cached', '--name-only', '--no-renames', '--ignore-submodules', commit, '--'),
+    git.list('ls-files', '--modified', '--others', '--exclude-standard'),
+  ]);
+  const files = new Map<string, CommittedFile | undefined>([...staged, ...edited].map((name) => [name, undefined]));
+  const unread = new Map<string, UnreadChange>();
+  const committed = new Set(tree.map((entry) => entry.path));
+
+  for (const { path: name, isSkipped } of index)
+    if (isSkipped && !fs.existsSync(path.join(git.folder, name)) && files.delete(name)) unread.set(name, sparse);
+
+  const changed = tree.filter((entry) => entry.mode !== submoduleMode && files.has(entry.path));
+  for (const [name, file] of await readFiles(git, changed, runsFilters)) {
+    files.delete(name);
+    if (file && 'reason' in file) unread.set(name, file);
+    else if (file) files.set(name, file);
+  }
+
+  const before = listSubmodules(tree);
+  const now = listSubmodules(index);
+  for (const folder of now.keys()) {
+    if (!files.get(folder)) files.delete(folder);
+
+    const inner = await readSubmodule(git, folder, before.get(folder), runsFilters);
+    if ('reason' in inner) {
+      if (inner !== absentSubmodule || before.get(folder) !== now.get(folder)) unread.set(folder, inner);
+      continue;
+    }
+    // The commit may have an ordinary folder here, whose files then count.
+    for (const [name, file] of inner.files) files.set(`${folder}/${name}`, files.get(`${folder}/${name}`) ?? file);
+    for (const [name, change] of inner.unread) unread.set(`${folder}/${name}`, change);
+    for (const name of inner.committed) committed.add(`${folder}/${name}`);
+  }
+  for (const folder of before.keys()) if (!now.has(folder)) unread.set(folder, removedSubmodule);
+
+  return { files, unread, committed };
+}
+
+async function readTree(git: Git, commit: string): Promise<Entry[]> {
+  return (await git.list('ls-tree', '-r', commit)).map((line) => {
+    const [, mode = '', id = '', name = ''] = treeEntry.exec(line) ?? [];
+    return { mode: Number.parseInt(mode, 8), id, path: name };
+  });
+}
+
+async function readIndex(git: Git): Promise<(Entry & { readonly isSkipped: boolean })[]> {
+  return (await git.list('ls-files', '-t', '--stage')).map((line) => {
+    const [, tag, mode = '', id = '', name = ''] = indexEntry.exec(line) ?? [];
+    return { mode: Number.parseInt(mode, 8), id, path: name, isSkipped: tag === 'S' };
+  });
+}
+
+/** Maps the folder of each submodule to its commit. */
+const listSubmodules = (entries: readonly Entry[]): Map<string, string> =>
+  new Map(entries.filter(({ mode }) => mode === submoduleMode).map((entry) => [entry.path, entry.id]));
+
+/** A new submodule has no earlier commit, so all its files are new. */
+async function readSubmodule(
+  outer: Git,
+  name: string,
+  commit: string | undefined,
+  runsFilters: boolean,
+): Promise<Differences | UnreadChange> {
+  const folder = path.join(outer.folder, name);
+  const git = fs.existsSync(path.join(folder, '.git')) ? await openRepository(folder) : undefined;
+  // Git takes a folder with a damaged `.git` for a part of the outer repository.
+  if (!git || git.folder !== folder) return absentSubmodule;
+
+  const wanted = commit ?? (await git.line('hash-object', '-t', 'tree', '--stdin'));
+  const tree = await git.line('rev-parse', '--verify', '--quiet', `${wanted}^{tree}`);
+  return tree ? readDifferences(git, tree, runsFilters) : shallowSubmodule;
+}
+
+/** Returns the files as Git would check them out. One that turns out to equal the work tree's has no value. */
+async function readFiles(git: Git, entries: readonly Entry[], runsFilters: boolean) {
+  const blobs = await readBlobs(
+    git,
+    entries.map(({ id }) => id),
+  );
+  const checkout = await Checkout.open(
+    git,
+    entries.map((entry) => entry.path),
+    runsFilters,
+  );
+
+  const files = new Map<string, CommittedFile | UnreadChange | undefined>();
+  for (const { mode, id, path: name } of entries) {
+    const { size = 0, bytes: stored } = blobs.get(id) ?? {};
+    const kind = mode === linkMode ? 'link' : 'file';
+    const file = { kind, mode: mode & 0o777, size, bytes: stored } as const;
+
+    const bytes = stored && kind === 'file' ? await checkout.convert(name, id, stored) : stored;
+    if (!bytes || bytes === stored) files.set(name, file);
+    else if ('reason' in bytes) files.set(name, bytes);
+    else if (isOnDisk(path.join(git.folder, name), bytes, mode)) files.set(name, undefined);
+    else files.set(name, { ...file, bytes, size: bytes.length });
+  }
+  return files;
+}
+
+const ownerMayRun = 0o100;
+
+function isOnDisk(file: string, bytes: Buffer, mode: number): boolean {
+  const stats = fs.lstatSync(file, { throwIfNoEntry: false });
+  if (!stats?.isFile() || stats.size !== bytes.length) return false;
+
+  const hasMode = process.platform === 'win32' || (stats.mode & ownerMayRun) === (mode & ownerMayRun);
+  return hasMode && bytes.equals(fs.readFileSync(file));
+}
