@@ -25,10 +25,21 @@ export interface Revision {
   readonly committed: ReadonlySet<string>;
 }
 
+/** What Git knows about a change. All paths are absolute. */
+export interface History {
+  readonly root: string;
+  /** The changed files and submodules. One whose change can't be seen has a value. */
+  readonly changes: ReadonlyMap<string, UnreadChange | undefined>;
+  /** False for a file that the base only borrows from the work tree, because Git ignores it or it lies outside. */
+  readonly isCommitted: (file: string) => boolean;
+}
+
 /** Why a change can't be seen, and the one step that would show it. */
 export interface UnreadChange {
   readonly reason: Message;
   readonly step: Message;
+  /** True for a submodule, which may have any files. */
+  readonly isFolder?: boolean;
 }
 
 /** Says why a commit can't be read, and what the user can do. */

@@ -15,6 +15,7 @@ import { completeStack } from '../complete/fitting/complete-stack';
 import { translateDesktopPaths } from '../complete/fitting/desktop-paths';
 import { completeInRepository } from '../complete/repository/complete-in-repository';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
+import type { StackPair } from '../complete/repository/rival-stacks';
 import { rivalAssumption } from '../complete/repository/rival-stacks';
 import type { AnalysisRequest, CompletedStack, TrialRequest } from './analysis';
 import { findSurroundings, readFootprints } from './influence';
@@ -30,7 +31,7 @@ export type RequestWithTrial = AnalysisRequest & { readonly trial: TrialRequest 
 export type Completion = Awaited<ReturnType<typeof completeRound>>;
 
 /** Returns the stacks in the order of deployment, and the assumptions about those that aren't reported. */
-export async function completeRound(round: Round, request: RequestWithTrial) {
+export async function completeRound(round: Round, request: RequestWithTrial, together?: readonly StackPair[]) {
   const { files, cluster, imagesFile, trial } = request;
   const project = await joinProjects(round, request);
   const ownImages = new OwnImages({ disk: files.disk, project, imagesFile, workspace: files.folder });
@@ -46,7 +47,7 @@ export async function completeRound(round: Round, request: RequestWithTrial) {
     ...neighboursToDeploy(round, request).map((source) => ({ source, stack: source.stack, isNeighbour: true })),
     ...round.stacks.map((source) => ({ source, stack: source.stack, isNeighbour: false })),
   ];
-  const inputs = { repository, read: files.read ?? files.disk.read, exists, images: imagesFile?.text };
+  const inputs = { repository, read: files.read ?? files.disk.read, exists, images: imagesFile?.text, together };
   const { stacks, unread, rivalries } = await completeInRepository(sources, inputs, async (one, examples) => {
     const filling = one.isNeighbour ? { fillsGaps: true, fillsAll: true } : {};
     const complete = await completeOne(one.source, request, { ...filling, ...examples, isIgnored });

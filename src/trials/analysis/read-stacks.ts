@@ -44,6 +44,8 @@ export interface ReadStack {
 export interface ReadStacks extends Pick<Analysis, 'unread' | 'notices'> {
   readonly stacks: readonly ReadStack[];
   readonly neighbours: readonly ReadStack[];
+  /** The reported stacks that only another tool can render. */
+  readonly templates: readonly ReadStack[];
   /** The neighbours that can't be read. */
   readonly absent: Analysis['unread'];
 }
@@ -84,7 +86,8 @@ export async function readStacks(project: OpenedProject, request: AnalysisReques
   const stacks: ReadStack[] = [];
   for (const read of named.stacks) stacks.push({ ...read, dotEnv: await dotEnvBeside(read, files, notices) });
 
-  return { stacks, neighbours, notices, unread: [...reported.unread, ...named.unread], absent: others.unread };
+  const unread = [...reported.unread, ...named.unread];
+  return { stacks, neighbours, notices, unread, templates: reported.templates, absent: others.unread };
 }
 
 /** Returns a reader that gives every step the same bytes. A pipe can't be read twice, and a user may edit a file. */

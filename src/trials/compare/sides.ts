@@ -1,64 +1,141 @@
 // Reads the stacks before and after a change, and decides which are the same stack.
+import type { History, UnreadChange } from '../../client/revision';
+import { say } from '../../formats/message';
 import { folderOf } from '../../stack/compose/paths';
 import type { ProjectDisk } from '../../stack/project/disk';
-import type { OpenedProject, OpenedStack } from '../../stack/project/open';
-import { openProject } from '../../stack/project/open';
-import type { LeftOut } from '../../stack/project/types';
+import type { FolderProject, OpenedProject, OpenedStack } from '../../stack/project/open';
+import { isGuess, openProject } from '../../stack/project/open';
 import type { AnalysisRequest } from '../analysis/analysis';
 import { isSameStack } from '../analysis/names';
 import type { ReadStack, ReadStacks } from '../analysis/read-stacks';
 import { readStacks } from '../analysis/read-stacks';
 import type { Round } from '../analysis/rules';
+import { listInputs, readsPath, resolveInputs } from './inputs';
+import { keepFormerStacks, listOtherVariants } from './kept-stacks';
 
 export interface Sides extends ReadStacks {
   /** The earlier form of each stack that has one. Both forms have the same name. */
   readonly earlier: ReadonlyMap<OpenedStack, ReadStack>;
   readonly removed: readonly ReadStack[];
-  /** The number of stacks that can't be read on either side. */
-  readonly stillUnread: number;
+  /** The removed stack that each renamed one follows. */
+  readonly renamed: ReadonlyMap<OpenedStack, ReadStack>;
+  /** The stacks whose earlier form exists, but can't be read. */
+  readonly withoutBase: ReadonlyMap<OpenedStack, UnreadChange>;
+  /** The stacks that can't be read on either side. */
+  readonly stillUnread: ReadStacks['unread'];
+  readonly formerFolders: readonly FolderProject[];
 }
 
-export async function readSides(given: OpenedProject, now: AnalysisRequest, past: AnalysisRequest): Promise<Sides> {
+const uncommitted: UnreadChange = {
+  reason: say('Git doesn’t track the file, so its earlier version is unknown'),
+  step: say('Commit it, or plan it against your swarm or a snapshot.'),
+};
+
+const unreadableBase = (error: string): UnreadChange => ({
+  reason: say('its earlier version can’t be read: {0}', error),
+  step: say('Plan it against your swarm or a snapshot.'),
+});
+
+const unrenderedBase: UnreadChange = {
+  reason: say('its earlier version is a template that only another tool can render'),
+  step: say('Plan it against your swarm or a snapshot.'),
+};
+
+export async function readSides(
+  given: OpenedProject,
+  now: AnalysisRequest,
+  past: AnalysisRequest,
+  history: History,
+): Promise<Sides> {
   const former = await openBase(given, past.files.disk);
-  const opened = { ...given, stacks: [...given.stacks, ...findDamaged(former, given)] };
+  const kept = keepFormerStacks(given, former);
+  const opened = { ...kept, stacks: [...kept.stacks, ...(await findChangedVariants(kept, now, history))] };
   const later = await readStacks(opened, now);
 
   const listed = [...former.stacks, ...former.neighbours];
   const inPlace = new Map<OpenedStack, OpenedStack>();
+  const withoutBase = new Map<OpenedStack, UnreadChange>();
+  const taken = new Set<string>();
   for (const stack of [...opened.stacks, ...opened.neighbours]) {
     const same = await findInPlace(stack, listed, past.files.disk);
-    if (same) inPlace.set(stack, same);
+    if (!same) continue;
+
+    taken.add(same.files[0]);
+    // An ignored neighbour is the same on both sides, but a reported stack must not be compared with itself.
+    if (history.isCommitted(same.files[0]) || !opened.stacks.includes(stack)) inPlace.set(stack, same);
+    else withoutBase.set(stack, uncommitted);
   }
 
-  const taken = new Set([...inPlace.values()].map(({ files }) => files[0]));
   const left = listed.filter(({ files }) => !taken.has(files[0]));
   const before = await readStacks({ ...opened, stacks: [...inPlace.values(), ...left], neighbours: [] }, past);
   const unpaired = new Set(before.stacks.filter((read) => left.includes(read.opened)));
+  for (const [stack, same] of inPlace) {
+    const unread = before.unread.find((old) => old.opened === same);
+    if (unread) withoutBase.set(stack, unreadableBase(unread.error));
+    else if (before.templates.some((old) => old.opened === same)) withoutBase.set(stack, unrenderedBase);
+  }
 
   const all = [...later.stacks, ...later.neighbours];
   const earlier = new Map<OpenedStack, ReadStack>();
-  const pair = (read: ReadStack): ReadStack => {
+  const predecessors = new Map<OpenedStack, ReadStack>();
+  const pair = (given: ReadStack): ReadStack => {
+    // The base is presumed to work, so its uncommitted inputs exist, however the user has named the stack.
+    const read = { ...given, isSearched: true };
+    if (withoutBase.has(read.opened)) return read;
+
     const same = before.stacks.find((old) => old.opened === inPlace.get(read.opened)) ?? findMoved(read, unpaired, all);
     if (!same) return read;
     if (same.stack !== read.stack && hasStatedName(same) && hasStatedName(read)) {
       unpaired.add(same);
+      predecessors.set(read.opened, same);
       return read;
     }
 
     const keepsName = read.opened.isNameGuessed && !all.some(({ stack }) => stack === same.stack);
     const { stack, knownName } = keepsName ? same : read;
+    const isInBase = read.opened.replaces === undefined && !isGuess(same.opened);
+    const shared = { stack, knownName, isSearched: true, isInBase };
     unpaired.delete(same);
-    earlier.set(read.opened, { ...same, stack, knownName, isSearched: read.isSearched });
-    return { ...read, stack, knownName };
+    earlier.set(read.opened, { ...same, ...shared });
+    return { ...read, ...shared };
   };
   const stacks = later.stacks.map(pair);
   const neighbours = later.neighbours.map(pair);
 
-  const isAsked = ({ opened: { files } }: ReadStack) =>
-    given.folders.length > 0 && former.stacks.some((stack) => stack.files[0] === files[0]);
-  const removed = [...unpaired].filter((old) => isAsked(old) && !all.some(({ stack }) => stack === old.stack));
-  const unread = later.unread.filter(({ error }) => !before.unread.some((old) => old.error === error));
-  return { ...later, stacks, neighbours, unread, earlier, removed, stillUnread: later.unread.length - unread.length };
+  const isGone = (old: ReadStack) => !all.some(({ stack }) => stack === old.stack);
+  const renamed = new Map([...predecessors].filter(([stack, old]) => opened.stacks.includes(stack) && isGone(old)));
+  const isAsked = (old: ReadStack) =>
+    [...renamed.values()].includes(old) ||
+    (given.folders.length > 0 && former.stacks.some(({ files }) => files[0] === old.opened.files[0]));
+  const removed = [...unpaired].filter((old) => isAsked(old) && isGone(old));
+
+  const stillUnread = later.unread.filter(({ error }) => before.unread.some((old) => old.error === error));
+  return {
+    ...later,
+    stacks,
+    neighbours,
+    unread: later.unread.filter((one) => !stillUnread.includes(one)),
+    earlier,
+    removed,
+    renamed,
+    withoutBase,
+    stillUnread,
+    formerFolders: former.folders,
+  };
+}
+
+/** A plain plan prefers one variant of a stack, but a change is judged in each one that it touches. */
+async function findChangedVariants(opened: OpenedProject, now: AnalysisRequest, { root, changes }: History) {
+  const variants = listOtherVariants(opened);
+  const { stacks } = await readStacks({ ...opened, stacks: variants, neighbours: [] }, now);
+
+  const changed: OpenedStack[] = [];
+  for (const variant of variants) {
+    const forms = stacks.flatMap((read) => (read.opened === variant ? read.written : []));
+    const inputs = await resolveInputs(listInputs([variant], forms), root, [now.files.disk]);
+    if ([...changes.keys()].some((path) => readsPath(inputs, path))) changed.push(variant);
+  }
+  return changed;
 }
 
 /** Returns a round as it was before the change. */
@@ -74,17 +151,6 @@ function openBase({ folders, stacks }: OpenedProject, disk: ProjectDisk): Promis
 
   const searched = folders.length > 0 ? folders.map(({ folder }) => folder) : [...new Set(around)];
   return openProject({ folders: searched, onError() {} }, disk);
-}
-
-const unrecognised: readonly LeftOut['kind'][] = ['other', 'suspected', 'unread'];
-
-/** Returns the base's stacks whose files the search no longer recognises, as after a typo in `services`. */
-function findDamaged(former: OpenedProject, { folders }: OpenedProject): OpenedStack[] {
-  return former.stacks.flatMap((stack) => {
-    const isSkipped = ({ path, kind }: LeftOut) => path === stack.files[0] && unrecognised.includes(kind);
-    const project = folders.find(({ leftOut }) => leftOut.some(isSkipped));
-    return project && !project.stacks.some(({ name }) => name === stack.name) ? { ...stack, project } : [];
-  });
 }
 
 /** Returns the base's stack with the same first file. The base's search may have missed it, or chosen another variant. */

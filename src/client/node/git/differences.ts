@@ -29,14 +29,17 @@ const sparse: UnreadChange = {
 const absentSubmodule: UnreadChange = {
   reason: say('the submodule isn’t checked out'),
   step: say('Run "git submodule update --init".'),
+  isFolder: true,
 };
 const shallowSubmodule: UnreadChange = {
   reason: say('the submodule lacks its earlier commit'),
   step: say('Run "git submodule foreach git fetch --unshallow".'),
+  isFolder: true,
 };
 const removedSubmodule: UnreadChange = {
   reason: say('the submodule is removed, so its earlier files are unknown'),
   step: say('Remove its stacks from your swarm, if it had any.'),
+  isFolder: true,
 };
 
 /** Throws RevisionError. */

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { attempt } from '../../../api/errors';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import type { Files } from '../../../simulation/unix/files';
-import type { Revision, UnreadChange } from '../../revision';
+import type { History, Revision } from '../../revision';
 import { disk, nativePath, shownPath } from '../../user-files/node/disk';
 
 interface Entry {
@@ -59,17 +59,14 @@ export class RevisionDisk {
     return real;
   };
 
-  /** False for a file that this disk only borrows from the work tree, because Git ignores it or it lies outside. */
-  readonly isCommitted = (file: string): boolean => {
-    const { committed, unread } = this.revision;
-    const key = this.#keyOf(this.#resolve(file) ?? file);
-    return committed.has(key) || [...unread.keys()].some((folder) => key.startsWith(`${folder}/`));
-  };
-
-  /** The files and submodules that differ from the work tree, by their absolute paths. */
-  get changes(): Map<string, UnreadChange | undefined> {
-    const { root, files, unread } = this.revision;
-    return new Map([...files.keys(), ...unread.keys()].map((key) => [path.resolve(root, key), unread.get(key)]));
+  get history(): History {
+    const { root, files, unread, committed } = this.revision;
+    const changes = new Map([...files.keys(), ...unread.keys()].map((key) => [path.resolve(root, key), unread.get(key)]));
+    const isCommitted = (file: string) => {
+      const key = this.#keyOf(this.#resolve(file) ?? file);
+      return committed.has(key) || [...unread.keys()].some((folder) => key.startsWith(`${folder}/`));
+    };
+    return { root, changes, isCommitted };
   }
 
   /** The same files for bind mounts. A trial only lists and reads those. */

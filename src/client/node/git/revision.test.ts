@@ -68,7 +68,7 @@ describe('a file that Git stores in another form', () => {
 
   it('is compared as it would be checked out', async () => {
     const { root, write } = makeSealed('seal', { clean: rotate, smudge: rotate });
-    expect((await openDisk(root)).disk.changes.size).toBe(0);
+    expect((await openDisk(root)).disk.history.changes.size).toBe(0);
 
     write({ key: 'other' });
     expect(await (await openDisk(root)).texts('key')).toEqual(['first']);
@@ -79,7 +79,7 @@ describe('a file that Git stores in another form', () => {
 
     expect([...(await readRevision(root, 'HEAD')).unread.keys()]).toEqual(['key']);
     expect(fs.existsSync(at('../ran'))).toBe(false);
-    expect((await openDisk(root)).disk.changes.get(at('key'))?.reason.values).toEqual(['seal']);
+    expect((await openDisk(root)).disk.history.changes.get(at('key'))?.reason.values).toEqual(['seal']);
   });
 
   it('comes from the store of Git LFS, whose filter never runs', async () => {
@@ -89,10 +89,10 @@ describe('a file that Git stores in another form', () => {
       clean: `cat >/dev/null; printf "${pointer}"`,
       smudge: 'touch ../ran',
     });
-    expect((await openDisk(root)).disk.changes.size).toBe(0);
+    expect((await openDisk(root)).disk.history.changes.size).toBe(0);
 
     write({ key: 'other' });
-    expect((await openDisk(root)).disk.changes.get(at('key'))).toBeDefined();
+    expect((await openDisk(root)).disk.history.changes.get(at('key'))).toBeDefined();
 
     write({ [`.git/lfs/objects/${hash.slice(0, 2)}/${hash.slice(2, 4)}/${hash}`]: 'first' });
     expect(await (await openDisk(root)).texts('key')).toEqual(['first']);
@@ -135,7 +135,7 @@ describe('a submodule', () => {
 
     const { disk, texts } = await openDisk(root, 'HEAD^');
     expect(await texts('inner/file')).toEqual(['first']);
-    expect([disk.isCommitted(at('inner/file')), [...disk.changes.keys()]]).toEqual([true, [at('inner/file')]]);
+    expect([disk.history.isCommitted(at('inner/file')), [...disk.history.changes.keys()]]).toEqual([true, [at('inner/file')]]);
 
     git('submodule', 'deinit', '--force', 'inner');
     expect([...(await readRevision(root, 'HEAD^')).unread.keys()]).toEqual(['inner']);

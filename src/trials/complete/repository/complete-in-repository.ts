@@ -6,6 +6,7 @@ import { isSampleFile } from '../fitting/sample-variables';
 import { completeStacks } from './complete-stacks';
 import type { Repository } from './repository-files';
 import { repositoryFitter } from './repository-fitter';
+import type { StackPair } from './rival-stacks';
 import { separateRivals } from './rival-stacks';
 
 export interface RepositoryInputs {
@@ -16,6 +17,8 @@ export interface RepositoryInputs {
   readonly exists: (path: string) => boolean;
   /** The user's entries for the catalogue. */
   readonly images?: string | undefined;
+  /** The stacks that are known to share a swarm, although no command deploys both. */
+  readonly together?: readonly StackPair[] | undefined;
 }
 
 export type RepositoryExamples = Pick<CompletionOptions, 'exampleValues' | 'samples'>;
@@ -29,7 +32,7 @@ export async function completeInRepository<
   Complete extends CompleteStack,
 >(
   sources: readonly Source[],
-  { repository, read, exists, images }: RepositoryInputs,
+  { repository, read, exists, images, together }: RepositoryInputs,
   complete: (source: Source, examples: RepositoryExamples) => Promise<Complete>,
 ) {
   const samples = repository?.files?.filter(isSampleFile) ?? [];
@@ -39,5 +42,5 @@ export async function completeInRepository<
     const stack = await complete(source, { exampleValues, samples });
     return fitted?.(stack) ?? stack;
   });
-  return { ...separateRivals(stacks, repository?.undeployed ?? []), unread };
+  return { ...separateRivals(stacks, repository?.undeployed ?? [], together), unread };
 }

@@ -19,6 +19,8 @@ export interface Rivalry {
   readonly moved: ReadonlyMap<number, number>;
 }
 
+export type StackPair = Pick<Rivalry, 'stack' | 'rival'>;
+
 const portsOf = ({ loaded }: NamedStack): ComposePort[] =>
   Object.values(loaded.config.services).flatMap(({ ports = [] }) => ports.filter(({ published }) => published));
 
@@ -51,10 +53,14 @@ const firstSparePort = 20_000;
 /**
  * Gives other ports to the stacks that lose theirs to a rival, so that both can be tried. `undeployed` names the stacks
  * that no deploy command names. Two other stacks, or a stack and one that it needs, run together and keep their clash.
+ * So do the pairs in `together`.
  */
-export function separateRivals<Given extends Stack>(given: readonly Given[], undeployed: readonly string[]) {
+export function separateRivals<Given extends Stack>(given: readonly Given[], undeployed: readonly string[], together: readonly StackPair[] = []) {
   const isUndeployed = ({ stack }: Stack) => undeployed.includes(stack);
-  const mayBeApart = (a: Stack, b: Stack) => (isUndeployed(a) || isUndeployed(b)) && !needs(a, b) && !needs(b, a);
+  const isPair = (a: Stack, b: Stack) =>
+    together.some(({ stack, rival }) => stack === a.stack && rival === b.stack);
+  const isBound = (a: Stack, b: Stack) => needs(a, b) || isPair(a, b);
+  const mayBeApart = (a: Stack, b: Stack) => (isUndeployed(a) || isUndeployed(b)) && !isBound(a, b) && !isBound(b, a);
   const claimOf = (stack: Stack) => 2 * Number(!stack.isNeighbour) + Number(!isUndeployed(stack));
 
   const taken = new Set(given.flatMap(portsOf).map(({ published }) => published));
@@ -84,6 +90,17 @@ export function separateRivals<Given extends Stack>(given: readonly Given[], und
   }
 
   return { stacks: given.map((stack) => tried.get(stack) ?? stack), rivalries };
+}
+
+/** Returns the rivalries that the earlier side lacks. There, each stack is compared only with the port's first holder. */
+export function findNewRivalries(earlier: readonly Rivalry[], later: readonly Rivalry[]): Rivalry[] {
+  const involves = ({ stack, rival }: Rivalry, name: string) => stack === name || rival === name;
+  const contested = (name: string, port: number) => earlier.some((old) => involves(old, name) && old.moved.has(port));
+  const isOld = ({ stack, rival, moved }: Rivalry) =>
+    earlier.some((old) => involves(old, stack) && involves(old, rival)) ||
+    [...moved.keys()].some((port) => contested(stack, port) && contested(rival, port));
+
+  return later.filter((rivalry) => !isOld(rivalry));
 }
 
 function withMovedPorts<Given extends Stack>(stack: Given, moved: Rivalry['moved']): Given {

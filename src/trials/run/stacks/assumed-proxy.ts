@@ -1,7 +1,7 @@
 // Without a swarm, a Traefik that is missing or doesn't run is a prerequisite, like an external network.
 import { shortList } from '../../../observation/finding';
 import { loadStack } from '../../../stack/compose/load';
-import type { ComposeService } from '../../../stack/compose/types';
+import type { ComposeConfig, ComposeService } from '../../../stack/compose/types';
 import { scopedName } from '../../../stack/convert/namespace';
 import { beforeDeploy } from '../../../stack/deploy/read';
 import type { Assumption } from '../../complete/fitting/assumption';
@@ -43,8 +43,10 @@ export async function tryWithProxy(stacks: readonly PlanOptions[], run: Trial): 
   const traefik = ordinaryTraefik(readable, { major, absent });
   if (!traefik) return first?.results ?? run(stacks);
 
-  const standIn = standInStack(shared, traefik);
-  const assumption = assumptionOf(traefik, own);
+  // A proxy doesn't follow a service to another network.
+  const networks = shared.earlier?.proxyNetworks ?? traefik.networks;
+  const standIn = standInStack(shared, traefik, networks);
+  const assumption = assumptionOf({ ...traefik, networks }, own);
   const results = await run([...stacks, standIn]);
   return results
     .filter(({ options }) => options !== standIn)
@@ -73,10 +75,28 @@ async function tryOwnProxies(stacks: readonly PlanOptions[], own: readonly OwnPr
   return { results, readsLabels, absent };
 }
 
-function standInStack(shared: PlanOptions, { text }: OrdinaryTraefik): PlanOptions {
-  const loaded = loadStack({ files: [{ name: 'assumed-traefik.yml', text }], folder: '/', env: {} });
+function standInStack(shared: PlanOptions, { text }: OrdinaryTraefik, networks: readonly string[]): PlanOptions {
+  const written = loadStack({ files: [{ name: 'assumed-traefik.yml', text }], folder: '/', env: {} });
+  const loaded = { ...written, config: moveToNetworks(written.config, networks) };
   const ownInputs = { env: {}, assumptions: [], missing: undefined, examples: undefined };
   return { ...shared, ...ownInputs, stack: assumedProxyStack, loaded, isNeighbour: true, isSkipped: false };
+}
+
+const defaultNetworkFlag = /^--providers\.\w+\.network=/;
+
+/** Gives the proxy these networks in place of its own. The first is its default. */
+function moveToNetworks(config: ComposeConfig, names: readonly string[]): ComposeConfig {
+  const move = (service: ComposeService): ComposeService => ({
+    ...service,
+    networks: Object.fromEntries(names.map((name) => [name, null])),
+    command: service.command?.map((word) => defaultNetworkFlag.exec(word)?.[0].concat(names[0] ?? '') ?? word),
+  });
+
+  return {
+    ...config,
+    services: Object.fromEntries(Object.entries(config.services).map(([key, service]) => [key, move(service)])),
+    networks: Object.fromEntries(names.map((name) => [name, { name, external: true }])),
+  };
 }
 
 function assumptionOf(

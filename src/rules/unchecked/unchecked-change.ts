@@ -1,0 +1,33 @@
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { Problem } from '../../problems/problem';
+import type { Cause } from '../cause';
+
+export const uncheckedChange: Cause = {
+  code: 'unchecked-change',
+  level: 'harm',
+  clause: 'a changed file wasn’t checked',
+  page: {
+    title: 'A changed file wasn’t checked',
+    what: 'A comparison with a commit couldn’t plan a changed file that is a stack, may be one, or is read by one. So nothing is known about the effect of that change.',
+    details: [
+      'If the stack is known to be deployed, `--fail-on harm` ends with the status 2. A file that only may be a stack is counted in the headline, and stops nothing.',
+    ],
+    fix: 'Take the step that the report names for the file. To pass the change unchecked, add `--accept unchecked-change:STACK`.',
+    manual: 'compare.md',
+  },
+};
+
+interface UncheckedInput {
+  readonly path: string;
+  readonly stack?: string | undefined;
+  readonly reason: Message;
+  readonly step: Message;
+  readonly isDeployed: boolean;
+}
+
+export function uncheckedProblem({ path, stack, reason, step, isDeployed }: UncheckedInput): Problem {
+  const { code, level, clause } = uncheckedChange;
+  const weight = isDeployed ? ({ severity: 'warning', level, clause } as const) : ({ severity: 'note' } as const);
+  return { kind: 'doubt', code, ...weight, stack, message: say('{0} wasn’t checked: {1}.', path, [reason]), fix: step };
+}
