@@ -1,7 +1,7 @@
 import type { Node, Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import type { Severity } from '../problems/problem';
+import type { Problem, Severity } from '../problems/problem';
 import type { Repair } from './repair';
 
 export interface Subject {
@@ -10,17 +10,9 @@ export interface Subject {
   readonly name: string;
 }
 
-export interface Finding<Code extends string = string> {
-  /** The finding's stable identifier. A code never changes its meaning. */
-  readonly code: Code;
-  /** For a broken connection: the codes of its cause in all tools. */
-  readonly otherCodes?: readonly string[];
-  readonly severity: Severity;
+export interface SwarmProblem extends Problem {
   readonly subject: Subject;
-  /** The cause, as a sentence. */
-  readonly message: Message;
   readonly evidence: readonly Message[];
-  /** The step that the user should take next. */
   readonly fix: Message;
   /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */
   readonly command?: string | undefined;
@@ -31,11 +23,9 @@ export interface Finding<Code extends string = string> {
   /** The image that the fix suggests in place of a mistyped one. */
   readonly suggestedImage?: string | undefined;
   /** The IDs of the affected services. Absent when the whole swarm is affected. */
-  readonly services?: readonly string[] | undefined;
+  readonly serviceIDs?: readonly string[] | undefined;
   /** The connections that share this cause, each with the service that declares it. */
   readonly affects?: readonly { readonly title: Message; readonly service: string }[];
-  /** The DNS name that the finding is about. */
-  readonly host?: string;
   /** ID of the task whose log shows the cause. */
   readonly task?: string | undefined;
   /**
@@ -43,15 +33,15 @@ export interface Finding<Code extends string = string> {
    * name.
    */
   readonly question?: { readonly from: string; readonly name: string; readonly port?: number | undefined } | undefined;
-  /** The key by which findings with the same cause are merged, such as the ID of a node or network. */
-  readonly cause?: string | undefined;
 }
 
-export interface ServiceFinding extends Finding<string> {
+export interface ServiceProblem extends SwarmProblem {
   /** The cause in a few words, for a table row, such as "no such image". */
   readonly reason: Message;
   /** True if the task could run once other tasks make room. */
   readonly needsRoom?: boolean;
+  /** True if a new task waits without a limit, so that an update neither goes on nor fails. */
+  readonly holdsUpdate?: boolean;
 }
 
 /** Says what wasn't checked. */
@@ -64,13 +54,13 @@ export const standingLimit = (topic: Message, line: Message): Unchecked => ({ ..
 
 export interface Diagnosis {
   /** The findings, with errors first and notes last. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly SwarmProblem[];
   /** The checks that couldn't be made, each with a way for the user to make it. */
   readonly unchecked: readonly Unchecked[];
 }
 
 const ranks: Readonly<Record<Severity, number>> = { error: 0, warning: 1, note: 2 };
-export const bySeverity = (a: Pick<Finding, 'severity'>, b: Pick<Finding, 'severity'>): number =>
+export const bySeverity = (a: Pick<SwarmProblem, 'severity'>, b: Pick<SwarmProblem, 'severity'>): number =>
   ranks[a.severity] - ranks[b.severity];
 
 export const hostnameOf = (node: Node): string => node.Description?.Hostname || node.ID;

@@ -10,7 +10,7 @@ import { english } from '../formats/message';
 import { oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
 import type { Gate } from '../problems/gate';
-import { gateOf, isAccepted } from '../problems/gate';
+import { isAccepted } from '../problems/gate';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { ClusterView } from '../stack/checks';
@@ -32,11 +32,11 @@ import { dropSilenced } from '../trials/doctor/silences';
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { whatIf } from '../trials/doctor/what-if';
-import { problemOfFinding } from '../trials/problems/of-findings';
 import { parseDurationOption } from './arguments';
 import { readProjectSilences } from './doctor-project';
 import { waitWithProgress } from './doctor-wait';
 import { readIgnoredCodes } from './explain/codes';
+import { readGate } from './gate';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
@@ -96,20 +96,12 @@ export async function doctor(args: readonly string[]): Promise<number> {
     for (const text of idle) printError(`--accept ${text} matches no finding`);
 
     if (report.findings.some(({ severity }) => severity === 'error')) return 1;
-    if (gate.failOn === 'harm' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;
+    if (gate.failOn !== 'failure' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;
     return report.examined || values.wait ? 0 : 2;
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError((error as Error).message);
     return 2;
-  }
-}
-
-function readGate(values: Values): Gate {
-  try {
-    return gateOf({ failOn: values['fail-on'], accept: values.accept });
-  } catch (error) {
-    throw new UsageError((error as Error).message);
   }
 }
 
@@ -123,7 +115,7 @@ async function wait(
 ): Promise<Report> {
   const isSilenced = await readProjectSilences(stack);
   const excuses: Excuse = async (finding, wasFailing) =>
-    isAccepted(problemOfFinding({ ...finding, severity: 'error' }, stack), gate) || (wasFailing && isSilenced(finding));
+    isAccepted({ ...finding, severity: 'error', stack }, gate) || (wasFailing && isSilenced(finding));
 
   const report = await waitWithProgress(values, stack, { ...limits, excuses }, urls);
   return dropSilenced(

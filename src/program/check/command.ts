@@ -1,17 +1,17 @@
 import { messageOf } from '../../api/errors';
 import { english } from '../../formats/message';
 import { escapeCiCommands } from '../../formats/one-line';
-import { gateOf, isBlocking } from '../../problems/gate';
-import { distinctFindings } from '../../stack/checks/check';
+import { isBlocking } from '../../problems/gate';
+import { distinctFindings } from '../../rules/check/check';
 import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedProject, OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { analyse } from '../../trials/analysis/analyse';
-import { problemsOfRules } from '../../trials/problems/of-rules';
 import { findFixable, fixFiles } from '../../trials/repair/fix-files';
 import { annotateFindings } from '../annotations';
 import { engineOf, engineVersionOf, refuseSecondBase } from '../arguments';
 import { readIgnoredCodes } from '../explain/codes';
+import { readGate } from '../gate';
 import { machineFiles, readPaths, requireNamedStack } from '../open';
 import { printHelp } from '../options/help';
 import type { OptionValues } from '../options/read';
@@ -100,8 +100,8 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
     (isTTY ? process.stdout : process.stderr).write(countFixes(await findFixable(analysis, files)));
   if (hasFailed) return 2;
 
-  const gate = gateOf({ failOn: values['fail-on'] === 'warning' ? 'doubt' : 'failure' });
-  return Number(stacks.flatMap(problemsOfRules).some((problem) => isBlocking(problem, gate)));
+  const gate = readGate(values);
+  return Number(stacks.some(({ problems }) => problems.some((problem) => isBlocking(problem, gate))));
 }
 
 /** Opens what it can. A folder without a stack, or a project file with a mistake, gives an error. */

@@ -1,6 +1,6 @@
 // What a comparison with an earlier state of the files needs, and what it gives.
 
-import type { Entry } from '../../problems/problem';
+import type { Problem } from '../../problems/problem';
 import type { Files } from '../../simulation/unix/files';
 import type { Analysis, AnalysisFiles } from '../analysis/analysis';
 import type { Assumption } from '../complete/fitting/assumption';
@@ -17,7 +17,7 @@ export interface Difference {
   readonly stackCount: number;
   /** The number of problems that both sides have. */
   readonly olderCount: number;
-  readonly repaired: readonly Entry[];
+  readonly repaired: readonly Problem[];
   /** The stacks that only the base has. */
   readonly removed: readonly string[];
   /** What a trial assumes only for the change. */

@@ -1,31 +1,22 @@
 // The result of deploying a stack to a swarm's copy, with the specs that Docker would send to the original.
 
-import type { ContainerSpec, Mount, PortConfig, Service, ServiceSpec, TaskSpec } from '../../api';
+import type { ContainerSpec, Service, ServiceSpec, TaskSpec } from '../../api';
 import { incremented } from '../../api/exact-integers';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isJob } from '../../observation/observation';
 import { imageFacts, onlySoundsMissing } from '../../simulation/daemon/images/facts';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
+import { movedPorts } from '../../stack/change/moved-ports';
+import { imageOf, queriesRegistry, withoutDigest } from '../../stack/change/specs';
 import { namesByID } from '../../stack/compare/compare-stack';
 import { minimalUpdateSpec } from '../../stack/compare/minimal-update-spec';
 import { imageLabel } from '../../stack/convert/namespace';
 import { deployStack } from '../../stack/deploy/deploy';
 import { pinImage, taggedImage, withDigest, withTag } from '../../stack/deploy/image';
 import type { TrialCluster } from '../copy/trial-cluster';
-import { movedPorts } from './moved-ports';
 import type { PlanOptions } from './plan';
 import type { MadeChange } from './services';
-
-export const imageOf = (task: TaskSpec | undefined): string => task?.ContainerSpec?.Image ?? '';
-export const withoutDigest = (image: string): string => image.replace(/@.*/, '');
-
-/** True if Docker would query the registry for a service's image. */
-export const queriesRegistry = (
-  { resolveImage = 'always' }: Pick<PlanOptions, 'resolveImage'>,
-  image: string,
-  stored?: ServiceSpec,
-): boolean => resolveImage === 'always' || (resolveImage === 'changed' && image !== stored?.Labels?.[imageLabel]);
 
 /** Deploys the stack in the trial. `staying` names the services whose specs already match the files. */
 export async function deploy(
@@ -198,17 +189,3 @@ function rewrittenPart(
   if (!sameSpec(sorted(storedForm.ports), sorted(other.ports))) return undefined;
   return Object.keys(storedForm).find((part) => !sameSpec(storedForm[part], other[part]));
 }
-
-/** Returns the mount whose files the health check reads. */
-export function healthCheckMount({ Healthcheck, Mounts = [], Dir = '/' }: ContainerSpec = {}): Mount | undefined {
-  const words = (Healthcheck?.Test ?? []).slice(1).flatMap((text) => text.split(/[\s"'=<>;&|()]+/));
-  const readsFiles = words.some((word) => /^(test|\[|cat|grep|ls|stat|find)$/.test(word));
-  const paths = [...words, ...(readsFiles ? [Dir] : [])];
-  return Mounts.find(
-    ({ Type, Source, Target = '' }) =>
-      Type !== 'tmpfs' && Source && paths.some((path) => `${path}/`.startsWith(Target.replace(/\/*$/, '/'))),
-  );
-}
-
-export const portHolder = ({ PublishedPort, Protocol }: PortConfig, cluster: PlanOptions['cluster']) =>
-  cluster?.manager?.ports?.find(({ port, protocol }) => port === PublishedPort && protocol === (Protocol || 'tcp'));

@@ -1,4 +1,7 @@
 // Two stacks that publish one port can't share a swarm. If nothing shows that they should, they may be alternatives.
+
+import type { Problem } from '../../../problems/problem';
+import { describeRivalPorts } from '../../../rules/ports/rival-stacks';
 import type { ComposePort, ComposeService } from '../../../stack/compose/types';
 import { scopedName } from '../../../stack/convert/namespace';
 import type { NamedStack } from '../../../stack/project/together';
@@ -127,9 +130,5 @@ export function rivalAssumption({ stack, rival, moved }: Rivalry): Assumption {
   return statedAssumption('rival', stack, `${apart}; here ${stack} gets ${portList(moved.values())}`);
 }
 
-export const rivalWarning = ({ stack, rival, services, moved }: Rivalry) => ({
-  code: 'rival-stacks' as const,
-  services,
-  message: `Docker refuses the stack ${stack} while ${rival} publishes ${portList(moved.keys())}. Swarmscope doesn’t know whether you deploy both.`,
-  fix: 'If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in swarmscope.yml.',
-});
+export const rivalProblem = ({ stack, rival, services, moved }: Rivalry): Problem =>
+  describeRivalPorts(stack, rival, portList(moved.keys()), services);
