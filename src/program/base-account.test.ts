@@ -83,7 +83,11 @@ describe('a change that can’t be checked', () => {
 
   it('includes an env file whose filter fails, and the rest of its stack is still compared', async () => {
     const stack = (volume: string) => database(volume, service('api', 'acme/api:1', 'env_file: app.env'));
-    const change = makeChange({ '.gitattributes': 'app.env filter=seal', 'app.env': 'A=1', 'stack.yml': stack('rows') });
+    const change = makeChange({
+      '.gitattributes': 'app.env filter=seal',
+      'app.env': 'A=1',
+      'stack.yml': stack('rows'),
+    });
     change.git('config', 'filter.seal.smudge', 'false');
 
     change.write({ 'app.env': 'A=2' });
@@ -180,7 +184,8 @@ describe('a change that is tried', () => {
   });
 
   it('a named stack gets examples and neighbours as a folder’s does', async () => {
-    const stack = (volume: string, ...lines: string[]) => database(volume, service('api', 'acme/api:${TAG:?}', ...lines));
+    const stack = (volume: string, ...lines: string[]) =>
+      database(volume, service('api', 'acme/api:${TAG:?}', ...lines));
     const change = makeChange({ ...apart, 'a/stack.yml': stack('rows') }, { 'a/stack.yml': stack('tables') });
     expect(await change.plan('a/stack.yml')).toMatchObject({ status: 1, out: expect.stringContaining('a_rows') });
 

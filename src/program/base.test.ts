@@ -127,7 +127,6 @@ describe('plan --base', () => {
       one(edited('5432', '5433').replace('info', 'debug')),
       /shop_api\. 1 older problem remains/,
     ],
-    ['an old refusal', one(web('mem_limit: 64m')), one(web('mem_limit: 32m')), /couldn’t be checked.*1 older problem/s],
     ['a repaired refusal', one(web('mem_limit: 64m')), one(web()), /1 problem is repaired\..*mem_limit/s],
     [
       'an edited config with a version in its name',

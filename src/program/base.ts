@@ -5,17 +5,17 @@ import { RevisionDisk } from '../client/node/git/revision-disk';
 import { shownPath } from '../client/user-files/node/disk';
 import { english } from '../formats/message';
 import { bytesOf } from '../formats/octets';
-import { relativePath } from '../stack/project/disk';
+import { oneLineIn } from '../formats/one-line';
+import { uncheckedProblem } from '../rules/unchecked/unchecked-change';
 import type { OpenedProject, OpenedStack } from '../stack/project/open';
-import { leftOutLines } from '../stack/project/text';
-import type { LeftOut } from '../stack/project/types';
 import type { AnalysisRequest } from '../trials/analysis/analysis';
 import { readSettings } from '../trials/analysis/settings';
+import { isUnchecked } from '../trials/compare/account';
 import { compareWithBase } from '../trials/compare/compare';
 import { olderSentence } from '../trials/report/counts';
 import { refuseSecondBase } from './arguments';
 import type { OutsideFiles } from './outside-files';
-import { mayBeStack, requireStacks } from './project';
+import { requireStacks } from './project';
 import { readFileUpTo } from './read-limited';
 import { variablesOf, withProjectVariables } from './stack-files';
 
@@ -51,18 +51,14 @@ export async function analyseChange(
   };
 
   const files = { ...request.files, disk, read, variablesOf: ofBase };
-  const comparison = await compareWithBase(opened, request, { files, mounts });
-  const { stackCount, removed } = comparison.difference;
-  if (stackCount + removed.length === 0) for (const project of opened.folders) requireStacks(project, project.folder);
-
-  const isEditedStack = (left: LeftOut) =>
-    (left.stack || mayBeStack(left)) && revision.files.has(relativePath(revision.root, left.path));
-  const skipped = opened.folders.flatMap((project) =>
-    leftOutLines({ ...project, leftOut: project.leftOut.filter(isEditedStack) }, process.cwd()).map(english),
-  );
+  const comparison = await compareWithBase(opened, request, { files, mounts, history: disk.history });
+  const { stackCount, removed, files: changed } = comparison.difference;
+  if (stackCount + removed.length + changed.length === 0)
+    for (const project of opened.folders) requireStacks(project, project.folder);
 
   const { name, commit } = revision;
   const title = `Compared with ${name.startsWith(commit) ? commit : `${name} (${commit})`}`;
-  const summary = [`${title}.`, olderSentence(comparison.difference)].filter(Boolean).join(' ');
-  return { ...comparison, base: { name, commit, title, summary, skipped } };
+  const counts = [`${title}.`, olderSentence(comparison.difference)].filter(Boolean).join(' ');
+  const unchecked = changed.filter(isUnchecked).map((file) => oneLineIn(english(uncheckedProblem(file).message)));
+  return { ...comparison, base: { name, commit, title, summary: [counts, ...unchecked].join('\n') } };
 }

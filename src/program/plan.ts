@@ -3,8 +3,10 @@ import type { Gate } from '../problems/gate';
 import { gateMessages, isBlocking } from '../problems/gate';
 import { worstLevelFirst } from '../problems/problem';
 import { refusalProblem } from '../rules/syntax/refused';
+import { uncheckedProblem } from '../rules/unchecked/unchecked-change';
 import { stackLabel } from '../stack/convert/namespace';
 import type { OpenedProject } from '../stack/project/open';
+import { isUnchecked } from '../trials/compare/account';
 import type { UnreadStack } from '../trials/complete/repository/complete-stacks';
 import type { JudgedPlan } from '../trials/plan/plan';
 import { emptyPlan } from '../trials/plan/plan';
@@ -100,14 +102,18 @@ function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outco
   const options = { gate, basis, skipped: skippedFiles(folders), runningWithoutFile };
   const reportWith = (isVerbose: boolean) =>
     base && difference
-      ? reportOfChange(all, { gate, basis, difference, skipped: base.skipped, isVerbose })
+      ? reportOfChange(all, { gate, basis, difference, isVerbose })
       : reportOfFolder(all, { ...options, isVerbose });
 
   const repaired = difference?.repaired.map(({ code, message }) => ({ code, message: english(message) }));
+  const changed = difference?.files.map((file) =>
+    isUnchecked(file) ? { ...file, reason: english(file.reason), step: english(file.step) } : file,
+  );
+  const verdict = jsonVerdict(all);
   const status = passGate(plans, call);
   return {
     report: {
-      verdict: jsonVerdict(all),
+      verdict: verdict === 'works' && difference?.files.some(isUnchecked) ? 'not checked' : verdict,
       stacks: stacks.map(({ plan, files }) => ({ ...planReport({ ...plan, assumed: undefined }, gate), files })),
       leftOut: folders
         .flatMap(({ leftOut }) => leftOut)
@@ -118,7 +124,14 @@ function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outco
         })),
       runningWithoutFile,
       assumed: assumedIn(all),
-      base: base && { name: base.name, commit: base.commit, ...difference, repaired, assumptions: undefined },
+      base: base && {
+        name: base.name,
+        commit: base.commit,
+        ...difference,
+        repaired,
+        files: changed,
+        assumptions: undefined,
+      },
     },
     ...drawn(reportWith, plans, call),
     status: unread.length > 0 ? unreadableStatus(values) : status,
@@ -133,10 +146,12 @@ function refusedPlan({ stack, error }: UnreadStack, file: string | undefined): J
 const unreadableStatus = (values: Values): number => (values['detailed-exitcode'] ? 1 : 2);
 
 /** Prints why the gate stops the plans, and returns the exit status. */
-function passGate(plans: readonly JudgedPlan[], { values, gate }: Call): number {
+function passGate(plans: readonly JudgedPlan[], { values, gate, difference }: Call): number {
   const problems = plans.flatMap((plan) => worstLevelFirst(plan.problems));
-  for (const message of gateMessages(problems, gate)) printError(message);
+  const unchecked = difference?.files.filter(isUnchecked).map(uncheckedProblem) ?? [];
+  for (const message of gateMessages([...problems, ...unchecked], gate)) printError(message);
 
   if (problems.some((problem) => isBlocking(problem, gate))) return 1;
+  if (unchecked.some((problem) => isBlocking(problem, gate))) return unreadableStatus(values);
   return values['detailed-exitcode'] && plans.some(hasChanges) ? 2 : 0;
 }

@@ -193,6 +193,7 @@ import { programSettings } from './unchecked/program-settings';
 import { imitatedPrograms } from './unchecked/programs';
 import { removedSettings } from './unchecked/removed-settings';
 import { restsOnExample } from './unchecked/stand-in';
+import { uncheckedChange } from './unchecked/unchecked-change';
 import { incompleteCopy } from './unchecked/uncopied';
 import { whatIfFailed } from './unchecked/what-if-failed';
 import { oldTask } from './updates/old-task';
@@ -456,6 +457,7 @@ export const families = {
     missingHistory,
     eventLimit,
     incompleteCopy,
+    uncheckedChange,
     guessedStart,
     unreadContents,
     valuesHidden,

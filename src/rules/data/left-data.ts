@@ -14,6 +14,7 @@ import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { TrialService } from '../../stack/change/changed-service';
 import { nodesFor } from '../../stack/change/changed-service';
 import type { ClusterView } from '../../stack/checks';
+import { scopedName, shortName } from '../../stack/convert/namespace';
 import type { StoredData } from '../../stack/data/stored-data';
 import { storedDataOf, unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { ChangeInputs } from '../on-copy';
@@ -63,7 +64,7 @@ interface KnownSwarm extends ClusterView {
 
 /** Returns the data that the `services` and the `removed` services leave behind. */
 export function findLeftData(
-  { cluster: given, stack, images, isPresumedWorking }: ChangeInputs,
+  { cluster: given, stack, images, isPresumedWorking, earlier }: ChangeInputs,
   services: readonly Succession[],
   removed: readonly Service[] = [],
 ): LeftData[] {
@@ -77,6 +78,14 @@ export function findLeftData(
   const former = cluster.services?.filter((old) => stack && stackOf(old) === stack && !names.has(old.Spec.Name)) ?? [];
   const ofFormer = heldData(holdersOf(former.flatMap(tasksOf).filter(isRunning), cluster), cluster);
 
+  // A renamed stack's service follows its namesake, whose volumes have the old stack's prefix.
+  const formerStack = earlier?.renamed.get(stack ?? '');
+  const heldByNamesake = (name: string) => {
+    const oldName = formerStack && scopedName(formerStack, shortName(stack ?? '', name));
+    const namesake = cluster.services?.find(({ Spec }) => Spec.Name === oldName);
+    return namesake ? heldData(lastHoldersOf(namesake, tasksOf(namesake), cluster), cluster) : [];
+  };
+
   const found: LeftData[] = [];
   for (const tried of services) {
     const { name, before, wanted } = tried;
@@ -88,7 +97,7 @@ export function findLeftData(
 
     const held = before
       ? heldData(leavingHolders(service, before, tasksOf(before), cluster), cluster)
-      : ofFormer.filter(({ mount }) => mountsSource(wanted, mount));
+      : [...ofFormer.filter(({ mount }) => mountsSource(wanted, mount)), ...heldByNamesake(name)];
     const own = held.flatMap((data) => {
       const separation = separationOf(service, data, cluster);
       return separation ? leftData(name, data, separation, levelOf(service, data, separation)) : [];

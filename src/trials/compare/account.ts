@@ -142,7 +142,8 @@ async function findInFolders(path: string, folders: readonly FolderProject[], di
 }
 
 async function mayBeStackOnEitherSide(path: string, disks: readonly ProjectDisk[]): Promise<boolean> {
-  for (const disk of disks) if ((await disk.stat(path))?.kind === 'file' && (await mayBeStackFile(path, disk))) return true;
+  for (const disk of disks)
+    if ((await disk.stat(path))?.kind === 'file' && (await mayBeStackFile(path, disk))) return true;
   return false;
 }
 

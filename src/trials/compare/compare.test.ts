@@ -19,7 +19,9 @@ function filesOf(texts: Files) {
 async function compare(before: Files, edits: Files, asked: OpenRequest = { folders: ['/repo'] }) {
   const files = filesOf({ ...before, ...edits });
   const request = { files, trial: { host: nodeTimers } };
-  const result = await compareWithBase(await openProject(asked, files.disk), request, { files: filesOf(before) });
+  const changes = new Map(Object.keys(edits).map((name) => [`/repo/${name}`, undefined]));
+  const base = { files: filesOf(before), history: { root: '/repo', changes, isCommitted: () => true } };
+  const result = await compareWithBase(await openProject(asked, files.disk), request, base);
 
   const { olderCount, repaired, removed, assumptions } = result.difference;
   const plans = result.stacks.flatMap(({ plan }) => plan ?? []);

@@ -7,8 +7,10 @@ import type { AnalysisRequest } from '../analysis/analysis';
 import { compareSides } from '../analysis/earlier';
 import { applyRules } from '../analysis/rules';
 import { readSettings } from '../analysis/settings';
+import { accountForChanges } from './account';
 import type { Base, Comparison } from './comparison';
 import { findEarlierRound, readSides } from './sides';
+import { listStackAccounts } from './stack-accounts';
 
 /** Works as `analyse` does. Both sides get the swarm, the images file and the silenced codes that the project has now. */
 export async function compareWithBase(
@@ -21,7 +23,7 @@ export async function compareWithBase(
   const now = { ...settings, files: { documents, ...request.files } };
   const past = { ...settings, files: { documents, ...base.files } };
 
-  const sides = await readSides(opened, now, past);
+  const sides = await readSides(opened, now, past, base.history);
   const rounds = roundsOf(sides.stacks, sides.neighbours);
   const after = await applyRules(rounds, now);
   const before = await applyRules(
@@ -42,26 +44,41 @@ export async function compareWithBase(
     olderCount: list('kept').length,
     repaired: list('gone'),
     assumptions: [],
+    removedServices: [],
+    tried: undefined,
   };
 
   // The trial loads the simulation, which `check` must not wait for.
   const { trial } = request;
   const requests = trial && { now: { ...now, trial }, past: { ...past, trial: { ...trial, disk: base.mounts } } };
-  const { olderCount, repaired, assumptions, ...result } = requests
+  const { olderCount, repaired, assumptions, removedServices, tried, ...result } = requests
     ? await (await import('./trial')).tryChangedStacks(rounds, { sides, checked, ...requests })
     : ofRules;
 
+  const unread = [...sides.unread, ...after.unread, ...result.unread];
+  const disks = [now.files.disk, past.files.disk] as const;
+  const changed = await accountForChanges({
+    changes: base.history.changes,
+    stacks: await listStackAccounts({ sides, tried, unread }, base.history, disks),
+    others: opened.neighbours,
+    folders: opened.folders.length > 0 ? [...opened.folders, ...sides.formerFolders] : [],
+    disks,
+  });
+  const { shownPath = String } = request.files;
+
   return {
     ...result,
-    unread: [...sides.unread, ...after.unread, ...result.unread],
+    unread,
     loaded: [...sides.stacks, ...sides.neighbours].map(({ stack, written }) => ({ stack, loaded: written })),
     notices: sides.notices,
     cluster: settings.cluster,
     difference: {
-      stackCount: sides.stacks.length + sides.unread.length + sides.stillUnread,
-      olderCount: olderCount + sides.stillUnread,
+      stackCount: sides.stacks.length + sides.unread.length + sides.stillUnread.length,
+      olderCount: olderCount + sides.stillUnread.length,
       repaired: repaired.map(({ code, severity, message }) => ({ code, severity, message })),
       removed: sides.removed.map(({ stack }) => stack),
+      removedServices,
+      files: changed.map((file) => ({ ...file, path: shownPath(file.path) })),
       assumptions,
     },
   };

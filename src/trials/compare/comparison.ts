@@ -1,15 +1,19 @@
 // What a comparison with an earlier state of the files needs, and what it gives.
 
+import type { History } from '../../client/revision';
 import type { Problem } from '../../problems/problem';
 import type { Files } from '../../simulation/unix/files';
 import type { Analysis, AnalysisFiles } from '../analysis/analysis';
 import type { Assumption } from '../complete/fitting/assumption';
+import type { ChangedFile } from './account';
+import type { RemovedService } from './removed-services';
 
 /** The project before the change. Its files have the same paths as now. */
 export interface Base {
   readonly files: AnalysisFiles;
   /** The same files, for bind mounts. */
   readonly mounts?: Files;
+  readonly history: History;
 }
 
 export interface Difference {
@@ -20,6 +24,9 @@ export interface Difference {
   readonly repaired: readonly Problem[];
   /** The stacks that only the base has. */
   readonly removed: readonly string[];
+  readonly removedServices: readonly RemovedService[];
+  /** The changed files that are a stack, may be one, or are read by one, under the names that results use. */
+  readonly files: readonly ChangedFile[];
   /** What a trial assumes only for the change. */
   readonly assumptions: readonly Assumption[];
 }

@@ -22,7 +22,9 @@ function listNamedFiles({ config, folder }: LoadedStack): string[] {
   const envFiles = Object.values(config.services).flatMap(({ env_file = [] }) => env_file);
   const objects = [...Object.values(config.configs), ...Object.values(config.secrets)];
 
-  return ['.env', ...envFiles, ...objects.flatMap(({ file }) => file ?? [])].map((name) => toAbsolutePath(folder, name));
+  return ['.env', ...envFiles, ...objects.flatMap(({ file }) => file ?? [])].map((name) =>
+    toAbsolutePath(folder, name),
+  );
 }
 
 function listMounts({ config }: LoadedStack): string[] {
@@ -37,8 +39,7 @@ function listMounts({ config }: LoadedStack): string[] {
 export async function resolveInputs(inputs: Inputs, root: string, disks: readonly ProjectDisk[]): Promise<Inputs> {
   async function resolve(paths: readonly string[]): Promise<string[]> {
     const found = new Set(paths);
-    for (const path of new Set(paths))
-      for (const disk of disks) found.add(await disk.realPath(path).catch(() => path));
+    for (const path of new Set(paths)) for (const disk of disks) found.add(await disk.realPath(path).catch(() => path));
     return [...found];
   }
 

@@ -12,14 +12,17 @@ export function listOtherVariants({ stacks, folders }: OpenedProject): OpenedSta
     const isWhole = project.stacks.every((own) => stacks.some((stack) => isSame(stack, own)));
     const isAsked = (variant: OpenedStack) => isWhole || stacks.some(({ name }) => name === variant.name);
 
-    return listVariants(project).filter((variant) => isAsked(variant) && !stacks.some((stack) => isSame(stack, variant)));
+    return listVariants(project).filter(
+      (variant) => isAsked(variant) && !stacks.some((stack) => isSame(stack, variant)),
+    );
   });
 }
 
 /** True if a stack's files are still there, but the search no longer takes all of them for a stack's. */
 function isLost({ files }: OpenedStack, project: FolderProject): boolean {
   const listsStacks = project.file !== undefined && project.undeployed === undefined;
-  const isThere = files.every((file) => project.files?.includes(file)) && files.some((file) => isInFolder(project.folder, file));
+  const isThere =
+    files.every((file) => project.files?.includes(file)) && files.some((file) => isInFolder(project.folder, file));
   if (listsStacks || !isThere) return false;
 
   // A deploy command may have dropped an override on purpose.

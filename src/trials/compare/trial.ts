@@ -1,5 +1,7 @@
 // Plans the stacks that a change affects, on a copy that runs the base.
 
+import type { UnreadChange } from '../../client/revision';
+import { say } from '../../formats/message';
 import type { Matched } from '../../problems/compare';
 import type { Problem } from '../../problems/problem';
 import { beforeDeploy } from '../../stack/deploy/read';
@@ -13,11 +15,17 @@ import { profileOf, tryCompleted } from '../analysis/trial';
 import type { Assumption } from '../complete/fitting/assumption';
 import { distinctAssumptions } from '../complete/fitting/assumption';
 import { hasMissingInputs } from '../complete/fitting/complete-stack';
+import { ordinaryTraefik } from '../complete/repository/ordinary-traefik';
+import { findNewRivalries } from '../complete/repository/rival-stacks';
+import { oversizedMounts } from '../copy/mounted-files';
+import type { Plan } from '../plan/plan';
 import { describeInputs, renameVersionedObjects, retagRebuiltImages } from './changes';
 import type { ComparedPlan } from './plans';
 import { compareWithBasePlan, discountInventedNodes, isError } from './plans';
+import { excuseLeftoverNames, listRemovedServices } from './removed-services';
 import type { Sides } from './sides';
 import { findEarlierRound } from './sides';
+import type { TriedInputs } from './stack-accounts';
 
 interface Change {
   readonly sides: Sides;
@@ -48,14 +56,14 @@ export async function tryChangedStacks(rounds: readonly Round[], change: Change)
     olderCount: compared.reduce((sum, { olderCount }) => sum + olderCount, errors('kept').length),
     repaired: [...compared.flatMap(({ repaired }) => repaired), ...errors('gone')],
     assumptions: parts.flatMap(({ assumptions }) => assumptions),
+    removedServices: stacks.flatMap(({ plan }) => (plan ? listRemovedServices(plan) : [])),
+    tried: new Map(parts.flatMap(({ inputs }) => inputs)),
   };
 }
 
 async function tryRound(round: Round, change: Change) {
   const { sides, checked, now, past } = change;
-  const after = await completeRound(round, now);
-  const oldRound = shareExamples(findEarlierRound(round, sides), after);
-  const before = await completeRound(oldRound, past);
+  const { oldRound, before, after } = await completeSides(round, change);
 
   const changed = await findChanged(before, after, change);
   const hasNews = (read: ReadStack) =>
@@ -86,17 +94,70 @@ async function tryRound(round: Round, change: Change) {
     running.push(await renameVersionedObjects(retagRebuiltImages(former, records), later));
   }
 
-  const trial = { ...now.trial, earlier: { stacks: running, changed, disk: past.trial.disk }, isPresumedWorking: true };
+  const proxyNetworks = ordinaryTraefik(before.stacks.filter(isDeployable), { absent: new Set() })?.networks;
+  const renamed = new Map(round.stacks.map(({ stack, opened }) => [stack, sides.renamed.get(opened)?.stack]));
+  const earlier = { stacks: running, changed, renamed, proxyNetworks, disk: past.trial.disk };
+  const trial = { ...now.trial, earlier, isPresumedWorking: true };
   const counts = new Map<string, Omit<ComparedPlan, 'plan'>>();
   const tried = await tryCompleted(focus(round), narrow(after), { ...now, trial }, (stack, whole) => {
     const discounted = now.cluster ? whole : discountInventedNodes(whole);
-    const { plan, ...earlier } = compareWithBasePlan(oldFormOf(stack), stack.written, discounted);
-    counts.set(stack.stack, earlier);
+    const { plan, ...older } = compareWithBasePlan(oldFormOf(stack), stack.written, excuseLeftoverNames(discounted));
+    counts.set(stack.stack, older);
     return plan;
   });
 
   const stacks = tried.stacks.map((stack) => ({ olderCount: 0, repaired: [], ...stack, ...counts.get(stack.stack) }));
-  return { ...tried, stacks, assumptions: findNewAssumptions(old.stacks, stacks) };
+  const inputs = round.stacks.map(({ opened, stack: name }) => {
+    const isOwn = ({ stack }: { readonly stack: string }) => stack === name;
+    const forms = [...after.stacks, ...before.stacks].filter(isOwn);
+    const found: TriedInputs = {
+      isAffected: affected.has(name),
+      gap: findGap(old.stacks.find(isOwn)?.plan, stacks.find(isOwn)?.plan),
+      oversized: now.trial.disk && forms.flatMap(({ loaded }) => oversizedMounts(loaded.config, now.trial.disk)),
+      forms: forms.map(({ loaded }) => loaded),
+      dockerfiles: forms.flatMap(({ imageRecords = [] }) =>
+        imageRecords.flatMap(({ dockerfile }) => dockerfile?.path ?? []),
+      ),
+    };
+    return [opened, found] as const;
+  });
+  return { ...tried, stacks, inputs, assumptions: findNewAssumptions(old.stacks, stacks) };
+}
+
+/** The base says what runs together: a renamed stack stays, and stacks that didn't clash are no alternatives. */
+async function completeSides(round: Round, { sides, now, past }: Change) {
+  const found = await completeRound(round, now);
+  const oldRound = shareExamples(findEarlierRound(round, sides), found);
+
+  const predecessors = round.stacks.flatMap(({ opened }) => sides.renamed.get(opened) ?? []);
+  const others = oldRound.neighbours.filter((other) => !predecessors.some(({ opened }) => opened === other.opened));
+  const before = await completeRound({ stacks: [...oldRound.stacks, ...predecessors], neighbours: others }, past);
+
+  const inBase = new Set([...round.stacks, ...round.neighbours].filter(({ isInBase }) => isInBase).map(nameOf));
+  const together = findNewRivalries(before.rivalries, found.rivalries).filter(
+    ({ stack, rival }) => inBase.has(stack) && inBase.has(rival),
+  );
+  return { oldRound, before, after: together.length > 0 ? await completeRound(round, now, together) : found };
+}
+
+/** Says why the trials of a stack's two sides show nothing about its change. */
+function findGap(before: Plan | undefined, after: Plan | undefined): UnreadChange | undefined {
+  if (after?.isUntried && before?.missing)
+    return {
+      reason: say('variables or files of the stack {0} are missing before and after the change', after.stack),
+      step: say('Supply them, or add --assume.'),
+    };
+  if (after?.isUntried && before?.refusal !== undefined)
+    return {
+      reason: say('Docker refuses the stack {0} before and after the change', after.stack),
+      step: say('Plan it without --base, and repair what Docker refuses.'),
+    };
+  if (after?.isUntried || (after && before?.isUntried))
+    return {
+      reason: say('Docker refuses an example value in the stack {0}', after.stack),
+      step: say('Give the real values with --variables FILE.'),
+    };
+  return undefined;
 }
 
 const nameOf = ({ stack }: { readonly stack: string }): string => stack;

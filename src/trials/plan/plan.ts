@@ -102,6 +102,10 @@ export interface EarlierStacks {
   readonly changed: ReadonlySet<string>;
   /** The earlier forms of those stacks. */
   readonly stacks: readonly Pick<PlanOptions, 'stack' | 'loaded' | 'read' | 'env' | 'examples' | 'imageRecords'>[];
+  /** The earlier name of each stack that the change renames. */
+  readonly renamed: ReadonlyMap<string, string | undefined>;
+  /** The networks of the Traefik that is assumed for the earlier stacks, if they have routes. */
+  readonly proxyNetworks: readonly string[] | undefined;
   readonly disk: Files | undefined;
 }
 

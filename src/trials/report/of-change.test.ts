@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { unrendered } from '../compare/account';
 import type { Difference } from '../compare/comparison';
 import type { ChangeReportOptions } from './of-change';
 import { reportOfChange } from './of-change';
@@ -7,11 +8,21 @@ import type { Sketch } from './testing/plans';
 import { doubt, failing, failure, flaw, gate, leftData, planWith, service } from './testing/plans';
 
 function report(plans: Sketch[], more: Partial<Difference> = {}, options: Partial<ChangeReportOptions> = {}) {
-  const difference = { stackCount: 2, olderCount: 0, repaired: [], removed: [], assumptions: [], ...more };
-  return reportOfChange(plans.map(planWith), { difference, skipped: [], ...options });
+  const difference = {
+    stackCount: 2,
+    olderCount: 0,
+    repaired: [],
+    removed: [],
+    removedServices: [],
+    files: [],
+    assumptions: [],
+    ...more,
+  };
+  return reportOfChange(plans.map(planWith), { difference, ...options });
 }
 const titlesOf = ({ sections }: ReturnType<typeof report>) => sections.map(({ title }) => title);
 const mayMove = { leftData: [leftData({ level: 'doubt' })] };
+const unchecked = { path: 'a.yml', outcome: 'not-checked', ...unrendered, isDeployed: false } as const;
 const unchanged = { services: [service('web', 'none')] };
 
 it.each<[string, Sketch[], Partial<Difference>?]>([
@@ -23,7 +34,9 @@ it.each<[string, Sketch[], Partial<Difference>?]>([
   ['1 of 2 stacks: the deployment would be refused', [{ refusal: 'no' }]],
   ['1 of 2 stacks: the deployment would fail', [failing(failure('web'))]],
   ['1 of 2 stacks: the tasks would start, but data stays behind', [{ leftData: [leftData()] }]],
-  ['1 of 2 stacks: 1 stack couldn’t be checked', [{ isUntried: true }]],
+  ['2 stacks: 1 changed file wasn’t checked', [], { files: [unchecked] }],
+  ['1 of 2 stacks: 2 changed files weren’t checked', [{}], { files: [unchecked, unchecked] }],
+  ['2 stacks: 1 stack is removed, and 1 changed file wasn’t checked', [], { removed: ['old'], files: [unchecked] }],
 ])('Plan for %s', (wanted, plans, more) => {
   const { title, verdict } = report(plans, more);
   expect(`${title}: ${verdict?.headline}`).toBe(`Plan for ${wanted}`);
@@ -52,7 +65,7 @@ it('general limits, the changes and many assumptions need --verbose', () => {
 
   expect([titlesOf(short), short.changes, short.advice.length]).toEqual([[], undefined, 1]);
   expect([titlesOf(long).length, long.changes?.rows.length, long.advice]).toEqual([2, 1, []]);
-  expect(titlesOf(report([{ ...plan, isUntried: true }], { assumptions: assumptions.slice(1) }))).toHaveLength(2);
+  expect(titlesOf(report([plan], { files: [unchecked], assumptions: assumptions.slice(1) }))).toHaveLength(2);
 });
 
 it('the command and the editor both show a new note', () => {

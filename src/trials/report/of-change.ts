@@ -2,8 +2,13 @@
 
 import { english } from '../../formats/message';
 import { shortList } from '../../observation/finding';
-import { defaultGate } from '../../problems/gate';
+import type { Gate } from '../../problems/gate';
+import { acceptanceOf, defaultGate, isAccepted, isBlocking } from '../../problems/gate';
+import { uncheckedProblem } from '../../rules/unchecked/unchecked-change';
+import type { UncheckedFile } from '../compare/account';
+import { isUnchecked } from '../compare/account';
 import type { Difference } from '../compare/comparison';
+import type { RemovedService } from '../compare/removed-services';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { JudgedPlan } from '../plan/plan';
 import { countSilenced, hasChanges, planFails } from '../plan/verdict';
@@ -14,42 +19,46 @@ import { acceptAdvice, assumedSection, effectSections, maxAffectedFor, noteSecti
 import { openQuestions, specificDoubts } from './open-questions';
 import { problemsOf } from './problems';
 import type { Report, ReportedProblem, Verdict } from './report';
-import { entriesOf, entryOf, noBasis, remarkOf, withEntries } from './report';
+import { entriesOf, entryOf, noBasis, withEntries } from './report';
 
 export interface ChangeReportOptions extends ReportOptions {
   readonly difference: Difference;
-  /** A sentence for each edited file that looks like a stack, but that the search has left out. */
-  readonly skipped: readonly string[];
 }
 
 /** More new assumptions than these are only counted. */
 const maxAssumptions = 5;
 
 export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeReportOptions): Report {
-  const { gate = defaultGate, basis = noBasis, isVerbose, difference, skipped } = options;
-  const { stackCount, removed, repaired, assumptions } = difference;
+  const { gate = defaultGate, basis = noBasis, isVerbose, difference } = options;
+  const { stackCount, removed, removedServices, repaired, assumptions } = difference;
+  const unchecked = difference.files.filter(isUnchecked).map((file) => describeUnchecked(file, gate));
   const found = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
   // Most updates could move a task away from its data, so that doubt doesn't make the headline.
   const moves = found.filter((problem) => problem.rank === 'data' && problem.level === 'doubt' && !problem.gate);
   const problems = found.filter((problem) => !moves.includes(problem));
 
-  const doubts = plans.flatMap((plan) => [
-    ...specificDoubts(plan, gate, english),
-    ...(plan.isUntried ? plan.limits.map((limit) => remarkOf(limit, english)) : []),
-  ]);
+  const doubts = isVerbose
+    ? openQuestions(
+        plans.filter(({ isUntried }) => !isUntried),
+        gate,
+        english,
+      )
+    : plans.flatMap((plan) => specificDoubts(plan, gate, english));
   const listsAssumptions = isVerbose || assumptions.length <= maxAssumptions;
   const sections = [
-    { title: 'Removed', entries: entriesOf(removed.map(removalSentence)) },
+    {
+      title: 'Removed',
+      entries: entriesOf([...removed.map(removalSentence), ...removedServices.map(describeRemovedService)]),
+    },
     ...effectSections(plans, english),
     { title: 'Warnings', entries: plans.flatMap((plan) => warningEntries(plan, gate, english)) },
     noteSection(plans, english, isVerbose),
-    { title: 'Not checked', entries: [...moves, ...(isVerbose ? openQuestions(plans, gate, english) : doubts)] },
+    { title: 'Not checked', entries: [...unchecked, ...moves, ...doubts] },
     assumedSection(listsAssumptions ? assumedLines(assumptions) : []),
     { title: 'Repaired', entries: repaired.map((problem) => entryOf(problem, english)) },
-    { title: 'Skipped', entries: entriesOf(skipped) },
   ];
 
-  const isUnchanged = plans.length + removed.length + repaired.length === 0;
+  const isUnchanged = plans.length + removed.length + repaired.length + unchecked.length === 0;
   const counts = [serviceSentence(plans), olderSentence(difference), silencedSentence(countSilenced(plans))];
   const rows = isVerbose ? plans.flatMap((plan) => changesOf(plan, english)?.rows ?? []) : [];
   const share = plans.length > 0 && plans.length < stackCount ? `${plans.length} of ` : '';
@@ -61,36 +70,77 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
     counts: isUnchanged ? [] : [counts.filter(Boolean).join(' ')].filter(Boolean),
     sections: withEntries(sections),
     changes: rows.length > 0 ? { rows, note: undefined } : undefined,
-    advice: [...(listsAssumptions ? [] : assumptionSentences(assumptions)), ...acceptAdvice(problems)],
+    advice: [
+      ...(listsAssumptions ? [] : assumptionSentences(assumptions)),
+      ...acceptAdvice([...problems, ...unchecked]),
+    ],
   };
 }
 
 const removalSentence = (stack: string): string =>
   `The stack ${stack} is no longer in the project. It runs until you remove it, and its data stays in its volumes.`;
 
+function describeRemovedService({ service, isPruned, clients }: RemovedService): string {
+  if (isPruned) return `The service ${service} is removed, because the deployment has --prune.`;
+
+  const stays = `The service ${service} is no longer in the files, but goes on running until you remove it or deploy with --prune.`;
+  const names = [...new Set(clients.map((client) => client.service))];
+  return names.length === 0
+    ? stays
+    : `${stays} ${shortList(names)} still ${names.length > 1 ? 'depend' : 'depends'} on it.`;
+}
+
+function describeUnchecked(file: UncheckedFile, gate: Gate): ReportedProblem {
+  const problem = uncheckedProblem(file);
+  const isPassed = isAccepted(problem, gate);
+  const isDecided = isPassed || isBlocking(problem, gate);
+  const decision = isDecided ? { isAccepted: isPassed, acceptance: acceptanceOf([problem]) } : undefined;
+
+  return {
+    ...entryOf(problem, english),
+    rank: 'doubt',
+    level: problem.level,
+    mood: 'warn',
+    services: [],
+    gate: decision,
+  };
+}
+
 function unchangedVerdict({ olderCount }: Difference): Verdict {
   const older = olderCount > 0 ? `, and ${counted(olderCount, 'older problem remains', 'older problems remain')}` : '';
   return { mood: 'good', headline: `nothing changes${older}` };
 }
 
+/** No headline promises anything while a changed file isn't checked. */
 function changeVerdict(
   plans: readonly JudgedPlan[],
   problems: readonly ReportedProblem[],
-  { removed }: Difference,
+  difference: Difference,
 ): Verdict {
+  const count = difference.files.filter(isUnchecked).length;
+  const unchecked = `${counted(count, 'changed file wasn’t', 'changed files weren’t')} checked`;
+
+  const trouble = findTrouble(plans, problems, difference);
+  if (trouble) return count > 0 ? { ...trouble, headline: `${trouble.headline}, and ${unchecked}` } : trouble;
+  if (count > 0) return { mood: 'warn', headline: unchecked };
+
+  const headline = plans.some(hasChanges) ? 'the change would work, as far as it was checked' : 'no service changes';
+  return { mood: 'good', headline };
+}
+
+function findTrouble(
+  plans: readonly JudgedPlan[],
+  problems: readonly ReportedProblem[],
+  { removed }: Difference,
+): Verdict | undefined {
   const [worst] = problems;
   if (worst?.rank === 'refusal') return { mood: 'bad', headline: 'the deployment would be refused' };
   if (plans.some(planFails)) return { mood: 'bad', headline: 'the deployment would fail' };
   if (worst)
     return { mood: worst.mood, headline: `the tasks would start, but ${worst.clause ?? 'the change needs attention'}` };
 
-  const untried = plans.filter(({ isUntried }) => isUntried).length;
-  if (untried > 0) return { mood: 'warn', headline: `${counted(untried, 'stack')} couldn’t be checked` };
-  if (removed.length > 0)
-    return { mood: 'warn', headline: `${counted(removed.length, 'stack is', 'stacks are')} removed` };
-
-  const headline = plans.some(hasChanges) ? 'the change would work, as far as it was checked' : 'no service changes';
-  return { mood: 'good', headline };
+  if (removed.length === 0) return undefined;
+  return { mood: 'warn', headline: `${counted(removed.length, 'stack is', 'stacks are')} removed` };
 }
 
 function serviceSentence(plans: readonly JudgedPlan[]): string | undefined {

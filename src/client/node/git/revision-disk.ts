@@ -61,7 +61,9 @@ export class RevisionDisk {
 
   get history(): History {
     const { root, files, unread, committed } = this.revision;
-    const changes = new Map([...files.keys(), ...unread.keys()].map((key) => [path.resolve(root, key), unread.get(key)]));
+    const changes = new Map(
+      [...files.keys(), ...unread.keys()].map((key) => [path.resolve(root, key), unread.get(key)]),
+    );
     const isCommitted = (file: string) => {
       const key = this.#keyOf(this.#resolve(file) ?? file);
       return committed.has(key) || [...unread.keys()].some((folder) => key.startsWith(`${folder}/`));

@@ -135,7 +135,10 @@ describe('a submodule', () => {
 
     const { disk, texts } = await openDisk(root, 'HEAD^');
     expect(await texts('inner/file')).toEqual(['first']);
-    expect([disk.history.isCommitted(at('inner/file')), [...disk.history.changes.keys()]]).toEqual([true, [at('inner/file')]]);
+    expect([disk.history.isCommitted(at('inner/file')), [...disk.history.changes.keys()]]).toEqual([
+      true,
+      [at('inner/file')],
+    ]);
 
     git('submodule', 'deinit', '--force', 'inner');
     expect([...(await readRevision(root, 'HEAD^')).unread.keys()]).toEqual(['inner']);

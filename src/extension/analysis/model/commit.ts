@@ -29,7 +29,9 @@ export async function planAgainstCommit(
 ): Promise<{ readonly plan: JudgedPlan; readonly compared: ComparedCommit }> {
   const { sources, base, read } = inputs;
   const own = sources[0]!;
-  const { commit, disk } = await openCommit(folderOf(own.files[0] ?? ''), base).catch((error: unknown) => {
+  // The inputs have unsaved texts only in a trusted workspace.
+  const isTrusted = inputs.unsaved !== undefined;
+  const { commit, disk } = await openCommit(folderOf(own.files[0] ?? ''), base, isTrusted).catch((error: unknown) => {
     throw error instanceof RevisionError ? new Error(wordsFor(inputs)(error.reason)) : error;
   });
 
@@ -41,7 +43,11 @@ export async function planAgainstCommit(
   const variablesOf = ({ files }: OpenedStack) =>
     readEarlierVariables(sources.find((source) => source.files[0] === files[0]) ?? own, read, disk.read);
   const files = { ...request.files, disk, variablesOf };
-  const { stacks, unread, difference } = await compareWithBase(opened, request, { files, mounts: disk.mounts });
+  const { stacks, unread, difference } = await compareWithBase(opened, request, {
+    files,
+    mounts: disk.mounts,
+    history: disk.history,
+  });
   if (unread[0]) throw new Error(unread[0].error);
 
   const unchanged = { ...emptyPlan(own.stack), settledAt: 0 };

@@ -1,6 +1,8 @@
 import { shownText } from '../../../formats/credentials';
 import type { PlannedRollout } from '../../../observation/rollout';
+import { uncheckedProblem } from '../../../rules/unchecked/unchecked-change';
 import { fieldText } from '../../../stack/change/field-text';
+import { isUnchecked } from '../../../trials/compare/account';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
 import type { JudgedPlan } from '../../../trials/plan/plan';
 import type { PlanReport } from '../../../trials/report/of-plan';
@@ -57,7 +59,12 @@ export function planPage(plan: JudgedPlan, options: PageOptions): string {
   const { nonce, changes = [], compared } = options;
   const isOutdated = changes.length > 0;
   const report = reportOfPlan(plan, { words: editorText, isVerbose: true });
-  const verdict = { mood: report.verdict.mood, text: editorText(report.verdict.sentence) };
+  const unchecked = compared?.files.filter(isUnchecked).map(uncheckedProblem) ?? [];
+  const verdict =
+    unchecked.length > 0 && report.verdict.mood === 'good'
+      ? { mood: 'warn', text: t('Not all of this change was checked.') }
+      : { mood: report.verdict.mood, text: editorText(report.verdict.sentence) };
+  const gaps = unchecked.flatMap(({ message, fix }) => [message, fix ?? []].flat()).map(editorText);
   const origin = describeOrigin(options);
   const repaired = compared?.repaired.map(({ message }) => htmlText(editorText(message))) ?? [];
 
@@ -67,6 +74,7 @@ export function planPage(plan: JudgedPlan, options: PageOptions): string {
     isOutdated
       ? `<p class="verdict warn" role="status">${htmlText([t('This plan is outdated.'), ...changes].join(' '))}</p><p class="quiet">${htmlText(t('The earlier result was: {0}', verdict.text))}</p>`
       : `<p class="verdict ${verdict.mood}">${htmlText(verdict.text)}</p>`,
+    gaps.length > 0 ? `<p>${htmlText(gaps.join(' '))}</p>` : '',
     navigation(plan, report, options),
     ...resultParts(plan, report, rows.map(changeRow), options),
     section(t('Repaired'), repaired.length, htmlList(repaired)),

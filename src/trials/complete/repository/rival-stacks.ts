@@ -58,10 +58,13 @@ const firstSparePort = 20_000;
  * that no deploy command names. Two other stacks, or a stack and one that it needs, run together and keep their clash.
  * So do the pairs in `together`.
  */
-export function separateRivals<Given extends Stack>(given: readonly Given[], undeployed: readonly string[], together: readonly StackPair[] = []) {
+export function separateRivals<Given extends Stack>(
+  given: readonly Given[],
+  undeployed: readonly string[],
+  together: readonly StackPair[] = [],
+) {
   const isUndeployed = ({ stack }: Stack) => undeployed.includes(stack);
-  const isPair = (a: Stack, b: Stack) =>
-    together.some(({ stack, rival }) => stack === a.stack && rival === b.stack);
+  const isPair = (a: Stack, b: Stack) => together.some(({ stack, rival }) => stack === a.stack && rival === b.stack);
   const isBound = (a: Stack, b: Stack) => needs(a, b) || isPair(a, b);
   const mayBeApart = (a: Stack, b: Stack) => (isUndeployed(a) || isUndeployed(b)) && !isBound(a, b) && !isBound(b, a);
   const claimOf = (stack: Stack) => 2 * Number(!stack.isNeighbour) + Number(!isUndeployed(stack));
