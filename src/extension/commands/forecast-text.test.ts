@@ -12,6 +12,7 @@ import { lowestCapacity, RolloutRecorder } from '../../trials/copy/rollout';
 import type { TrialOptions } from '../../trials/copy/trial-cluster';
 import { TrialCluster } from '../../trials/copy/trial-cluster';
 import { forecastRequests } from '../../trials/report/testing/planned';
+import { doubt } from '../../trials/report/testing/plans';
 import { changesOf, deploymentChanges } from '../../trials/run/prepared/changes';
 import { prepareDeployment } from '../../trials/run/prepared/deployment';
 import type { Write } from '../../trials/run/prepared/prepare';
@@ -308,8 +309,7 @@ it('the dialog promises nothing about a service outside its copy, and Enter does
   expect(forecastText(whole)).toContain('No service goes down.');
   expect(isDangerous(whole)).toBe(false);
 
-  const uncopied = { kind: 'specific', code: 'uncopied', services: ['web'], message: 'what happens to web' } as const;
-  const partial = { ...whole, forecast: { ...forecast, notChecked: [uncopied] } };
+  const partial = { ...whole, forecast: { ...forecast, problems: [doubt('uncopied', 'what happens to web')] } };
   expect(forecastText(partial)).not.toMatch(/No service goes down|No data stays behind/);
   expect(isDangerous(partial)).toBe(true);
 });
