@@ -22,6 +22,13 @@ describe('a change that can’t be checked', () => {
 
   it.each<[string, Edits, Edits, number, RegExp]>([
     ['a refused stack', { 'stack.yml': web('cpus: 1') }, { 'stack.yml': web('cpus: 2') }, 2, /without --base/],
+    [
+      'a repair that uncovers an old refusal',
+      { 'stack.yml': web('cpus: 1').replace('services', 'service') },
+      { 'stack.yml': web('cpus: 1') },
+      2,
+      /1 problem is repaired, and 1 older one remains/,
+    ],
     ['a found template', { 'stack.yml.j2': looping('a') }, { 'stack.yml.j2': looping('b') }, 0, /Render it/],
     [
       'a deployed template',
@@ -135,6 +142,13 @@ describe('a change that is tried', () => {
       1,
       /refused/,
     ],
+    [
+      'a command that deploys another file',
+      { 'a.yml': database('rows'), 'b.yml': database('tables'), ...script('GO a.yml shop') },
+      script('GO b.yml shop'),
+      1,
+      /shop_rows/,
+    ],
     ['a renamed stack with data', { 'stack.yml': database('rows'), ...listing('a') }, listing('b'), 1, /a_rows/],
     ['a renamed stack with a port', { 'stack.yml': web(port(81)), ...listing('a') }, listing('b'), 1, /'81'/],
     ['the port of a later stack', apart, { 'a/stack.yml': web(port(82)) }, 1, /'82'/],
@@ -143,7 +157,7 @@ describe('a change that is tried', () => {
     [
       'an old clash of alternatives',
       { ...apart, 'a/stack.yml': web(port(82)) },
-      { 'a/stack.yml': web(port(82), 'user: nginx') },
+      { 'a/stack.yml': web(port(82), 'labels: [a=b]') },
       0,
       /1 service changes/,
     ],
@@ -152,10 +166,10 @@ describe('a change that is tried', () => {
       { 'stack.yml': site('docs', 'edge') },
       { 'stack.yml': site('docs', 'inner') },
       1,
-      /docs.test/,
+      /shop_docs on the network inner/,
     ],
     [
-      'a site that joins another network',
+      'a new site on the assumed proxy’s network',
       { 'stack.yml': site('docs', 'edge') },
       { 'new/stack.yml': site('news', 'edge') },
       0,

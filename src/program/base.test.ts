@@ -134,12 +134,6 @@ describe('plan --base', () => {
       { 'site.conf': 'b' },
       /1 service changes: shop_web/,
     ],
-    [
-      'a repair that uncovers an old refusal',
-      one(web('mem_limit: 64m').replace('services', 'service')),
-      one(web('mem_limit: 64m')),
-      /1 problem is repaired, and 1 older one remains/,
-    ],
     ['a moved file', { 'old/stack.yml': shop }, { old: null, 'new/stack.yml': shop }, /nothing changes/],
     ['a removed stack', one(shop), { 'stack.yml': null }, /1 stack is removed.*The stack shop is no longer/s],
     [

@@ -33,6 +33,8 @@ export interface ChangeInputs {
   readonly state?: readonly string[] | undefined;
   /** True if `cluster` only simulates an earlier version, whose services are presumed to work even if they fail there. */
   readonly isPresumedWorking?: boolean;
+  /** `renamed` has the name that each renamed stack has in that version. */
+  readonly earlier?: { readonly renamed: ReadonlyMap<string, string | undefined> };
   /** Extra entries for the image catalogue, as YAML. */
   readonly images?: string;
   readonly registry?: RegistryAnswers;

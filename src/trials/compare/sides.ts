@@ -4,7 +4,7 @@ import { say } from '../../formats/message';
 import { folderOf } from '../../stack/compose/paths';
 import type { ProjectDisk } from '../../stack/project/disk';
 import type { FolderProject, OpenedProject, OpenedStack } from '../../stack/project/open';
-import { isGuess, openProject } from '../../stack/project/open';
+import { isGuess, listVariants, openProject } from '../../stack/project/open';
 import type { AnalysisRequest } from '../analysis/analysis';
 import { isSameStack } from '../analysis/names';
 import type { ReadStack, ReadStacks } from '../analysis/read-stacks';
@@ -17,6 +17,8 @@ export interface Sides extends ReadStacks {
   /** The earlier form of each stack that has one. Both forms have the same name. */
   readonly earlier: ReadonlyMap<OpenedStack, ReadStack>;
   readonly removed: readonly ReadStack[];
+  /** The base's stacks in whose place the search now prefers another variant. */
+  readonly superseded: readonly ReadStack[];
   /** The removed stack that each renamed one follows. */
   readonly renamed: ReadonlyMap<OpenedStack, ReadStack>;
   /** The stacks whose earlier form exists, but can't be read. */
@@ -117,6 +119,7 @@ export async function readSides(
     unread: later.unread.filter((one) => !stillUnread.includes(one)),
     earlier,
     removed,
+    superseded: [...unpaired].filter((old) => isAsked(old) && !isGone(old) && left.includes(old.opened)),
     renamed,
     withoutBase,
     stillUnread,
@@ -157,12 +160,23 @@ function openBase({ folders, stacks }: OpenedProject, disk: ProjectDisk): Promis
 async function findInPlace(stack: OpenedStack, listed: readonly OpenedStack[], disk: ProjectDisk) {
   const isAsGiven = stack.isExact || stack.isUnlisted || stack.replaces !== undefined;
   const candidates = isAsGiven ? [] : listed.filter(({ files }) => files[0] === stack.files[0]);
-  const found = candidates.find(({ name }) => name === stack.name) ?? candidates[0];
+  const found = candidates.find(({ name }) => name === stack.name) ?? candidates[0] ?? (isAsGiven ? undefined : findNamesake(stack, listed));
   if (found) return { ...found };
 
   const kinds = await Promise.all(stack.files.map(async (file) => (await disk.stat(file))?.kind));
   const [first, ...overrides] = stack.files.filter((_, index) => kinds[index] === 'file');
   return first === stack.files[0] ? { ...stack, files: [first, ...overrides] as const } : undefined;
+}
+
+/** Returns the base's stack whose name now stands for another first file, as after an edit of its deploy command. */
+function findNamesake({ name, files, isNameGuessed, project }: OpenedStack, listed: readonly OpenedStack[]) {
+  const old = listed.find((other) => other.name === name);
+  if (!old || !project?.stacks.some((own) => own.files[0] === files[0])) return undefined;
+
+  const isStillDeployed = listVariants(project).some(
+    (variant) => variant.files[0] === old.files[0] && variant.evidence?.source === 'command',
+  );
+  return old.files.includes(files[0]) || !(isNameGuessed || isStillDeployed) ? old : undefined;
 }
 
 function findMoved(

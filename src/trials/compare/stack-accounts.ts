@@ -38,7 +38,7 @@ export async function listStackAccounts(
   disks: readonly ProjectDisk[],
 ): Promise<StackAccount[]> {
   const unreadNow = [...unread, ...sides.stillUnread];
-  const read = [...sides.stacks, ...sides.templates, ...sides.removed];
+  const read = [...sides.stacks, ...sides.templates, ...sides.removed, ...sides.superseded];
   const onlyNamed = unreadNow.filter(({ opened }) => !read.some((one) => one.opened === opened));
 
   const accounts: StackAccount[] = [];
@@ -57,7 +57,8 @@ export async function listStackAccounts(
     const ofFiles = error === undefined ? undefined : unreadable(error);
     const gap = isTemplate ? unrendered : (ofFiles ?? ofBase ?? trial?.gap);
 
-    const isAffected = trial?.isAffected ?? !(isTemplate || sides.stillUnread.some((one) => one.opened === opened));
+    const mayBeUnchanged = [...sides.templates, ...sides.stillUnread, ...sides.superseded].some((one) => one.opened === opened);
+    const isAffected = trial?.isAffected ?? !mayBeUnchanged;
     accounts.push({ opened, stack, inputs, isAffected, gap, oversized: trial?.oversized });
   }
   return accounts;
