@@ -187,7 +187,7 @@ describe('a change that is tried', () => {
       { 'stack.yml': client + cache },
       { 'stack.yml': client },
       0,
-      /shop_cache .* goes on running.* shop_web still depends on it/,
+      /1 removed service goes on running.*shop_cache .* shop_web still depends on it/s,
     ],
   ])('%s', async (_, before, after, expected, words) => {
     const { status, out, err } = await makeChange(before, after).plan();

@@ -20,5 +20,6 @@ it.each(examples)('%s passes, and its report names no unrelated stack', async (f
 
   expect(status, out + err).toBe(0);
   expect(out).not.toContain('never run together');
-  if (!mayBeTied) expect(out).not.toContain('docker stack deploy -c');
+  // That one example joins the network of another.
+  if (!mayBeTied) expect(out).not.toMatch(/docker stack deploy -c (?!\S*neighbour-stack)/);
 });

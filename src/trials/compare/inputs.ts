@@ -14,8 +14,8 @@ export interface Inputs {
 
 /** `forms` are the stack's readings on both sides of a change. One that can't be read has only its own files. */
 export function listInputs(opened: readonly OpenedStack[], forms: readonly LoadedStack[]): Inputs {
-  const declared = opened.flatMap(({ files, variables, evidence }) => [...files, ...variables, evidence?.file ?? []]);
-  return { files: [...declared.flat(), ...forms.flatMap(listNamedFiles)], mounts: forms.flatMap(listMounts) };
+  const declared = opened.flatMap(({ files, variables }) => [...files, ...variables]);
+  return { files: [...declared, ...forms.flatMap(listNamedFiles)], mounts: forms.flatMap(listMounts) };
 }
 
 function listNamedFiles({ config, folder }: LoadedStack): string[] {

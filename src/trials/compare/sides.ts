@@ -160,7 +160,10 @@ function openBase({ folders, stacks }: OpenedProject, disk: ProjectDisk): Promis
 async function findInPlace(stack: OpenedStack, listed: readonly OpenedStack[], disk: ProjectDisk) {
   const isAsGiven = stack.isExact || stack.isUnlisted || stack.replaces !== undefined;
   const candidates = isAsGiven ? [] : listed.filter(({ files }) => files[0] === stack.files[0]);
-  const found = candidates.find(({ name }) => name === stack.name) ?? candidates[0] ?? (isAsGiven ? undefined : findNamesake(stack, listed));
+  const found =
+    candidates.find(({ name }) => name === stack.name) ??
+    candidates[0] ??
+    (isAsGiven ? undefined : findNamesake(stack, listed));
   if (found) return { ...found };
 
   const kinds = await Promise.all(stack.files.map(async (file) => (await disk.stat(file))?.kind));

@@ -40,26 +40,36 @@ export async function listStackAccounts(
   const unreadNow = [...unread, ...sides.stillUnread];
   const read = [...sides.stacks, ...sides.templates, ...sides.removed, ...sides.superseded];
   const onlyNamed = unreadNow.filter(({ opened }) => !read.some((one) => one.opened === opened));
+  const mayBeUnchanged = [...sides.templates, ...sides.stillUnread, ...sides.superseded].map(({ opened }) => opened);
+
+  function findGap(opened: OpenedStack): UnreadChange | undefined {
+    if (sides.templates.some((one) => one.opened === opened)) return unrendered;
+
+    const error = unreadNow.find((one) => one.opened === opened)?.error;
+    if (error !== undefined) return unreadable(error);
+
+    // Without a trial, a stack that has no base is checked as a whole.
+    return tried && (sides.withoutBase.get(opened) ?? tried.get(opened)?.gap);
+  }
 
   const accounts: StackAccount[] = [];
   for (const { opened, stack } of [...read, ...onlyNamed]) {
+    const trial: TriedInputs = tried?.get(opened) ?? {
+      isAffected: !mayBeUnchanged.includes(opened),
+      forms: [],
+      dockerfiles: [],
+    };
+    const gap = findGap(opened);
+
     const forms = [read.find((one) => one.opened === opened), sides.earlier.get(opened)].flatMap((form) => form ?? []);
-    const trial = tried?.get(opened);
     const declared = [opened, ...forms.map((form) => form.opened)];
-    const { files, mounts } = listInputs(declared, [...forms.map(({ written }) => written), ...(trial?.forms ?? [])]);
-    const dockerfiles = trial?.dockerfiles.map((path) => toAbsolutePath(root, path)) ?? [];
-    const inputs = await resolveInputs({ files: [...files, ...dockerfiles], mounts }, root, disks);
+    const { files, mounts } = listInputs(declared, [...forms.map(({ written }) => written), ...trial.forms]);
+    const dockerfiles = trial.dockerfiles.map((path) => toAbsolutePath(root, path));
+    // The project file or the script has been read, even if the stack couldn't be tried.
+    const deployers = gap ? [] : declared.flatMap(({ evidence }) => evidence?.file ?? []);
+    const inputs = await resolveInputs({ files: [...files, ...dockerfiles, ...deployers], mounts }, root, disks);
 
-    const error = unreadNow.find((one) => one.opened === opened)?.error;
-    const isTemplate = sides.templates.some((one) => one.opened === opened);
-    // Without a trial, a stack that has no base is checked as a whole.
-    const ofBase = tried && sides.withoutBase.get(opened);
-    const ofFiles = error === undefined ? undefined : unreadable(error);
-    const gap = isTemplate ? unrendered : (ofFiles ?? ofBase ?? trial?.gap);
-
-    const mayBeUnchanged = [...sides.templates, ...sides.stillUnread, ...sides.superseded].some((one) => one.opened === opened);
-    const isAffected = trial?.isAffected ?? !mayBeUnchanged;
-    accounts.push({ opened, stack, inputs, isAffected, gap, oversized: trial?.oversized });
+    accounts.push({ opened, stack, inputs, gap, isAffected: trial.isAffected, oversized: trial.oversized });
   }
   return accounts;
 }

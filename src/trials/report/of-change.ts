@@ -124,8 +124,11 @@ function changeVerdict(
   if (trouble) return count > 0 ? { ...trouble, headline: `${trouble.headline}, and ${unchecked}` } : trouble;
   if (count > 0) return { mood: 'warn', headline: unchecked };
 
-  const headline = plans.some(hasChanges) ? 'the change would work, as far as it was checked' : 'no service changes';
-  return { mood: 'good', headline };
+  if (plans.some(hasChanges)) return { mood: 'good', headline: 'the change would work, as far as it was checked' };
+
+  const left = difference.removedServices.length;
+  if (left === 0) return { mood: 'good', headline: 'no service changes' };
+  return { mood: 'warn', headline: `${counted(left, 'removed service goes', 'removed services go')} on running` };
 }
 
 function findTrouble(
