@@ -1,10 +1,30 @@
+import type { Node, Task } from '../../api';
+import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { compareNatural } from '../../formats/natural';
+import { formatCpus, formatSize } from '../../formats/size';
+import { quoteIfNeeded } from '../../formats/words';
+import { hostnameOf, shortList, verbatim } from '../../observation/finding';
+import type { Advice, SpecChange } from '../../observation/fixes';
+import { changeFix, localSources, unpinFix, writtenSources } from '../../observation/fixes';
+import { hadContainer } from '../../observation/history/tasks';
+import { labelCommand, lostLabels, successorOf } from '../../observation/nodes';
+import { byID, isDown, nodeNameOf, tasksByNode } from '../../observation/observation';
+import { buildTargets, imagePlatforms } from '../../observation/platforms';
+import type { Candidate } from '../../observation/room';
+import { candidatesFor, holdsRoom, suitsWhenEmpty } from '../../observation/room';
+import type { ServiceView, Slot } from '../../observation/slots';
+import { isLive, nodeMeetsConstraints } from '../../observation/slots';
+import type { NodeChange } from '../../problems/fix';
+import type { NodeView } from '../../simulation/swarm/scheduler/node-info';
+import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../simulation/swarm/scheduler/node-info';
+import type { Requirements } from '../../simulation/swarm/scheduler/requirements';
 import type { NodeCapacity } from '../../stack/checks/cluster/capacity';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
-import { findPendingTasks } from './no-suitable-node.in-swarm';
+import type { Symptom } from '../in-swarm';
 import { findShortages } from './room';
 
 export const noSuitableNode: Cause = {
@@ -48,4 +68,254 @@ function reasonsByNode(rooms: readonly NodeCapacity[]): Message[] {
   const reasons = rooms.map(({ hostname, why }) => why ?? say('{0} has too few resources', hostname));
   const rest = reasons.length - 6;
   return rest > 1 ? [...reasons.slice(0, 6), say('and {0} more', rest)] : reasons;
+}
+
+type Obstacle = Pick<Symptom, 'reason'> &
+  Partial<Pick<Symptom, 'fix' | 'command' | 'repair' | 'cause' | 'evidence'>> & {
+    readonly holders?: readonly Message[];
+  };
+
+/** Finds tasks for which the scheduler has no node. */
+function findPendingTasks(view: ServiceView): Symptom[] {
+  // Don't report a slot whose old task is still stopping, because that task will free its port and its reservation.
+  const isHandingOver = ({ tasks }: Slot) =>
+    tasks.some(
+      (task) => task.Status.State === 'running' && !isLive(task) && !isDown(byID(view.swarm.nodes, task.NodeID)),
+    );
+  const waiting = view.slots.filter(
+    (slot) =>
+      isLive(slot.current) &&
+      slot.current.Status.State === 'pending' &&
+      slot.current.Status.Err &&
+      !isHandingOver(slot),
+  );
+  const task = waiting[0]?.current;
+  if (!task) return [];
+  const { needs, candidates } = candidatesFor(task, view);
+  const { holders = [], ...obstacle } = obstacleOf(task, needs, candidates, view);
+  const verdicts = candidates
+    .filter(({ failed }) => failed.size > 0)
+    .slice(0, 3)
+    .map(({ node, failed }) => verbatim(`${hostnameOf(node)}: ${[...failed.values()].join('; ')}`));
+  return [
+    {
+      message:
+        waiting.length > 1
+          ? say('{0} tasks of {1} are pending: {2}.', waiting.length, view.name, [obstacle.reason])
+          : say('A task of {0} is pending: {1}.', view.name, [obstacle.reason]),
+      fix: say("Add a node that meets the task's requirements."),
+      ...obstacle,
+      severity: 'error',
+      holdsUpdate: true,
+      needsRoom: candidates.some(({ info }) => suitsWhenEmpty(needs, info)),
+      evidence: [...(obstacle.evidence ?? verdicts), ...holders, verbatim(task.Status.Err ?? '')],
+    },
+  ];
+}
+
+function obstacleOf(task: Task, needs: Requirements, candidates: readonly Candidate[], view: ServiceView): Obstacle {
+  const { service, name, wanted, swarm } = view;
+  const constraints = task.Spec.Placement?.Constraints;
+  for (const { node } of candidates) {
+    const successor = nodeMeetsConstraints(constraints, node) && successorOf(node, swarm);
+    const labels = successor && !nodeMeetsConstraints(constraints, successor) ? lostLabels(node, successor) : [];
+    if (!successor || labels.length === 0) continue;
+    return {
+      reason: say('{0} has lost its labels', hostnameOf(node)),
+      ...nodeFix(view, say('Add the labels to the rejoined node again.'), successor, {
+        Labels: { ...node.Spec.Labels, ...successor.Spec.Labels },
+      }),
+      command: labelCommand(labels, successor),
+      cause: node.ID,
+    };
+  }
+  const other = {
+    reason: say('no suitable node'),
+    command: `docker service ps --no-trunc ${quoteIfNeeded(name)}`,
+  };
+  const allowed = candidates.filter(({ failed }) => !failed.has('Constraint'));
+  if (candidates.length === 0) return other;
+  if (allowed.length === 0) return unmetConstraint(constraints ?? [], candidates, view);
+  const nearest = allowed.find(({ failed }) => !failed.has('Platform'));
+  if (!nearest) {
+    const platforms = shortList(imagePlatforms(task));
+    const targets = buildTargets(
+      task,
+      allowed.map(({ node }) => node),
+    );
+    return {
+      reason: say('its image is built only for {0}', platforms),
+      fix: say('Build the image for {0}, or add a node with the platform {1}.', targets, platforms),
+    };
+  }
+  const { node, failed } = nearest;
+  const hostname = hostnameOf(node);
+  if (failed.has('Ready') && failed.size === 1) {
+    const reason = say('waits for {0}', hostname);
+    return node.Status.State === 'ready'
+      ? {
+          reason,
+          ...nodeFix(view, say('Set the availability of {0} to active.', hostname), node, { Availability: 'active' }),
+          command: `docker node update --availability active ${quoteIfNeeded(hostname)}`,
+        }
+      : { reason, fix: say('Start the node {0} and its engine.', hostname), cause: node.ID };
+  }
+  if (failed.has('HostPort')) {
+    return {
+      ...other,
+      reason: say('host port {0} in use', needs.footprint.hostPorts.join(', ')),
+      fix: say('A host-mode port allows one task on each node. Run fewer tasks, or publish the port in ingress mode.'),
+    };
+  }
+  if (failed.has('MaxReplicas')) {
+    const nodes =
+      candidates.filter((other) => [...other.failed.keys()].every((filter) => filter === 'MaxReplicas')).length || 1;
+    const value = Math.max(needs.maxReplicas + 1, Math.ceil(wanted / nodes));
+    const shared = shortList(writtenSources(service).filter((source) => !source.includes('{{.Task')));
+    const reason = say('at most {0} per node', needs.maxReplicas);
+    if (shared)
+      return {
+        reason,
+        fix: say(
+          "Add a node, or run fewer replicas. Don't allow more replicas per node, because several tasks would then write to {0} at once, which corrupts a database.",
+          shared,
+        ),
+      };
+
+    return {
+      reason,
+      ...changeFix(view, say('Allow more replicas per node, or add a node.'), {
+        flags: `--replicas-max-per-node ${value}`,
+        edit: { maxReplicas: value },
+        key: 'deploy.placement.max_replicas_per_node',
+        value,
+      }),
+    };
+  }
+  const short = candidates.filter((candidate) => candidate.failed.size === 1 && candidate.failed.has('Resource'));
+  return shortage(task, needs, short, view) ?? other;
+}
+
+function nodeFix({ name }: ServiceView, fix: Message, { ID }: Node, change: NodeChange): Advice {
+  return { fix, repair: { title: fix, steps: [{ kind: 'node', service: name, nodeID: ID, change }] } };
+}
+
+function unmetConstraint(all: readonly string[], candidates: readonly Candidate[], view: ServiceView): Obstacle {
+  const unmet = all.find((constraint) => !candidates.some(({ node }) => nodeMeetsConstraints([constraint], node)));
+  const reason = say('no node meets the constraint {0}', unmet ?? all.join(', '));
+  const [, key, value] = /^\s*node\.labels\.(\S+?)\s*==\s*(.+)/.exec(unmet ?? '') ?? [];
+  if (!key)
+    return {
+      reason,
+      ...unpinFix(view, say('Change the constraint, or add a node that meets it.'), unmet ?? all[0] ?? ''),
+    };
+  const label = (node: string) =>
+    `docker node update --label-add ${quoteIfNeeded(`${key}=${value}`)} ${quoteIfNeeded(node)}`;
+  const data = shortList(localSources(view.service));
+  if (!data)
+    return { reason, fix: say('Add the required label to a node, or remove the constraint.'), command: label('NODE') };
+  const ran = view.slots.flatMap(({ tasks }) => tasks.find(hadContainer) ?? []);
+  const homes = [...new Set(ran.map((task) => nodeNameOf(view.swarm, task)))];
+  const home = homes.length === 1 ? byID(view.swarm.nodes, ran[0]?.NodeID) : undefined;
+  const fix = say("Add the label to the node that has the data in {0}. The other nodes don't have that data.", data);
+  return {
+    reason,
+    ...(home ? nodeFix(view, fix, home, { Labels: { [key]: value ?? '' } }) : { fix }),
+    command: label(homes.length === 1 ? homes[0]! : 'NODE'),
+  };
+}
+
+interface Resource extends Pick<SpecChange, 'flags' | 'key'> {
+  readonly need: number;
+  readonly free: (info: NodeView) => number;
+  readonly text: (amount: number) => string;
+  /** Returns the amount that a task reserves. */
+  readonly held?: (task: Task) => number | undefined;
+  /** The name of a generic resource. */
+  readonly kind?: string;
+}
+
+/** Describes the resource that all given nodes lack. */
+function shortage(
+  task: Task,
+  { footprint }: Requirements,
+  nodes: readonly Candidate[],
+  view: ServiceView,
+): Obstacle | undefined {
+  const resources: readonly Resource[] = [
+    {
+      need: footprint.memoryBytes,
+      free: freeMemory,
+      held: ({ Spec }) => Spec.Resources?.Reservations?.MemoryBytes,
+      text: formatSize,
+      flags: '--reserve-memory SIZE',
+      key: 'memory',
+    },
+    {
+      need: footprint.nanoCPUs,
+      free: freeCPUs,
+      held: ({ Spec }) => Spec.Resources?.Reservations?.NanoCPUs,
+      text: (nano: number) => `${formatCpus(nano)} CPU`,
+      flags: '--reserve-cpu CPUS',
+      key: 'cpus',
+    },
+    ...footprint.generic.map(({ kind, value }) => ({
+      need: Number.isFinite(value) ? Math.max(1, value) : 1,
+      free: (info: NodeView) => freeGeneric(info, kind),
+      text: (count: number) => `${count} ${kind}`,
+      flags: `--generic-resource-add ${quoteIfNeeded(`${kind}=COUNT`)}`,
+      key: 'generic_resources',
+      kind,
+    })),
+  ];
+  for (const resource of resources) {
+    const { need, free, text, flags, key, kind } = resource;
+    const [best] = nodes.toSorted((a, b) => free(b.info) - free(a.info));
+    if (!best || free(best.info) >= need) continue;
+    if (kind && nodes.every(({ info }) => describedGeneric(info.node, kind) === 0))
+      return {
+        reason: task.NodeID
+          ? say("{0} doesn't offer the resource {1}", hostnameOf(best.node), kind)
+          : say('no node offers the resource {0}', kind),
+        fix: say(
+          'On a node that has the resource {0}, list it under node-generic-resources in daemon.json. Or remove the reservation from the service.',
+          kind,
+        ),
+      };
+    const hostname = hostnameOf(best.node);
+    return {
+      holders: describeHolders(resource, best.node, view),
+      ...(task.NodeID
+        ? { reason: say("the node {0} doesn't have {1} free", hostname, text(need)) }
+        : {
+            reason: say('no node has {0}', text(need)),
+            evidence: [
+              say(
+                'The task needs {0}, but even the node with the most room, {1}, has only {2} free.',
+                text(need),
+                hostname,
+                text(Math.max(0, free(best.info))),
+              ),
+            ],
+          }),
+      ...changeFix(view, say('Lower the reservation, or add a node with enough resources.'), {
+        flags,
+        key: `deploy.resources.reservations.${key}`,
+      }),
+    };
+  }
+  return undefined;
+}
+
+/** Names the services that reserve a resource on a node, the largest first. */
+function describeHolders({ held, text }: Resource, node: Node, { swarm }: ServiceView): Message[] {
+  const tasks = (tasksByNode(swarm).get(node.ID) ?? []).filter((task) => holdsRoom(task) && held?.(task));
+  const holders = [...groupBy(tasks, ({ ServiceID }) => byID(swarm.services, ServiceID)?.Spec.Name)]
+    .flatMap(([name, own]) => (name ? { name, amount: own.reduce((sum, task) => sum + (held?.(task) ?? 0), 0) } : []))
+    .sort((a, b) => b.amount - a.amount || compareNatural(a.name, b.name))
+    .map(({ name, amount }) => `${name} (${text(amount)})`);
+
+  return holders.length > 0
+    ? [say('These services hold reservations on {0}: {1}.', hostnameOf(node), shortList(holders))]
+    : [];
 }

@@ -4,6 +4,9 @@ import { inVariable } from '../../formats/place';
 import { isPorts, parseStackPorts } from '../../formats/ports';
 import { isPortLabel } from '../../formats/proxies/traefik/labels';
 import { decodeTextFile } from '../../formats/text';
+import { otherPort } from '../../rules/ports/other-port';
+import { otherProtocol } from '../../rules/ports/other-protocol';
+import { portNotServed } from '../../rules/ports/port-not-served';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
 import { StackView } from '../../stack/checks/stack-view';
@@ -71,7 +74,7 @@ export async function declarationOf(
   return found ?? inStackFile(view, ['services', key]);
 }
 
-const portCodes: readonly Outcome['code'][] = ['port-not-served', 'other-port', 'other-protocol'];
+const portCodes: readonly Outcome['code'][] = [portNotServed.code, otherPort.code, otherProtocol.code];
 
 /** Returns the value of a wrong port, if that has a variable or label of its own. */
 async function atWrongPort(search: Search): Promise<Declaration | undefined> {

@@ -1,6 +1,7 @@
 // Judges a published port whose server listens only on the address of its own host name.
 import { say } from '../../formats/message';
 import { portNotServed } from '../../rules/ports/port-not-served';
+import { unknownPort } from '../../rules/ports/unknown-port';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { fails, partly } from './outcomes';
@@ -29,7 +30,7 @@ export function judgeBoundName(copy: CopyView, { service, container }: RunningTa
     hostname,
   );
   // Only a proxy's imitation shows that the program reads this setting.
-  if (!isProxy(container) || hasUnknownSetup(container)) return partly('unknown-port', cause);
+  if (!isProxy(container) || hasUnknownSetup(container)) return partly(unknownPort.code, cause);
 
   const fix = say('Let {0} listen on 0.0.0.0.', service);
   return { ...fails(portNotServed.code, cause, fix, { service, port }), fault: { kind: 'settings', service } };

@@ -50,7 +50,7 @@ export interface Fault {
    * - `networks`: the service shares no network with the other end.
    * - `tasks`: the service has no running task, or outdated ones.
    */
-  readonly kind: 'old-client' | 'settings' | 'definition' | 'networks' | 'tasks';
+  readonly kind: string;
   /** The service that has to change, if that is known. */
   readonly service?: string;
 }

@@ -3,6 +3,7 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { containsWords } from '../../formats/word-search';
 import { otherPort } from '../../rules/ports/other-port';
+import { restsOnExample } from '../../rules/unchecked/stand-in';
 import type { TriedConnection } from './connection';
 import { notChecked } from './outcomes';
 
@@ -50,5 +51,5 @@ export function withoutInventedFailure(tried: TriedConnection, examplesOf: Examp
   const reason = say('The connection fails, but the test used an example value in place of the real {0}.', [
     example.what,
   ]);
-  return { ...tried, ...notChecked(reason, 'stand-in') };
+  return { ...tried, ...notChecked(reason, restsOnExample.code) };
 }

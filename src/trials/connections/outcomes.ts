@@ -3,6 +3,10 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import { describeTrouble } from '../../rules/codes';
+import { noTask } from '../../rules/connections/no-task';
+import { otherPort } from '../../rules/ports/other-port';
+import { unknownPort } from '../../rules/ports/unknown-port';
+import { unknownSetting } from '../../rules/routes/unknown-setting';
 import type { Outcome, Subject } from './connection';
 
 export const works: Outcome = { result: 'works' };
@@ -22,7 +26,7 @@ export function unknownSettings(proxy: string, settings: readonly string[] = [])
 
   const names = [...new Set(settings)];
   const cause = say("Swarmscope doesn't simulate these settings of {0}: {1}.", proxy, shortList(names));
-  return { ...partly('unknown-setting', cause), unknownSettings: names };
+  return { ...partly(unknownSetting.code, cause), unknownSettings: names };
 }
 
 export const fails = (code: string, cause: Message, fix: Message, subject?: Subject): Outcome => ({
@@ -52,7 +56,7 @@ export const notChecked = (cause: Message, code?: string): Outcome => ({
 });
 export const noKnownCause = notChecked(say('The request got no response in the simulation, and the cause is unknown.'));
 export const noTaskOutcome = (service: string): Outcome => ({
-  ...notChecked(say('{0} has no running task.', service), 'no-task'),
+  ...notChecked(say('{0} has no running task.', service), noTask.code),
   fault: { kind: 'tasks', service },
 });
 export const unknownSetup = (service: string): Outcome =>
@@ -72,8 +76,8 @@ export const bestOf = (outcomes: readonly Outcome[]): Outcome | undefined =>
 
 /** Ranks outcomes of one result by how much they tell. A port that seems wrong matters more than any other doubt. */
 function weightOf({ code, cause, nextStep }: Outcome): number {
-  if (code === 'other-port') return 4;
-  if (cause) return code === 'unknown-port' ? 2 : 3;
+  if (code === otherPort.code) return 4;
+  if (cause) return code === unknownPort.code ? 2 : 3;
 
   return nextStep ? 1 : 0;
 }

@@ -1,6 +1,7 @@
 // Tries the paths between all replicas of a working connection, because a fault may cut off only some of them.
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
+import { tooManyConnections } from '../../rules/connections/too-many';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import { hostAddresses } from '../../simulation/unix';
 import type { Connection, Outcome } from './connection';
@@ -23,7 +24,7 @@ export function confirmReplicaPaths(copy: CopyView, { kind, service }: Connectio
         'Swarmscope tested only {0} of the network paths between the replicas. A simulated fault may affect the other paths.',
         maxPaths,
       );
-      return { ...outcome, ...partly('too-many', cause) };
+      return { ...outcome, ...partly(tooManyConnections.code, cause) };
     }
 
     const path = outcomeOfTrace(copy, traceConnection(client.engine, client.container, host, 0), server, 0);

@@ -3,6 +3,7 @@ import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { stackOf } from '../../observation/observation';
+import { tooManyConnections } from '../../rules/connections/too-many';
 import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Declared } from './collect';
@@ -61,7 +62,10 @@ async function tryEach(
   connections: readonly Declared[],
   known?: (connection: Declared) => Outcome | undefined,
 ): Promise<TriedConnection[]> {
-  const tooMany = notChecked(say('Only the first {0} connections are tested.', maxConnections), 'too-many');
+  const tooMany = notChecked(
+    say('Only the first {0} connections are tested.', maxConnections),
+    tooManyConnections.code,
+  );
   const tried: TriedConnection[] = [];
 
   for (const connection of connections) {

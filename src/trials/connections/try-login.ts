@@ -2,6 +2,7 @@
 import type { ServiceSpec } from '../../api';
 import { say } from '../../formats/message';
 import { stackOf } from '../../observation/observation';
+import { otherPassword } from '../../rules/secrets/other-password';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { envToMap } from '../../simulation/daemon/images/words';
 import type { Login } from '../../stack/checks/discovery/logins';
@@ -41,5 +42,5 @@ export function refusedLogin(copy: CopyView, client: string, server: string, log
 
   const cause = say('{0} logs in to {1} with a password that differs from the one that {1} sets.', client, server);
   restsOnSecrets(cause, [login.password, ...accepted]);
-  return fails('other-password', cause, say('Give {0} the same password as {1}.', client, server));
+  return fails(otherPassword.code, cause, say('Give {0} the same password as {1}.', client, server));
 }

@@ -1,5 +1,6 @@
 // Tries one connection of any kind on a copy.
 import { say } from '../../formats/message';
+import { portNotServed } from '../../rules/ports/port-not-served';
 import { hasTls } from '../../simulation/daemon/guest';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import { judgeBoundName } from './bound-name';
@@ -65,7 +66,7 @@ function tryPort(copy: CopyView, task: RunningTask, { service, port, targetPort,
 
   return {
     ...keepUsablePorts(outcome, task, { port: targetPort, isTls, taken }),
-    ...(outcome.code === 'port-not-served' && { subject: { service, port: findRangeStarts(ports).get(targetPort) } }),
+    ...(outcome.code === portNotServed.code && { subject: { service, port: findRangeStarts(ports).get(targetPort) } }),
     leadsTo: [service],
     question: { from: service, name: service, port: targetPort },
     hops: [{ port: published, service }],

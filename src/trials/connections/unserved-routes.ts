@@ -3,21 +3,23 @@ import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import { isTraefikKey } from '../../formats/proxies/traefik/labels';
+import { misplacedLabels } from '../../rules/routes/misplaced-labels';
+import { noProxy } from '../../rules/routes/no-proxy';
 import type { Connection, Outcome } from './connection';
 import type { CopyView } from './copy-view';
 import { askLabelReading, findTraefiksNear, isAssumedProxy, isMeantFromAfar, listTraefiks } from './meant-proxy';
 import { fails, noTaskOutcome, notChecked, unknownSetup } from './outcomes';
 import { hasUnknownSetup } from './ports';
 
-const noProxy = notChecked(
+const unserved = notChecked(
   say("Swarmscope found no proxy that serves this route. A proxy whose configuration it can't read may serve it."),
-  'no-proxy',
+  noProxy.code,
 );
 
 export function explainUnservedRoute(copy: CopyView, { service: name, declaredIn }: Connection): Outcome {
   const service = copy.service(name);
   const label = placeName(declaredIn);
-  if (declaredIn.kind === 'label' && !isTraefikKey(label)) return noProxy;
+  if (declaredIn.kind === 'label' && !isTraefikKey(label)) return unserved;
 
   const isOnContainers = declaredIn.kind === 'label' && service.Spec.Labels?.[label] === undefined;
   const misplaced = isOnContainers ? judgeContainerLabels(copy, service) : undefined;
@@ -25,10 +27,10 @@ export function explainUnservedRoute(copy: CopyView, { service: name, declaredIn
 
   for (const { Spec } of findTraefiksNear(copy, service)) {
     const [task] = copy.tasksOf(Spec.Name);
-    if (!task) return { ...noTaskOutcome(Spec.Name), code: 'no-proxy' };
-    if (hasUnknownSetup(task.container)) return { ...unknownSetup(Spec.Name), code: 'no-proxy' };
+    if (!task) return { ...noTaskOutcome(Spec.Name), code: noProxy.code };
+    if (hasUnknownSetup(task.container)) return { ...unknownSetup(Spec.Name), code: noProxy.code };
   }
-  return noProxy;
+  return unserved;
 }
 
 /** Returns undefined if a Traefik reads the labels of containers. */
@@ -49,7 +51,7 @@ function judgeContainerLabels(copy: CopyView, service: Service): Outcome | undef
 
   const isSure = proxy !== undefined && readings.every((reading) => reading?.readsServices);
   const outcome = isSure
-    ? fails('misplaced-labels', cause, fix, { service: Name })
-    : notChecked(cause, 'misplaced-labels');
+    ? fails(misplacedLabels.code, cause, fix, { service: Name })
+    : notChecked(cause, misplacedLabels.code);
   return { ...outcome, fix, proxy };
 }

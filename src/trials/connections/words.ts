@@ -7,7 +7,12 @@ import { placeText } from '../../formats/place';
 import type { Cause } from '../../rules/cause';
 import { codesMeantBy } from '../../rules/codes';
 import { noSharedNetwork } from '../../rules/names/no-shared-network';
+import { otherPort } from '../../rules/ports/other-port';
+import { otherProtocol } from '../../rules/ports/other-protocol';
+import { unknownPort } from '../../rules/ports/unknown-port';
 import { oldClient } from '../../rules/routes/old-client';
+import { unknownSetting } from '../../rules/routes/unknown-setting';
+import { wrongService } from '../../rules/routes/wrong-service';
 import { isOwnHost } from './collect';
 import type { Connection, TriedConnection } from './connection';
 import { unknownSettings } from './outcomes';
@@ -115,7 +120,13 @@ export function generalReason(connection: TriedConnection): Message {
 }
 
 /** The codes of partial results whose causes name a setting, a port or a route, and so differ in kind. */
-const namingCodes = new Set(['unknown-setting', 'other-port', 'unknown-port', 'other-protocol', 'wrong-service']);
+const namingCodes = new Set([
+  unknownSetting.code,
+  otherPort.code,
+  unknownPort.code,
+  otherProtocol.code,
+  wrongService.code,
+]);
 
 /** Returns one line for each kind of reason why these connections aren't fully checked. `single` words a lone one. */
 export function reasonLines(connections: readonly TriedConnection[], single = (line: Message) => line): Message[] {

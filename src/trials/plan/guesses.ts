@@ -4,6 +4,9 @@ import type { ContainerSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
+import { missingProgram } from '../../rules/images/missing-program';
+import { untriedHealthCheck } from '../../rules/unchecked/health-check';
+import { restsOnExample } from '../../rules/unchecked/stand-in';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
 import type { Evidence, TrialService } from '../../stack/change/changed-service';
@@ -81,7 +84,7 @@ export function guessForPeer(trial: TrialCluster, service: string, end: End): Gu
   return {
     service,
     kind: isUnhealthy ? 'healthy' : 'runs',
-    doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', service, doubt),
+    doubt: specificDoubt(isUnhealthy ? untriedHealthCheck.code : 'program', service, doubt),
   };
 }
 
@@ -95,7 +98,7 @@ function guessForLack({ name }: FailedService, { gap, reason, output }: End): Gu
       name,
       gap,
     );
-    return { service: name, kind: 'healthy', doubt: specificDoubt('health-check', name, doubt) };
+    return { service: name, kind: 'healthy', doubt: specificDoubt(untriedHealthCheck.code, name, doubt) };
   }
 
   const doubt = say(
@@ -121,7 +124,7 @@ function guessForDockerfile({ name, image }: FailedService, end: End, { images }
   return {
     service: name,
     kind: isUnhealthy ? 'healthy' : 'runs',
-    doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', name, doubt),
+    doubt: specificDoubt(isUnhealthy ? untriedHealthCheck.code : 'program', name, doubt),
   };
 }
 
@@ -164,7 +167,7 @@ function guessForInvention(
       name,
       [invention.what],
     );
-    return { service: name, kind, waives, doubt: specificDoubt('stand-in', name, doubt) };
+    return { service: name, kind, waives, doubt: specificDoubt(restsOnExample.code, name, doubt) };
   }
 
   // The user's own description of an image is no invention of ours.
@@ -182,7 +185,7 @@ function guessForInvention(
     program,
     image,
   );
-  return { service: name, kind, doubt: specificDoubt('missing-program', name, doubt) };
+  return { service: name, kind, doubt: specificDoubt(missingProgram.code, name, doubt) };
 }
 
 /** Captures the program that a shell or the engine didn't find. A whole command line in quotes is no program. */
@@ -263,7 +266,7 @@ function guessForGap(
           'Swarmscope doesn’t know whether {0} keeps running, because its process uses a feature that isn’t simulated.',
           name,
         );
-  return { ...guess, doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', name, doubt) };
+  return { ...guess, doubt: specificDoubt(isUnhealthy ? untriedHealthCheck.code : 'program', name, doubt) };
 }
 
 /** Returns the path in a program's complaint about a missing file. */

@@ -26,10 +26,7 @@ it('names the image first, and counts the fields that the line has no room for',
   );
 });
 
-it('calls a removed service removed, and has no line for an unchanged one', () => {
-  const services = [service('a', 'remove'), service('b', 'leave'), service('c', 'none')];
-  expect(serviceLines(planWith({ services }), new Map()).map(({ message }) => message)).toEqual([
-    'a: removed',
-    expect.stringMatching(/^b: removed .* goes on running/),
-  ]);
+it('has no line for a removed or an unchanged service', () => {
+  const services = [service('a', 'remove'), service('b', 'leave'), service('c', 'none'), service('d', 'create')];
+  expect(serviceLines(planWith({ services }), new Map()).map(({ message }) => message)).toEqual(['d: new']);
 });

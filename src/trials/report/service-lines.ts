@@ -2,25 +2,18 @@
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import { formatValue } from '../../stack/compare/format-value';
 import type { Plan } from '../plan/plan';
-import type { ServicePlan } from '../plan/services';
 import type { Entry } from './report';
 
 const maxFields = 4;
 /** In characters. */
 const maxValueLength = 32;
 
-const wholeChanges: Readonly<Partial<Record<ServicePlan['change'], string>>> = {
-  create: 'new',
-  remove: 'removed',
-  leave: 'removed from the files, but it goes on running without --prune',
-};
-
-/** `outages` has the sentences that belong into a service's line. */
+/** Removed services have a section of their own. `outages` has the sentences that belong into a service's line. */
 export function serviceLines({ services = [] }: Plan, outages: ReadonlyMap<string, string>): Entry[] {
   return services
-    .filter(({ change }) => change !== 'none')
+    .filter(({ change }) => change === 'create' || change === 'update' || change === 'replace')
     .map(({ service, change, fields, reason = 'its tasks are replaced' }) => {
-      const what = wholeChanges[change] ?? (listFields(fields) || reason);
+      const what = change === 'create' ? 'new' : listFields(fields) || reason;
       const outage = outages.get(service);
       return { message: outage ? `${service}: ${what}. ${outage}` : `${service}: ${what}` };
     });

@@ -5,6 +5,7 @@ import type { Service } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { ConnectionStep, Fix } from '../../problems/fix';
+import { noSharedNetwork } from '../../rules/names/no-shared-network';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { connectionsInSpec } from '../../trials/connections/collect';
 import type { TriedConnection } from '../../trials/connections/connection';
@@ -112,7 +113,7 @@ async function receiveLists({ nextPart }: TrialInput): Promise<SwarmLists> {
 
 /** Returns true if the specs themselves lack the network, so that no later task can heal the connection. */
 function specsShareNoNetwork(names: SwarmNames, client: Service | undefined, { code, host }: TriedConnection) {
-  return code === 'no-shared-network' && client !== undefined && names.near(client, host).length === 0;
+  return code === noSharedNetwork.code && client !== undefined && names.near(client, host).length === 0;
 }
 
 function withdrawn(connection: TriedConnection, reason: Message, code?: TriedConnection['code']): TriedConnection {

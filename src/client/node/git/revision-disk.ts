@@ -1,10 +1,10 @@
-// The user's disk as it was at a commit. Ignored files, submodules and all outside the repository are as they are now.
+// The user's disk as it was at a commit. Ignored and unread files, and all outside the repository, are as they are now.
 import fs from 'node:fs';
 import path from 'node:path';
 import { attempt } from '../../../api/errors';
 import { bytesOf, contentOf } from '../../../formats/octets';
 import type { Files } from '../../../simulation/unix/files';
-import type { Revision } from '../../revision';
+import type { History, Revision } from '../../revision';
 import { disk, nativePath, shownPath } from '../../user-files/node/disk';
 
 interface Entry {
@@ -58,6 +58,18 @@ export class RevisionDisk {
     if (real === undefined) throw missing(file);
     return real;
   };
+
+  get history(): History {
+    const { root, files, unread, committed } = this.revision;
+    const changes = new Map(
+      [...files.keys(), ...unread.keys()].map((key) => [path.resolve(root, key), unread.get(key)]),
+    );
+    const isCommitted = (file: string) => {
+      const key = this.#keyOf(this.#resolve(file) ?? file);
+      return committed.has(key) || [...unread.keys()].some((folder) => key.startsWith(`${folder}/`));
+    };
+    return { root, changes, isCommitted };
+  }
 
   /** The same files for bind mounts. A trial only lists and reads those. */
   readonly mounts: Files = {
@@ -122,7 +134,7 @@ export class RevisionDisk {
     const committed = files.get(key);
     if (committed) return committed;
 
-    // Git also lists a submodule as changed, but its folder stays.
+    // A folder may have taken the place of a file.
     const now = entryOnDisk(real);
     return files.has(key) && now?.kind !== 'folder' ? undefined : now;
   }

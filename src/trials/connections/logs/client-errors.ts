@@ -3,6 +3,10 @@ import type { Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import { say } from '../../../formats/message';
 import { minute } from '../../../observation/ends';
+import { loggedError } from '../../../rules/connections/logged-error';
+import { unknownName } from '../../../rules/names/unknown-name';
+import { portNotServed } from '../../../rules/ports/port-not-served';
+import { loginRefused } from '../../../rules/secrets/login-refused';
 import type { Outcome, TriedConnection } from '../connection';
 import { fails, notChecked } from '../outcomes';
 import { parseAccessLine } from './access-log';
@@ -159,7 +163,7 @@ function failureOf(kind: Complaint['kind'], { service, host, leadsTo }: TriedCon
   switch (kind) {
     case 'unresolved':
       return fails(
-        'unknown-name',
+        unknownName.code,
         say("The log of {0} shows that the name {1} doesn't resolve: {2}", service, host, line),
         leadsTo?.length
           ? say(
@@ -171,19 +175,19 @@ function failureOf(kind: Complaint['kind'], { service, host, leadsTo }: TriedCon
       );
     case 'refused':
       return fails(
-        'port-not-served',
+        portNotServed.code,
         say('The log of {0} shows that {1} refuses its connections: {2}', service, server, line),
         say('Use the port on which {0} listens, and check that it listens on 0.0.0.0.', server),
       );
     case 'other':
       return fails(
-        'logged-error',
+        loggedError.code,
         say('{0} keeps logging an error about {1}: {2}', service, server, line),
         say('Correct the error that the log of {0} shows, or roll the service back.', service),
       );
     case 'login':
       return fails(
-        'login-refused',
+        loginRefused.code,
         say('The log of {0} shows that {1} refuses its login: {2}', service, server, line),
         say(
           'Give {0} the user and the password that {1} has. A database keeps those of its first start.',

@@ -1,13 +1,17 @@
 // Confirms or contradicts a connection's port with the server's own "listening on" lines.
 import type { Task } from '../../../api';
 import { say } from '../../../formats/message';
+import { loopbackOnly } from '../../../rules/ports/loopback-only';
+import { otherPort } from '../../../rules/ports/other-port';
+import { portNotServed } from '../../../rules/ports/port-not-served';
+import { unknownPort } from '../../../rules/ports/unknown-port';
 import type { Outcome, TriedConnection } from '../connection';
 import { fails } from '../outcomes';
 import type { LoggedSwarm, LogVerdict } from './logged-swarm';
 import { listenerIn } from './signs';
 
 /** The codes of partial results whose only doubt is the server's port. */
-const portCodes = new Set<Outcome['code']>([undefined, 'other-port', 'unknown-port']);
+const portCodes = new Set<Outcome['code']>([undefined, otherPort.code, unknownPort.code]);
 /** On these ports, an image often has a web server that logs nothing, in front of its application. */
 const webPorts = [80, 443];
 
@@ -56,7 +60,7 @@ export function judgePort(connection: TriedConnection, logged: LoggedSwarm): Log
       line,
     );
     return {
-      outcome: fails('loopback-only', cause, say('Let {0} listen on 0.0.0.0.', server), { service: server, port }),
+      outcome: fails(loopbackOnly.code, cause, say('Let {0} listen on 0.0.0.0.', server), { service: server, port }),
     };
   }
 
@@ -75,7 +79,7 @@ export function judgePort(connection: TriedConnection, logged: LoggedSwarm): Log
     line,
   );
   const fix = say('Use port {0}, or let {1} listen on {2}.', main.port, server, port);
-  return { outcome: fails('port-not-served', cause, fix, { service: server, port }) };
+  return { outcome: fails(portNotServed.code, cause, fix, { service: server, port }) };
 }
 
 function namesPort({ Spec }: Task, port: number): boolean {

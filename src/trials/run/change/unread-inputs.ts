@@ -37,7 +37,7 @@ export function unreadInputDoubts(options: PlanOptions): Problem[] {
   const ofDescriptions = faultyDescriptions(options.loaded).map(({ name, fault }) => {
     const service = scopedName(options.stack, name);
     const message = say('The plan doesn’t use the description of {0}, because it has a mistake: {1}.', service, fault);
-    return specificDoubt('stand-in', service, message);
+    return specificDoubt(restsOnExample.code, service, message);
   });
   return [
     ...ofDescriptions,
@@ -54,7 +54,7 @@ function desktopDoubts({ stack, desktopServices = [] }: PlanOptions): Problem[] 
       '{0} mounts a path of Windows. The plan assumes Docker Desktop, because a Linux node rejects such a task.',
       service,
     );
-    return specificDoubt('stand-in', service, message);
+    return specificDoubt(restsOnExample.code, service, message);
   });
 }
 
@@ -68,7 +68,7 @@ function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: PlanOptio
       maxBuildFileBytes / 1024,
       maxInstructions,
     );
-    return specificDoubt('stand-in', scopedName(stack, name), message);
+    return specificDoubt(restsOnExample.code, scopedName(stack, name), message);
   });
 }
 
