@@ -5,7 +5,10 @@ import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
 import { missingProgram } from '../../rules/images/missing-program';
+import { neededName } from '../../rules/names/name';
+import { doubtOf } from '../../rules/on-copy';
 import { untriedHealthCheck } from '../../rules/unchecked/health-check';
+import { unsimulatedProgram } from '../../rules/unchecked/program';
 import { restsOnExample } from '../../rules/unchecked/stand-in';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
@@ -16,7 +19,6 @@ import { imageDefinitionOf } from '../complete/fitting/assumed-images';
 import { unknownHost } from '../complete/fitting/neighbours';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { ChangeContext } from './context';
-import { specificDoubt } from './doubts';
 import { inventionBehind, unlistedProgram, unseenFileBehind } from './inventions/blame';
 import { inventionsOf } from './inventions/inventions';
 import { unknownRefuser } from './inventions/refused-peer';
@@ -84,7 +86,7 @@ export function guessForPeer(trial: TrialCluster, service: string, end: End): Gu
   return {
     service,
     kind: isUnhealthy ? 'healthy' : 'runs',
-    doubt: specificDoubt(isUnhealthy ? untriedHealthCheck.code : 'program', service, doubt),
+    doubt: doubtOf(isUnhealthy ? untriedHealthCheck : unsimulatedProgram, [service], doubt),
   };
 }
 
@@ -98,7 +100,7 @@ function guessForLack({ name }: FailedService, { gap, reason, output }: End): Gu
       name,
       gap,
     );
-    return { service: name, kind: 'healthy', doubt: specificDoubt(untriedHealthCheck.code, name, doubt) };
+    return { service: name, kind: 'healthy', doubt: doubtOf(untriedHealthCheck, [name], doubt) };
   }
 
   const doubt = say(
@@ -106,7 +108,7 @@ function guessForLack({ name }: FailedService, { gap, reason, output }: End): Gu
     name,
     gap,
   );
-  return { service: name, kind: 'runs', doubt: specificDoubt('program', name, doubt) };
+  return { service: name, kind: 'runs', doubt: doubtOf(unsimulatedProgram, [name], doubt) };
 }
 
 /** Handles a failure that may rest on a file which only the real build of a Dockerfile makes. */
@@ -124,7 +126,7 @@ function guessForDockerfile({ name, image }: FailedService, end: End, { images }
   return {
     service: name,
     kind: isUnhealthy ? 'healthy' : 'runs',
-    doubt: specificDoubt(isUnhealthy ? untriedHealthCheck.code : 'program', name, doubt),
+    doubt: doubtOf(isUnhealthy ? untriedHealthCheck : unsimulatedProgram, [name], doubt),
   };
 }
 
@@ -144,7 +146,7 @@ function guessForImageFile(
     file,
     image,
   );
-  return { service: name, kind: 'runs', doubt: specificDoubt('program', name, doubt) };
+  return { service: name, kind: 'runs', doubt: doubtOf(unsimulatedProgram, [name], doubt) };
 }
 
 /** Handles a failure that rests on a stand-in file, an example value, an assumed folder or our list of programs. */
@@ -167,7 +169,7 @@ function guessForInvention(
       name,
       [invention.what],
     );
-    return { service: name, kind, waives, doubt: specificDoubt(restsOnExample.code, name, doubt) };
+    return { service: name, kind, waives, doubt: doubtOf(restsOnExample, [name], doubt) };
   }
 
   // The user's own description of an image is no invention of ours.
@@ -185,7 +187,7 @@ function guessForInvention(
     program,
     image,
   );
-  return { service: name, kind, doubt: specificDoubt(missingProgram.code, name, doubt) };
+  return { service: name, kind, doubt: doubtOf(missingProgram, [name], doubt) };
 }
 
 /** Captures the program that a shell or the engine didn't find. A whole command line in quotes is no program. */
@@ -242,7 +244,7 @@ function guessForGap(
     return {
       ...guess,
       warning,
-      doubt: specificDoubt('name', name, say('Swarmscope doesn’t know whether {0} can resolve {1}.', name, host)),
+      doubt: doubtOf(neededName, [name], say('Swarmscope doesn’t know whether {0} can resolve {1}.', name, host)),
     };
   }
   const file = missingFileIn(output);
@@ -266,7 +268,7 @@ function guessForGap(
           'Swarmscope doesn’t know whether {0} keeps running, because its process uses a feature that isn’t simulated.',
           name,
         );
-  return { ...guess, doubt: specificDoubt(isUnhealthy ? untriedHealthCheck.code : 'program', name, doubt) };
+  return { ...guess, doubt: doubtOf(isUnhealthy ? untriedHealthCheck : unsimulatedProgram, [name], doubt) };
 }
 
 /** Returns the path in a program's complaint about a missing file. */

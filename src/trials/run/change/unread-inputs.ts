@@ -10,7 +10,6 @@ import { descriptionFault, descriptionKey } from '../../../stack/deploy/describe
 import { maxBuildFileBytes } from '../../../stack/images/build';
 import { maxInstructions } from '../../../stack/images/stages';
 import { mountLimits, oversizedMounts } from '../../copy/mounted-files';
-import { specificDoubt } from '../../plan/doubts';
 import type { PlanOptions } from '../../plan/plan';
 
 /** Removes the descriptions of images that have a mistake. */
@@ -37,7 +36,7 @@ export function unreadInputDoubts(options: PlanOptions): Problem[] {
   const ofDescriptions = faultyDescriptions(options.loaded).map(({ name, fault }) => {
     const service = scopedName(options.stack, name);
     const message = say('The plan doesn’t use the description of {0}, because it has a mistake: {1}.', service, fault);
-    return specificDoubt(restsOnExample.code, service, message);
+    return doubtOf(restsOnExample, [service], message);
   });
   return [
     ...ofDescriptions,
@@ -54,7 +53,7 @@ function desktopDoubts({ stack, desktopServices = [] }: PlanOptions): Problem[] 
       '{0} mounts a path of Windows. The plan assumes Docker Desktop, because a Linux node rejects such a task.',
       service,
     );
-    return specificDoubt(restsOnExample.code, service, message);
+    return doubtOf(restsOnExample, [service], message);
   });
 }
 
@@ -68,7 +67,7 @@ function oversizedBuildDoubts({ stack, loaded, oversizedBuilds = [] }: PlanOptio
       maxBuildFileBytes / 1024,
       maxInstructions,
     );
-    return specificDoubt(restsOnExample.code, scopedName(stack, name), message);
+    return doubtOf(restsOnExample, [scopedName(stack, name)], message);
   });
 }
 
