@@ -163,14 +163,17 @@ export function locateMount(
   }
 }
 
-/** Matches the start of a path that says on which disk it lies. */
-const rootFolder = /^(?:\.|\/[^/]+\/)/;
+const rootFolder = /^\/[^/]+\//;
+const lastName = /\/[^/]/;
 
 function findPlace(mount: Mount, program: ContainerSpec, cluster: ClusterView | undefined): DataPlace | undefined {
   const { isKnown, knownParts } = readValue(mount.Source ?? '');
   if (isKnown || mount.Type === 'volume') return dataPlaceOf(mount, program, cluster?.volumes);
 
+  // A path's start says on which disk it lies, and its last name what it holds.
+  const isPlaceKnown =
+    knownParts[0].startsWith('.') || (rootFolder.test(knownParts[0]) && lastName.test(knownParts.at(-1) ?? ''));
   // The name of a variable says nothing about its value.
   const Source = knownParts.join('x');
-  return rootFolder.test(knownParts[0]) ? dataPlaceOf({ ...mount, Source }, program) : undefined;
+  return isPlaceKnown ? dataPlaceOf({ ...mount, Source }, program) : undefined;
 }

@@ -99,7 +99,7 @@ function checkRule(
 
 function checkPlaceholders(report: Report, pair: Pair): void {
   const [placeholder] = callsIn(pair.value).flatMap((call) => placeholderIn(call) ?? []);
-  if (!placeholder) return;
+  if (!placeholder || hasUnknownPart(placeholder)) return;
 
   const range = valueRangeOf(pair, { offset: pair.value.indexOf(placeholder), length: placeholder.length });
   const message = say(

@@ -3,6 +3,7 @@ import type { Fix } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';
+import type { LoadProblem } from '../../stack/compose/load';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { markSafe, replacementFix } from '../../stack/fixes/fix';
 import { retypeValue } from '../../stack/fixes/retype';
@@ -36,10 +37,17 @@ function checkValues({ view }: FileFacts, report: Report): void {
   for (const { schema } of listRefusals(view, 'schema'))
     if (schema && schema.kind !== 'oneOf' && schema.kind !== 'unknown') reportSchema(view, report, schema);
 
-  for (const { file, path, message } of listRefusals(view, 'value')) {
-    const value = valueAt(file.value, path);
-    if (typeof value !== 'string' || !hasUnknownPart(value)) report.add(view, path, 'error', say('{0}', message));
-  }
+  for (const problem of listRefusals(view, 'value'))
+    if (!dependsOnVariable(problem)) report.add(view, problem.path, 'error', say('{0}', problem.message));
+}
+
+/** A variable may complete a size or a number. The quotes of a command and the colons of a mount are the file's own. */
+function dependsOnVariable({ file, path }: LoadProblem): boolean {
+  const [, , key] = path;
+  if (key === 'command' || key === 'entrypoint' || (key === 'volumes' && path.length === 4)) return false;
+
+  const value = valueAt(file.value, path);
+  return typeof value === 'string' && hasUnknownPart(value);
 }
 
 function reportSchema(view: StackView, report: Report, error: SchemaError): void {
