@@ -6,6 +6,8 @@ export interface RepeatedError {
   readonly task: Task;
   /** Its latest line, without credentials and visitors' addresses. */
   readonly quote: string;
+  /** The codes of the causes whose error texts match it. */
+  readonly knownCodes: readonly string[];
   readonly count: number;
   /** The time of its first line among those that were read, in milliseconds since 1970. */
   readonly since: number;

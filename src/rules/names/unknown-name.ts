@@ -1,3 +1,4 @@
+import { unresolvedText } from '../../observation/error-texts';
 import { shortList } from '../../observation/finding';
 import { say } from '../../stack/checks/diagnostic';
 import { bareName } from '../../stack/checks/discovery/names';
@@ -12,6 +13,7 @@ import { listLookups } from './lookups';
 
 export const unknownName: Cause = {
   code: 'unknown-name',
+  errorTexts: [unresolvedText],
   connectionResult: 'fails',
   differsByValue: true,
   mayExplainFailure: true,

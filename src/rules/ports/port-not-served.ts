@@ -1,3 +1,4 @@
+import { refusedText } from '../../observation/error-texts';
 import { changePartTo } from '../../stack/checks/change-to';
 import { say } from '../../stack/checks/diagnostic';
 import { isServed, usualPorts } from '../../stack/checks/discovery/served-ports';
@@ -15,6 +16,7 @@ import { publishedPorts } from './published-ports';
 
 export const portNotServed: Cause = {
   code: 'port-not-served',
+  errorTexts: [refusedText],
   connectionResult: 'fails',
   mayExplainFailure: true,
   inFiles: checkPorts,

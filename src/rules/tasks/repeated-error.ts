@@ -1,5 +1,6 @@
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
+import { killedText, missingDatabaseText } from '../../observation/error-texts';
 import { aboutService } from '../../observation/finding';
 import type { RepeatedError } from '../../observation/logged-errors';
 import type { Cause } from '../cause';
@@ -7,11 +8,13 @@ import type { ReportScope, Sign } from '../in-swarm';
 
 export const repeatedError: Cause = {
   code: 'repeated-error',
+  errorTexts: [killedText, missingDatabaseText],
   page: {
     title: 'A running task keeps logging an error',
     what: 'The log of a running task has the same error at least three times, and the error still returns. Lines that differ only in numbers, times and IDs count as the same.',
     details: [
       'It is a warning if it comes from a proxy, or is about a name, a connection, a login, a missing database or a killed process. Otherwise it is a note. What visitors and scanners cause, such as a missing page or a broken handshake, doesn’t count.',
+      'A killed process has usually reached the service’s memory limit. A database server creates the database in its variables only at its first start, with an empty volume.',
     ],
     sample: 'shop_worker keeps logging an error: FATAL: database "shop" does not exist',
     fix: 'Read the lines around the error with `docker service logs SERVICE`, and correct its cause.',
@@ -51,7 +54,7 @@ export const newError: Cause = {
 const listErrors = ({ errors = [], failures }: ReportScope): RepeatedError[] =>
   errors.filter(({ service }) => !failures.has(service.ID));
 
-function describeError({ service, task, quote, count, since, isSerious }: RepeatedError): Sign {
+function describeError({ service, task, quote, count, since, isSerious, knownCodes }: RepeatedError): Sign {
   const { Name } = service.Spec;
   const time = new Date(since).toISOString().replace(/\.\d+Z$/, 'Z');
 
@@ -59,7 +62,12 @@ function describeError({ service, task, quote, count, since, isSerious }: Repeat
     severity: isSerious ? 'warning' : 'note',
     subject: aboutService(service),
     message: say('{0} keeps logging an error: {1}', Name, quote),
-    evidence: [say('Task {0} has logged it at least {1} times since {2}.', task.ID.slice(0, 12), count, time)],
+    evidence: [
+      say('Task {0} has logged it at least {1} times since {2}.', task.ID.slice(0, 12), count, time),
+      ...knownCodes
+        .filter((code) => code !== repeatedError.code)
+        .map((code) => say('For a usual cause of this error, run "swarmscope explain {0}".', code)),
+    ],
     fix: say('Correct the error that the log shows.'),
     command: `docker service logs --tail 20 ${quoteIfNeeded(Name)}`,
     task: task.ID,

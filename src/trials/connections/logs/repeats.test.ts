@@ -64,6 +64,13 @@ describe('a repeated line', () => {
     expect(errors[0]?.quote).toMatch(/^ERROR job x5Zq(?!.*plum)/);
   });
 
+  it('names the cause that has its text', async () => {
+    expect((await search('ERROR write §: no space left on device')).errors).toMatchObject([
+      { knownCodes: ['disk-full'] },
+    ]);
+    expect((await search('ERROR the moon is full')).errors).toMatchObject([{ knownCodes: [] }]);
+  });
+
   it('is left to the connection that it names', async () => {
     const tried = [connection('web', 'db', { port: 5432 })];
     expect(await search('connect ECONNREFUSED db:5432', undefined, recent, tried)).toMatchObject({

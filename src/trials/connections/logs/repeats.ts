@@ -6,6 +6,7 @@ import { findErrorLine } from '../../../observation/failures';
 import { hadContainer, newestFirst } from '../../../observation/history/tasks';
 import type { RepeatedError } from '../../../observation/logged-errors';
 import { byID, isDown, tasksByService } from '../../../observation/observation';
+import { causesOfError } from '../../../rules/codes';
 import { likelySoftware } from '../../../simulation/daemon/images/facts';
 import { parseAccessLine } from './access-log';
 import { isDueAgain } from './client-errors';
@@ -112,7 +113,16 @@ export async function judgeRepeats(
     const { service, task, text, lines, since } = repeat;
     const quote = logged.quote(text, task);
     return [
-      { service, task, quote, count: lines.length, since, isSerious: isSerious(repeat, logged), isNew: isNew(repeat) },
+      {
+        service,
+        task,
+        quote,
+        knownCodes: causesOfError(text).map(({ code }) => code),
+        count: lines.length,
+        since,
+        isSerious: isSerious(repeat, logged),
+        isNew: isNew(repeat),
+      },
     ];
   });
   return { errors, isSettling: !fresh.every(isNew) };

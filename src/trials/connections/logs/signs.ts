@@ -1,5 +1,6 @@
 // Recognizes what a line of a log says about a connection or a port.
 
+import { killedText, missingDatabaseText, refusedText, unresolvedText } from '../../../observation/error-texts';
 import { findRefusedLogin } from '../../../observation/refused-login';
 import { parseAccessLine } from './access-log';
 
@@ -16,10 +17,6 @@ export interface Complaint {
   /** For a login: the families of servers that refuse with these words. It is empty if any server may. */
   readonly families: readonly string[];
 }
-
-const unresolved =
-  /ENOTFOUND|EAI_AGAIN|getaddrinfo|no such host|server misbehaving|bad address|UnknownHost|unknown (?:\w+ )?(?:server )?host|host not found|could not (?:be resolved|resolve|translate host name)|(?:failed|unable) to resolve|name or service not known|name does not resolve|failure in name resolution/i;
-const refused = /ECONNREFUSED|connection refused|ConnectionRefused|connect to \w+ server on .*\(111\)/i;
 
 const errorWord =
   /(?:error|exception)\b|\b(?:err|fatal|panic|crit(?:ical)?|fail(?:ed|ure|s)?|cannot|can't|could(?: not|n't)|unable|denied|refused|rejected|unreachable|unavailable|lost|timed out|timeout)\b|"level":[56]0/i;
@@ -49,15 +46,12 @@ const byVisitor = [
 
 export const isAboutVisitor = (line: string): boolean => byVisitor.some((pattern) => pattern.test(line));
 
-const killed =
-  /out of memory|OutOfMemory|\bOOM ?kill|\bSIGKILL\b|(?:terminated|exited|killed) (?:by|on) signal 9\b|^Killed$|\d Killed\b/i;
-const missingDatabase = /database \S+ does not exist|unknown database/i;
 const unreached =
   /\bE(?:[A-Z]+UNREACH|TIMEDOUT)\b|no route to host|(?:network|host) is unreachable|dial tcp|connect(?:ion)? time(?:d )?out|(?:cannot|can't|could not|couldn't|unable to|failed to) connect/i;
 
-export const isKill = (line: string): boolean => killed.test(line);
-export const lacksDatabase = (line: string): boolean => missingDatabase.test(line);
-export const isUnreachedServer = (line: string): boolean => refused.test(line) || unreached.test(line);
+export const isKill = (line: string): boolean => killedText.test(line);
+export const lacksDatabase = (line: string): boolean => missingDatabaseText.test(line);
+export const isUnreachedServer = (line: string): boolean => refusedText.test(line) || unreached.test(line);
 
 /** Capture the name that didn't resolve, in the words of the usual languages and tools. */
 const unresolvedName = [
@@ -98,8 +92,8 @@ export function complaintIn(line: string): Complaint | undefined {
   // A visitor chooses the words in a request.
   if (parseAccessLine(line)) return undefined;
 
-  if (unresolved.test(line)) return { kind: 'unresolved', addresses: addressesIn(line), families: [] };
-  if (refused.test(line)) return { kind: 'refused', addresses: addressesIn(line), families: [] };
+  if (unresolvedText.test(line)) return { kind: 'unresolved', addresses: addressesIn(line), families: [] };
+  if (refusedText.test(line)) return { kind: 'refused', addresses: addressesIn(line), families: [] };
 
   const families = findRefusedLogin(line)?.families;
   if (families) return { kind: 'login', addresses: addressesIn(line), families };
