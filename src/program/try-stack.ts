@@ -1,5 +1,6 @@
 // The steps that the commands share which try stacks on a simulated swarm.
 
+import { breakLongLines } from '../formats/long-lines';
 import { english } from '../formats/message';
 import { escapeCiCommands } from '../formats/one-line';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
@@ -7,6 +8,7 @@ import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import { analyse } from '../trials/analysis/analyse';
 import type { TrialRequest } from '../trials/analysis/analysis';
 import type { RequestWithTrial } from '../trials/analysis/complete';
+import { seemsOneNode } from '../trials/analysis/one-node';
 import { profileOf } from '../trials/analysis/trial';
 import type { CompleteStack } from '../trials/complete/fitting/complete-stack';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
@@ -93,6 +95,7 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
   return {
     ...(await outside.hiddenIn(result, { stacks: change?.loaded ?? completed, project, known: cluster })),
     cluster,
+    isOneNode: seemsOneNode(analysis),
     base: change?.base,
     tried: completed,
     /** Lists the stacks of `plans` in their order, and then those of `unread`. */
@@ -109,7 +112,9 @@ export async function printTrial({ format }: TrialValues, attempt: () => Promise
   useShellLibrary();
   try {
     const { report, text, status, tried = [] } = await attempt();
-    process.stdout.write(format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : escapeCiCommands(text));
+    // A script that reads a pipe finds each entry on one line.
+    const shown = format === 'text' && process.stdout.isTTY ? breakLongLines(text) : text;
+    process.stdout.write(format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : escapeCiCommands(shown));
     if (tried.some(({ missing }) => hasMissingInputs(missing))) process.stderr.write(missingHelp);
     return status;
   } catch (error) {
