@@ -180,7 +180,7 @@ describe('a change that is tried', () => {
       { 'stack.yml': client + cache, ...script('GO stack.yml shop --prune') },
       { 'stack.yml': client },
       1,
-      /shop_cache is removed/,
+      /shop_cache: removed\n/,
     ],
     [
       'a server that stays for its client',

@@ -50,7 +50,7 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
   const doubts = isVerbose
     ? openQuestions(tried, gate, english)
     : plans.flatMap((plan) => specificDoubts(plan, gate, english));
-  const removals = [...removed.map(removalSentence), ...removedServices.map(describeRemovedService)];
+  const removals = [...removed.map(removalSentence), ...removedServices.flatMap(describeDependents)];
   const listsAssumptions = isVerbose || assumptions.length <= maxAssumptions;
   const sections = [
     { title: 'Removed', entries: entriesOf(removals) },
@@ -114,14 +114,12 @@ const oldAdviceSentence = (count: number): string | undefined =>
 const removalSentence = (stack: string): string =>
   `The stack ${stack} is no longer in the project. It runs until you remove it, and its data stays in its volumes.`;
 
-function describeRemovedService({ service, isPruned, clients }: RemovedService): string {
-  if (isPruned) return `The service ${service} is removed, because the deployment has --prune.`;
-
-  const stays = `The service ${service} is no longer in the files, but goes on running until you remove it or deploy with --prune.`;
+function describeDependents({ service, isPruned, clients }: RemovedService): string[] {
   const names = [...new Set(clients.map((client) => client.service))];
-  return names.length === 0
-    ? stays
-    : `${stays} ${shortList(names)} still ${names.length > 1 ? 'depend' : 'depends'} on it.`;
+  if (isPruned || names.length === 0) return [];
+
+  const verb = names.length > 1 ? 'depend' : 'depends';
+  return [`${service} is no longer in the files, but ${shortList(names)} still ${verb} on it. Don’t remove it yet.`];
 }
 
 function describeUnchecked(file: UncheckedFile, gate: Gate): ReportedProblem {
