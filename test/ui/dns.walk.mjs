@@ -73,6 +73,12 @@ async function queryNames(workbench, step) {
     }
     assert.deepEqual(order, ['type', 'ask', 'watch-toggle', 'every-service', 'more', 'result']);
     await workbench.shot('answer');
+
+    const top = (selector) => frame.locator(selector).evaluate((found) => Math.round(found.getBoundingClientRect().top));
+    const formTop = await top('#form');
+    await workbench.press('Tab', 'Enter');
+    await workbench.until(async () => Math.abs((await top('#trace-column')) - (await top('#result'))) <= 1, 'the steps');
+    assert.equal(await top('#form'), formTop);
   });
 
   await step('the DNS panel shows NXDOMAIN for an unknown name, and repeats a query from its history', async () => {

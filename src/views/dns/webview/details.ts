@@ -10,8 +10,14 @@ const ingressName = /(?<![\w.-])ingress(?![\w.-])/;
 
 /** Scrolls to the lookup's steps, which a panel of the default height shows only below the answer. */
 export function revealSteps(): void {
-  element('trace-column').scrollIntoView({ block: 'start' });
-  element('trace-column').focus({ preventScroll: true });
+  const steps = element('trace-column');
+  const result = element('result');
+
+  // A narrow panel scrolls as a whole. In a wide one, `scrollIntoView` would shift the form too.
+  if (result.scrollHeight > result.clientHeight)
+    result.scrollBy(0, steps.getBoundingClientRect().top - result.getBoundingClientRect().top);
+  else steps.scrollIntoView();
+  steps.focus({ preventScroll: true });
 }
 
 export function showDetails(answer: Answer | undefined): void {

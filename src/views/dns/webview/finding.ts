@@ -1,5 +1,6 @@
 /** Renders a DNS answer as a sentence, causes with fixes, and a diagram: name → VIP → tasks. */
 
+import type { Node } from '../../../api/node';
 import { make, say } from '../../webview/dom';
 import { finalTargets, targetsMissingFrom } from '../model/targets';
 import type { Answer, Cause, Finding, Fix, Target } from '../protocol';
@@ -82,7 +83,7 @@ export function markPrimaryFix(result: HTMLElement): void {
 }
 
 function taskLabel(targets: readonly Target[]): HTMLElement[] {
-  if (!targets.some(({ kind }) => kind === 'task')) return [];
+  if (targets.some(({ kind }) => kind !== 'task')) return [];
   return [Object.assign(make('small', 'term', say('tasks')), { title: say('taskHover') })];
 }
 
