@@ -235,8 +235,8 @@ async function changeServices(workbench, step, look) {
 async function previewFile(workbench, step, look) {
   await step("the preview shows only this folder's stacks, and follows an edit", async () => {
     applyEdit(workbench.folder, notes);
-    await workbench.runCommand('View: Close All Editors');
     await workbench.openFile(notes.file);
+    await workbench.runCommand(named('View: Join All Editor Groups'));
     await workbench.page.locator(`.editor-actions [aria-label^="${named('Preview Map')}"]`).click();
     const map = await workbench.webview(arrow('works', 'cache'));
     assert.doesNotMatch(await map.locator('#map').textContent(), /running/);

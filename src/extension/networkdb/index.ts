@@ -6,6 +6,10 @@ import { MarkdownPages } from '../documents/pages';
 import { networkDbPage } from './model/page';
 import type { NodeDatabase } from './model/read';
 
+/** The wall milliseconds between two reads, and how many times longer than a read the pause is at least. */
+const shortestInterval = 2_000;
+const restPerRead = 10;
+
 export function registerNetworkDb(app: App): void {
   const read = async (node: string, off = false): Promise<NodeDatabase> =>
     off ? { node, entries: [], failed: [], off } : ((await app.client.lab.networkdb(node)) as NodeDatabase);
@@ -18,9 +22,18 @@ export function registerNetworkDb(app: App): void {
       .sort((a, b) => byName(a.Hostname, b.Hostname));
     return Promise.all(chosen.map(({ Hostname, power }) => read(Hostname, power === 'off')));
   };
-  const pages = new MarkdownPages(app, 'swarmscope-networkdb', async (only) => {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const pages: MarkdownPages = new MarkdownPages(app, 'swarmscope-networkdb', async (only) => {
     const { networks } = app.model.objects;
-    return networkDbPage(await knowledge(only), {
+    const began = Date.now();
+    const known = await knowledge(only);
+
+    // Gossip has no events, so an open page reads the nodes again. In a large swarm, it does that less often.
+    clearTimeout(timer);
+    const delay = Math.max(shortestInterval, restPerRead * (Date.now() - began));
+    if (!app.model.clock?.paused) timer = setTimeout(() => pages.refresh(), delay);
+
+    return networkDbPage(known, {
       title: only === '' ? t('Compare nodes') : t('NetworkDB of {0}', only),
       now: (await app.client.lab.clock()).now,
       networkName: (id) => networks.get(id)?.Name ?? id,
@@ -29,6 +42,7 @@ export function registerNetworkDb(app: App): void {
   const stop = app.model.onDidChange(() => pages.refresh());
   app.context.subscriptions.push(
     { dispose: stop },
+    { dispose: () => clearTimeout(timer) },
     app.onDidChangeLab(() => pages.refresh()),
   );
 
