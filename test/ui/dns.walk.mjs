@@ -74,10 +74,14 @@ async function queryNames(workbench, step) {
     assert.deepEqual(order, ['type', 'ask', 'watch-toggle', 'every-service', 'more', 'result']);
     await workbench.shot('answer');
 
-    const top = (selector) => frame.locator(selector).evaluate((found) => Math.round(found.getBoundingClientRect().top));
+    const top = (selector) =>
+      frame.locator(selector).evaluate((found) => Math.round(found.getBoundingClientRect().top));
     const formTop = await top('#form');
     await workbench.press('Tab', 'Enter');
-    await workbench.until(async () => Math.abs((await top('#trace-column')) - (await top('#result'))) <= 1, 'the steps');
+    await workbench.until(
+      async () => Math.abs((await top('#trace-column')) - (await top('#result'))) <= 1,
+      'the steps',
+    );
     assert.equal(await top('#form'), formTop);
   });
 

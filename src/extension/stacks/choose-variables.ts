@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
 import { describeDefaultedValue } from '../../rules/variables/defaulted-value';
 import type { LoadedStack } from '../../stack';
-import { findDefaultedValues } from '../../stack/change/unset-uses';
+import type { findDefaultedValues } from '../../stack/change/unset-uses';
 import { unsetVariables } from '../../trials/plan/unset-variables';
 import { t } from '../../views/model/l10n';
 import type { StackVariables, SwarmIdentity, Variables } from '../stack-files/variables';

@@ -7,8 +7,6 @@ const deploy = (text: string) => `    deploy: {${text}}\n`;
 
 const on = (constraint: string) => deploy(`placement: {constraints: [${constraint}]}`);
 
-const mount = '"data:/var/lib/mysql"';
-
 export const examples: readonly Example[] = [
   { bad: db('', './site:/site:ro'), marks: '"./site:/site:ro"', fine: db('', '/srv/site:/site:ro') },
   { bad: db('', './a.conf:/a.conf'), marks: '"./a.conf:/a.conf"', fine: db(on('node.id == a'), './a.conf:/a.conf') },

@@ -4,8 +4,6 @@ import { services } from '../check/testing/example';
 const db = (more = '', mount = 'data:/var/lib/mysql', volume = '') =>
   `services:\n  db:\n    image: mysql\n    volumes: ["${mount}"]\n${more}volumes: {data: {${volume}}}\n`;
 
-const mount = '"data:/var/lib/mysql"';
-
 export const examples: readonly Example[] = [
   {
     bad: services('r: {image: redis, command: --appendonly yes}'),

@@ -1,9 +1,6 @@
 import type { Example } from '../check/testing/example';
 import { services } from '../check/testing/example';
 
-const traefik = (tag: string, flags = '', more = '') =>
-  `proxy: {image: "traefik:${tag}", command: [--entrypoints.web.address=:80, ${flags}], ${more}}`;
-
 const labelled = (label: string, name = 'web') =>
   `${name}: {image: nginx, deploy: {labels: [${JSON.stringify(label)}]}}`;
 

@@ -1,6 +1,6 @@
 // The result of deploying a stack to a swarm's copy, with the specs that Docker would send to the original.
 
-import type { ContainerSpec, Service, ServiceSpec, TaskSpec } from '../../api';
+import type { Service, ServiceSpec, TaskSpec } from '../../api';
 import { incremented } from '../../api/exact-integers';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';

@@ -6,7 +6,6 @@ import { readSavedState } from '../protocol';
 import { SideView } from './side';
 import '../../../views/webview/page.css';
 import './style.css';
-import type { Option } from '../../../program/options/types';
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;

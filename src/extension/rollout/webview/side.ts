@@ -1,4 +1,3 @@
-import { rolledBack } from '../../../rules/updates/rolled-back';
 import { element, make, say } from '../../../views/webview/dom';
 import type { KnobName, Knobs } from '../model/knob-names';
 import { knobNames } from '../model/knob-names';
@@ -169,7 +168,7 @@ export class SideView {
     this.#notes.textContent = notes.join(' ');
     this.#notes.hidden = notes.length === 0;
     const isRolledBack = rolloutChart.outcome === 'rollback_started' || rolloutChart.outcome === 'rollback_completed';
-    this.element.classList.toggle(rolledBack.code, !this.planned && isRolledBack);
+    this.element.classList.toggle('undone', !this.planned && isRolledBack);
   }
 
   #showErrors(fields: Partial<Record<KnobName, string>>): void {

@@ -1,6 +1,5 @@
 /** Renders a DNS answer as a sentence, causes with fixes, and a diagram: name → VIP → tasks. */
 
-import type { Node } from '../../../api/node';
 import { make, say } from '../../webview/dom';
 import { finalTargets, targetsMissingFrom } from '../model/targets';
 import type { Answer, Cause, Finding, Fix, Target } from '../protocol';
