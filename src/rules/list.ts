@@ -252,8 +252,8 @@ export const families = {
   ],
   variables: [
     badVariable,
-    unsetVariable,
     unreadableEnv,
+    unsetVariable,
     swallowedText,
     containerVariable,
     nestedDefault,

@@ -26,7 +26,7 @@ it('a network label gets the stack’s prefix, unless its value is unknown', () 
 it.each([
   [{ configs: ['site'] }, 'site:\n    external: true'],
   [{ networks: ['backnd'] }, '- backend'],
-  [{ networks: { backnd: null } }, '\n  backnd:'],
+  [{ networks: { backnd: null } }, 'backend: null'],
 ])('the fix for the undeclared object in %j writes %j', (web, text) => {
   expect(findingsOf('undeclared', one(web, { networks: { backend: {} } }))[0]?.fixed).toContain(text);
 });

@@ -19,12 +19,12 @@ describe('a Traefik that orders certificates', () => {
   it.each<[string, object, Surroundings, string[]]>([
     ['one replica', {}, {}, []],
     ['two replicas', { replicas: 2 }, {}, ['warning 2']],
-    ['a task on each of some unknown nodes', global(), {}, ['information global']],
+    ['a task on each of some unknown nodes', global(), {}, ['note global']],
     [
       'a task on each node of a swarm whose nodes are unknown',
       global(),
       { cluster: { networks: [] } },
-      ['information global'],
+      ['note global'],
     ],
     ['a task on one named node', global('node.hostname == m'), {}, []],
     ['a task on each of two nodes', global(), { cluster }, ['warning global']],

@@ -20,7 +20,7 @@ describe('a routed service on a network that Traefik isn’t on', () => {
     ['--providers.swarm', ['warning traefik.swarm.network']],
     ['--providers.docker.swarmmode', ['warning traefik.docker.network']],
     ['--providers.swarm.network=shop_edge', []],
-    ['--api', ['information traefik.swarm.network']],
+    ['--api', ['note traefik.swarm.network']],
   ])('with the service’s labels and %s gives %j', (command, expected) => {
     expect(advice(ofService, { command })).toEqual(expected);
   });
