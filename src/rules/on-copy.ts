@@ -33,8 +33,12 @@ export interface ChangeInputs {
   readonly state?: readonly string[] | undefined;
   /** True if `cluster` only simulates an earlier version, whose services are presumed to work even if they fail there. */
   readonly isPresumedWorking?: boolean;
-  /** `renamed` has the name that each renamed stack has in that version. */
-  readonly earlier?: { readonly renamed: ReadonlyMap<string, string | undefined> };
+  readonly earlier?: {
+    /** The name that each renamed stack has in that version. */
+    readonly renamed: ReadonlyMap<string, string | undefined>;
+    /** `trackedMounts` are the mounted paths that have the repository's own files, and so no data. */
+    readonly stacks: readonly { readonly stack: string; readonly trackedMounts?: readonly string[] }[];
+  };
   /** Extra entries for the image catalogue, as YAML. */
   readonly images?: string;
   readonly registry?: RegistryAnswers;

@@ -17,10 +17,11 @@ import type { ClusterView } from '../../stack/checks';
 import { scopedName, shortName } from '../../stack/convert/namespace';
 import type { StoredData } from '../../stack/data/stored-data';
 import { storedDataOf, unreplicatedDataOf } from '../../stack/data/stored-data';
-import type { ChangeInputs } from '../on-copy';
+import type { ChangeFacts, ChangeInputs } from '../on-copy';
 import { findBypassingFolder } from './bypassed-mount';
 import type { Holder } from './holders';
 import { holdersOf, isScaledToZero, lastHoldersOf, lastTaskOfEachSlot } from './holders';
+import { describeUnknownPlace, mayKeepNode } from './invented-place';
 import type { Separation } from './separation';
 import { dependsOnPlace, separationFix, separationMessage, separationSummary } from './separation';
 
@@ -64,7 +65,14 @@ interface KnownSwarm extends ClusterView {
 
 /** Returns the data that the `services` and the `removed` services leave behind. */
 export function findLeftData(
-  { cluster: given, stack, images, isPresumedWorking, earlier }: ChangeInputs,
+  {
+    cluster: given,
+    stack,
+    images,
+    isPresumedWorking,
+    earlier,
+    givenCluster,
+  }: ChangeInputs & Pick<ChangeFacts, 'givenCluster'>,
   services: readonly Succession[],
   removed: readonly Service[] = [],
 ): LeftData[] {
@@ -86,6 +94,9 @@ export function findLeftData(
     return namesake ? heldData(lastHoldersOf(namesake, tasksOf(namesake), cluster), cluster) : [];
   };
 
+  const tracked = new Set(earlier?.stacks.flatMap(({ trackedMounts = [] }) => trackedMounts));
+  const hasInventedNodes = isPresumedWorking && !givenCluster;
+
   const found: LeftData[] = [];
   for (const tried of services) {
     const { name, before, wanted } = tried;
@@ -99,8 +110,13 @@ export function findLeftData(
       ? heldData(leavingHolders(service, before, tasksOf(before), cluster), cluster)
       : [...ofFormer.filter(({ mount }) => mountsSource(wanted, mount)), ...heldByNamesake(name)];
     const own = held.flatMap((data) => {
-      const separation = separationOf(service, data, cluster);
-      return separation ? leftData(name, data, separation, levelOf(service, data, separation)) : [];
+      const separation = tracked.has(data.name) ? undefined : separationOf(service, data, cluster);
+      if (!separation) return [];
+
+      const mayStay =
+        hasInventedNodes && separation.kind === 'moves' && mayKeepNode(data.holder.spec, wanted.TaskTemplate);
+      if (!mayStay) return leftData(name, data, separation, levelOf(service, data, separation));
+      return { ...leftData(name, data, separation, 'doubt'), ...describeUnknownPlace(name, data.name) };
     });
     found.push(...(own.length > 0 ? own : splitData(service, cluster)));
   }

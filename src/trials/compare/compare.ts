@@ -5,6 +5,7 @@ import type { OpenedProject } from '../../stack/project/open';
 import { roundsOf } from '../analysis/analyse';
 import type { AnalysisRequest } from '../analysis/analysis';
 import { compareSides } from '../analysis/earlier';
+import { confineToRepository } from '../analysis/node-paths';
 import { applyRules } from '../analysis/rules';
 import { readSettings } from '../analysis/settings';
 import { accountForChanges } from './account';
@@ -50,7 +51,10 @@ export async function compareWithBase(
 
   // The trial loads the simulation, which `check` must not wait for.
   const { trial } = request;
-  const requests = trial && { now: { ...now, trial }, past: { ...past, trial: { ...trial, disk: base.mounts } } };
+  const requests = trial && {
+    now: { ...now, trial: await confineToRepository(trial, opened, settings) },
+    past: { ...past, trial: await confineToRepository({ ...trial, disk: base.mounts }, opened, settings) },
+  };
   const { olderCount, repaired, assumptions, removedServices, tried, ...result } = requests
     ? await (await import('./trial')).tryChangedStacks(rounds, { sides, checked, ...requests })
     : ofRules;
