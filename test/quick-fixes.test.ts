@@ -8,6 +8,7 @@ import { loadExamples } from '../src/rules/check/testing/all-examples';
 import type { Example } from '../src/rules/check/testing/example';
 import { loadStack } from '../src/stack';
 import { english, readCluster } from '../src/stack/checks';
+import { editsOf } from '../src/stack/fixes/testing/stacks';
 import { stackCases } from './conformance/stacks';
 
 const own = `x-all: &all {restart: always}
@@ -64,9 +65,10 @@ it.each<[string, (text: string) => string]>([
     const before = read(text, cluster);
     if (before.document.problems.length > 0) continue;
     for (const finding of new Set([...before.found, ...groupDiagnostics(before.found)]))
-      for (const { title, edits } of finding.fixes) {
+      for (const fix of finding.fixes) {
+        const { title } = fix;
         tried++;
-        const fixed = edits
+        const fixed = editsOf(fix)
           .toSorted((a, b) => a.start - b.start)
           .reduceRight((rest, edit) => rest.slice(0, edit.start) + edit.text + rest.slice(edit.end), text);
         const after = read(fixed, cluster);

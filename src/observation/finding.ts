@@ -1,8 +1,8 @@
 import type { Node, Service } from '../api';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
+import type { Fix, TaskStep } from '../problems/fix';
 import type { Problem, Severity } from '../problems/problem';
-import type { Repair } from './repair';
 
 export interface Subject {
   readonly kind: 'swarm' | 'node' | 'service' | 'network';
@@ -13,11 +13,13 @@ export interface Subject {
 export interface SwarmProblem extends Problem {
   readonly subject: Subject;
   readonly evidence: readonly Message[];
+  /** The part of the evidence that only the full report has: the broken connections and the mistakes of a failing service. */
+  readonly hints?: readonly Message[];
   readonly fix: Message;
   /** A command that applies the fix. Words in capitals are placeholders for the user to fill in. */
   readonly command?: string | undefined;
   /** The change that the fix makes, if it moves or replaces tasks. A copy has to try it before a report prints it. */
-  readonly repair?: Repair | undefined;
+  readonly repair?: Fix<TaskStep> | undefined;
   /** True if a rollback may help, but only the user knows whether the previous version worked. */
   readonly mayRollBack?: boolean;
   /** The image that the fix suggests in place of a mistyped one. */
@@ -42,6 +44,8 @@ export interface ServiceProblem extends SwarmProblem {
   readonly needsRoom?: boolean;
   /** True if a new task waits without a limit, so that an update neither goes on nor fails. */
   readonly holdsUpdate?: boolean;
+  /** True if no retry can succeed. */
+  readonly isFinal?: boolean;
 }
 
 /** Says what wasn't checked. */

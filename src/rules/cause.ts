@@ -62,6 +62,10 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
 
   /** True for a mistake in the form of a file, for which Docker may refuse it. */
   readonly isAboutFile?: true;
+  /** True if `convert` resolves it. */
+  readonly isConvertible?: true;
+  /** True if the engine refuses the deployment because of an object that the swarm has. */
+  readonly clashesWithSwarm?: true;
   /** True if two findings are repeats only if they quote the same value, as for unknown keys. */
   readonly differsByValue?: true;
   /** True if the data of a mount stays on one node. People decide that once for a whole project. */
@@ -91,3 +95,7 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
 export const codeIn = (command: 'check' | 'doctor', cause: Cause): string => cause.codeIn?.[command] ?? cause.code;
 
 export const releasedCodes = ({ code, codeIn = {} }: Cause): string[] => [code, ...Object.values(codeIn)];
+
+/** Returns the words that end a plan's first line, after "but". A title's first word is in lower case, unless it is a name. */
+export const clauseOfCause = ({ clause, page }: Cause): string =>
+  clause ?? page.title.replace(/^(?!Docker|Traefik)[A-Z](?=[a-z]*\b)/, (letter) => letter.toLowerCase());

@@ -32,6 +32,7 @@ import { noVolume } from './data/no-volume';
 import { sharedData } from './data/shared-data';
 import { splitData } from './data/split-data';
 import { splitVolume } from './data/split-volume';
+import { unsharedVolume } from './data/unshared-volume';
 import { badImage } from './images/bad-image';
 import { goneImage } from './images/gone-image';
 import { imageMissing } from './images/image-missing';
@@ -181,6 +182,7 @@ import { diskFull } from './tasks/disk-full';
 import { exitLoop } from './tasks/exit-loop';
 import { localhostIpv6 } from './tasks/localhost-ipv6';
 import { mutualWait } from './tasks/mutual-wait';
+import { newError, repeatedError } from './tasks/repeated-error';
 import { restartGivesUp } from './tasks/restart-gives-up';
 import { startFailed } from './tasks/start-failed';
 import { startStalled } from './tasks/start-stalled';
@@ -400,6 +402,7 @@ export const families = {
     dataLeftBehind,
     splitVolume,
     splitData,
+    unsharedVolume,
     movedData,
     noVolume,
     firstStartSetting,
@@ -440,6 +443,8 @@ export const families = {
     startFailed,
     startStalled,
     tasksMissing,
+    newError,
+    repeatedError,
   ],
   nodes: [
     managerDown,

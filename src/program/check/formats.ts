@@ -1,13 +1,15 @@
 import { escapeCiCommands, oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
+import type { Fix } from '../../problems/fix';
+import { findFileStep } from '../../problems/fix';
 import type { Severity } from '../../problems/problem';
 import { releasedSeverity } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
 import { pageText } from '../../rules/page';
-import type { FileProblem, Fix } from '../../stack/checks';
+import type { FileProblem } from '../../stack/checks';
 import { english } from '../../stack/checks';
-import { redactedFix, redactedTitle } from '../../stack/checks/redacted-fix';
+import { redactedEdits, redactedTitle } from '../../stack/checks/redacted-fix';
 import type { Checked } from '../../stack/fixes/fix-all';
 import { chooseFixes, isSafeFix } from '../../stack/fixes/fix-all';
 import type { SourceDocument } from '../../stack/yaml/source';
@@ -76,7 +78,9 @@ function entryLines(entry: FileEntry, files: Documents, style: TextStyle): strin
   const [fix] = fixes;
   const title = fix ? oneLine(english(redactedTitle(document, fix.title))) : '';
   if (fix) lines.push(`    ${palette.strong(fix.isSecondChoice ? 'or:' : 'fix:')} ${title}`);
-  if (fix && showsLines) lines.push(...newLines(files.get(fix.file ?? file) ?? document, fix.edits, palette));
+
+  const step = fix && showsLines && findFileStep(fix);
+  if (step) lines.push(...newLines(files.get(step.file) ?? document, step.edits, palette));
   return excerpt.length > 0 ? [...lines, ''] : lines;
 }
 
@@ -102,11 +106,11 @@ function json(found: readonly FileProblem[], files: Documents): string {
   return `${JSON.stringify({ diagnostics }, null, 2)}\n`;
 }
 
-function fixed(files: Documents, own: string, whole: Fix) {
-  const { file = own, isSafe = false } = whole;
-  const fix = redactedFix(files.get(file)!, whole);
-  const edits = fix.edits.map((edit) => ({ ...region(files, file, edit), text: edit.text }));
-  return { title: english(fix.title), file, isSafe, edits };
+function fixed(files: Documents, own: string, fix: Fix) {
+  const { file = own, edits: whole = [] } = findFileStep(fix) ?? {};
+  const document = files.get(file)!;
+  const edits = redactedEdits(document, whole).map((edit) => ({ ...region(files, file, edit), text: edit.text }));
+  return { title: english(redactedTitle(document, fix.title)), file, isSafe: fix.isSafe ?? false, edits };
 }
 
 /** Formats diagnostics as SARIF 2.1.0, which code hosts show beside the changed lines. */

@@ -8,6 +8,9 @@ import { closestSpelling } from '../../formats/spelling';
 import { shortList } from '../../observation/finding';
 import type { Cause } from '../../rules/cause';
 import { copiedRouter } from '../../rules/routes/copied-router';
+import { missingPortLabel } from '../../rules/routes/missing-port-label';
+import { oldClient } from '../../rules/routes/old-client';
+import { proxyError } from '../../rules/routes/proxy-error';
 import { routeNotEnabled } from '../../rules/routes/route-not-enabled';
 import { unknownTraefikName } from '../../rules/routes/traefik-name';
 import { unknownEntryPoint } from '../../rules/routes/unknown-entry-point';
@@ -18,7 +21,7 @@ import { fails, notChecked } from './outcomes';
 import { labelsOf } from './roles';
 
 const refuses = (cause: Message, fix: Message, subject: Subject, fault?: Fault): Outcome => ({
-  ...fails('proxy-error', cause, fix, subject),
+  ...fails(proxyError.code, cause, fix, subject),
   fault,
 });
 
@@ -102,7 +105,7 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
       ),
       say('Upgrade {0} to Traefik 2.11.31, 3.6.1 or a newer release.', proxy),
       { service: proxy, name: 'image' },
-      { kind: 'old-client', service: proxy },
+      { kind: oldClient.code, service: proxy },
     );
   }
 
@@ -157,7 +160,7 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
     const fix = say(
       'Add the label traefik.http.services.NAME.loadbalancer.server.port. In a swarm, Traefik requires it on every service that has a route.',
     );
-    return fails('missing-port-label', cause, fix, { service });
+    return fails(missingPortLabel.code, cause, fix, { service });
   }
 
   if (errors.noVirtualIP.test(error)) {

@@ -3,6 +3,8 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
+import { otherPort } from '../../rules/ports/other-port';
+import { unknownPort } from '../../rules/ports/unknown-port';
 import { standIn } from '../../simulation/daemon/agent/stand-in';
 import { usualArgv } from '../../simulation/daemon/containers/configuration';
 import type { Container } from '../../simulation/daemon/containers/container';
@@ -19,8 +21,8 @@ import type { PortSources } from './port-sources';
 import { findPortSources } from './port-sources';
 import { hasHiddenPort, hasMovingSettings, hasUnreadSettings, mayStayOnLoopback } from './ports';
 
-const otherPort = (cause: Message, service: string, ports: readonly number[]): Outcome => ({
-  ...partly('other-port', cause),
+const mayUseOtherPort = (cause: Message, service: string, ports: readonly number[]): Outcome => ({
+  ...partly(otherPort.code, cause),
   fix: say(
     'Use port {0}, or make sure that {1} listens on the port of the connection.',
     shortList(ports.map(String)),
@@ -37,7 +39,7 @@ export function judgePortBySources(copy: CopyView, target: RunningTask, port: nu
   const { variable, configured, checked } = sources;
   if (variable !== undefined && variable !== port) {
     const cause = say('The connection uses port {0}, but {1} has PORT={2}.', port, service, variable);
-    return otherPort(cause, service, [variable]);
+    return mayUseOtherPort(cause, service, [variable]);
   }
 
   const confirmed = mayStayOnLoopback(container) ? openPort : works;
@@ -50,11 +52,11 @@ export function judgePortBySources(copy: CopyView, target: RunningTask, port: nu
 
     // EXPOSE can be stale, so another port is only a doubt.
     if (!mentionsPort(container, port) && !hasUnreadSettings(container))
-      return otherPort(mismatch(service, port, exposed), service, exposed.value);
+      return mayUseOtherPort(mismatch(service, port, exposed), service, exposed.value);
   } else if (checked.length > 0 && !mentionsPort(container, port) && !mayBeFurtherPort(container, sources, port)) {
     const ports = checked.join(', ');
     const cause = say('The connection uses port {0}, but the health check of {1} uses {2}.', port, service, ports);
-    return otherPort(cause, service, checked);
+    return mayUseOtherPort(cause, service, checked);
   }
 
   const inside = sources.published.map((published) => published.inside);
@@ -69,14 +71,14 @@ export function judgePortBySources(copy: CopyView, target: RunningTask, port: nu
       service,
       mapped.inside,
     );
-    return otherPort(cause, service, [mapped.inside]);
+    return mayUseOtherPort(cause, service, [mapped.inside]);
   }
 
   const open = { ...openPort, nextStep: mayBeInRegistry(container) ? 'read-images' : undefined } as const;
   const isOtherTag = exposed?.source.kind === 'other-tag';
   if (!isOtherTag || exposed.value.includes(port) || mentionsPort(container, port)) return open;
 
-  return { ...open, code: 'unknown-port', cause: mismatch(service, port, exposed) };
+  return { ...open, code: unknownPort.code, cause: mismatch(service, port, exposed) };
 }
 
 /** Returns true if a server seems to have several ports, so that its health check on another one contradicts nothing. */

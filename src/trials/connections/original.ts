@@ -7,6 +7,7 @@ import { say } from '../../formats/message';
 import type { Observation } from '../../observation/observation';
 import { attachmentsOf, isRunning, isUpdating } from '../../observation/observation';
 import { hasSpec, replicasOf } from '../../observation/slots';
+import { staleAlias } from '../../rules/names/stale-alias';
 import type { ClusterView } from '../../stack/checks';
 import type { Declared } from './collect';
 import type { Outcome, TriedConnection } from './connection';
@@ -155,7 +156,7 @@ export class OriginalSwarm {
       if (outage) return { ...connection, ...outage };
     }
 
-    if (code === 'stale-alias' && !servers.some((server) => this.#keepsAliases(this.#byName.get(service), server)))
+    if (code === staleAlias.code && !servers.some((server) => this.#keepsAliases(this.#byName.get(service), server)))
       return {
         ...connection,
         ...notChecked(say('A node may still resolve the old aliases of {0}.', leadsTo.join(', '))),

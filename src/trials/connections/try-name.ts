@@ -7,6 +7,16 @@ import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import { attachmentsOf, stackOf } from '../../observation/observation';
 import { replicasOf } from '../../observation/slots';
+import { idleTimeout } from '../../rules/connections/idle-timeout';
+import { noWayOut } from '../../rules/connections/no-way-out';
+import { ambiguousName } from '../../rules/names/ambiguous-name';
+import { staleAlias } from '../../rules/names/stale-alias';
+import { unknownName } from '../../rules/names/unknown-name';
+import { loopbackOnly } from '../../rules/ports/loopback-only';
+import { otherProtocol } from '../../rules/ports/other-protocol';
+import { portNotServed } from '../../rules/ports/port-not-served';
+import { hiddenClient } from '../../rules/routes/hidden-client';
+import { keptConnection } from '../../rules/routes/kept-connection';
 import type { Container } from '../../simulation/daemon';
 import { isAddress } from '../../simulation/daemon';
 import { isStarting } from '../../simulation/daemon/containers/processes/unknown-work';
@@ -42,7 +52,7 @@ import { fitsProtocol } from './protocols';
 const outsideAddress = '203.0.113.1';
 
 /** Problems that a trace can report for a working connection, and that therefore explain no failure. */
-const harmless = new Set(['hidden-client', 'kept-connection', 'idle-timeout', 'ambiguous-name']);
+const harmless = new Set([hiddenClient.code, keptConnection.code, idleTimeout.code, ambiguousName.code]);
 
 interface Destination {
   readonly host: string;
@@ -81,7 +91,7 @@ function followName(copy: CopyView, task: RunningTask, { host, port = 0, protoco
     // A client that names no port uses the server's usual one, or has another in its code.
     const usual = usualPortOf(target.container, protocol);
     const outcome = usual ? tryPort(usual) : undefined;
-    return outcome && (rankOf(outcome) === 0 || outcome.code === 'loopback-only') ? outcome : tryPort(0);
+    return outcome && (rankOf(outcome) === 0 || outcome.code === loopbackOnly.code) ? outcome : tryPort(0);
   });
   return { ...shared, ...worstOf(outcomes), leadsTo };
 }
@@ -101,7 +111,7 @@ function tryAddress(copy: CopyView, client: RunningTask, target: RunningTask, de
   if (outcome.result !== 'works' || asked === 0 || fitsProtocol(target.container, port, protocol)) return outcome;
 
   return partly(
-    'other-protocol',
+    otherProtocol.code,
     say('The server {0} might not use the protocol {1} on port {2}.', target.service, protocol, port),
   );
 }
@@ -126,7 +136,7 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
       port,
     );
     const fix = say('Let {0} listen on 0.0.0.0.', service);
-    return { ...fails('loopback-only', cause, fix), fault: { kind: 'settings', service } };
+    return { ...fails(loopbackOnly.code, cause, fix), fault: { kind: 'settings', service } };
   }
 
   if (outcome === 'answer') return surelyListens(container, port) ? works : judgePortBySources(copy, target, port);
@@ -135,7 +145,7 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
   if (others.length === 0)
     return notChecked(say("Swarmscope doesn't know whether {0} listens on port {1}.", service, port));
   const refusal = fails(
-    'port-not-served',
+    portNotServed.code,
     say('{0} refuses connections on port {1}. It listens on {2}.', service, port, shortList(others.map(String))),
     say('Use port {0}, or let {1} listen on {2}.', others[0]!, service, port),
     { service, port },
@@ -148,8 +158,8 @@ const hasAlias = (spec: ServiceSpec | undefined, host: string): boolean =>
     Aliases?.some((alias) => alias.toLowerCase() === bareName(host)),
   ) ?? false;
 
-const staleAlias = (service: string, cause: Message): Outcome =>
-  fails('stale-alias', cause, say('Remove the service {0} and create it again, or use another name.', service), {
+const failsByStaleAlias = (service: string, cause: Message): Outcome =>
+  fails(staleAlias.code, cause, say('Remove the service {0} and create it again, or use another name.', service), {
     service,
   });
 
@@ -169,7 +179,7 @@ function sharedName(copy: CopyView, client: Service, host: string, leadsTo: read
       Name,
     );
     // A stale alias is harmless until another service takes the name, because clients still reach the same service.
-    return copy.names.near(client, host).length > 0 ? staleAlias(Name, cause) : { ...works, cause };
+    return copy.names.near(client, host).length > 0 ? failsByStaleAlias(Name, cause) : { ...works, cause };
   }
   if (leadsTo.length < 2) return undefined;
   const theirs = copy.networksOf(services[0]!);
@@ -198,7 +208,7 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
       'No service has the name {0}. It may be the name of a standalone container, or of a host outside the swarm.',
       host,
     ),
-    'unknown-name',
+    unknownName.code,
   );
   if (networks.some(({ DriverState }) => (DriverState?.Name ?? 'overlay') !== 'overlay')) return unknown;
   const name = bareName(host);
@@ -246,7 +256,7 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
 
   const cause = say('No service on the networks of {0} has the name {1}.', task.service, host);
   const fix = say('Correct the host name, or add it to a service as a network alias.');
-  return { ...fails('unknown-name', cause, fix, { service: task.service, name }), leadsTo: namesOf(former) };
+  return { ...fails(unknownName.code, cause, fix, { service: task.service, name }), leadsTo: namesOf(former) };
 }
 
 /** Returns true if a name is almost that of another service on the client's networks. */
@@ -270,7 +280,7 @@ function unresolved(copy: CopyView, task: RunningTask, host: string, owners: rea
   // The name may resolve to a former virtual IP, which the nodes still serve (DISC-53).
   if (outcome !== 'unresolved') return unknownSetup(Spec.Name);
   if (!PreviousSpec || hasAlias(PreviousSpec, host) || !hasAlias(Spec, host)) return unknownSetup(Spec.Name);
-  return staleAlias(
+  return failsByStaleAlias(
     Spec.Name,
     say("{0} doesn't resolve, because the engine keeps the aliases that {1} had before its update.", host, Spec.Name),
   );
@@ -294,7 +304,7 @@ function wayOut(copy: CopyView, { service, engine, container }: RunningTask, hos
   const hasProxy = container.given.Env?.some((pair) => /^(?:https?|all)_proxy=./i.test(pair));
   if (hasProxy || isAddress(host) || copy.names.isRouted(host)) return maybeUnused(service, host);
   return fails(
-    'no-way-out',
+    noWayOut.code,
     say("{0} is outside the swarm, and {1} can't reach it, because all its networks are internal.", host, service),
     say("Attach {0} to a network that isn't internal.", service),
     { service },

@@ -4,7 +4,11 @@ import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { placeName } from '../../formats/place';
 import { stackOf } from '../../observation/observation';
+import { backupServer } from '../../rules/routes/backup-server';
 import { noRoute } from '../../rules/routes/no-route';
+import { unknownSetting } from '../../rules/routes/unknown-setting';
+import { wrongNetwork } from '../../rules/routes/wrong-network';
+import { wrongService } from '../../rules/routes/wrong-service';
 import type { Backend, ProxyRoute } from '../../simulation/daemon/proxy-routes';
 import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
@@ -32,7 +36,7 @@ export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly s
     return {
       ...notChecked(
         say('The proxy uses this backend only if its other backends fail. {0}', [lastHop.cause]),
-        'backup-server',
+        backupServer.code,
       ),
       leadsTo,
     };
@@ -48,7 +52,7 @@ export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly s
   const { hops = [] } = sent;
   return {
     ...outcome,
-    leadsTo: outcome.code === 'wrong-service' ? outcome.leadsTo : leadsTo,
+    leadsTo: outcome.code === wrongService.code ? outcome.leadsTo : leadsTo,
     url: sent.url,
     hops: hops.length > 1 ? hops : [...hops, hop],
   };
@@ -68,7 +72,7 @@ export function tryRoute(copy: CopyView, connection: Connection): Outcome {
     // A file that the copy lacks may replace the proxy's settings, so a failure says nothing.
     if (hasUnknownSetup(proxy.container)) {
       const { cause } = unknownSetup(proxy.service);
-      const partial: Outcome = { ...outcome, isPartial: true, code: 'unknown-setting', cause, proxy: proxy.service };
+      const partial: Outcome = { ...outcome, isPartial: true, code: unknownSetting.code, cause, proxy: proxy.service };
       return outcome.result === 'works' ? [partial] : [];
     }
 
@@ -99,19 +103,19 @@ function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outco
 
   const sent = tryRequests(copy, { proxy, route, intended: route.intended ?? reached });
   const outcome = worstOf([judgeSharing(copy, listed, reached), unknown, ...lastHops, sent]);
-  if (outcome.code === 'wrong-network' && namesOtherStack(copy, proxy, service)) return unknownSetup(service);
+  if (outcome.code === wrongNetwork.code && namesOtherStack(copy, proxy, service)) return unknownSetup(service);
 
   if (outcome.code === noRoute.code && outcome.cause && hasDefaultHost(route)) return notChecked(outcome.cause);
 
   const meant = reached.length > 0 ? reached : [service];
   const isOnLastHop = outcome.result === 'works' || lastHops.some(({ code }) => code === outcome.code);
-  const canAsk = servers.length > 0 && isOnLastHop && outcome.code !== 'wrong-network';
+  const canAsk = servers.length > 0 && isOnLastHop && outcome.code !== wrongNetwork.code;
   return {
     ...(canAsk && { question: { from: proxy.service, name: `tasks.${meant[0]}`, port: servers[0]?.port } }),
     ...outcome,
-    ...(outcome.code === 'wrong-network' &&
+    ...(outcome.code === wrongNetwork.code &&
       blameMissingNetwork(copy, copy.service(proxy.service), copy.service(outcome.subject?.service ?? service))),
-    leadsTo: outcome.code === 'wrong-service' ? outcome.leadsTo : meant,
+    leadsTo: outcome.code === wrongService.code ? outcome.leadsTo : meant,
     url: sent.url,
     hops: sent.hops,
   };
@@ -144,7 +148,7 @@ function judgeSharing(copy: CopyView, { proxy, route }: ListedRoute, reached: re
     stranger,
   );
   const fix = say('Use different names after "traefik.http.services." in the labels of {0} and {1}.', owner, stranger);
-  return { ...fails('wrong-service', cause, fix, { service: owner, name: stranger }), leadsTo: reached };
+  return { ...fails(wrongService.code, cause, fix, { service: owner, name: stranger }), leadsTo: reached };
 }
 
 /** Captures the name of the network in a setting, and its part after the stack's name. */

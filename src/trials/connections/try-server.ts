@@ -1,6 +1,11 @@
 // Judges the way from a proxy to the servers behind it.
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
+import { ownLocalhost } from '../../rules/names/own-localhost';
+import { unknownPort } from '../../rules/ports/unknown-port';
+import { otherAnswer } from '../../rules/routes/other-answer';
+import { proxyError } from '../../rules/routes/proxy-error';
+import { proxyHealthCheck } from '../../rules/routes/proxy-health-check';
 import { mainProcessOf } from '../../simulation/daemon/containers/processes/main-process';
 import type { Backend, ProxyCall, ProxyVisit } from '../../simulation/daemon/proxy-routes';
 import { traceConnection } from '../../simulation/engine/lab/http';
@@ -30,7 +35,7 @@ export function tryServer(copy: CopyView, proxy: RunningTask, server: Backend): 
   if (trouble) return failsBy(trouble, { service: copy.ownerOf(host) ?? service });
   if (error !== undefined) {
     const cause = say('The proxy {0} drops the route: {1}.', service, shownText(error));
-    return fails('proxy-error', cause, fix ?? say('Correct the settings of {0}.', service), { service, name: host });
+    return fails(proxyError.code, cause, fix ?? say('Correct the settings of {0}.', service), { service, name: host });
   }
   if (isOwnHost(host)) return tryOwnContainer(proxy, server);
 
@@ -57,7 +62,7 @@ function withOpenTls(copy: CopyView, { protocol, port = 0 }: Backend, outcome: O
   if (protocol !== 'https' || rankOf(outcome) > 0 || !target || !hasUnknownSetup(target.container)) return outcome;
 
   const cause = say("Swarmscope doesn't know whether {0} speaks TLS on port {1}.", target.service, port);
-  return { ...outcome, ...partly('unknown-port', cause) };
+  return { ...outcome, ...partly(unknownPort.code, cause) };
 }
 
 /** Tries a server at `localhost`, which is the proxy's own container unless that is on the host's network. */
@@ -73,7 +78,7 @@ function tryOwnContainer({ service, engine, container }: RunningTask, { host, po
   }
 
   return fails(
-    'own-localhost',
+    ownLocalhost.code,
     say(
       'The backend address {0} points to the container of {1} itself, where nothing listens on port {2}.',
       host,
@@ -107,7 +112,7 @@ function judgeLateName(
   );
   const isLate = servers.every((name) => earlier?.tasksOf(name).length === 0);
   const isSure = earlier ? ranBefore(copy, proxy) && (isLate || trial.isExact) : trial.isExact;
-  if (isSure && fix) return fails('proxy-error', cause, fix, { service: proxy.service, name: host });
+  if (isSure && fix) return fails(proxyError.code, cause, fix, { service: proxy.service, name: host });
 
   return notChecked(
     say(
@@ -175,7 +180,7 @@ const isErrorStatus = (status: number): boolean => status >= 400 && status !== 4
 
 export const errorAnswer = (service: string, path: string, status: number): Outcome =>
   partly(
-    'other-answer',
+    otherAnswer.code,
     say(
       "The proxy {0} doesn't forward the request for {1}, but answers it with status {2}.",
       service,
@@ -215,7 +220,7 @@ function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, i
       "The backend is outside the swarm, so Swarmscope didn't test whether it answers the requests and health checks of {0}.",
       proxy.service,
     );
-    return partly('unknown-port', cause);
+    return partly(unknownPort.code, cause);
   }
 
   const target = knownTarget(copy, call);
@@ -223,13 +228,13 @@ function judgeHealthCheck(copy: CopyView, proxy: RunningTask, call: ProxyCall, i
   const isSure = visit?.unknown.size === 0 && (visit.end === 'answered' || (visit.end === 'file' && hasKnownFiles));
   if (!target || !isSure || !isUnderstood || answer.kind !== 'answer') {
     return partly(
-      'proxy-health-check',
+      proxyHealthCheck.code,
       say("Swarmscope doesn't know whether the health check of {0} passes.", proxy.service),
     );
   }
 
   return fails(
-    'proxy-health-check',
+    proxyHealthCheck.code,
     say(
       "The proxy {0} sends no requests to {1}, because the proxy's health check of {2} gets status {3}.",
       proxy.service,

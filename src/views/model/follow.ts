@@ -4,6 +4,8 @@ import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { DeploymentWatch } from '../../diagnosis/wait';
 import { formatMessage } from '../../formats/message';
 import { isRolledBack } from '../../observation/observation';
+import { runsNowhere } from '../../rules/placement/runs-nowhere';
+import { updatePaused } from '../../rules/updates/update-paused';
 import type { ClusterModel } from './cluster-model';
 import { observationOf, quickStateOf } from './health';
 import { t } from './l10n';
@@ -94,7 +96,7 @@ export async function followServices(
 
 function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>): FollowResult {
   const { service, finding } = failures[0]!;
-  if (finding.code === 'update-paused') {
+  if (finding.code === updatePaused.code) {
     const { State, Message } = service.UpdateStatus!;
     const text = `${service.Spec.Name}: service ${State === 'paused' ? 'update' : 'rollback'} paused: ${Message}`;
     return { outcome: 'failed', text, service };
@@ -105,7 +107,7 @@ function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>)
     .join(', ');
   const sentences = [
     formatMessage(finding.message, t),
-    formatMessage(finding.repair?.advice ?? finding.fix, t),
+    formatMessage(finding.repair?.title ?? finding.fix, t),
     others && t('These services are failing too: {0}.', others),
   ];
   return { outcome: 'failed', text: sentences.join(' ').trim(), service };
@@ -115,7 +117,7 @@ function failure({ services, failures }: Pick<Verdict, 'services' | 'failures'>)
 function success(services: readonly WatchedService[]): FollowResult {
   const failures = services.flatMap((followed) =>
     followed.state.findings
-      .filter(({ code, severity }) => code === 'runs-nowhere' && severity !== 'note')
+      .filter(({ code, severity }) => code === runsNowhere.code && severity !== 'note')
       .map((finding) => ({ ...followed, finding })),
   );
   if (failures.length > 0) return failure({ services, failures });

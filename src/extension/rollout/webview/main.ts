@@ -6,6 +6,7 @@ import { readSavedState } from '../protocol';
 import { SideView } from './side';
 import '../../../views/webview/page.css';
 import './style.css';
+import type { Option } from '../../../program/options/types';
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromPage): void;
@@ -25,6 +26,7 @@ let view: View = 'plan';
 let form = readSavedState(getState())?.form ?? 'picture';
 let plans: SideView[] = [];
 let past: SideView | undefined;
+let arePlansOld = true;
 let hasPast = false;
 let live = false;
 let knobs: Knobs | undefined;
@@ -173,9 +175,20 @@ function begin(message: Extract<ToPage, { kind: 'begin' }>): void {
   if (!same) plans = [plan(0, message.knobs)];
   timers = [];
   updates.replaceChildren();
+  arePlansOld = true;
   arrange();
-  if (view === 'past') postMessage({ kind: 'past' });
-  for (const side of plans) ask(side);
+  fillView();
+}
+
+/** Requests what the view shows. A plan costs a trial, so it waits until the user looks at it. */
+function fillView(): void {
+  if (view === 'past') {
+    postMessage({ kind: 'past' });
+    return;
+  }
+
+  if (arePlansOld) for (const side of plans) ask(side);
+  arePlansOld = false;
 }
 
 window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
@@ -202,10 +215,13 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
         element('views').hidden = false;
       }
       past.showResult(data.rolloutChart, []);
-      past.ends = data.earlier === true;
+      past.isSuperseded = data.earlier === true;
       if (!data.earlier) live = data.rolloutChart.live;
       namePast();
       if (view === 'past') redraw();
+      break;
+    case 'rollback':
+      past?.offerRollback(data.offer);
       break;
     case 'updates':
       updates.replaceChildren(...data.updates.map(({ at, label }) => new Option(label, at)));
@@ -225,8 +241,8 @@ for (const button of document.querySelectorAll<HTMLElement>('[data-view]')) {
   button.addEventListener('click', () => {
     view = button.dataset.view === 'past' ? 'past' : 'plan';
     time = Number.POSITIVE_INFINITY;
-    if (view === 'past') postMessage({ kind: 'past' });
     arrange();
+    fillView();
   });
 }
 for (const button of document.querySelectorAll<HTMLElement>('[data-form]')) {

@@ -3,6 +3,10 @@ import type { Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import { say } from '../../../formats/message';
 import { minute } from '../../../observation/ends';
+import { loggedError } from '../../../rules/connections/logged-error';
+import { unknownName } from '../../../rules/names/unknown-name';
+import { portNotServed } from '../../../rules/ports/port-not-served';
+import { loginRefused } from '../../../rules/secrets/login-refused';
 import type { Outcome, TriedConnection } from '../connection';
 import { fails, notChecked } from '../outcomes';
 import { parseAccessLine } from './access-log';
@@ -14,7 +18,7 @@ import type { Complaint } from './signs';
 import { complaintIn, isError, reportsSuccess, stripNumbers } from './signs';
 
 /** Errors that are older, in milliseconds, are history. */
-export const errorHistory = 2 * minute;
+const errorHistory = 2 * minute;
 
 /** In milliseconds. */
 const times = {
@@ -67,7 +71,7 @@ function stillContinues(
   logged: LoggedSwarm,
 ): boolean {
   const { now } = logged.swarm;
-  const { index = 0, time: last = now, complaint } = errors.at(-1) ?? {};
+  const { index = 0, complaint } = errors.at(-1) ?? {};
   const later = log.slice(index + 1);
   const names = [connection.host.toLowerCase(), logged.familyOf(connection) ?? ''];
   if (later.some(({ text }) => reportsSuccess(text, names))) return false;
@@ -78,6 +82,12 @@ function stillContinues(
     if (requests.length === 0 || !requests.every(isServerError)) return false;
   }
 
+  return isDueAgain(errors, later, now);
+}
+
+/** True unless an error's next line is overdue. `later` are the lines after its last one. */
+export function isDueAgain(errors: readonly LoggedLine[], later: readonly LoggedLine[], now: number): boolean {
+  const last = errors.at(-1)?.time ?? now;
   const gaps = errors.map(({ time = now }, at) => time - (errors[at - 1]?.time ?? time));
   const usualGap = Math.max(0, ...gaps.filter((gap) => gap >= times.moment).slice(-3));
   const isBusy = later.some(({ text, time = last }) => time - last >= times.moment && !isError(text));
@@ -87,7 +97,7 @@ function stillContinues(
 }
 
 /** Returns the connections that a line is about. Without a name, the words of a refused login must fit one server. */
-function meantBy(
+export function meantBy(
   { kind, addresses, families }: Complaint,
   connections: readonly TriedConnection[],
   logged: LoggedSwarm,
@@ -153,7 +163,7 @@ function failureOf(kind: Complaint['kind'], { service, host, leadsTo }: TriedCon
   switch (kind) {
     case 'unresolved':
       return fails(
-        'unknown-name',
+        unknownName.code,
         say("The log of {0} shows that the name {1} doesn't resolve: {2}", service, host, line),
         leadsTo?.length
           ? say(
@@ -165,19 +175,19 @@ function failureOf(kind: Complaint['kind'], { service, host, leadsTo }: TriedCon
       );
     case 'refused':
       return fails(
-        'port-not-served',
+        portNotServed.code,
         say('The log of {0} shows that {1} refuses its connections: {2}', service, server, line),
         say('Use the port on which {0} listens, and check that it listens on 0.0.0.0.', server),
       );
     case 'other':
       return fails(
-        'logged-error',
+        loggedError.code,
         say('{0} keeps logging an error about {1}: {2}', service, server, line),
         say('Correct the error that the log of {0} shows, or roll the service back.', service),
       );
     case 'login':
       return fails(
-        'login-refused',
+        loginRefused.code,
         say('The log of {0} shows that {1} refuses its login: {2}', service, server, line),
         say(
           'Give {0} the user and the password that {1} has. A database keeps those of its first start.',

@@ -2,6 +2,11 @@
 
 import type { Service } from '../../../api';
 import { formatMessage } from '../../../formats/message';
+import { noTask } from '../../../rules/connections/no-task';
+import { noSharedNetwork } from '../../../rules/names/no-shared-network';
+import { unknownName } from '../../../rules/names/unknown-name';
+import { portNotServed } from '../../../rules/ports/port-not-served';
+import { loginRefused } from '../../../rules/secrets/login-refused';
 import type { ConnectionQuestion, TriedConnection } from '../../../trials/connections/connection';
 import { connectionTitle, openReason } from '../../../trials/connections/words';
 import { brokenHover, isBroken } from '../../connections/broken';
@@ -18,7 +23,7 @@ const mostUnfolded = 4;
 
 const icons = { reference: 'arrow-right', upstream: 'arrow-right', route: 'globe', port: 'plug' };
 
-const codesOfHost = new Set(['no-shared-network', 'unknown-name', 'no-task']);
+const codesOfHost = new Set([noSharedNetwork.code, unknownName.code, noTask.code]);
 
 const isOutgoing = ({ kind }: TriedConnection): boolean => kind === 'reference' || kind === 'upstream';
 
@@ -136,15 +141,15 @@ export function resultText({ result, isPartial, code }: TriedConnection): string
   if (result === 'not checked') return t('not checked');
 
   switch (code) {
-    case 'no-shared-network':
+    case noSharedNetwork.code:
       return t('no shared network');
-    case 'unknown-name':
+    case unknownName.code:
       return t('unknown name');
-    case 'port-not-served':
+    case portNotServed.code:
       return t('wrong port');
-    case 'login-refused':
+    case loginRefused.code:
       return t('login refused');
-    case 'no-task':
+    case noTask.code:
       return t('no running task');
     default:
       return t('fails');
