@@ -64,13 +64,15 @@ function paletteActions(workbench) {
       await workbench.answer('Name of the network', name);
       await workbench.row('Networks', name);
     },
-    async createService(text, name = text.split(' ')[0]) {
+    /** A service of a stack has its stack's `row`. */
+    async createService(text, row) {
+      const [name] = text.split(' ');
       await run('Create Service…');
       await workbench.question('Type a service name');
       await workbench.quickInput.fill(text);
       await workbench.question(`--name ${name} `);
       await workbench.press('Enter');
-      await runs(name, 1);
+      await runs(row ?? name, 1);
     },
     async scale(service, count) {
       await run('Scale Service…', service);
@@ -355,7 +357,7 @@ async function usePaletteAlone(workbench, step, look) {
     await underlines.first().waitFor();
     assert.equal(await underlines.count(), 1);
 
-    await createService('late_app nginx --label com.docker.stack.namespace=late');
+    await createService('late_app nginx --label com.docker.stack.namespace=late', 'late');
     await workbench.until(async () => (await underlines.count()) === 2, 'the underline of the port');
   });
 }
