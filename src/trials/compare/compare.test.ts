@@ -19,7 +19,9 @@ function filesOf(texts: Files) {
 async function compare(before: Files, edits: Files, asked: OpenRequest = { folders: ['/repo'] }) {
   const files = filesOf({ ...before, ...edits });
   const request = { files, trial: { host: nodeTimers } };
-  const result = await compareWithBase(await openProject(asked, files.disk), request, { files: filesOf(before) });
+  const changes = new Map(Object.keys(edits).map((name) => [`/repo/${name}`, undefined]));
+  const base = { files: filesOf(before), history: { root: '/repo', changes, isCommitted: () => true } };
+  const result = await compareWithBase(await openProject(asked, files.disk), request, base);
 
   const { olderCount, repaired, removed, assumptions } = result.difference;
   const plans = result.stacks.flatMap(({ plan }) => plan ?? []);
@@ -76,6 +78,21 @@ it.each<[string, string, string, object]>([
   ['a repair that uncovers a refusal', `${web('cpus: 1')}  [`, web('cpus: 1'), { stops: [], olderCount: 1 }],
   ['a repaired top key', web('cpus: 1').replace('services', 'service'), web('cpus: 1'), { stops: [], olderCount: 1 }],
   ['a mistake that covers a refusal', web('cpus: 1'), `${web('cpus: 1')}  [`, { repaired: [], isUntried: false }],
+  ['quotes around a greeting', web() + cache, web(`environment: ['HELLO="you"']`) + cache, { stops: [] }],
+  ['quotes around a host', web() + cache, web(`environment: ['A="cache"']`) + cache, { stops: ['kept-quotes'] }],
+  [
+    'two servers on one volume',
+    database(17, data),
+    database(17, data, 'command: [postgres]', 'deploy: {update_config: {order: start-first}}'),
+    { stops: ['shared-data'] },
+  ],
+  ['a file of the checkout on one node', web(), web('volumes: [./a.txt:/etc/a.txt:ro]'), { stops: [] }],
+  [
+    'a file of the checkout on several nodes',
+    web(),
+    web('volumes: [./a.txt:/etc/a.txt:ro]', 'deploy: {placement: {max_replicas_per_node: 1}}'),
+    { stops: ['local-path'] },
+  ],
   ['a new note', web(), web('restart: always'), { stops: [], findings: ['ignored-key'] }],
   ['another label of nodes', web(placed('a')), web(placed('b')), { assumed: ['node'] }],
   ['another volume', database(17, data), database(17, data.replace('rows', 'tables')), { stops: ['data-left-behind'] }],

@@ -4,6 +4,8 @@ import { hiddenValue } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { commandLineOf } from '../../observation/data/servers';
 import { shortList } from '../../observation/finding';
+import { firstStartSetting } from '../../rules/data/first-start-setting';
+import { otherPassword } from '../../rules/secrets/other-password';
 import type { ImageFacts } from '../../simulation/daemon/images/facts';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import { envToMap } from '../../simulation/daemon/images/words';
@@ -35,7 +37,7 @@ export function judgeChangedServer(
       server,
       shortList(used),
     );
-    return partly('first-start-setting', cause);
+    return partly(firstStartSetting.code, cause);
   }
 
   const facts = imageFacts(now.Image, images);
@@ -53,7 +55,7 @@ export function judgeChangedServer(
     );
 
   const cause = say('{0} now asks for a password, and {1} doesn’t have it.', server, client);
-  return fails('other-password', cause, say('Give {0} the same password as {1}.', client, server));
+  return fails(otherPassword.code, cause, say('Give {0} the same password as {1}.', client, server));
 }
 
 const passwordWord = /pass|pwd|auth/i;

@@ -9,12 +9,20 @@ import { stackOf } from '../../observation/observation';
 import type { Level } from '../../problems/problem';
 import { brokenConnection } from '../../rules/connections/broken-connection';
 import { lostServer } from '../../rules/connections/lost-server';
+import { noTask } from '../../rules/connections/no-task';
 import { redirectedConnection } from '../../rules/connections/redirected-connection';
+import { tooManyConnections } from '../../rules/connections/too-many';
 import { uncheckedConnection } from '../../rules/connections/unchecked-connection';
 import { vanishedConnection } from '../../rules/connections/vanished-connection';
+import { ambiguousName } from '../../rules/names/ambiguous-name';
+import { unknownName } from '../../rules/names/unknown-name';
 import { changedPort } from '../../rules/ports/changed-port';
+import { loopbackOnly } from '../../rules/ports/loopback-only';
 import { otherPort } from '../../rules/ports/other-port';
+import { portNotServed } from '../../rules/ports/port-not-served';
 import { lostHost } from '../../rules/routes/lost-host';
+import { misplacedLabels } from '../../rules/routes/misplaced-labels';
+import { noProxy } from '../../rules/routes/no-proxy';
 import { wrongService } from '../../rules/routes/wrong-service';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import { bareName } from '../../stack/checks/discovery/names';
@@ -86,10 +94,10 @@ export function compareConnections(
     const worked = earlier?.result === 'works' && !isAssumed(tried) ? earlier : undefined;
     const before = isAssumed(tried) ? 'not checked' : resultBefore(earlier, tried, old.copy, now.copy);
     const connection = before ? { ...tried, before } : tried;
-    const change = worked ? changeOfWorking(worked, connection, old.copy, now.copy) : newlyBroken(connection);
+    const change = worked ? changeOfWorking(worked, connection, old.copy, now.copy) : changeOfNew(earlier, connection);
 
     // The tasks of other stacks may come and go by themselves, and the limit may cut their list elsewhere.
-    const isTouched = worked && change && tried.code !== 'no-task' && tried.code !== 'too-many';
+    const isTouched = worked && change && tried.code !== noTask.code && tried.code !== tooManyConnections.code;
     if (!isTouched && !isOwn(tried)) continue;
 
     connections.push(change?.connection ?? connection);
@@ -99,7 +107,7 @@ export function compareConnections(
 
   // A router that got another name on its way to the containers already fails under that name.
   const misplaced = new Set(
-    changes.flatMap(({ service, connection }) => (connection.code === 'misplaced-labels' ? service : [])),
+    changes.flatMap(({ service, connection }) => (connection.code === misplacedLabels.code ? service : [])),
   );
   for (const earlier of gone) {
     if (earlier.kind === 'route' && misplaced.has(earlier.service)) continue;
@@ -156,7 +164,7 @@ function resultBefore(earlier: TriedConnection | undefined, tried: TriedConnecti
 
   // A server that was still starting left its port unchecked. If neither end has changed, the fault isn't new.
   const isUnchanged = (name: string) => sameSpec(old.services.get(name)?.Spec, now.services.get(name)?.Spec);
-  const wasStarting = earlier.result === 'not checked' && (code === 'port-not-served' || code === 'loopback-only');
+  const wasStarting = earlier.result === 'not checked' && (code === portNotServed.code || code === loopbackOnly.code);
   return wasStarting && [service, ...leadsTo].every(isUnchanged) ? 'fails' : earlier.result;
 }
 
@@ -168,6 +176,15 @@ function changeOf(kind: Change['kind'], connection: TriedConnection, message = c
 
 const newlyBroken = (connection: TriedConnection): Change | undefined =>
   connection.result === 'fails' && connection.before !== 'fails' ? changeOf('broken', connection) : undefined;
+
+/** Two sources that disagree about a port are a doubt, even if nothing shows that the connection has ever worked. */
+function disputedPort(earlier: TriedConnection | undefined, tried: TriedConnection): Change | undefined {
+  const isNew = tried.code === otherPort.code && earlier?.code !== otherPort.code;
+  return isNew ? { ...changeOf('mismatched', tried), level: 'doubt' } : undefined;
+}
+
+const changeOfNew = (earlier: TriedConnection | undefined, tried: TriedConnection): Change | undefined =>
+  newlyBroken(tried) ?? disputedPort(earlier, tried);
 
 function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: CopyView, now: CopyView) {
   const title = [connectionTitle(tried)];
@@ -186,7 +203,7 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
       former,
       stranger,
     );
-    return changeOf('taken', { ...tried, ...fails('wrong-service', cause, fix), isPartial: undefined });
+    return changeOf('taken', { ...tried, ...fails(wrongService.code, cause, fix), isPartial: undefined });
   }
 
   if (tried.result === 'fails') return changeOf('broken', tried);
@@ -199,15 +216,15 @@ function changeOfWorking(earlier: TriedConnection, tried: TriedConnection, old: 
 
   if (tried.result === 'not checked') return uncheckedChange(tried);
 
-  if (tried.code === 'other-port' && !earlier.hasOpenPort && earlier.leadsTo?.length)
+  if (tried.code === otherPort.code && !earlier.hasOpenPort && earlier.leadsTo?.length)
     return changeOf('mismatched', tried);
 
   if (serversOf(tried) !== former) {
     return changeOf('redirected', tried, say('{0} reaches {1} instead of {2}.', title, serversOf(tried), former));
   }
 
-  const shifted = shiftedPort(earlier, tried, old, now);
-  if (shifted) return shifted;
+  const ofPort = shiftedPort(earlier, tried, old, now) ?? disputedPort(earlier, tried);
+  if (ofPort) return ofPort;
 
   if (!tried.isPartial || earlier.isPartial) return undefined;
 
@@ -264,7 +281,7 @@ const reasonFor = (connection: TriedConnection) => [openReason(connection)];
 /** Returns the service of another stack that answers under a name or route that led only to the stack's own. */
 function strangerIn(earlier: TriedConnection, tried: TriedConnection, old: CopyView, now: CopyView) {
   const stack = stackOf(now.service(tried.service));
-  const isAnswered = tried.result === 'works' || tried.code === 'wrong-service' || tried.code === 'ambiguous-name';
+  const isAnswered = tried.result === 'works' || tried.code === wrongService.code || tried.code === ambiguousName.code;
   const wasOwn = earlier.leadsTo?.length && earlier.leadsTo.every((name) => stackOf(old.service(name)) === stack);
   // A route that works reaches the services that its labels name, so its author has chosen them.
   const isChosen = earlier.host !== tried.host || (tried.kind === 'route' && tried.result === 'works');
@@ -277,9 +294,9 @@ function strangerIn(earlier: TriedConnection, tried: TriedConnection, old: CopyV
 }
 
 function hasLostServer(earlier: TriedConnection, { code, host }: TriedConnection, now: CopyView): boolean {
-  if (code === 'no-proxy') return earlier.proxy !== undefined && !now.services.has(earlier.proxy);
+  if (code === noProxy.code) return earlier.proxy !== undefined && !now.services.has(earlier.proxy);
 
-  return code === 'unknown-name' && Boolean(earlier.leadsTo?.length) && !bareName(host).includes('.');
+  return code === unknownName.code && Boolean(earlier.leadsTo?.length) && !bareName(host).includes('.');
 }
 
 function uncheckedChange(tried: TriedConnection): Change {
@@ -291,7 +308,7 @@ function uncheckedChange(tried: TriedConnection): Change {
   const change = changeOf('unchecked', tried, message);
 
   // The trial itself judges a service without tasks, which may have been stopped on purpose.
-  return tried.code === 'no-task' ? { ...change, level: undefined } : change;
+  return tried.code === noTask.code ? { ...change, level: undefined } : change;
 }
 
 /** Returns true if a route's label has moved from its service to the containers, where its proxy doesn't look. */

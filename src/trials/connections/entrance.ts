@@ -1,6 +1,7 @@
 // Sends a route's request to a proxy as a client would: from outside, through the port that the proxy publishes.
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
+import { unpublishedPort } from '../../rules/ports/unpublished-port';
 import type { ProxyVisit, RouteRequest } from '../../simulation/daemon/proxy-routes';
 import { watchProxy } from '../../simulation/daemon/proxy-routes';
 import type { HttpOutcome } from '../../simulation/unix';
@@ -93,11 +94,11 @@ export function judgeUnpublished(copy: CopyView, { proxy, route }: ListedRoute, 
     const fix = isTaken
       ? say('Change the published port {0} of {1} to "{0}:{0}".', port, service)
       : say('Add "{0}:{0}" to the ports of {1}.', port, service);
-    return { ...fails('unpublished-port', cause, fix, { service, port }), fault: { kind: 'settings', service } };
+    return { ...fails(unpublishedPort.code, cause, fix, { service, port }), fault: { kind: 'settings', service } };
   }
 
   return partly(
-    'unpublished-port',
+    unpublishedPort.code,
     say("The proxy {0} doesn't publish port {1}, so the test request was sent from inside the swarm.", service, port),
   );
 }

@@ -2,13 +2,15 @@
 
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
+import { noSharedNetwork } from '../../rules/names/no-shared-network';
+import { unknownName } from '../../rules/names/unknown-name';
 import type { Outcome } from './connection';
 import { fails } from './outcomes';
 
 export function explainMissingAlias(server: string, alias: string, network: string): Outcome {
   const cause = say('The service {0} lacks the alias {1} on the network {2}.', server, alias, network);
   const fix = say('Add the missing network alias to {0}, or use the full name {0}.', server);
-  return { ...fails('unknown-name', cause, fix, { service: server, name: alias }), leadsTo: [server] };
+  return { ...fails(unknownName.code, cause, fix, { service: server, name: alias }), leadsTo: [server] };
 }
 
 /** `networks` are the server's. */
@@ -23,5 +25,5 @@ export function explainNoSharedNetwork(
     networks.length > 0
       ? say('Put both services on the same network. {0} is on {1}.', server, shortList(networks))
       : say('Put both services on the same network.');
-  return { ...fails('no-shared-network', cause, fix), leadsTo: [server] };
+  return { ...fails(noSharedNetwork.code, cause, fix), leadsTo: [server] };
 }

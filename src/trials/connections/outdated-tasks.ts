@@ -1,6 +1,9 @@
 // Judges connections by the tasks that a paused update has left running with their earlier settings.
 import type { Service, Task } from '../../api';
 import { say } from '../../formats/message';
+import { loopbackOnly } from '../../rules/ports/loopback-only';
+import { portNotServed } from '../../rules/ports/port-not-served';
+import { otherPassword } from '../../rules/secrets/other-password';
 import type { ClusterView } from '../../stack/checks';
 import type { TriedConnection } from './connection';
 import { connectionKey } from './connection';
@@ -42,7 +45,7 @@ export async function withOutdatedTasks(
 }
 
 /** The failures that a server's outdated tasks cause even beside updated ones, because they get some requests too. */
-const failuresOfEachTask = new Set(['port-not-served', 'loopback-only', 'other-password']);
+const failuresOfEachTask = new Set([portNotServed.code, loopbackOnly.code, otherPassword.code]);
 
 function failureOfOutdated(tried: TriedConnection, shares: ReadonlyMap<string, Share>): TriedConnection | undefined {
   const { kind, result, code = '', cause, service, proxy, leadsTo = [] } = tried;

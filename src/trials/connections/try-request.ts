@@ -5,6 +5,11 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { stackOf } from '../../observation/observation';
+import { noRequest } from '../../rules/routes/no-request';
+import { noRoute } from '../../rules/routes/no-route';
+import { redirectLoop } from '../../rules/routes/redirect-loop';
+import { standbyRoute } from '../../rules/routes/standby';
+import { wrongService } from '../../rules/routes/wrong-service';
 import type { Backend, ProxyRoute, ProxyVisit, RouteRequest } from '../../simulation/daemon/proxy-routes';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import { memoizeByObject } from '../../simulation/runtime/once';
@@ -35,7 +40,7 @@ export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
   const best = bestOf(outcomes);
   if (!best)
     return partly(
-      'no-request',
+      noRequest.code,
       say(
         "No request was sent through the proxy {0}. Only the proxy's connection to the backend was tested.",
         proxy.service,
@@ -48,7 +53,7 @@ export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
 
   // Another route of the same stack may take one of several host names on purpose.
   const stack = stackOf(copy.service(route.owner ?? proxy.service));
-  const isTaken = code === 'wrong-service' && leadsTo.some((name) => stackOf(copy.service(name)) !== stack);
+  const isTaken = code === wrongService.code && leadsTo.some((name) => stackOf(copy.service(name)) !== stack);
   return isTaken ? worst : { ...best, isPartial: true, code, cause };
 }
 
@@ -119,13 +124,13 @@ function ifUnderstood({ proxy, route }: RouteTrial, visit: ProxyVisit, failure: 
 function judgeLoop(trial: RouteTrial, exchange: Exchange, visit: ProxyVisit): Outcome {
   const cause = say('The request for {0} is redirected in a loop.', shownUrl(exchange));
   // A tunnel or another proxy in front may send headers that end the loop.
-  if (exchange.published === undefined) return notChecked(cause, 'redirect-loop');
+  if (exchange.published === undefined) return notChecked(cause, redirectLoop.code);
 
   const fix = say('Remove the redirect from the route or server that handles {0}.', shownUrl(exchange));
   return ifUnderstood(
     trial,
     visit,
-    fails('redirect-loop', cause, fix, { service: trial.proxy.service, name: exchange.request.host }),
+    fails(redirectLoop.code, cause, fix, { service: trial.proxy.service, name: exchange.request.host }),
   );
 }
 
@@ -146,14 +151,14 @@ function judgeSilence(copy: CopyView, trial: RouteTrial, exchange: Exchange, isR
   );
   const isForOutside = judgeUnpublished(copy, trial, request.port).result === 'fails';
   if (!isForOutside || intended.length === 0 || mayHaveFront(copy, proxy, request.port))
-    return partly('no-route', cause);
+    return partly(noRoute.code, cause);
 
   const fix = say(
     'Remove the redirect, or let {0} serve the route on port {1} and publish that port.',
     proxy.service,
     request.port,
   );
-  return fails('no-route', cause, fix, { service: proxy.service, port: request.port });
+  return fails(noRoute.code, cause, fix, { service: proxy.service, port: request.port });
 }
 
 /** Judges the last exchange. `wasTaken` is true if the route itself has redirected the request there. */
@@ -176,14 +181,14 @@ function judgeVisit(
       : say('Give {0} a route without TLS for {1} on port {2}.', proxy.service, request.host, request.port);
     const subject = { service: proxy.service, name: request.host, port: request.port };
     return onlyRedirects
-      ? partly('no-route', cause)
-      : ifUnderstood(trial, visit, fails('no-route', cause, fix, subject));
+      ? partly(noRoute.code, cause)
+      : ifUnderstood(trial, visit, fails(noRoute.code, cause, fix, subject));
   }
 
   const main = routeInFront(copy, trial, visit, request);
   if (main) {
     const cause = say('This route is a standby. It gets requests only while the route {0} is away.', main.name);
-    return { ...works, code: 'standby', cause, hops: [{ service: intended[0] }] };
+    return { ...works, code: standbyRoute.code, cause, hops: [{ service: intended[0] }] };
   }
 
   const isOwn = visit.route?.id === route.id;
@@ -247,7 +252,7 @@ function judgeRivals(
     const fix = isTraefik(proxy.container)
       ? say('Give the route {0} a higher priority than {1}, or make their rules differ.', route.name, rival)
       : say('Give the routes {0} and {1} host names or paths that don’t overlap.', route.name, rival);
-    return { ...fails('wrong-service', cause, fix), leadsTo: [service] };
+    return { ...fails(wrongService.code, cause, fix), leadsTo: [service] };
   };
 
   const { route: taker, tied = [] } = visit;

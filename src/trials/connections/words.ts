@@ -7,7 +7,12 @@ import { placeText } from '../../formats/place';
 import type { Cause } from '../../rules/cause';
 import { codesMeantBy } from '../../rules/codes';
 import { noSharedNetwork } from '../../rules/names/no-shared-network';
+import { otherPort } from '../../rules/ports/other-port';
+import { otherProtocol } from '../../rules/ports/other-protocol';
+import { unknownPort } from '../../rules/ports/unknown-port';
 import { oldClient } from '../../rules/routes/old-client';
+import { unknownSetting } from '../../rules/routes/unknown-setting';
+import { wrongService } from '../../rules/routes/wrong-service';
 import { isOwnHost } from './collect';
 import type { Connection, TriedConnection } from './connection';
 import { unknownSettings } from './outcomes';
@@ -41,6 +46,7 @@ export function connectionTitle({
   targetPort = 0,
   portCount = 1,
   router = '',
+  site,
   declaredIn,
 }: Connection): Message {
   if (kind === 'route') return say('Route {0} → {1}', router, service);
@@ -48,7 +54,11 @@ export function connectionTitle({
   const range = (first: number) => (portCount > 1 ? `${first}-${first + portCount - 1}` : first);
   if (kind === 'port') return say('Published port {0} → {1}:{2}', port ? range(port) : '*', service, range(targetPort));
 
-  return say('{0} → {1} ({2})', service, port === undefined ? host : `${host}:${port}`, placeText(declaredIn));
+  const address = port === undefined ? host : `${host}:${port}`;
+  // The line of a `proxy_pass` with a variable doesn't say which site it serves.
+  if (site !== undefined) return say('Route {0} → {1} ({2})', site, address, placeText(declaredIn));
+
+  return say('{0} → {1} ({2})', service, address, placeText(declaredIn));
 }
 
 /** Returns a connection's title with the cause of its result. */
@@ -110,7 +120,13 @@ export function generalReason(connection: TriedConnection): Message {
 }
 
 /** The codes of partial results whose causes name a setting, a port or a route, and so differ in kind. */
-const namingCodes = new Set(['unknown-setting', 'other-port', 'unknown-port', 'other-protocol', 'wrong-service']);
+const namingCodes = new Set([
+  unknownSetting.code,
+  otherPort.code,
+  unknownPort.code,
+  otherProtocol.code,
+  wrongService.code,
+]);
 
 /** Returns one line for each kind of reason why these connections aren't fully checked. `single` words a lone one. */
 export function reasonLines(connections: readonly TriedConnection[], single = (line: Message) => line): Message[] {

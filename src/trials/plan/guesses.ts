@@ -4,6 +4,12 @@ import type { ContainerSpec } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
+import { missingProgram } from '../../rules/images/missing-program';
+import { neededName } from '../../rules/names/name';
+import { doubtOf } from '../../rules/on-copy';
+import { untriedHealthCheck } from '../../rules/unchecked/health-check';
+import { unsimulatedProgram } from '../../rules/unchecked/program';
+import { restsOnExample } from '../../rules/unchecked/stand-in';
 import { imageFacts } from '../../simulation/daemon/images/facts';
 import type { NodeSetting } from '../../simulation/swarm/precedent';
 import type { Evidence, TrialService } from '../../stack/change/changed-service';
@@ -13,7 +19,6 @@ import { imageDefinitionOf } from '../complete/fitting/assumed-images';
 import { unknownHost } from '../complete/fitting/neighbours';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { ChangeContext } from './context';
-import { specificDoubt } from './doubts';
 import { inventionBehind, unlistedProgram, unseenFileBehind } from './inventions/blame';
 import { inventionsOf } from './inventions/inventions';
 import { unknownRefuser } from './inventions/refused-peer';
@@ -60,6 +65,7 @@ export function guessFor(
   if (end.isProven) return undefined;
   return (
     guessForGap(service, end, context, evidence) ??
+    guessForLack(service, end) ??
     guessForInvention(service, end, context) ??
     guessForDockerfile(service, end, context) ??
     guessForImageFile(service, end, context)
@@ -80,8 +86,29 @@ export function guessForPeer(trial: TrialCluster, service: string, end: End): Gu
   return {
     service,
     kind: isUnhealthy ? 'healthy' : 'runs',
-    doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', service, doubt),
+    doubt: doubtOf(isUnhealthy ? untriedHealthCheck : unsimulatedProgram, [service], doubt),
   };
+}
+
+/** Handles a script or health check for which an imitation has said that it lacks something. */
+function guessForLack({ name }: FailedService, { gap, reason, output }: End): Guess | undefined {
+  if (gap === undefined || unknownHost.test(output)) return undefined;
+
+  if (reason === 'unhealthy') {
+    const doubt = say(
+      'Swarmscope doesn’t know whether the health check of {0} passes, because the simulation lacks "{1}".',
+      name,
+      gap,
+    );
+    return { service: name, kind: 'healthy', doubt: doubtOf(untriedHealthCheck, [name], doubt) };
+  }
+
+  const doubt = say(
+    'Swarmscope doesn’t know whether {0} keeps running, because the simulation lacks "{1}".',
+    name,
+    gap,
+  );
+  return { service: name, kind: 'runs', doubt: doubtOf(unsimulatedProgram, [name], doubt) };
 }
 
 /** Handles a failure that may rest on a file which only the real build of a Dockerfile makes. */
@@ -99,7 +126,7 @@ function guessForDockerfile({ name, image }: FailedService, end: End, { images }
   return {
     service: name,
     kind: isUnhealthy ? 'healthy' : 'runs',
-    doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', name, doubt),
+    doubt: doubtOf(isUnhealthy ? untriedHealthCheck : unsimulatedProgram, [name], doubt),
   };
 }
 
@@ -119,7 +146,7 @@ function guessForImageFile(
     file,
     image,
   );
-  return { service: name, kind: 'runs', doubt: specificDoubt('program', name, doubt) };
+  return { service: name, kind: 'runs', doubt: doubtOf(unsimulatedProgram, [name], doubt) };
 }
 
 /** Handles a failure that rests on a stand-in file, an example value, an assumed folder or our list of programs. */
@@ -142,7 +169,7 @@ function guessForInvention(
       name,
       [invention.what],
     );
-    return { service: name, kind, waives, doubt: specificDoubt('stand-in', name, doubt) };
+    return { service: name, kind, waives, doubt: doubtOf(restsOnExample, [name], doubt) };
   }
 
   // The user's own description of an image is no invention of ours.
@@ -160,7 +187,7 @@ function guessForInvention(
     program,
     image,
   );
-  return { service: name, kind, doubt: specificDoubt('missing-program', name, doubt) };
+  return { service: name, kind, doubt: doubtOf(missingProgram, [name], doubt) };
 }
 
 /** Captures the program that a shell or the engine didn't find. A whole command line in quotes is no program. */
@@ -217,7 +244,7 @@ function guessForGap(
     return {
       ...guess,
       warning,
-      doubt: specificDoubt('name', name, say('Swarmscope doesn’t know whether {0} can resolve {1}.', name, host)),
+      doubt: doubtOf(neededName, [name], say('Swarmscope doesn’t know whether {0} can resolve {1}.', name, host)),
     };
   }
   const file = missingFileIn(output);
@@ -241,7 +268,7 @@ function guessForGap(
           'Swarmscope doesn’t know whether {0} keeps running, because its process uses a feature that isn’t simulated.',
           name,
         );
-  return { ...guess, doubt: specificDoubt(isUnhealthy ? 'health-check' : 'program', name, doubt) };
+  return { ...guess, doubt: doubtOf(isUnhealthy ? untriedHealthCheck : unsimulatedProgram, [name], doubt) };
 }
 
 /** Returns the path in a program's complaint about a missing file. */

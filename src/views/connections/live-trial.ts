@@ -4,6 +4,8 @@
 import type { Service } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { ConnectionStep, Fix } from '../../problems/fix';
+import { noSharedNetwork } from '../../rules/names/no-shared-network';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { connectionsInSpec } from '../../trials/connections/collect';
 import type { TriedConnection } from '../../trials/connections/connection';
@@ -13,7 +15,6 @@ import { notChecked } from '../../trials/connections/outcomes';
 import { connectionsIn } from '../../trials/doctor/examine';
 import type { Connections } from '../../trials/doctor/report';
 import { withRepairHints } from '../../trials/repair/hints';
-import type { SwarmRepair } from '../../trials/repair/in-swarm';
 import { repairInSwarm } from '../../trials/repair/in-swarm';
 import { SwarmSpecs } from '../../trials/repair/swarm-specs';
 import { servicesOn, unsettledCode } from './broken';
@@ -84,7 +85,7 @@ export async function tryLiveConnections(trial: LiveTrial, host: HostTimers): Pr
 export async function tryLiveRepair(
   input: TrialInput & { readonly connection: TriedConnection; readonly signal: AbortSignal },
   host: HostTimers,
-): Promise<SwarmRepair | undefined> {
+): Promise<Fix<ConnectionStep> | undefined> {
   const { connection, onManager, signal } = input;
   const { state: _, ...lists } = await receiveLists(input);
   return repairInSwarm({ cluster: { ...lists, onManager }, host, signal }, connection);
@@ -112,7 +113,7 @@ async function receiveLists({ nextPart }: TrialInput): Promise<SwarmLists> {
 
 /** Returns true if the specs themselves lack the network, so that no later task can heal the connection. */
 function specsShareNoNetwork(names: SwarmNames, client: Service | undefined, { code, host }: TriedConnection) {
-  return code === 'no-shared-network' && client !== undefined && names.near(client, host).length === 0;
+  return code === noSharedNetwork.code && client !== undefined && names.near(client, host).length === 0;
 }
 
 function withdrawn(connection: TriedConnection, reason: Message, code?: TriedConnection['code']): TriedConnection {

@@ -1,6 +1,8 @@
 // Keeps a connection broken after its server is removed, as a plan does. A single trial only sees an unknown name.
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
+import { noTask } from '../../rules/connections/no-task';
+import { unknownName } from '../../rules/names/unknown-name';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';
 import { fails } from '../../trials/connections/outcomes';
@@ -26,7 +28,7 @@ export function withRemovedServers(earlier: TriedSwarm, later: TriedSwarm): read
     const now = results.get(key);
     // A trial doesn't list a bare word such as `DB_HOST=db` unless a service has that name.
     const isDeclared = now !== undefined || containerOf(earlier, orphan) === containerOf(later, orphan);
-    if (isDeclared && !now?.leadsTo?.length && now?.code !== 'no-task') results.set(key, withoutServer(orphan));
+    if (isDeclared && !now?.leadsTo?.length && now?.code !== noTask.code) results.set(key, withoutServer(orphan));
   }
 
   return [...results.values()];
@@ -54,5 +56,5 @@ function withoutServer(connection: TriedConnection): TriedConnection {
     host,
     service,
   );
-  return { ...connection, ...fails('unknown-name', cause, fix), isPartial: undefined, hops: [{ host, port }] };
+  return { ...connection, ...fails(unknownName.code, cause, fix), isPartial: undefined, hops: [{ host, port }] };
 }

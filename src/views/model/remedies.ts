@@ -1,6 +1,7 @@
 import type { Service } from '../../api';
 import type { SwarmProblem } from '../../diagnosis';
 import { splitWords } from '../../formats/words';
+import { imageMissing } from '../../rules/images/image-missing';
 import { t } from './l10n';
 import { rollbackLabel } from './rollback';
 
@@ -39,7 +40,7 @@ export function remediesOf(
   const update = service && /^(?:docker service update|swarmscope plan) (.*)/.exec(command)?.[1];
   const isRollback =
     service?.PreviousSpec !== undefined && (mayRollBack || command.startsWith('docker service rollback '));
-  const isImage = update && (update.includes('--image ') || code === 'image-missing');
+  const isImage = update && (update.includes('--image ') || code === imageMissing.code);
   const isRestart = update?.startsWith('--force ');
   const offers: readonly (readonly [unknown, string, string])[] = [
     [isRollback, 'rollbackService', service ? rollbackLabel(service) : ''],

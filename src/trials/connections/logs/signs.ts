@@ -1,5 +1,6 @@
 // Recognizes what a line of a log says about a connection or a port.
 
+import { killedText, missingDatabaseText, refusedText, unresolvedText } from '../../../observation/error-texts';
 import { findRefusedLogin } from '../../../observation/refused-login';
 import { parseAccessLine } from './access-log';
 
@@ -17,10 +18,6 @@ export interface Complaint {
   readonly families: readonly string[];
 }
 
-const unresolved =
-  /ENOTFOUND|EAI_AGAIN|getaddrinfo|no such host|server misbehaving|bad address|UnknownHost|unknown (?:\w+ )?(?:server )?host|host not found|could not (?:be resolved|resolve|translate host name)|(?:failed|unable) to resolve|name or service not known|name does not resolve|failure in name resolution/i;
-const refused = /ECONNREFUSED|connection refused|ConnectionRefused|connect to \w+ server on .*\(111\)/i;
-
 const errorWord =
   /(?:error|exception)\b|\b(?:err|fatal|panic|crit(?:ical)?|fail(?:ed|ure|s)?|cannot|can't|could(?: not|n't)|unable|denied|refused|rejected|unreachable|unavailable|lost|timed out|timeout)\b|"level":[56]0/i;
 const systemError = /\bE(?:CONN[A-Z]+|[A-Z]+UNREACH|TIMEDOUT|PIPE)\b/;
@@ -35,6 +32,41 @@ export const isError = (line: string): boolean =>
 /** Removes the times, counters and IDs by which the repetitions of a line differ. */
 export const stripNumbers = (line: string): string =>
   line.replace(/[\da-f]+/gi, (word) => (/\d/.test(word) ? '' : word));
+
+/** Returns what the repetitions of a line have in common: all but the words with digits, such as times and IDs. */
+export const patternOf = (line: string): string => line.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
+
+/** Matches what a server says about the request or the connection of a visitor, who may send anything. */
+const byVisitor = [
+  /, client: (?!.*, upstream: )|FastCGI sent in stderr|upstream response is buffered/,
+  /handshake (?:error from|failure)|SSL_(?:do_handshake|read|accept)|peeking|client hello|ACME challenge|missing token/i,
+  /(?:from|to|accepting a) client\b|\bclient (?:closed|disconnected|aborted|sent|timed out)|startup packet|frontend protocol/i,
+  /(?:terminating|handling) (?:TCP )?connection.*(?:reset by peer|broken pipe|not connected|closed network)|context canceled/i,
+];
+
+export const isAboutVisitor = (line: string): boolean => byVisitor.some((pattern) => pattern.test(line));
+
+const unreached =
+  /\bE(?:[A-Z]+UNREACH|TIMEDOUT)\b|no route to host|(?:network|host) is unreachable|dial tcp|connect(?:ion)? time(?:d )?out|(?:cannot|can't|could not|couldn't|unable to|failed to) connect/i;
+
+export const isKill = (line: string): boolean => killedText.test(line);
+export const lacksDatabase = (line: string): boolean => missingDatabaseText.test(line);
+export const isUnreachedServer = (line: string): boolean => refusedText.test(line) || unreached.test(line);
+
+/** Capture the name that didn't resolve, in the words of the usual languages and tools. */
+const unresolvedName = [
+  /(?:ENOTFOUND|EAI_AGAIN|UnknownHostException:|resolve host:|getaddrinfo for|\blookup) ([\w.-]+)/,
+  /(?:translate host name|bad address|server host|to resolve) ["'\\]+([\w.-]+)/i,
+  /connecting to ([\w.-]+):\d+\. (?:Name or service|Name does not|Temporary failure)/,
+  /(?<![\w.-])([\w.-]+) could not be resolved/,
+];
+
+export const findUnresolvedName = (line: string): string | undefined =>
+  unresolvedName
+    .map((pattern) => pattern.exec(line)?.[1])
+    .find(Boolean)
+    ?.toLowerCase()
+    .replace(/\.$/, '');
 
 const hostInUrl = /:\/\/(?:[^\s/]*@)?([\w.-]+)(?![\w.@-]|:\S)/g;
 const hostAndPort = /(?<![\w.-])([\w.-]+)(?:\/[\d.]+)?:(\d{2,5})\b/g;
@@ -60,8 +92,8 @@ export function complaintIn(line: string): Complaint | undefined {
   // A visitor chooses the words in a request.
   if (parseAccessLine(line)) return undefined;
 
-  if (unresolved.test(line)) return { kind: 'unresolved', addresses: addressesIn(line), families: [] };
-  if (refused.test(line)) return { kind: 'refused', addresses: addressesIn(line), families: [] };
+  if (unresolvedText.test(line)) return { kind: 'unresolved', addresses: addressesIn(line), families: [] };
+  if (refusedText.test(line)) return { kind: 'refused', addresses: addressesIn(line), families: [] };
 
   const families = findRefusedLogin(line)?.families;
   if (families) return { kind: 'login', addresses: addressesIn(line), families };

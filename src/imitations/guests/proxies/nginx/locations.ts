@@ -1,12 +1,14 @@
 // Finds the location for a request, and runs the directives that rewrite it.
+
 import type { HttpReply } from '../../../../simulation/daemon/guest';
 import type { Process } from '../../../../simulation/unix';
 import { askedHost, mediaTypeOfFile } from '../../common/site';
 import { anyHost } from '../trial/requests';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
+import { nginxRegex } from './regex';
 import type { Question } from './request';
-import { directiveArguments, expandNginxVariables, nginxRegex, storeCaptures } from './request';
+import { directiveArguments, expandNginxVariables, storeCaptures } from './request';
 import { nginxStatusPage } from './response';
 
 const locationSign = /^(=|\^~|~\*?)?(.*)$/s;
