@@ -41,9 +41,6 @@ export interface Interpolation {
   readonly unset?: UnsetVariable[];
 }
 
-/** @deprecated Ask `unknown.ts`. */
-export const unsetText = 'unknown-part-';
-
 export function interpolate(file: YamlMap, how: Interpolation): YamlMap {
   return changeTexts(file, (text, way) => {
     if (!text.includes('$')) return text;

@@ -4,8 +4,8 @@ import { parse } from 'yaml';
 import { readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { say } from '../checks/diagnostic';
 import { StackView } from '../checks/stack-view';
-import { unsetText } from '../compose/interpolate';
 import { readAsTemplate } from '../compose/placeholders';
+import { standInFor } from '../compose/unknown';
 import { SourceDocument } from '../yaml/source';
 import { aliasFixes } from './container-names';
 import { replacementFix } from './fix';
@@ -43,7 +43,7 @@ describe('labels', () => {
 
   it('a fix never writes the placeholder of an unset variable', () => {
     const editsFor = (key: string) => labelFix(viewOf(web('labels: [a=x]')), labels, key, 'x').steps.length;
-    expect([editsFor('b'), editsFor(unsetText)]).toEqual([1, 0]);
+    expect([editsFor('b'), editsFor(standInFor('KEY'))]).toEqual([1, 0]);
   });
 
   it.each([

@@ -4,7 +4,7 @@ import { isTraefikKey } from '../../formats/proxies/traefik/labels';
 import type { Fix } from '../../problems/fix';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
-import { unsetText } from '../compose/interpolate';
+import { hasUnknownPart } from '../compose/unknown';
 import { readPairs } from '../proxies/pairs';
 import type { Path } from '../yaml/values';
 import { isMap } from '../yaml/values';
@@ -32,7 +32,7 @@ export function labelFix(view: StackView, labels: Path, key: string, value: stri
   return editFix(
     view.sourceOf(labels),
     title,
-    (yaml) => `${key}${value}`.includes(unsetText) || setPair(yaml, labels, key, value),
+    (yaml) => hasUnknownPart(`${key}${value}`) || setPair(yaml, labels, key, value),
   );
 }
 

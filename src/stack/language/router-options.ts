@@ -2,7 +2,7 @@
 
 import { isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import type { StackView } from '../checks/stack-view';
-import { unsetText } from '../compose/interpolate';
+import { hasUnknownPart } from '../compose/unknown';
 import type { TraefikSetup } from '../proxies/traefik-setup';
 import { namesInSection, settingOf } from '../proxies/traefik-setup';
 
@@ -22,7 +22,7 @@ export function chooseRouterOptions(setup: TraefikSetup | undefined, stacks: rea
 
   const options = entryPoints ? [`entrypoints=${entryPoints}`] : [];
   if (hasTls) options.push(resolver ? `tls.certresolver=${resolver}` : 'tls=true');
-  return options.filter((option) => !option.includes(unsetText));
+  return options.filter((option) => !hasUnknownPart(option));
 }
 
 /** Prefers the entry point for HTTPS, because the one for HTTP usually only redirects. */

@@ -7,7 +7,7 @@ import type { FileContents } from '../checks/contents';
 import { say } from '../checks/diagnostic';
 import type { StackView } from '../checks/stack-view';
 import { valueAt } from '../checks/stack-view';
-import { unsetText } from '../compose/interpolate';
+import { hasUnknownPart } from '../compose/unknown';
 import { pairsAt } from '../proxies/pairs';
 import { traefikSetupsFor } from '../proxies/traefik-names';
 import type { TraefikSetup } from '../proxies/traefik-setup';
@@ -127,9 +127,9 @@ function wayTo(setup: TraefikSetup | undefined, names: FileNames, view: StackVie
   const key = setup && stack ? networkOfRoutes(setup, stack) : proxyNetwork;
   const isInFile = stack ? stack === view : names('networks').includes(key);
   const name = isInFile ? view.networkName(key) : (stack?.networkName(key) ?? key);
-  if (isInFile && (name === undefined || name.includes(unsetText))) return { network: key, declares: [] };
+  if (isInFile && (name === undefined || hasUnknownPart(name))) return { network: key, declares: [] };
 
-  const realName = name === undefined || name.includes(unsetText) ? key : name;
+  const realName = name === undefined || hasUnknownPart(name) ? key : name;
   const hasSwarmLabels = traefikSettings.labels.field('swarm')?.kindsIn(setup?.release).length;
   const label = `traefik.${hasSwarmLabels ? 'swarm' : 'docker'}.network=${realName}`;
   const declared = names('networks').find((own) => view.networkName(own) === realName);

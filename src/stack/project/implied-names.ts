@@ -1,6 +1,6 @@
 // Reads a stack's name from the other stacks: Docker calls the network `data` of the stack `store` `store_data`.
 
-import { unsetText } from '../compose/interpolate';
+import { hasUnknownPart } from '../compose/unknown';
 import { joinedNetworks } from '../convert/objects';
 import type { Candidate } from './candidates';
 
@@ -47,7 +47,7 @@ export function findImpliedNames(names: ReadonlyMap<Candidate, string>): Map<Can
 
   const implied = new Map<Candidate, string>();
   for (const { candidate: caller, fullName } of external) {
-    if (created.has(fullName) || fullName.includes(unsetText)) continue;
+    if (created.has(fullName) || hasUnknownPart(fullName)) continue;
 
     const joiners = new Set(external.flatMap((other) => (other.fullName === fullName ? other.candidate : [])));
     const [only, another] = scoped

@@ -1,7 +1,7 @@
 // Finds the files that look like parts of a larger stack, which some tool or command puts together.
 import { groupBy } from '../../formats/collections';
-import { unsetText } from '../compose/interpolate';
 import { folderOf } from '../compose/paths';
+import { hasUnknownPart } from '../compose/unknown';
 import { defaultNetwork, networksOf } from '../convert/objects';
 import type { Candidate } from './candidates';
 import { baseName, isInFolder } from './disk';
@@ -36,7 +36,7 @@ export function findGaps(candidate: Candidate): Gap[] {
       ...sources('configs', service.configs),
     ];
   });
-  return used.filter((gap) => !gap.name.includes(unsetText) && !fills(candidate, gap));
+  return used.filter((gap) => !hasUnknownPart(gap.name) && !fills(candidate, gap));
 }
 
 const serviceNames = ({ loaded }: Candidate): string[] => Object.keys(loaded.config.services);

@@ -2,9 +2,9 @@ import { messageOf } from '../../../api/errors';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { isImageReference } from '../../../formats/reference';
-import { unsetText } from '../../../stack/compose/interpolate';
 import type { LoadedStack } from '../../../stack/compose/load';
 import { folderOf } from '../../../stack/compose/paths';
+import { hasUnknownPart } from '../../../stack/compose/unknown';
 import { taggedImage } from '../../../stack/deploy/image';
 import type { StackFiles } from '../../../stack/deploy/read';
 import { readStack } from '../../../stack/deploy/read';
@@ -40,7 +40,7 @@ export async function namedImages(
         if (!image) continue;
 
         const label = `${stack}_${service}`;
-        if (image.includes(unsetText)) unclear.set(label, unsetReason(loaded, service));
+        if (hasUnknownPart(image)) unclear.set(label, unsetReason(loaded, service));
         else if (isImageReference(image)) images.add(taggedImage(image));
         else unclear.set(label, say('the name of its image isn’t valid'));
       }
