@@ -37,7 +37,7 @@ export async function explain(args: readonly string[]): Promise<number> {
     return 0;
   }
 
-  const page = all.get(code) ?? explainError(asked) ?? explainSymptom(asked);
+  const page = all.get(code) ?? explainSymptom(asked) ?? explainError(asked);
   if (!page && code.includes(' '))
     throw new UsageError('give one code at most, or an error whose cause Swarmscope knows');
   if (!page)

@@ -9,7 +9,6 @@ import type { FileFacts } from '../in-files';
 
 export const oldClient: Cause = {
   code: 'old-client',
-  level: 'harm',
   errorTexts: [/client version \S+ is too old/i],
   mayExplainFailure: true,
   inFiles: checkOldClients,

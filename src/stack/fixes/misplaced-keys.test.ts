@@ -37,13 +37,20 @@ it('a service at the top level moves under "services"', () => {
   expect(applyFirstFix('unknown-key', `${stack('user: a')}db:\n  image: redis\n`).services.db?.image).toBe('redis');
 });
 
-it.each([
-  ['x-all: &all\n  replicas: 3\n', '<<: *all', { deploy: { replicas: 3 } }],
-  ['x-all: &all\n  replicas: 3\n  user: app\n', 'deploy: *all', { user: 'app', deploy: { replicas: 3 } }],
-])('a key of the anchor %j moves for each user', (anchor, line, service) => {
-  const { services } = applyFirstFix('unknown-key', `${anchor}${stack(line)}  web:\n    image: nginx\n    ${line}\n`);
+const twoUsers = (anchor: string, line: string) => `${anchor}${stack(line)}  web:\n    image: nginx\n    ${line}\n`;
 
-  expect(services).toMatchObject({ api: service, web: service });
+it('a key moves within its anchor for each user', () => {
+  const { services } = applyFirstFix('unknown-key', twoUsers('x-all: &all\n  replicas: 3\n', '<<: *all'));
+
+  expect(services).toMatchObject({ api: { deploy: { replicas: 3 } }, web: { deploy: { replicas: 3 } } });
+});
+
+it('a key leaves its anchor for one user, and the other keeps its own mistake', () => {
+  const text = twoUsers('x-all: &all\n  replicas: 3\n  user: app\n', 'deploy: *all');
+  const { services } = applyFirstFix('unknown-key', text);
+
+  expect(services.api).toMatchObject({ user: 'app', deploy: { replicas: 3 } });
+  expect(services.web?.user).toBeUndefined();
 });
 
 it('a key is removed if its place is taken or if it has none, and a misspelt key stays where it is', () => {

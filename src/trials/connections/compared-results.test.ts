@@ -54,11 +54,11 @@ it('the route of a service that is removed has merely vanished', async () => {
   expect(changesOf({ ...route, service: 's_old' }, [])).toEqual(['vanished']);
 });
 
-it("a port that the image doesn't expose is harm only if the connection reached a service before", async () => {
+it("a port that the image doesn't expose is reported only if it is new", async () => {
   const changesOf = await openComparison();
   const reference = { ...route, kind: 'reference' } as const;
   const after = [{ ...reference, code: 'other-port' } as const];
 
   expect(changesOf(reference, after)).toEqual(['mismatched']);
-  expect(changesOf({ ...reference, leadsTo: undefined }, after)).toEqual([]);
+  expect(changesOf({ ...reference, code: 'other-port', hasOpenPort: true }, after)).toEqual([]);
 });

@@ -79,7 +79,7 @@ describe('the port of a known server', () => {
         b: client({ DB_HOST: 'tuned' }),
         c: client({ DB_HOST: 'moved', CACHE_HOST: 'local' }),
       }),
-    ).toEqual({ a: 'works, fails port-not-served', b: 'works', c: 'partly, partly' });
+    ).toEqual({ meter: 'partly', a: 'works, fails port-not-served', b: 'works', c: 'partly, partly' });
   });
 });
 
@@ -101,9 +101,9 @@ describe('the port of an own image', () => {
     expect(changes[0]?.level).toBe(level);
   });
 
-  it('is no harm if it did not match before, and asks for the registry if nothing is known', async () => {
+  it('is only a doubt if it did not match before, and asks for the registry if nothing is known', async () => {
     const { changes } = await change(stack({ image: 'acme/other' }), stack({ image: 'acme/web:2' }), images);
-    expect(changes).toEqual([]);
+    expect(changes.map(({ level }) => level)).toEqual(['doubt']);
 
     const { connections } = await change(undefined, stack({ image: 'acme/other' }), images);
     expect(connections).toMatchObject([{ isPartial: true, nextStep: 'read-images' }]);

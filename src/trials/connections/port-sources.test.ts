@@ -38,7 +38,7 @@ it.each<[string, string, object]>([
   [
     'a usual port and an unread folder',
     'works',
-    { image: 'grafana/grafana', volumes: ['v:/etc/grafana/provisioning'] },
+    { image: 'grafana/grafana', volumes: ['settings:/etc/grafana/provisioning'] },
   ],
 ])('a route’s port with %s: %s', async (_, result, more) => {
   expect(await resultOf('route', behindProxy(more))).toBe(result);

@@ -360,10 +360,9 @@ describe('the result of a connection', () => {
     });
 
     expect(connectionNotes(tried).map(english)).toEqual([
-      '3 connections are partly checked, 1 not checked.',
+      '1 connection works, 2 partly checked, 1 not checked.',
       'Partly checked: s_app → a:8080 (A_URL): The connection uses port 8080, but s_a has PORT=3000.',
       'Partly checked: s_app → b:8080 (B_URL): The connection uses port 8080, but the health check of s_b uses 4000.',
-      'Partly checked: s_app → a:3000 (C_URL): Swarmscope found a network path to the service, but couldn’t test its port.',
       expect.stringContaining('Not checked: s_app → nas (DB_HOST): No service has the name nas.'),
     ]);
   });

@@ -62,7 +62,7 @@ it('never takes a server in the swarm to speak TLS without evidence', async () =
     (await routesIn({ proxy: traefikWith([skipsCheck]), app: { ...app, ...routed(80, scheme) } })).map(summary);
 
   expect(await resultFor(whoami())).toEqual(['partly other-protocol']);
-  expect(await resultFor({ image: 'acme/app', environment: { PORT: '80' } })).toEqual(['partly']);
+  expect(await resultFor({ image: 'acme/app', environment: { PORT: '80' } })).toEqual(['partly unknown-port']);
 });
 
 it('leaves the health of an outside host as open as its port, and still judges a service', async () => {
