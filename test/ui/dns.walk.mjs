@@ -186,7 +186,7 @@ async function watchChanges(workbench, step) {
       await ask('http://web/', 'which forwards to 4 tasks');
       assert.match(
         await frame.locator('.picture').innerText(),
-        /web\s+virtual IP on backend\s+[\d.]+ web\s+[\d.]+\s+web\.1\s+swarm-\d/,
+        /web\s+virtual IP on backend\s+[\d.]+ web\s+tasks\s+[\d.]+\s+web\.1\s+swarm-\d/,
       );
       assert.equal(await frame.locator('#answer [data-owner=web]').count(), 1);
       await workbench.shot('picture');

@@ -28,7 +28,7 @@ export function stackOf(services: Services) {
     services: Object.fromEntries(entries),
     networks,
     configs,
-    volumes: { settings: {} },
+    volumes: { v: {}, settings: {} },
   }).replaceAll('$', '$$$$');
   return {
     loaded: loadStack({ files: [{ name: 's.yml', text }], folder: '/s', env: {} }),
