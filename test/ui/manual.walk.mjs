@@ -18,15 +18,15 @@ export default async function walk(workbench, step) {
     await workbench.shot('front');
 
     const index = await follow(front, 'reference/README.md', 'h1#reference');
-    const doctor = await follow(index, 'doctor.md', '#crash-loop');
+    const causes = await follow(index, 'causes.md', '#crash-loop');
     await workbench.shot('codes');
 
-    const check = await follow(doctor, 'check.md#shared-name', '#shared-name');
+    await follow(causes, '#ambiguous-name', '#ambiguous-name');
     const isInView = (heading) => Math.abs(heading.getBoundingClientRect().top) < innerHeight;
-    await workbench.until(() => check.locator('#shared-name').evaluate(isInView), 'the section of the code');
+    await workbench.until(() => causes.locator('#ambiguous-name').evaluate(isInView), 'the section of the code');
     await workbench.shot('code');
 
-    await follow(check, '../README.md', frontPage);
+    await follow(causes, '../README.md', frontPage);
   });
 
   await step('a tutorial shows its pictures', async () => {

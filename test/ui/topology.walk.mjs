@@ -43,14 +43,14 @@ async function changeSwarm(workbench, step) {
     await makeNetwork(workbench, 'frontend');
     await makeWeb(workbench, 'backend');
     await workbench.clearNotifications();
-    await workbench.viewAction('Nodes', 'Show Map of the Swarm');
+    await workbench.viewAction('Nodes', 'Show Map');
     await shows('#counts', '3 nodes · 1 service · 3 tasks');
     await workbench.shot('open');
   });
 
   await step("the topology opened from a service's row selects that service, and follows its scaling", async () => {
     await workbench.runCommand('View: Close All Editors');
-    await workbench.rowMenu('Services', /^web/, 'Show Map of the Swarm');
+    await workbench.rowMenu('Services', /^web/, 'Show Map');
     await shows('#details-title', 'web');
     await (await page()).locator('#details-actions button', { hasText: 'Scale' }).click();
     await workbench.answer('Number of tasks', '6');
