@@ -55,6 +55,9 @@ export default async function walk(workbench, step) {
       () => fs.existsSync(at('stack.yml')) && read('stack.yml').includes('# the sessions'),
       'the file',
     );
+    // The saved file replaces the untitled one and takes the focus, which would close the next command's palette.
+    await page.locator('.monaco-editor.focused[data-uri$="stack.yml"]:not([data-uri^="untitled:"])').waitFor();
+    await page.locator('.tab.dirty').waitFor({ state: 'detached' });
   });
 
   await step('an open Compose file offers Convert', async () => {
