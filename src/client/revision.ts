@@ -25,7 +25,7 @@ export interface Revision {
   readonly committed: ReadonlySet<string>;
 }
 
-/** What Git knows about a change. All paths are absolute. */
+/** Holds the facts that Git has about a change. All paths are absolute. */
 export interface History {
   readonly root: string;
   /** The changed files and submodules. One whose change can't be seen has a value. */

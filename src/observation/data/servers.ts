@@ -62,7 +62,7 @@ export function runsStandaloneDatabase(container: ContainerSpec, images?: string
   return !suggestsReplication(container);
 }
 
-/** True for a broker, or a Redis that is no database, if nothing in its spec joins it to other tasks. */
+/** True if a container runs a broker or a Redis without --appendonly, and its spec suggests no replication. */
 export function runsStandaloneQueue(container: ContainerSpec, images?: string): boolean {
   const facts = imageFacts(container.Image, images);
   if (!isRedis(container) && facts.role?.value !== 'broker') return false;

@@ -11,7 +11,7 @@ export const siteFailed: Cause = {
     what: 'At the end of `doctor --wait`, an address of `--url` still gives no answer, a 5xx status or 404.',
     details: [
       'A site fails if two of its last four requests failed, and one of the last two. It also fails if failures have kept returning since the tasks became steady, as when one of its replicas is broken. Twelve good answers in a row end that.',
-      'The wait follows a redirect to the same host. Any other redirect, a request for a login and the path `/ping` may be the proxy’s own answer, so they are listed under "Not checked". A certificate that Node doesn’t trust is no answer: name your own authority in `NODE_EXTRA_CA_CERTS`.',
+      'The wait follows a redirect to the same host. The proxy itself may send any other redirect, ask for a login or answer `/ping`, so the report lists those under "Not checked". A certificate that Node doesn’t trust is no answer: name your own authority in `NODE_EXTRA_CA_CERTS`.',
     ],
     sample: 'Requests to https://shop.example.com/ still fail, with 502.',
     fix: 'Read the logs of the site and its proxy. If the application needs more than a minute to start, give it a health check, or raise `--min-uptime`.',

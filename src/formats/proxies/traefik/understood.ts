@@ -15,7 +15,7 @@ interface SettingClasses {
 
 export interface TraefikClasses {
   readonly isUnderstood: SettingTest;
-  /** False for a section that a new release has added, and that nobody has sorted yet. */
+  /** Returns false for a section of a new Traefik release that this file doesn't classify yet. */
   readonly isSorted: SettingTest;
 }
 

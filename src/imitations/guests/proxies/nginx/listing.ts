@@ -42,7 +42,7 @@ export function routeName(server: Directive, location: Directive | undefined): s
   return [`${name}:${portsOf(server)[0]}`, ...(location?.args ?? [])].join(' ');
 }
 
-/** What nginx does on its ports. */
+/** Describes how nginx uses its ports. */
 interface Ports {
   speaksTls(port: number): boolean;
   serverFor(port: number, host: string): Directive;
