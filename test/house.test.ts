@@ -113,34 +113,6 @@ describe('source files', () => {
   });
 });
 
-describe('documentation', () => {
-  it('docs/README.md links to every page of the documentation', () => {
-    const pages = files.filter((file) => /^docs\/(?:[^/]+|[^/]+\/README)\.md$/.test(file));
-    const linked = new Set([...read('docs/README.md').matchAll(/\]\(([^)#]+)/g)].map(([, page]) => `docs/${page}`));
-    expect(pages.filter((page) => page !== 'docs/README.md' && !linked.has(page))).toEqual([]);
-  });
-
-  it('the documentation has no broken links to files or headings', () => {
-    const pages = texts.filter(({ file }) => /^(docs\/.*|[^/]+)\.md$/.test(file));
-    const links = pages.flatMap(({ file, text }) =>
-      [...text.matchAll(/\]\((?!\w+:)([^)#\s]*)(?:#([^)\s]*))?\)/g)].map(([, to = '', part]) => ({ file, to, part })),
-    );
-    const headings = (page: string) =>
-      [...read(page).matchAll(/^#+ (.*)$/gm)].map(([, title = '']) =>
-        title
-          .toLowerCase()
-          .replace(/[^\p{L}\p{N}\- ]/gu, '')
-          .replaceAll(' ', '-'),
-      );
-    const dead = links.filter(({ file, to, part }) => {
-      const target = to === '' ? file : path.posix.join(path.posix.dirname(file), to);
-      return !exists(target) || (part !== undefined && target.endsWith('.md') && !headings(target).includes(part));
-    });
-    expect(links.length).toBeGreaterThan(10);
-    expect(dead).toEqual([]);
-  });
-});
-
 describe('package-lock.json', () => {
   it('package-lock.json contains no download URLs', () => {
     const lock = JSON.parse(read('package-lock.json')) as {

@@ -67,7 +67,7 @@ describe('swarmscope doctor', () => {
       message: 'The node swarm-2 is down.',
       evidence: [expect.stringContaining('heartbeat failure')],
       fix: expect.stringMatching(/\nsudo systemctl start docker$/),
-      page: 'doctor.md#findings',
+      page: 'doctor.md#problems',
     });
     expect([...methods].filter((method) => method !== 'HEAD')).toEqual(['GET']);
   });

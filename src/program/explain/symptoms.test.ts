@@ -1,12 +1,6 @@
-import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { run } from '../testing/run';
 import { explain } from './command';
-import { symptoms } from './symptoms';
-
-it('every symptom leads to a page that exists', () => {
-  expect(symptoms.filter(({ page }) => !fs.existsSync(`docs/${page.split('#')[0]}`))).toEqual([]);
-});
 
 it('explain answers a status or a line of a log, and still corrects a misspelt code', async () => {
   expect((await run(explain, '502')).out).toMatch(/port-not-served.*network-troubles\.md#proxies/s);

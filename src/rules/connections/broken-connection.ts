@@ -14,7 +14,7 @@ export const brokenConnection: Cause = {
     ],
     sample: 'shop_web → db:5432 fails. They share no network.',
     fix: 'Follow the fix in the finding. Usually you have to correct a name or a port, or attach both services to the same network.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
 };
 

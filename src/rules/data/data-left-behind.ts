@@ -40,7 +40,7 @@ export const dataLeftBehind: Cause = {
     sample:
       'The service shop_db has moved from node-1 to node-2, and its data in shop_data stayed behind. On node-2 the volume or folder was empty, or had other data.',
     fix: 'Keep the mount, and constrain the service to the node that has the data. Or copy the data before you deploy. If you don’t need the data, add `--accept data-left-behind:SERVICE`.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   onCopy: findDataOfChange,
   inReport: (swarm, { services }) => movedFromData(swarm, services),

@@ -27,7 +27,7 @@ export const splitData: Cause = {
     sample:
       'The service shop_db runs several database servers under one name, on node-1, node-2, and each has its own data. Clients get different answers, because nothing in its spec sets up replication.',
     fix: 'Run one replica. If you need several database servers, create a service for each one, and set up replication between them.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   inReport: findSplitDatabases,
 };

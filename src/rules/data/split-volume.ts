@@ -21,7 +21,7 @@ export const splitVolume: Cause = {
       'The services shop_web, shop_worker mount the volume shop_uploads on different nodes, so they don’t see each other’s files.',
     fix: 'Give all services of the volume the same constraint, which only one node meets. Or use storage that all nodes share.',
     example: 'deploy:\n  placement: {constraints: [node.labels.uploads == true]}',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   inReport: findSplitVolumes,
 };

@@ -17,7 +17,7 @@ export const unsharedVolume: Cause = {
     ],
     fix: 'Put the driver’s options into the service’s mount, so that each node creates the same volume. A node keeps a volume that it already has, so use a new name.',
     example: 'volumes:\n  photos-nfs:\n    driver_opts: {type: nfs, o: "addr=192.0.2.10", device: ":/photos"}',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   inReport: (swarm, { services }) => services.flatMap((service) => findUnsharedVolumes(service, swarm)),
 };

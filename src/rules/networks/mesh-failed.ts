@@ -11,7 +11,7 @@ export const meshFailed: Cause = {
     what: 'The port that `--probe-port` published doesn’t work on some nodes, although virtual IPs work there.',
     sample: 'The routing mesh fails on node-2.',
     fix: 'On the named nodes, check that the firewall still has Docker’s rule for the port. Before Docker 29.8, it is in the chain `DOCKER-INGRESS`; later it is among those of the containers’ ports. Check that `net.ipv4.ip_forward` is on in the network namespace `ingress_sbox`. Also check that the subnet of `ingress` doesn’t overlap your LAN.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#test-the-traffic-between-nodes',
   },
   layer: 'networks',
   inProbe: findFailingMesh,

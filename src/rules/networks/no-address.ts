@@ -13,7 +13,7 @@ export const noAddress: Cause = {
     what: 'Tasks stay in the state "new" without an error, because the swarm can’t give them an address on one of their networks.',
     sample: 'The service shop_web gets no network address for 2 of its tasks.',
     fix: 'Look for a subnet that is full or overlaps another one. Running `journalctl -u docker --grep allocat` on the leader shows the error.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'scheduling',
   inTasks: findTasksWithoutAddress,

@@ -12,7 +12,7 @@ export const noIngress: Cause = {
     what: 'The routing mesh needs an ingress network, and this swarm has none.',
     sample: 'The swarm has no ingress network, so Docker refuses services that publish a port on the routing mesh.',
     fix: 'Create it with `docker network create --driver overlay --ingress ingress`. You don’t need it if you publish all ports in host mode.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'networks',
   inSwarm: findMissingIngress,

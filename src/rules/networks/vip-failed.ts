@@ -9,7 +9,7 @@ export const vipFailed: Cause = {
     what: '`--probe` reached a task at its own address, but not through the virtual IP of its service.',
     sample: 'Requests from node-2 to a virtual IP get lost.',
     fix: 'On the named nodes, check that the kernel has the module `xt_ipvs`, that `net.ipv4.ip_forward` is on in the load balancer’s network namespace, and that no stopped task is still listed. `endpoint_mode: dnsrr` avoids the virtual IP.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#test-the-traffic-between-nodes',
   },
   layer: 'networks',
   inProbe: ({ lostAtVirtualIP }) =>

@@ -12,7 +12,7 @@ export const certificateExpiry: Cause = {
     details: ['`doctor` suggests the rotation only while all nodes are ready.'],
     sample: "The swarm's root certificate expires on 2040-01-31. After that, nodes can't connect.",
     fix: 'Run `docker swarm ca --rotate` while all nodes are up. This also changes the join tokens.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'engines',
   inSwarm: findExpiry,

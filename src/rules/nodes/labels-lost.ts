@@ -12,7 +12,7 @@ export const labelsLost: Cause = {
     what: 'Labels belong to a node’s ID, and a machine gets a new ID when it joins again. Services whose constraints need the old labels can’t run there.',
     sample: 'The node node-2 has left the swarm and joined again, so it has lost its labels: disk=ssd.',
     fix: 'Add the labels to the new entry with `docker node update --label-add KEY=VALUE ID`. Then remove the old entry.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'nodes',
   inSwarm: findLostLabels,

@@ -12,7 +12,7 @@ export const managerDown: Cause = {
     what: 'The other managers can’t reach a manager. The swarm accepts changes only while more than half of its managers are reachable.',
     sample: 'The manager node-2 is down.',
     fix: 'Start the manager and its engine, and check that it reaches the other managers on port 2377/tcp. If the machine is gone for good, demote it and remove it from the swarm.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'nodes',
   inSwarm: findDownManagers,

@@ -11,7 +11,7 @@ export const noManager: Cause = {
     what: 'The engine that Swarmscope asked can’t list the swarm. It is a worker, isn’t part of a swarm, or has lost its connection to the swarm.',
     sample: 'This node has no connection to its swarm.',
     fix: 'Name a manager with `--context` or `--host`. If this engine should be a manager, check that the other managers run, and read its log.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'managers',
   inSwarm: findNoManager,

@@ -11,7 +11,7 @@ export const nodeDown: Cause = {
     what: 'The managers no longer get heartbeats from a worker. This is only a note if the node was drained, because it was probably switched off on purpose.',
     sample: 'The node node-2 is down.',
     fix: 'Start the node and its engine, and check that it reaches the managers on port 2377/tcp. If the machine is gone for good, remove it with `docker node rm NODE`.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'nodes',
   inSwarm: findDownWorkers,

@@ -11,7 +11,7 @@ export const nodeReplaced: Cause = {
     what: 'A machine that leaves the swarm and joins it again gets a new node ID. The swarm still lists the old ID as down.',
     sample: 'The node node-2 has joined the swarm again, and its old entry is still in the node list.',
     fix: 'Remove the old entry with `docker node rm ID`.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'nodes',
   inSwarm: findOldEntries,

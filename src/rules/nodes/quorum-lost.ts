@@ -16,7 +16,7 @@ export const quorumLost: Cause = {
     sample:
       "The managers have lost their quorum. Tasks keep running, but the swarm can't replace failed tasks or accept changes.",
     fix: 'Bring managers back until more than half of them reach each other on port 2377/tcp. Only if they are gone for good, back up `/var/lib/docker/swarm` on a remaining manager, and run `docker swarm init --force-new-cluster` there.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'managers',
   inSwarm: findLostQuorum,

@@ -12,7 +12,7 @@ export const swarmLocked: Cause = {
     what: 'The swarm has autolock turned on, so a manager that restarts can’t read its data until you unlock it.',
     sample: 'This manager is locked.',
     fix: 'Run `docker swarm unlock` on that manager, and enter the unlock key.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'managers',
   inSwarm: findLock,

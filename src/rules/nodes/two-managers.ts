@@ -9,7 +9,7 @@ export const twoManagers: Cause = {
     what: 'A swarm needs more than half of its managers. With two managers it needs both, so it fails more often than a swarm with one.',
     sample: 'The swarm has two managers, so it loses its quorum when either one fails.',
     fix: 'Promote a third node with `docker node promote`. A promoted node can control the swarm and holds all its secrets, and tasks that are constrained to workers leave it.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'engines',
   inSwarm: (swarm) =>

@@ -44,7 +44,7 @@ export const noSuitableNode: Cause = {
     ],
     sample: 'A task of shop_web is pending: no node has enough memory.',
     fix: 'Label a node (`docker node update --label-add zone=a NODE`), or lower the service’s reservations.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'scheduling',
   inTasks: findPendingTasks,

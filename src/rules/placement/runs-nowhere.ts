@@ -14,7 +14,7 @@ export const runsNowhere: Cause = {
     what: 'A global service runs one task on each node that meets its placement constraints, but no node meets them.',
     sample: 'The global service shop_web runs nowhere: no node meets its constraints.',
     fix: 'Change the constraints, or label or add a node so that it meets them.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'replicas',
   inTasks: findUnmetConstraints,

@@ -14,7 +14,7 @@ export const proxyStopped: Cause = {
     what: 'A proxy is a standalone container on the manager and on an overlay network, as panels such as Dokploy set it up. The container isn’t running, and the swarm doesn’t restart it. No other proxy runs.',
     sample: "The proxy traefik isn't running, and no other proxy runs. The sites behind it don't answer.",
     fix: 'Start it with `docker start CONTAINER`. If it stops again, read `docker logs CONTAINER`. Remove the container if you no longer need it.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   inReport: findStoppedProxies,
 };

@@ -15,7 +15,7 @@ export const siteFailed: Cause = {
     ],
     sample: 'Requests to https://shop.example.com/ still fail, with 502.',
     fix: 'Read the logs of the site and its proxy. If the application needs more than a minute to start, give it a health check, or raise `--min-uptime`.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#ask-the-site',
   },
 };
 

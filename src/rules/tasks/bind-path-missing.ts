@@ -24,7 +24,7 @@ export const bindPathMissing: Cause = {
     ],
     sample: "The service shop_web has a bind mount of /srv/shop, which doesn't exist on node-2.",
     fix: 'Copy the file or folder to the node, or constrain the service to the nodes that have it. For a file that the service only reads, use a config, which Docker sends to each node that needs it.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'containers',
   inTasks: findMissingPath,

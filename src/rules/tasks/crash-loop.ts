@@ -16,7 +16,7 @@ export const crashLoop: Cause = {
     ],
     sample: 'shop_web keeps crashing: it exited with 1 at least 3 times.',
     fix: 'Read the error with `docker service logs SERVICE`, and correct its cause. Exit code 137 often means that the task exceeded its memory limit.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   isCrash: true,
   layer: 'programs',

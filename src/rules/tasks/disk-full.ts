@@ -13,7 +13,7 @@ export const diskFull: Cause = {
     what: 'A node can’t start containers, and reports "no space left on device".',
     sample: "The containers of shop_web can't start on node-2, because the disk is full.",
     fix: 'Free some disk space on that node. Running `docker system df` there shows how much space Docker uses.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'containers',
   inTasks: findFullDisk,

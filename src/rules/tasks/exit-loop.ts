@@ -29,7 +29,7 @@ export const exitLoop: Cause = {
     sample:
       "shop_web keeps exiting with 0: either its command finishes, or the image's health check fails and Docker stops the task.",
     fix: 'Give a server a command that stays in the foreground. Give periodic work a longer restart delay, and give work that runs once the restart condition `on-failure`. The label `swarmscope.one-shot=true` tells Swarmscope that the tasks are meant to exit.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   isCrash: true,
   layer: 'programs',

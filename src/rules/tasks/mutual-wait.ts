@@ -36,7 +36,7 @@ export const mutualWait: Cause = {
     sample: 'These services wait for each other, and none becomes ready: shop_api, shop_web.',
     fix: 'Let a health check test only its own container, at `127.0.0.1`.',
     example: 'healthcheck:\n  test: curl -f http://localhost/ || exit 1',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   inReport: findMutualWaits,
 };

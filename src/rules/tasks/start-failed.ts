@@ -23,7 +23,7 @@ export const startFailed: Cause = {
     what: 'The engine fails before the container’s process runs. Common causes are a command that doesn’t exist, a host port that is in use, and an image for another platform.',
     sample: "The containers of shop_web can't start on node-2.",
     fix: 'Read the whole error with `docker service ps --no-trunc SERVICE`, and correct its cause.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'containers',
   inTasks: findFailedStart,

@@ -18,7 +18,7 @@ export const startStalled: Cause = {
     what: 'A task has been assigned to a node, but still isn’t running after an unusually long time.',
     sample: 'A task of shop_web has been in the state "preparing" for 20 minutes.',
     fix: 'If the task is "preparing", look in the engine’s log on its node for an image pull or a mount that hangs. If it is "starting", find out why its health check hasn’t passed.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'replicas',
   inTasks: findSlowStart,

@@ -14,7 +14,7 @@ export const taskFailed: Cause = {
     what: 'The process of a task has exited with an error. The service’s task history shows only one such failure so far.',
     sample: 'A task of shop_web exited with 1.',
     fix: 'Read the error with `docker service logs SERVICE`, and correct its cause.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   isCrash: true,
   layer: 'programs',

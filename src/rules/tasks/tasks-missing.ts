@@ -30,7 +30,7 @@ export const tasksMissing: Cause = {
     what: 'A service runs fewer tasks than it should, and the swarm isn’t starting the missing ones. Usually its restart policy allows no further attempt.',
     sample: 'The service shop_web is missing 1 of the tasks that it should have.',
     fix: 'Find out why the tasks stopped, and start new ones with `docker service update --force SERVICE`. If the service should always run, give it the restart condition `any` without `max_attempts`.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'replicas',
   inTasks: findStoppedTasks,

@@ -25,7 +25,7 @@ export const failingHealthCheck: Cause = {
     ],
     sample: 'The health check of shop_web fails, so the engine stops its tasks.',
     fix: 'Read the output of the health check with `docker inspect CONTAINER` on the task’s node. Correct the check, or raise its `start_period` if the application starts slowly.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   isCrash: true,
   layer: 'programs',

@@ -7,7 +7,7 @@ export const probeFailed: Cause = {
     title: 'The probe didn’t finish',
     what: 'The test that you requested with `--probe` has no result, so the traffic between the nodes isn’t checked.',
     fix: 'Correct the error that the finding quotes, and run the probe again.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#test-the-traffic-between-nodes',
   },
 };
 

@@ -15,7 +15,7 @@ export const probeLeftovers: Cause = {
     ],
     sample: 'An earlier network probe has left these objects in the swarm: swarmscope-probe.',
     fix: 'If no probe is running, remove the objects with `docker service rm` and `docker network rm`.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#test-the-traffic-between-nodes',
   },
   inSwarm: findLeftovers,
 };

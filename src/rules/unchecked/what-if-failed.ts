@@ -7,7 +7,7 @@ export const whatIfFailed: Cause = {
     title: 'The swarm couldn’t be copied',
     what: 'The test that you requested with `--what-if` has no result, so the effects of losing a node aren’t checked.',
     fix: 'Correct the error that the finding quotes, and run the command again.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#may-i-reboot-this-node',
   },
 };
 

@@ -25,7 +25,7 @@ export const oldTask: Cause = {
     what: 'A task still runs minutes after its replacement has started. This happens after updates in quick succession, or when a node can’t stop a container. Two versions of the service may then answer.',
     sample: 'An old task of shop_web still runs on node-2 beside its replacement, so both may answer requests.',
     fix: 'Run `docker service update SERVICE` without options. If the swarm has already ordered the task to shut down, stop its container on the node.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'replicas',
   inTasks: findOldTask,

@@ -17,7 +17,7 @@ export const rolledBack: Cause = {
     what: 'The swarm or an operator has undone the last update of a service. The service doesn’t run the version that was deployed last.',
     sample: 'The last update of shop_web was rolled back, so it runs the previous version.',
     fix: 'Find out why the update was undone before you deploy it again. `docker service ps --no-trunc SERVICE` shows the errors of its tasks.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'updates',
   inTasks: findRollback,

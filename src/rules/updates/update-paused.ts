@@ -26,7 +26,7 @@ export const updatePaused: Cause = {
     ],
     sample: 'The update of shop_web is paused, because a new task failed.',
     fix: 'Correct the cause of the failure, and update the service again. If the previous version worked, you can return to it with `docker service rollback SERVICE`.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#problems',
   },
   layer: 'updates',
   inTasks: findPause,

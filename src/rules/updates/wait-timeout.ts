@@ -12,7 +12,7 @@ export const waitTimeout: Cause = {
     ],
     sample: "shop_web isn't ready yet: 1 of 3 tasks run.",
     fix: 'Look at the tasks with `docker service ps SERVICE`. If the service only needs more time, raise `--timeout`.',
-    manual: 'doctor.md#findings',
+    manual: 'doctor.md#wait-for-a-deployment',
   },
 };
 
