@@ -61,7 +61,7 @@ function familySection([family, causes]: [string, readonly Cause[]]): string[] {
 export const causeCodes = (): string[] => [
   'Each message of Swarmscope ends with the code of its cause. This page has the usual fix for each. Prefer the fix in your own report, because it takes your files and your swarm into account. If you have only a symptom, start with [Network troubles](../network-troubles.md).',
   '## How commands use the codes',
-  '[`check`](../check.md) and the editor report mistakes in stack files. The examples on this page are excerpts, and most of them belong inside a service. [Problems](../problems.md) says how to silence a code or accept it.',
+  '[`check`](../check.md) and the editor report mistakes in stack files. The examples on this page are excerpts, and most of them belong inside a service. [The guide](../check.md#silence-a-problem) says how to silence a code or accept it.',
   'A problem of a [plan](../plan.md) has one of three levels:',
   table(
     ['level', 'meaning', 'exit status 1'],

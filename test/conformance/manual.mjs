@@ -93,7 +93,7 @@ function mistakeOf({ command, shown }, { code, output }) {
 /** Gives a page's folder the state that its examples start from. */
 const preparations = {
   'docs/convert.md': ({ cwd }) => fs.rmSync(path.join(cwd, 'stack.yml')),
-  'docs/compare.md': (place) => {
+  'docs/plan.md': (place) => {
     const git = (...args) =>
       execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], place);
     git('init', '-q');

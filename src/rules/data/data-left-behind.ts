@@ -35,6 +35,8 @@ export const dataLeftBehind: Cause = {
     title: 'A new task would start without its data',
     what: 'A new task would not, or might not, get the volume or folder that the service has written to. For example, the task moves to another node, or the volume gets another name. This is only a doubt if Swarmscope can’t tell whether the nodes share the storage.',
     details: [
+      'A service that is scaled up from 0 can start on any node, because Docker has forgotten where it ran. That is harm if several nodes can run it, and a doubt if you now constrain it to one.',
+
       '`doctor` sees such a move only while the old task is still in the history. Before you move the service back, save any data that it has written on the new node.',
     ],
     sample:

@@ -18,6 +18,11 @@ export const localData: Cause = {
     title: 'A service’s data doesn’t move with its task to another node',
     what: 'After a crash, an update or a drain, the swarm may start the new task on another node. There the task finds no data or different data. If a mounted folder is missing, the task doesn’t start.',
     rule: 'Volumes of the driver `local` and mounted folders belong to one node. The swarm never copies them to another node. If you constrain the service to one node, its tasks always find their data. An external volume or a folder such as `/mnt/ssd` may be local or shared, so Swarmscope reports it only as a note.',
+    details: [
+      'Swarmscope guesses a folder’s storage from its path. A path that names a network file system, such as `/mnt/gluster`, is shared. A folder under `/mnt`, `/media` or `/net`, or with `storage`, `share` or `nas` in its path, may be shared, and so may a volume of an unfamiliar driver.',
+      'Caches, logs, configuration files, sockets and system folders don’t count as data. Neither does a source that is named after the node or the task’s ID, or the volume of a Redis with `--save ""`. A server’s data folder always counts, also if a variable such as `DATA_DIR` names it.',
+      'Nothing is reported if only one node can run the service. If nothing suggests that the swarm has a second node, a terminal shows one note for the whole project.',
+    ],
     fix: 'Keep the service on the node that has its data, or use storage that all nodes share: a volume driver, or NFS through `driver_opts`.',
     example:
       'services:\n  db:\n    deploy:\n      placement: {constraints: [node.hostname == swarm-2]}\nvolumes:\n  media:\n    driver_opts: {type: nfs, o: "addr=192.0.2.9,rw", device: ":/media"}',

@@ -19,6 +19,9 @@ export const noVolume: Cause = {
     title: 'The server saves its data, but no volume keeps it',
     what: 'The service loses its data after each update and each crash.',
     rule: 'A swarm never restarts a container. Each new task gets a new container with empty folders.',
+    details: [
+      'A database without a named volume gets a note. It is a warning if the volume is mounted at the wrong path, unless a setting names that path or the server has a configuration file of yours. For example, PostgreSQL 17 and earlier need it at `/var/lib/postgresql/data`, not at `/var/lib/postgresql`.',
+    ],
     fix: 'Mount a named volume at the folder that holds the data, and constrain the service to one node.',
   },
 };

@@ -21,6 +21,8 @@ export const splitData: Cause = {
     what: 'Clients reach a different database server with each connection, so records seem to come and go.',
     rule: 'A swarm starts replicas and balances connections among them. It never copies their data.',
     details: [
+      'This applies to PostgreSQL, MySQL, MariaDB, MongoDB, InfluxDB, and Redis in append-only mode, unless the service’s options, variables or mounted files suggest replication. If the replicas could share a volume on one node, `check` reports `shared-data` instead.',
+
       'Replicas also split a Redis or a message broker that several services share.',
       'If the replicas already run, first back up the data of each task, and merge it. Then constrain the one replica to the node that has the merged data.',
     ],

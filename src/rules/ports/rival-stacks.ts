@@ -9,6 +9,9 @@ export const rivalPorts: Cause = {
   page: {
     title: 'Two stacks publish the same port',
     what: 'Docker refuses the second of them. Nothing in the repository shows that you deploy both, so the plan takes them for alternatives, and tries the second on another port. The clash is a failure if you have a project file, if you name both files, if deploy commands name both, or if one needs an object of the other.',
+    details: [
+      'The clash is also a failure with a swarm, or if it is new since the commit of `--base`. Commands that deploy both files under one name don’t count, because one replaces the other.',
+    ],
     fix: 'If you deploy both, change the ports of one. Otherwise, list the stacks that you deploy in `swarmscope.yml`.',
   },
 };

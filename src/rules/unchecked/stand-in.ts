@@ -10,6 +10,7 @@ export const restsOnExample: Cause = {
     details: [
       'A failure rests on an example if its error mentions the example, or if the failing process reads it. If Docker refuses an example value, the whole deployment is "not checked".',
       'A connection that fails with the example value of an unset variable is "not checked". `--variables` reads values from a file.',
+      'An example comes from a sample such as `.env.example` in the stack’s folder or above it, unless the sample has only a placeholder. Other examples are made up so that they don’t clash with other stacks. An entry of `environment` without a value stays unset, unless a sample has it or the image needs it to start.',
     ],
     fix: 'Provide the real file or variable, or plan against the running swarm with `--context`.',
   },

@@ -12,9 +12,11 @@ export const uncheckedChange: Cause = {
     what: 'A comparison with a commit couldn’t plan a changed file that is a stack, may be one, or is read by one. So nothing is known about the effect of that change.',
     details: [
       'If the stack is known to be deployed, `--fail-on harm` ends with the status 2. A file that only may be a stack is counted in the headline, and stops nothing.',
+      'A change can’t be checked if Docker refuses the stack both before and after it, or refuses an example value. The same holds if the earlier version can’t be read, if Git doesn’t track the stack file, or if the file is a template with loops or conditions.',
+      'A file in a mounted folder isn’t checked if it is hidden, or if the folder is too large to copy. That stops nothing.',
     ],
     fix: 'Take the step that the report names for the file. To pass the change unchecked, add `--accept unchecked-change:STACK`.',
-    manual: 'compare.md',
+    manual: 'plan.md#changes-that-cant-be-checked',
   },
 };
 
