@@ -3,7 +3,7 @@ description: Checks your Docker Swarm stack files or tests their deployment, and
 branding: { icon: check-circle, color: blue }
 inputs:
   command:
-    description: check finds mistakes in the files, and plan tests their deployment on a simulated swarm
+    description: check finds problems in the files, and plan tests their deployment on a simulated swarm
     default: check
   base:
     description: >-
@@ -20,7 +20,7 @@ inputs:
     description: The name of the stack
     default: ""
   fail-on:
-    description: The lowest level of a finding that fails the job. For check, error (the default) or warning. For plan, failure (the default), harm or doubt
+    description: The lowest level of a problem that fails the job. For check, error (the default) or warning. For plan, failure (the default), harm or doubt
     default: ""
   accept:
     description: The problems of plan to accept, one CODE or CODE:SERVICE on each line

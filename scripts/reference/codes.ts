@@ -59,9 +59,9 @@ function familySection([family, causes]: [string, readonly Cause[]]): string[] {
 }
 
 export const causeCodes = (): string[] => [
-  'Each message of Swarmscope ends with the code of its cause. This page has the usual fix for each. Prefer the fix in your own report, because it takes your files and your swarm into account. If you have only a symptom, start with [Network troubles](../network-troubles.md).',
+  'Swarmscope prints each problem with the code of its cause. This page has the usual fix for each. Prefer the fix in your own report, because it takes your files and your swarm into account. If you have only a symptom, start with [Network troubles](../network-troubles.md).',
   '## How commands use the codes',
-  '[`check`](../check.md) and the editor report mistakes in stack files. The examples on this page are excerpts, and most of them belong inside a service. [The guide](../check.md#silence-a-problem) says how to silence a code or accept it.',
+  '[`check`](../check.md) and the editor report problems in stack files. The examples on this page are excerpts, and most of them belong inside a service. [The guide](../check.md#silence-a-problem) says how to silence a code or accept it.',
   'A problem of a [plan](../plan.md) has one of three levels:',
   table(
     ['level', 'meaning', 'exit status 1'],
@@ -78,14 +78,14 @@ export const causeCodes = (): string[] => [
       ],
       [
         'doubt',
-        'The plan couldn’t check a specific part of the change. A setting raises no doubt if a task already runs with it.',
+        'The plan couldn’t check a specific part of the change. A setting that a running task already has isn’t a doubt.',
         'with `--fail-on doubt`, or its short form `--strict`',
       ],
     ],
   ),
-  'A remark never changes the exit status, and `--format json` shows its code. The same holds for a host name or a log server that matches no service, but may exist outside the swarm.',
-  'The code of a [connection](../connections.md) says why it fails, is only partly checked, or is not checked. Most working connections have no code, and neither has a partly checked one whose only open question is the server’s port. In JSON, "partly checked" is `"result": "works"` with `"isPartial": true`.',
-  '[`doctor`](../doctor.md) also notes risks in the settings of running services, and [Limits](../limits.md) has its thresholds. Two conditions hold for every command that it suggests. One that replaces the tasks of a service with local data must keep them on the node that has the data, and adds a constraint if that node is known. One that restarts a manager’s engine must leave the other managers, if there are any, their quorum.',
+  'Some causes only tell you about an effect or a limit of the plan. They never change the exit status, and `--format json` shows their codes. Neither does a host name or a log server change the status if it matches no service but may exist outside the swarm.',
+  'The code of a [connection](../connections.md) says why it fails, is only partly checked, or is not checked. Most working connections have no code. A partly checked one has none either if only the server’s port is unconfirmed. In JSON, "partly checked" is `"result": "works"` with `"isPartial": true`.',
+  '[`doctor`](../doctor.md) also notes risks in the settings of running services, and [Limits](../limits.md) has its thresholds. The commands that it suggests protect your data and your quorum. If a service has local data, `doctor` suggests replacing its tasks only when they stay on the node with the data, and it adds a constraint if it knows that node. If the swarm has several managers, it suggests restarting the engine of one only when the others keep the quorum.',
   '`swarmscope lab trace` and `swarmscope lab dns` name a cause when a request goes wrong in a simulated swarm. A scenario test can expect it with the key `cause`.',
   ...Object.entries(families).flatMap(familySection),
 ];

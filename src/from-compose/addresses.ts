@@ -69,7 +69,14 @@ function aliasExtraHosts(draft: Draft, user: string, { owner, address }: FixedAd
     }
 
     draft.yaml.remove(Object.keys(draft.yaml.get(path) ?? {}).length > 1 ? [...path, key] : path);
-    draft.changes.add(path, say('"{0}" is no longer in "extra_hosts", because it is a name of "{1}".', host, owner));
+    draft.changes.add(
+      path,
+      say(
+        '"{0}" was removed from "extra_hosts", because the swarm’s DNS resolves it to the service "{1}".',
+        host,
+        owner,
+      ),
+    );
     if (host !== owner) draft.changes.add(['services', owner], say('The name "{0}" is an alias.', host));
   }
 }

@@ -56,7 +56,7 @@ export interface Conversion {
   readonly env: Variables;
   readonly changes: readonly Message[];
   readonly losses: readonly Message[];
-  /** What worked under Compose, and keeps the stack from working. */
+  /** The settings that worked under Compose, but keep the stack from working. */
   readonly obstacles: readonly Message[];
   /** The errors and warnings of the result that no step settles. */
   readonly problems: readonly Problem[];

@@ -21,7 +21,7 @@ export interface Step {
   readonly commands: readonly string[];
 }
 
-/** Who may read a file. */
+/** A file's mode, owner and group. */
 export interface FileAccess {
   readonly mode: number;
   readonly uid: number;
@@ -72,11 +72,11 @@ export function findFreeName(stem: string, separator: string, isTaken: (name: st
 }
 
 export class Draft {
-  /** What the stack file says in other words. */
+  /** The settings that the stack file expresses in another way. */
   readonly changes = new Remarks();
-  /** What a swarm can't do. */
+  /** The features that a swarm lacks. */
   readonly losses = new Remarks();
-  /** What breaks the stack, and has no cure that a conversion could choose. */
+  /** The settings that break the stack, and that the conversion can't fix by itself. */
   readonly obstacles = new Remarks();
   readonly steps: Step[] = [];
   /** The variables that the conversion has introduced, each after those that it uses. */

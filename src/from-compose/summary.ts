@@ -11,7 +11,7 @@ import type { Conversion } from './convert';
 export interface TriedConversion extends Omit<Conversion, 'env'> {
   /** The problems that keep the stack from working. `problems` has the others. */
   readonly failures: readonly Problem[];
-  /** What the simulation couldn't decide. */
+  /** The questions that the simulation couldn't answer. */
   readonly doubts: readonly Problem[];
   readonly works: boolean;
 }

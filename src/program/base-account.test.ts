@@ -36,7 +36,7 @@ describe('a change that can’t be checked', () => {
       { 'stack.yml': web('cpus: 1').replace('services', 'service') },
       { 'stack.yml': web('cpus: 1') },
       2,
-      /1 problem is repaired, and 1 older one remains/,
+      /1 problem is fixed, and 1 older one remains/,
     ],
     ['a found template', { 'stack.yml.j2': looping('a') }, { 'stack.yml.j2': looping('b') }, 0, /Render it/],
     [

@@ -119,15 +119,15 @@ describe('plan --base', () => {
       /would work.*1 piece of advice.*shop_db: variable TZ/s,
     ],
     ['an old crash', one(crashing('a')), one(`# Moved\n${crashing('b')}`), /would work.*1 older problem remains/s],
-    ['a repaired crash', one(crashing('a')), one(web()), /1 problem is repaired\..*Repaired:\n.*shop_web/s],
-    ['a repaired port', one(edited('5432', '5433')), one(shop), /1 problem is repaired\..*Repaired:\n.*5433/s],
+    ['a repaired crash', one(crashing('a')), one(web()), /1 problem is fixed\..*Fixed:\n.*shop_web/s],
+    ['a repaired port', one(edited('5432', '5433')), one(shop), /1 problem is fixed\..*Fixed:\n.*5433/s],
     [
       'an old wrong port',
       one(edited('5432', '5433')),
       one(edited('5432', '5433').replace('info', 'debug')),
       /shop_api\. 1 older problem remains/,
     ],
-    ['a repaired refusal', one(web('mem_limit: 64m')), one(web()), /1 problem is repaired\..*mem_limit/s],
+    ['a repaired refusal', one(web('mem_limit: 64m')), one(web()), /1 problem is fixed\..*mem_limit/s],
     [
       'an edited config with a version in its name',
       one(configured.replace('file:', 'name: site-$VERSION, file:'), { 'site.conf': 'a' }),

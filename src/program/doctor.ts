@@ -97,7 +97,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
     // A wait ends at its first error, so without that error nothing shows that the other services are well.
     const { report, idle } = applyGate(withoutIgnored(whole, ignored, { keepsErrors: values.wait }), gate, stack);
     process.stdout.write(print(report));
-    for (const text of idle) printError(`--accept ${text} matches no finding`);
+    for (const text of idle) printError(`--accept ${text} matches no problem`);
 
     if (report.findings.some(({ severity }) => severity === 'error')) return 1;
     if (gate.failOn !== 'failure' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;

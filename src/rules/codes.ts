@@ -57,7 +57,7 @@ export function faultOfCode(word: string): string | undefined {
   if (byCode.has(word)) return undefined;
 
   const meant = closestSpelling(word, allCodes);
-  return `"${word}" isn't a code. ${meant ? `Did you mean "${meant}"?` : 'Each message ends with its code in brackets'}`;
+  return `"${word}" isn't a code. ${meant ? `Did you mean "${meant}"?` : 'A report prints each problem’s code in brackets'}`;
 }
 
 /** In characters. The start of a longer text decides. */

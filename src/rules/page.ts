@@ -4,7 +4,7 @@ import { releasedCodes } from './cause';
 import { causeOf } from './codes';
 import { causes } from './list';
 
-const frame = { rule: 'The rule', fix: 'Solution', code: 'Code: {0}' };
+const frame = { rule: 'The rule', fix: 'Fix', code: 'Code: {0}' };
 
 /** The texts that the editor translates. */
 export const pageTexts: readonly string[] = [

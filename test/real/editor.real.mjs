@@ -150,8 +150,8 @@ async function applyRepair(swarm, workbench) {
   await workbench.rowAction('Services', /^caller\s*can't reach store/, 'Ask DNS');
   const panel = await workbench.webview('#name');
   // While the map is testing again, the button has another label for the same repair.
-  await panel.getByRole('button', { name: /^(?:Repair calls_caller → store|Connect calls_store)/ }).click();
-  await workbench.pick('Choose a repair', 'Add calls_store to the network calls_front');
+  await panel.getByRole('button', { name: /^(?:Fix calls_caller → store|Connect calls_store)/ }).click();
+  await workbench.pick('Choose a fix', 'Add calls_store to the network calls_front');
   assert.match(await workbench.dialogText('Add calls_store'), /calls_store gets the alias store on the network/);
   await workbench.shot('repair');
   await workbench.dialog('Add calls_store', 'Update');

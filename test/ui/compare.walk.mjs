@@ -37,7 +37,7 @@ export default async function walk(workbench, step) {
 
     const page = await pageWith('with the last commit');
     assert.match(await page.locator('.verdict').innerText(), /data stays behind/);
-    assert.match(await page.locator('main').innerText(), /data-left-behind.*Repaired.*5433/s);
+    assert.match(await page.locator('main').innerText(), /data-left-behind.*Fixed.*5433/s);
     assert.doesNotMatch(await page.locator('nav').innerText(), /Deploy/);
     assert.deepEqual(await workbench.accessibility('body', page), []);
     await workbench.shot('last-commit');

@@ -72,8 +72,8 @@ export default async function walk(workbench, step) {
     assert.ok(2 * drawing + 1 >= (await topology.evaluate(() => innerHeight)), `the drawing has ${drawing} pixels`);
     assert.ok(button <= page, 'the button is out of view');
 
-    await panel.getByRole('button', { name: 'Repair demo_go-demo → go-demo-db…' }).click();
-    await workbench.pick('Choose a repair', 'Add demo_go-demo-db to the network demo_go-demo');
+    await panel.getByRole('button', { name: 'Fix demo_go-demo → go-demo-db…' }).click();
+    await workbench.pick('Choose a fix', 'Add demo_go-demo-db to the network demo_go-demo');
     await panel.locator('#summary.good', { hasText: 'go-demo-db resolves to' }).waitFor();
     await arrow(toDatabase, 'works').waitFor();
     await workbench.shot('dns-repaired');

@@ -106,10 +106,10 @@ export default async function walk(workbench, step) {
     await workbench.terminalType('docker service create -d --name site -e URL=redis://cache:6379 nginx');
     await workbench.terminalType('docker service create -d --name docs -p 8080:81 nginx');
 
-    await workbench.rowMenu('Services', /^site\s*can't reach cache/, 'Repair Connection…');
-    await workbench.question('Choose a repair');
+    await workbench.rowMenu('Services', /^site\s*can't reach cache/, 'Fix Connection…');
+    await workbench.question('Choose a fix');
     await workbench.shot('row');
-    await workbench.pick('Choose a repair', /Add cache to a new network cache-net/);
+    await workbench.pick('Choose a fix', /Add cache to a new network cache-net/);
 
     await workbench.runCommand('View: Toggle Panel Visibility');
     await workbench.runCommand('Swarmscope: Show Map');
@@ -128,8 +128,8 @@ export default async function walk(workbench, step) {
     await workbench.terminalType('docker service rm cache site docs; docker network create -d overlay edge');
     await workbench.terminalType('docker stack deploy -d -c shop.stack.yml shop');
 
-    await workbench.rowMenu('Services', /^web\s*can't reach cache/, 'Repair Connection…');
-    await workbench.pick('Choose a repair', /Add shop_web to the network shop_back/);
+    await workbench.rowMenu('Services', /^web\s*can't reach cache/, 'Fix Connection…');
+    await workbench.pick('Choose a fix', /Add shop_web to the network shop_back/);
     await page.locator('.view-line', { hasText: /\[edge,\sdefault,\sback\]/ }).waitFor();
     await workbench.notification('Deploy the stack');
     await workbench.runCommand('File: Revert File');
@@ -149,8 +149,8 @@ export default async function walk(workbench, step) {
     try {
       run('docker service create -d --name wiki -p 8080:81 nginx');
       await connect(workbench, socket);
-      await workbench.rowMenu('Services', /^wiki\s*port 8080 fails/, 'Repair Connection…');
-      await workbench.pick('Choose a repair', /Change the port 81 to 80 in wiki/);
+      await workbench.rowMenu('Services', /^wiki\s*port 8080 fails/, 'Fix Connection…');
+      await workbench.pick('Choose a fix', /Change the port 81 to 80 in wiki/);
       await workbench.dialogText('Change the port 81 to 80 in wiki?');
       await workbench.shot('real');
       assert.equal(target(), '81');

@@ -66,11 +66,11 @@ export default async function walk(workbench, step) {
   });
 
   await step('only the failing rows offer the repair', async () => {
-    assert.ok((await workbench.menuOf('Services', /^storefront/)).includes('Repair Connection…'));
+    assert.ok((await workbench.menuOf('Services', /^storefront/)).includes('Fix Connection…'));
     assert.deepEqual(await workbench.menuOf('Services', /^api:80/), ['Ask DNS…']);
 
-    await workbench.rowAction('Services', brokenRow, 'Repair Connection');
-    await workbench.question('Choose a repair');
+    await workbench.rowAction('Services', brokenRow, 'Fix Connection');
+    await workbench.question('Choose a fix');
     await workbench.shot('repair');
     await workbench.press('Escape');
   });

@@ -30,7 +30,7 @@ export function dailyAliases(): DailyAlias[] {
   return [
     alias('drls', t('Lists the services'), 'docker service ls'),
     alias('drps SERVICE', t('Lists the current tasks of a service'), 'docker service ps -f desired-state=running "$@"'),
-    alias('drfailed SERVICE', t('Lists failed tasks with their full error messages'), `${failures} "$@" | grep .`, {
+    alias('drfailed SERVICE', t('Lists failed tasks with their full errors'), `${failures} "$@" | grep .`, {
       powershell: `${failures} @args | Where-Object { $_ }`,
     }),
     alias('drlogs SERVICE', t('Follows the logs of a service'), 'docker service logs --follow --tail 50 "$@"'),

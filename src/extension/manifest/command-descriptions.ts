@@ -36,8 +36,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     createNetwork: 'Creates an overlay network.',
     removeNetwork: 'Removes a network that no service uses.',
     askDns: 'Opens the DNS panel, which looks up a name from a container and explains the answer.',
-    repairConnection:
-      'Makes the edit that repairs a service’s failing connection, once a copy has shown that it works.',
+    repairConnection: 'Makes the edit that fixes a service’s failing connection, once a copy has shown that it works.',
     sendHttp: 'Sends a simulated HTTP request, and shows the response.',
     showNetworkDb: 'Shows the names and addresses that one node has learned through gossip.',
     compareNodes: 'Shows whether the nodes agree about the names and addresses of tasks.',

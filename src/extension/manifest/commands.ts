@@ -115,7 +115,7 @@ export const commands = {
   planStack: { title: ['Plan Stack', '预演堆栈'], icon: 'checklist' },
   showConnections: { title: ['Show Map', '显示连接图'], icon: 'map', key: 'g' },
   previewConnections: { title: ['Preview Map', '预览连接图'], icon: 'open-preview', palette: false },
-  repairConnection: { title: ['Repair Connection…', '修复连接…'], icon: 'wrench', palette: false },
+  repairConnection: { title: ['Fix Connection…', '修复连接…'], icon: 'wrench', palette: false },
   convertComposeFile: {
     title: ['Convert a Compose File to a Stack', '将 Compose 文件转换为堆栈'],
     icon: 'arrow-swap',

@@ -103,9 +103,9 @@ const steps: Readonly<Record<string, Step>> = {
     done: onCommand('healAll'),
   },
   connection: {
-    title: ['Break a connection, and repair it', '中断并修复连接'],
+    title: ['Break a connection, and fix it', '中断并修复连接'],
     description: [
-      'Update ``web``, and untick ``shop`` under Networks. The arrow on the map turns red, because the two services share no network. The button below it repairs that.',
+      'Update ``web``, and untick ``shop`` under Networks. The arrow on the map turns red, because the two services share no network. The button below it fixes that.',
       '更新 ``web``，在“网络”中取消勾选 ``shop``。连接图中的箭头会变红，因为两个服务没有共同的网络。下方的按钮可以修复它。',
     ],
     buttons: [{ label: ['Update Service', '更新服务'], command: 'updateService' }, showMap],

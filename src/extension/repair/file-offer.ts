@@ -56,7 +56,7 @@ async function textEditOf(change: FileChange, beside: vscode.Uri) {
   const difference = differenceOf(change, document.getText());
   if (!difference) {
     const name = vscode.workspace.asRelativePath(uri);
-    throw new Error(t('{0} has changed since the repair was tested, so nothing was edited. Try again.', name));
+    throw new Error(t('{0} has changed since the fix was tested, so nothing was edited. Try again.', name));
   }
 
   const range = new vscode.Range(document.positionAt(difference.start), document.positionAt(difference.end));

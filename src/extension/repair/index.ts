@@ -15,7 +15,7 @@ import { repairFinders } from './finder';
 /** Each connection of a service costs a few trials. */
 const mostConnections = 5;
 
-/** Registers *Repair Connection*, which takes `{ connection }` or the row of a connection or a service. */
+/** Registers *Fix Connection*, which takes `{ connection }` or the row of a connection or a service. */
 export function registerRepair(app: App, documents: StackDocuments): void {
   const find: FindRepair = async (connection, signal) => {
     const { findLiveRepair } = await import('./live-offer');
@@ -35,7 +35,7 @@ async function repairConnection(app: App, find: FindRepair, argument: unknown): 
   const [first] = connections;
   if (!first) throw new Error(t('The swarm no longer has this broken connection.'));
 
-  const progress = { title: t('Trying repairs on a copy of the swarm'), cancellable: true, delay: 500 };
+  const progress = { title: t('Trying fixes on a copy of the swarm'), cancellable: true, delay: 500 };
   const offers = await notifyProgress(progress, (_, signal) =>
     findAll(find, connections, signal).catch((error: unknown) => {
       if (!signal.aborted) throw error;
@@ -45,15 +45,12 @@ async function repairConnection(app: App, find: FindRepair, argument: unknown): 
 
   if (offers.length === 0) {
     const fix = first.fix ? formatMessage(first.fix, t) : '';
-    void notify(
-      'information',
-      `${t('Swarmscope found no edit that repairs this connection on a copy.')} ${fix}`.trim(),
-    );
+    void notify('information', `${t('Swarmscope found no edit that fixes this connection on a copy.')} ${fix}`.trim());
     return;
   }
 
   const items = offers.map((offer) => ({ label: offer.title, detail: offer.note, offer }));
-  const picked = await vscode.window.showQuickPick(items, { title: t('Choose a repair') });
+  const picked = await vscode.window.showQuickPick(items, { title: t('Choose a fix') });
   await picked?.offer.apply();
 }
 

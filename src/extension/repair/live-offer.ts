@@ -50,10 +50,7 @@ async function searchFiles(app: App, documents: StackDocuments, connection: Trie
   const offer = fileOffer(repair, file);
   const apply = async () => {
     await offer.apply();
-    void notify(
-      'information',
-      t('The edit isn’t saved or deployed yet. Deploy the stack to repair the running service.'),
-    );
+    void notify('information', t('The edit isn’t saved or deployed yet. Deploy the stack to fix the running service.'));
   };
   return { isInFiles, offer: { ...offer, apply } };
 }

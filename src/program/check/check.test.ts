@@ -203,7 +203,7 @@ describe('swarmscope check', () => {
     const [run] = JSON.parse(out).runs;
     expect(run.results[0]).toMatchObject({ ruleId: 'dnsrr-ingress-port', level: 'error' });
     expect(run.results[0].locations[0].physicalLocation.region).toMatchObject({ startLine: 5, startColumn: 29 });
-    expect(run.tool.driver.rules[0].help.markdown).toContain('## Solution');
+    expect(run.tool.driver.rules[0].help.markdown).toContain('## Fix');
   });
 
   it('check throws a usage error for an unknown format', async () => {

@@ -9,6 +9,6 @@ export function readIgnoredCodes(lists: readonly string[] = []): string[] {
   const unknown = codes.find((code) => !allCodes.includes(code));
   if (unknown === undefined) return codes;
 
-  const advice = didYouMean(unknown, allCodes) || '. Each message ends with its code in brackets';
+  const advice = didYouMean(unknown, allCodes) || '. A report prints each problem’s code in brackets';
   throw new UsageError(`--ignore: '${unknown}' isn't a code${advice}`);
 }

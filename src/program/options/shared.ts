@@ -35,7 +35,7 @@ export const images = {
 export const showValues = { group: 'output', text: 'Show values that may be credentials' } as const;
 export const showOutsideValues = {
   group: 'output',
-  text: 'Quote the files that the stack names outside its repository',
+  text: 'Let the report quote files that the stack reads from outside its repository',
 } as const;
 export const output = {
   group: 'output',
@@ -48,7 +48,7 @@ export const ignore = {
   group: 'output',
   value: 'CODE',
   isRepeatable: true,
-  text: 'Leave out the findings with this code, or with another code of the same cause',
+  text: 'Leave out the problems with this code, or with another code of the same cause',
 } as const;
 
 export const oneStack = {
@@ -117,7 +117,7 @@ export const pullRequest = {
     group: 'stacks',
     value: 'LINES',
     isRepeatable: true,
-    text: "The arguments that one pattern has matched. If one is a stack, those that aren't are skipped",
+    text: "Files that one glob pattern matched, one on each line. If any is a stack file, the others that aren't are skipped",
   },
 } as const;
 

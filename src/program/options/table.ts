@@ -57,7 +57,7 @@ export const commands = {
       journal: { group: 'files', value: 'FILE', text: 'Save the swarm in this file, and restore it from there' },
       undo: {
         group: 'files',
-        text: 'Open the saved swarm without its last change, or without the request that keeps it from opening',
+        text: 'Open the saved swarm without its last change. If a saved request keeps it from opening, leave that one out',
       },
       sync: { group: 'files', text: 'Write each journal line to disk before answering its request' },
       'log-level': {
@@ -181,7 +181,7 @@ export const commands = {
   },
 
   check: {
-    summary: 'Find mistakes in stack files before you deploy them',
+    summary: 'Find problems in stack files before you deploy them',
     synopsis: '[OPTIONS] [FOLDER | STACK.yml...]',
     examples: {
       '': 'Check the stacks of the current folder',
@@ -200,7 +200,7 @@ export const commands = {
       ignore: shared.ignore,
       notes: {
         group: 'output',
-        text: 'Print every note and warning. Without this option, a terminal counts notes, and folds the warnings of one cause',
+        text: 'Print every note and warning. By default, output to a terminal only counts the notes, and groups the warnings by cause',
       },
       fix: { group: 'fixes', text: 'Apply the safe fixes to the files, and report what remains' },
       'unsafe-fixes': {
@@ -211,7 +211,7 @@ export const commands = {
     },
     notes: [
       'Without an argument, it checks the stacks in the current folder. Each STACK.yml is a separate stack, and - is the standard input. An override file is checked with the base file beside it. Options override the nearest swarmscope.yml.',
-      "The comment '# swarmscope-ignore-line CODE' silences one place, and '# swarmscope-ignore CODE' its whole file. 'swarmscope explain CODE' says more about a finding.",
+      "The comment '# swarmscope-ignore-line CODE' silences one place, and '# swarmscope-ignore CODE' its whole file. 'swarmscope explain CODE' says more about a problem.",
       "--cluster takes a file from 'swarmscope snapshot', or one that you write with the sections nodes, services, networks, secrets and configs.",
       "The exit status is 1 if a file has an error, and 2 if a file can't be read or a folder has no stack.",
     ],
@@ -266,7 +266,7 @@ export const commands = {
       format: shared.format('json'),
     },
     notes: [
-      "It reads each image's manifest and configuration with your Docker logins, and downloads no layer. The images file gets the facts and digests without credentials, so you can commit it, and later plans need no network. A project without an images file gets one, which swarmscope.yml then names.",
+      "It reads each image's manifest and configuration with your Docker logins, and downloads no layer. It writes the facts and digests to the images file, without credentials. You can commit that file, and later plans need no network. If the project has no images file, the command creates one, which swarmscope.yml then names.",
       "The exit status is 1 if an image wasn't read, and 2 if a file can't be read or written. After Ctrl-C, the images that were read are recorded.",
     ],
   },
@@ -282,7 +282,7 @@ export const commands = {
     takes: 'code',
     options: { format: shared.format('json', 'markdown') },
     notes: [
-      'Without CODE, it lists all codes. A symptom in its place, such as 502, gets its usual causes, and a pasted error gets the cause that prints it.',
+      'Without CODE, it lists all codes. Instead of a code, you can pass a symptom such as 502 to list its usual causes, or paste an error to find its cause.',
     ],
   },
 
@@ -401,7 +401,7 @@ export const commands = {
       format: shared.format('json', 'markdown'),
       verbose: {
         group: 'output',
-        text: 'Also show the steps of each rollout, and all that the plan of a folder only counts',
+        text: 'Also show the steps of each rollout, and the details that the plan of a folder leaves out',
       },
       'fail-on': shared.failOn,
       accept: {
@@ -476,7 +476,7 @@ export const commands = {
         group: 'wait',
         value: 'URL',
         isRepeatable: true,
-        text: 'Ask this site once a second during the wait, and fail if it stays down',
+        text: 'Request this URL once a second during the wait, and fail if it stays down',
       },
       'min-uptime': {
         group: 'wait',
@@ -511,7 +511,7 @@ export const commands = {
       yes: { group: 'probe', short: 'y', text: 'Start the probe without asking' },
     },
     notes: [
-      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update is an error, and so is a service that has not started when the timeout expires. With --wait, --ignore can't hide an error. When the tasks are steady, the wait examines the stack's connections, data and logs. What it finds changes the status only with --fail-on harm. Give a service the label swarmscope.one-shot=true to wait until it has completed, or =false to wait only until it runs.",
+      "The exit status is 0 without errors, 1 with errors, and 2 if the swarm can't be read or the snapshot or stack can't be found. With --wait, a paused or rolled back update is an error, and so is a service that has not started when the timeout expires. With --wait, --ignore can't hide an error. When the tasks are steady, the wait examines the stack's connections, data and logs. These problems change the status only with --fail-on harm. Give a service the label swarmscope.one-shot=true to wait until it has completed, or =false to wait only until it runs.",
     ],
   },
 

@@ -65,7 +65,7 @@ export const concurrentUpdate: Cause = {
   errorTexts: [/update out of sequence/i],
   page: {
     title: 'The object has changed meanwhile',
-    what: 'An update names the version that it was made from. Another client or the swarm itself has written a newer one since.',
+    what: 'Docker accepts an update only if the object hasn’t changed since the client read it. Another client or the swarm itself changed it in between.',
     fix: 'Run the command again. Don’t let two jobs deploy the same stack at once.',
   },
 };
@@ -87,7 +87,7 @@ export const nothingToRollBack: Cause = {
   errorTexts: [/does not have a previous spec/i],
   page: {
     title: 'A service has no earlier version',
-    what: 'Docker keeps only the spec from before the latest update. A new service has none, and an automatic rollback uses it up.',
+    what: 'Docker keeps only the spec from before the latest update. A new service has none, and Docker discards it after an automatic rollback.',
     fix: 'Deploy or update the service with the settings that you want.',
   },
 };

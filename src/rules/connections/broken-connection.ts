@@ -9,11 +9,11 @@ export const brokenConnection: Cause = {
     title: 'A declared connection fails',
     what: 'A host name in a service’s settings, a route of a proxy or a published port doesn’t work on a copy of the swarm.',
     details: [
-      'In a plan, it is harm if the connection is new, or didn’t fail before.',
-      'In a log, only a refused login counts during the server’s first minute. If a client still complains then, `doctor --wait` keeps waiting.',
+      'A plan gives it the level harm only if the connection is new, or didn’t fail before.',
+      'During a server’s first minute, `doctor` ignores the errors that its clients log, except for a refused login. While a client logs such errors, `doctor --wait` keeps waiting.',
     ],
     sample: 'shop_web → db:5432 fails. They share no network.',
-    fix: 'Follow the fix in the finding. Usually you have to correct a name or a port, or attach both services to the same network.',
+    fix: 'Use the fix that the report gives. Usually you have to correct a name or a port, or attach both services to the same network.',
     manual: 'doctor.md#problems',
   },
 };

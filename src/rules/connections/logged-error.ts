@@ -6,7 +6,9 @@ export const loggedError: Cause = {
   page: {
     title: 'A client keeps logging an error about its server',
     what: 'A running task repeats an error that names the host or the address of a server in its settings, or the name of another service.',
-    details: ['The error has ended when the client logs a success, or when its next repetition is overdue.'],
-    fix: 'Correct the error that the message quotes.',
+    details: [
+      'Swarmscope stops reporting the error when the client logs a success, or when the error doesn’t return after its usual interval.',
+    ],
+    fix: 'Correct the error that the report quotes.',
   },
 };

@@ -6,7 +6,7 @@ export const noWayOut: Cause = {
   page: {
     title: 'A service can’t reach a host outside the swarm',
     what: 'The service names an outside host, but all its networks are internal, so it has no gateway.',
-    details: ['For a host outside the swarm, Swarmscope tests nothing else.'],
+    details: ['Swarmscope checks only that the service has a gateway, and never contacts the outside host.'],
     fix: 'Attach the service to a network that isn’t internal.',
   },
 };

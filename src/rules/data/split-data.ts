@@ -23,7 +23,7 @@ export const splitData: Cause = {
     details: [
       'This applies to PostgreSQL, MySQL, MariaDB, MongoDB, InfluxDB, and Redis in append-only mode, unless the service’s options, variables or mounted files suggest replication. If the replicas could share a volume on one node, `check` reports `shared-data` instead.',
 
-      'Replicas also split a Redis or a message broker that several services share.',
+      'The same happens if several services share a Redis or a message broker that has several replicas.',
       'If the replicas already run, first back up the data of each task, and merge it. Then constrain the one replica to the node that has the merged data.',
     ],
     sample:

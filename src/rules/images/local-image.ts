@@ -26,7 +26,7 @@ export const localImage: Cause = {
     title: 'The image exists only on the node that built it',
     what: 'Nodes without the image reject the tasks with "No such image". A global service never runs on those nodes, and all replicas of a replicated service end up on the node that has the image.',
     rule: 'A swarm doesn’t copy images between nodes. If an image name has no slash, each node looks for the image among the official images of Docker Hub.',
-    details: ['A plan has this doubt if one node has the image, but its registry doesn’t.'],
+    details: ['A plan reports this if one node has the image, but the registry doesn’t.'],
     fix: 'Push the image to a registry, and use the image’s full name in that registry. Or load the image on each node, or keep the service on the node that has the image.',
     example: 'image: registry.example.com/agent:1.0',
   },

@@ -14,7 +14,9 @@ export const loginNotSent: Cause = {
   page: {
     title: 'The nodes don’t get your registry login',
     what: 'You are logged in to the image’s registry, but a deployment doesn’t pass your login to the nodes by default.',
-    details: ['Without the login, the service of a private image also loses its digest, so its tasks are replaced.'],
+    details: [
+      'Without the login, Docker also can’t look up the digest of a private image. The service loses its digest, so Docker replaces its tasks.',
+    ],
     fix: 'If the image is private, deploy with `--with-registry-auth`.',
   },
   onCopy: findUnsentLogins,

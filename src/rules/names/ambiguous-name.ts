@@ -32,7 +32,7 @@ export const ambiguousName: Cause = {
     what: 'When two services share a name, each request reaches one of them at random. This happens when several stacks share a network and each has a `db` or an `app` on it.',
     rule: 'Each service has its short name on all of its networks, including networks of other stacks. The full name, `STACK_SERVICE`, is unique.',
     details: [
-      'An alias counts like a short name. `doctor` gives only a note while no service on that network uses the name.',
+      'Two services can also share an alias. `doctor` gives only a note as long as no service on that network connects to the name.',
     ],
     sample: 'Several services have the name db on the network edge: blog_db, shop_db. A client may reach any of them.',
     fix: 'Use the service’s full name, or take services off the shared network if other stacks don’t need them. If a server refuses underscores in host names, as Tomcat and Django do, give its service a unique alias instead.',

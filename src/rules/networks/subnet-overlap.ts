@@ -17,7 +17,7 @@ export const subnetOverlap: Cause = {
   inFiles: checkOverlaps,
   page: {
     title: 'The subnets of two networks overlap',
-    what: 'The engine creates the network, but can’t assign any addresses in it. Tasks on this network stay in the state "new", without an error message.',
+    what: 'The engine creates the network, but can’t assign any addresses in it. Tasks on this network stay in the state "new", without an error.',
     rule: 'Subnets of a swarm must not overlap. The first network, `ingress`, has 10.0.0.0/24 unless `docker swarm init` sets another pool. Networks without a subnet get the next free subnets of the pool.',
     details: [
       'If the subnet overlaps a local network of one node, that node rejects the tasks with the error "Pool overlaps". Create one of the two networks again with another subnet.',

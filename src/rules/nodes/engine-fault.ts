@@ -26,7 +26,7 @@ export const engineFault: Cause = {
   page: {
     title: 'An engine has a known bug',
     what: 'A node runs a version of Docker that has a known bug, which affects this swarm.',
-    fix: 'Follow the finding, which names the bug and the way to avoid it.',
+    fix: 'Follow the report, which names the bug and the way to avoid it.',
     manual: 'upgrade-29.md#engines-with-known-faults',
   },
   layer: 'engines',

@@ -36,7 +36,7 @@ export const noSuitableNode: Cause = {
   inFiles: checkNodes,
   page: {
     title: 'No node of this swarm can run the service',
-    what: 'The engine creates the service, but its tasks stay pending until a suitable node is available. Swarmscope’s message in the stack file says why each node is unsuitable.',
+    what: 'The engine creates the service, but its tasks stay pending until a suitable node is available. Swarmscope says why each node is unsuitable.',
     rule: 'A node must be active and ready, satisfy all constraints, and have enough free CPUs and memory.',
     details: [
       'In a running swarm, `doctor` names the requirement that no available node meets, such as a constraint, a reservation or a host port.',

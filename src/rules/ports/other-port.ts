@@ -9,8 +9,8 @@ export const otherPort: Cause = {
     title: 'A port no longer matches its server',
     what: 'A connection used a port on which its server listens. After the change, the server’s image or its `PORT` variable names another port.',
     details: [
-      'If nothing confirmed the old port, it is only a doubt that the server’s `EXPOSE`, `PORT` variable or health check names another one. So is a connection inside the swarm that uses the port which the server has on the nodes.',
+      'The level is only doubt if nothing showed that the server listened on the old port, and its `EXPOSE`, `PORT` variable or health check names another one. It is also doubt if a service connects to the server’s published port instead of its container port.',
     ],
-    fix: 'Use the port that the message names. If the image’s `EXPOSE` is outdated, correct it, or add `--accept other-port:SERVICE`.',
+    fix: 'Use the port that the report names. If the image’s `EXPOSE` is outdated, correct it, or add `--accept other-port:SERVICE`.',
   },
 };

@@ -26,7 +26,7 @@ export const portNotServed: Cause = {
     what: 'The name resolves, but the service refuses the connection.',
     rule: 'Services reach each other on the port of the container. In `8080:80`, port 8080 is only for connections from outside.',
     details: [
-      'A log line such as "Listening on port 3000" contradicts a port only if the task’s whole log was read, and neither the service’s settings nor its image name that port.',
+      'If the server logs "Listening on port 3000", a connection to another port may still work. Swarmscope says that it fails only if it has read the task’s whole log, and neither the server’s settings nor its image name the connection’s port.',
     ],
     fix: 'Use the container port, which is the number after the colon.',
   },

@@ -8,7 +8,7 @@ export const rivalPorts: Cause = {
   level: 'doubt',
   page: {
     title: 'Two stacks publish the same port',
-    what: 'Docker refuses the second of them. Nothing in the repository shows that you deploy both, so the plan takes them for alternatives, and tries the second on another port. The clash is a failure if you have a project file, if you name both files, if deploy commands name both, or if one needs an object of the other.',
+    what: 'Docker refuses the second of them. Nothing in the repository shows that you deploy both, so the plan assumes that you choose one, and tests the second on another port. The conflict is a failure if you evidently deploy both: you have a project file, you pass both files, the repository has deploy commands for both, or one stack needs an object that the other creates.',
     details: [
       'The clash is also a failure with a swarm, or if it is new since the commit of `--base`. Commands that deploy both files under one name don’t count, because one replaces the other.',
     ],

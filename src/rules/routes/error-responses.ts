@@ -5,11 +5,11 @@ export const errorResponses: Cause = {
   connectionResult: 'fails',
   page: {
     title: 'A route answers its visitors with errors',
-    what: 'The proxy’s access log has a 5xx status for the last five or more requests of a route or of one of its tasks, or for a share of them that doesn’t end. Only requests since the start of its tasks and of the servers behind them count.',
+    what: 'The proxy’s access log shows that the last five or more requests to a route, or to one of its tasks, got a 5xx status, or that some of the requests keep getting one. Swarmscope reads only the requests since the route’s tasks and the servers behind them started.',
     details: [
-      'The first 30 seconds after a change decide nothing. With 502, 503 or 504, `doctor --wait` gives the server a minute to start.',
-      'A share counts from 10% for 502, 503 and 504, and from 40% for all 5xx, until 20 requests in a row work. The proxy’s own answers, such as its redirects and the 503 of a rate limit in nginx, don’t count.',
-      'The default format of nginx has no host name, so a request counts only if its path leads to the same servers in all sites. A log of Traefik that leaves out the successes is ignored.',
+      'Errors in the first 30 seconds after a change aren’t enough to fail a route. With 502, 503 or 504, `doctor --wait` gives the server a minute to start.',
+      'If only some requests fail, Swarmscope reports the route when at least 10% get 502, 503 or 504, or at least 40% get any 5xx status. It stops after 20 successful requests in a row. It ignores the answers that the proxy gives itself, such as redirects and the 503 of a rate limit in nginx.',
+      'nginx’s default log format has no host name, so Swarmscope uses a request only if its path leads to the same servers in all sites. It ignores a Traefik log that leaves out successful requests.',
     ],
     fix: 'Correct the error that the service logs, or roll it back.',
   },

@@ -5,7 +5,7 @@ export const proxyError: Cause = {
   connectionResult: 'fails',
   page: {
     title: 'A proxy ignores or refuses a route',
-    what: 'The proxy doesn’t serve the route. The route has a mistake or isn’t enabled, or the proxy doesn’t read the labels of its service.',
-    fix: 'Correct the label or the setting that the message names.',
+    what: 'The proxy doesn’t serve the route. The route is invalid or isn’t enabled, or the proxy doesn’t read the labels of its service.',
+    fix: 'Correct the label or the setting that the report names.',
   },
 };

@@ -12,10 +12,10 @@ export const severalOrderers: Cause = {
   whileRunning: 'harms-requests',
   inFiles: checkCertificateOrders,
   page: {
-    title: 'Several tasks of Traefik order certificates',
-    what: 'Orders fail at random, and browsers see Traefik’s default certificate. Repeated orders reach the limits of Let’s Encrypt.',
-    rule: 'Each task keeps its challenges in memory and orders its own certificates, even if the tasks share `acme.json`. The authority’s request may reach any task.',
-    fix: 'Run one task of Traefik. If you need several, let another program order the certificates, and give them to Traefik as files.',
+    title: 'Several tasks of Traefik request certificates',
+    what: 'Certificate requests fail at random, and browsers see Traefik’s default certificate. Repeated requests reach the rate limits of Let’s Encrypt.',
+    rule: 'Each task keeps its challenges in memory and requests its own certificates, even if the tasks share `acme.json`. When the certificate authority verifies a challenge, it may reach any of the tasks.',
+    fix: 'Run one task of Traefik. If you need several, let another program request the certificates, and give them to Traefik as files.',
     example: 'deploy:\n  replicas: 1',
   },
 };

@@ -8,10 +8,10 @@ export const siteFailed: Cause = {
   code: 'site-failed',
   page: {
     title: 'A site doesn’t answer after a deployment',
-    what: 'At the end of `doctor --wait`, an address of `--url` still gives no answer, a 5xx status or 404.',
+    what: 'At the end of `doctor --wait`, a site that you passed with `--url` still doesn’t answer, or answers with 404 or a 5xx status.',
     details: [
-      'A site fails if two of its last four requests failed, and one of the last two. It also fails if failures have kept returning since the tasks became steady, as when one of its replicas is broken. Twelve good answers in a row end that.',
-      'The wait follows a redirect to the same host. The proxy itself may send any other redirect, ask for a login or answer `/ping`, so the report lists those under "Not checked". A certificate that Node doesn’t trust is no answer: name your own authority in `NODE_EXTRA_CA_CERTS`.',
+      'A site fails if at least two of the last four requests failed, including one of the last two. It also fails if requests have failed again and again since the tasks became steady, for example because one replica is broken. After twelve successful requests in a row, the earlier failures no longer count.',
+      '`doctor` follows redirects to the same host. A redirect to another host, a login prompt or an answer to `/ping` may come from the proxy instead of your application, so the report lists such a site under "Not checked". A request fails if Node.js doesn’t trust the site’s certificate. If you have your own certificate authority, set `NODE_EXTRA_CA_CERTS` to its certificate file.',
     ],
     sample: 'Requests to https://shop.example.com/ still fail, with 502.',
     fix: 'Read the logs of the site and its proxy. If the application needs more than a minute to start, give it a health check, or raise `--min-uptime`.',

@@ -16,7 +16,7 @@ export const unknownTraefikName: Cause = {
   page: {
     title: 'Traefik doesn’t have this middleware, service or resolver',
     what: 'The route answers 404. With a wrong resolver, browsers get Traefik’s default certificate.',
-    rule: 'The labels of any service can define a middleware or a service, so only a name that is close to a known one is reported. Resolvers come from Traefik’s own settings.',
+    rule: 'Any service in the swarm can define a middleware or a Traefik service in its labels, so Swarmscope reports a name only if it looks like a misspelling of a known one. Resolvers come from Traefik’s own settings.',
     fix: 'Correct the name, or define it.',
     example:
       'deploy:\n  labels:\n    - traefik.http.middlewares.gzip.compress=true\n    - traefik.http.routers.shop.middlewares=gzip',

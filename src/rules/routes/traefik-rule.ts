@@ -26,7 +26,7 @@ export const badTraefikRule: Cause = {
   page: {
     title: 'Traefik refuses a router’s rule, or no request matches it',
     what: 'The route answers 404, often after an upgrade to Traefik 3.',
-    rule: 'Since version 3, a matcher takes one host or path, `Headers` is called `Header`, and regular expressions replace placeholders such as `{name}`. Values stand in backticks.',
+    rule: 'Since version 3, a matcher takes one host or path, `Headers` is called `Header`, and regular expressions replace placeholders such as `{name}`. Put each value in backticks.',
     fix: 'Rewrite the rule, as the quick fix does. To keep the old syntax for a while, start Traefik with `--core.defaultRuleSyntax=v2`.',
     example: 'deploy:\n  labels:\n    - traefik.http.routers.shop.rule=Host(`shop.test`) || Host(`www.shop.test`)',
   },

@@ -7,7 +7,7 @@ export const unknownSetting: Cause = {
     title: 'A proxy’s setting isn’t simulated',
     what: 'Nothing failed, but Swarmscope doesn’t simulate a setting that may affect the request. In JSON, `unknownSettings` names such settings.',
     details: [
-      'A line that Swarmscope doesn’t know for your version of nginx, HAProxy or Caddy makes all routes of that proxy partly checked, because it may keep the real program from starting.',
+      'If the configuration has a line that Swarmscope doesn’t know for your version of nginx, HAProxy or Caddy, all routes of that proxy are only partly checked. Such a line may keep the real proxy from starting.',
     ],
     fix: 'Test the connection yourself on the real swarm.',
   },

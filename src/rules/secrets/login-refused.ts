@@ -8,8 +8,8 @@ export const loginRefused: Cause = {
     title: 'The server refuses the client’s login',
     what: 'A running task of the client keeps logging that the server refuses its user or password.',
     details: [
-      'A line that names no host counts only if the client declares one server of that kind: PostgreSQL, MySQL, MariaDB, Redis, MongoDB or RabbitMQ.',
+      'If the log line names no host, Swarmscope reports it only when the client’s settings name exactly one server of that kind. It knows PostgreSQL, MySQL, MariaDB, Redis, MongoDB and RabbitMQ.',
     ],
-    fix: 'Give the client the user and the password that the server has. A database keeps those of its first start, even if its variables change.',
+    fix: 'Give the client the user and the password that the server has. A database keeps the user and the password from its first start, even if its variables change.',
   },
 };

@@ -19,7 +19,7 @@ export const otherPassword: Cause = {
     what: 'The database server refuses the login, so the service exits or runs without its database.',
     rule: 'A database creates its users and passwords from its environment variables only once, when its volume is new. Later changes of the variables have no effect.',
     details: [
-      'Swarmscope reads the client’s password in its URL, or in a variable such as `DB_PASSWORD`. In a plan, the connection also fails if the server gets its first password and the client has none.',
+      'Swarmscope reads the client’s password in its URL, or in a variable such as `DB_PASSWORD`. A plan also reports a change that gives a password to a server that had none, if the client still has none.',
     ],
     fix: 'Give both services the password from the same variable or secret.',
     example:

@@ -16,9 +16,9 @@ export const secretAsPassword: Cause = {
   page: {
     title: 'A secret’s path is used as the password',
     what: 'The password is the text `/run/secrets/NAME`. Anyone can guess it, and a login with the real secret fails.',
-    rule: 'Docker mounts a secret as a file, and never puts its contents into a variable. An own program may read the file, so it gets only a note.',
+    rule: 'Docker mounts a secret as a file, and never puts its contents into a variable. Your own application may expect a path and read the file, so Swarmscope gives only a note for an image that it doesn’t know.',
     details: [
-      'Any variable counts, such as a token or a user’s name, unless its name suggests a file or a certificate, or the service’s command or settings use it.',
+      'Swarmscope also reports such a path in other variables, such as a token or a user name. It skips a variable whose name suggests a file or a certificate, and one that the service’s command or settings use.',
     ],
     fix: 'Use the image’s variable for a file, which usually ends in `_FILE`. A database that already has data keeps its old password until you change it there.',
     example: 'environment:\n  POSTGRES_PASSWORD_FILE: /run/secrets/db-password',

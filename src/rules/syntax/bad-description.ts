@@ -10,10 +10,10 @@ export const badDescription: Cause = {
   isAboutFile: true,
   inFiles: checkDescriptions,
   page: {
-    title: 'The description under x-swarmscope has a mistake',
-    what: 'Docker ignores the key and deploys the service. A plan goes on without the description, and the simulated swarm refuses it.',
+    title: 'The description under x-swarmscope is invalid',
+    what: 'Docker ignores the key and deploys the service. A plan continues without the description, but a deployment to a simulated swarm fails.',
     rule: '`x-swarmscope` describes a service’s image to the simulation. It takes the keys of an entry in the images file, except `name`.',
-    fix: 'Correct the key that the message names.',
+    fix: 'Correct the key that the report names.',
     example: 'x-swarmscope:\n  ports: [3000]\n  startTime: 8s',
   },
 };

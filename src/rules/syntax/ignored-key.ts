@@ -49,9 +49,9 @@ const ignoredKeyMessages: Readonly<Record<string, Message>> = {
   build: say('A swarm ignores "build". Push the image to a registry, and the nodes pull it from there.'),
   depends_on: say('A swarm ignores "depends_on". All services start at the same time, and start again when they fail.'),
   links: say('A swarm ignores "links". Services on the same network find each other by name.'),
-  oom_score_adj: say('docker stack deploy ignores "oom_score_adj" without a message.'),
+  oom_score_adj: say('docker stack deploy ignores "oom_score_adj" without a warning.'),
   privileged: say('A swarm ignores "privileged". Use "cap_add" to give containers individual capabilities.'),
-  tmpfs: say('docker stack deploy ignores "tmpfs" without a message. Use a volume of the type tmpfs.'),
+  tmpfs: say('docker stack deploy ignores "tmpfs" without a warning. Use a volume of the type tmpfs.'),
   devices: say('A swarm ignores "devices". Its containers can’t use devices of their node.'),
 };
 

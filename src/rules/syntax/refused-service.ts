@@ -30,8 +30,8 @@ export const refusedService: Cause = {
   page: {
     title: 'Docker refuses this service',
     what: 'The deployment stops at this service. Docker doesn’t remove the networks, services and other objects that were already created.',
-    rule: 'The error message comes directly from docker stack deploy or the engine.',
-    fix: 'Correct the setting that the error message names.',
+    rule: 'The error comes directly from docker stack deploy or the engine.',
+    fix: 'Correct the setting that the error names.',
   },
 };
 

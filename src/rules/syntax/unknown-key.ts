@@ -23,7 +23,7 @@ export const unknownKey: Cause = {
     title: 'docker stack deploy does not recognize this key',
     what: 'Docker refuses the whole file.',
     rule: 'Custom keys are valid if their names start with `x-`.',
-    fix: 'Look for a spelling mistake, or for a key with the wrong indentation.',
+    fix: 'Check the key’s spelling and its indentation.',
   },
 };
 

@@ -17,7 +17,7 @@ export const yamlSyntax: Cause = {
   inRefusedFiles: checkSyntax,
   page: {
     title: 'The file is not valid YAML',
-    what: 'Docker deploys no part of the stack. The mistake is often one line before the line that the error message names.',
+    what: 'Docker deploys no part of the stack. The problem is often one line above the line that the error names.',
     rule: 'All entries of a mapping start in the same column. Use spaces, not tabs, for the indentation. Each key appears only once in a mapping. To merge several anchors, write `<<: [*one, *other]`.',
     fix: 'Compare the indentation with the lines around it, and look for a missing quote or colon.',
   },

@@ -20,10 +20,10 @@ export const exitLoop: Cause = {
   isTaskFailure: true,
   page: {
     title: 'A service keeps exiting without an error',
-    what: 'The tasks of a service exit with code 0, and the swarm keeps replacing them. Either the command finishes, or the image’s own health check stops the container. The finding says so if the tasks might be doing periodic work.',
+    what: 'The tasks of a service exit with code 0, and the swarm keeps replacing them. Either the command finishes, or the image’s own health check stops the container. The report says so if the tasks might be doing periodic work.',
     details: [
-      'A service’s spec doesn’t show the image’s own `HEALTHCHECK`, and a server often exits with 0 when Docker stops it. So a task that stayed in the state "starting" until it exited is usually `unhealthy`. If an earlier version kept running, or the service publishes a port, the finding is `exit-loop` or `tasks-missing`.',
-      'A task looks periodic if its restart delay is above five seconds, if it runs for at least ten seconds, or if its command has a time limit. `doctor` accepts such a task if it exited by itself: `doctor` has seen it running, it exited at once or at its time limit, or its restart delay is at least a minute. Otherwise the finding says that the cause is unclear.',
+      'A service’s spec doesn’t show the image’s own `HEALTHCHECK`, and a server often exits with 0 when Docker stops it. If a task stayed in the state "starting" until it exited, `doctor` therefore usually reports `unhealthy`. If an earlier version of the service kept running, or the service publishes a port, the code is `exit-loop` or `tasks-missing`.',
+      'A task looks periodic if its restart delay is above five seconds, if it runs for at least ten seconds, or if its command has a time limit. Such a task is no problem if it exited by itself. `doctor` assumes so if it has seen the task running, if the task exited at once or at its time limit, or if the restart delay is at least a minute. Otherwise the report says that the cause is unclear.',
       'Use the label `swarmscope.one-shot=true` if the work normally ends before the image’s health check first passes.',
     ],
     sample:

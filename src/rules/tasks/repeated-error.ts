@@ -13,8 +13,8 @@ export const repeatedError: Cause = {
     title: 'A running task keeps logging an error',
     what: 'The log of a running task has the same error at least three times, and the error still returns. Lines that differ only in numbers, times and IDs count as the same.',
     details: [
-      'It is a warning if it comes from a proxy, or is about a name, a connection, a login, a missing database or a killed process. Otherwise it is a note. What visitors and scanners cause, such as a missing page or a broken handshake, doesn’t count.',
-      'A killed process has usually reached the service’s memory limit. A database server creates the database in its variables only at its first start, with an empty volume.',
+      'It is a warning if it comes from a proxy, or is about a name, a connection, a login, a missing database or a killed process. Otherwise it is a note. Swarmscope ignores the errors that visitors and scanners cause, such as a missing page or a broken handshake.',
+      'A killed process has usually reached the service’s memory limit. A database may be missing because the server creates the one that its variables name only at its first start, with an empty volume.',
     ],
     sample: 'shop_worker keeps logging an error: FATAL: database "shop" does not exist',
     fix: 'Read the lines around the error with `docker service logs SERVICE`, and correct its cause.',
@@ -34,10 +34,10 @@ export const newError: Cause = {
     title: 'A task has kept logging an error since the deployment',
     what: '`doctor --wait` has found a repeated error that began with the deployment, and has gone on for a minute.',
     details: [
-      'The error is new if the service is, or if the service’s log from before the deployment lacks it. If that log is gone, the error counts as an old one.',
+      'An error is new if the deployment created the service, or if the service didn’t log it before the deployment. If the earlier log is gone, Swarmscope assumes that the error is old.',
     ],
     sample: 'shop_worker has kept logging an error since the deployment: column "total" does not exist',
-    fix: 'Correct the error that the message quotes, or roll the service back.',
+    fix: 'Correct the error that the report quotes, or roll the service back.',
     manual: 'doctor.md#logs',
   },
   inReport: (_, scope) =>

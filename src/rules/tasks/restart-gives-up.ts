@@ -12,8 +12,8 @@ export const restartGivesUp: Cause = {
   inFiles: checkRestartPolicies,
   page: {
     title: 'The restart policy can leave a server down',
-    what: 'The service stays at 0/1 after its container was stopped, or after its database was away for a while.',
-    rule: '`on-failure` doesn’t replace a task that exits with 0, as most servers do on SIGTERM. `none` replaces no task, and `max_attempts` only that many.',
+    what: 'The service stays at 0/1 replicas after its container was stopped, or after its database was down for a while.',
+    rule: '`on-failure` doesn’t replace a task that exits with 0, as most servers do on SIGTERM. `none` never replaces a task, and `max_attempts` limits the number of restarts.',
     fix: 'Use the condition `any` without `max_attempts`. A `delay` slows a crash loop down.',
     example: 'deploy:\n  restart_policy:\n    condition: any\n    delay: 10s',
   },

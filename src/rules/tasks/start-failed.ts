@@ -58,7 +58,7 @@ function explainError(
     // Attribute "missing network attachments" to a full subnet, if there is one: a node needs its own address on each
     // network.
     cause: (error.includes('missing network attachments') && fullNetworkOf(service, swarm)?.Id) || error,
-    fix: say("Read the task's error message, and fix its cause."),
+    fix: say("Read the task's error, and fix its cause."),
     reason: isPort ? say('host port in use') : isCommand ? say('no such command') : say("can't start"),
     command: `docker service ps --no-trunc ${quoteIfNeeded(name)}`,
   };

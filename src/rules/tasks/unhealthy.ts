@@ -21,7 +21,7 @@ export const failingHealthCheck: Cause = {
     title: 'A health check fails',
     what: 'The engine stops a container when its health check fails several times in a row. The service’s name resolves only to healthy tasks.',
     details: [
-      'The report has the check’s own output only for a container on the manager. There, a check whose program is missing fails `doctor --wait` at its first attempt.',
+      '`doctor` can read the output of a health check only if the container runs on the manager that it asks. If that output shows that the check’s command doesn’t exist, `doctor --wait` fails without waiting for the retries.',
     ],
     sample: 'The health check of shop_web fails, so the engine stops its tasks.',
     fix: 'Read the output of the health check with `docker inspect CONTAINER` on the task’s node. Correct the check, or raise its `start_period` if the application starts slowly.',

@@ -13,7 +13,7 @@ export const earlierFailure: Cause = {
     what: 'Tasks of the service fail or keep exiting in your swarm, and the plan can’t tell whether the change removes the cause.',
     details: [
       'If you revert the service to its previous settings, the plan doesn’t assume that the failure affects those too.',
-      'If a node has rejected a task within the last hour for a missing bind path, or for a missing image without a digest, the plan assumes that it still lacks them. That holds even if the service now runs elsewhere.',
+      'A node may have rejected a task because it lacked the path of a bind mount, or an image that has no digest. If that happened within the last hour, the plan assumes that the node still lacks it, even if the service now runs elsewhere.',
     ],
     fix: 'Read the cause with `docker service logs SERVICE`. If the tasks are meant to exit, add the label `swarmscope.one-shot=true`.',
   },

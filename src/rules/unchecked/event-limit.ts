@@ -11,7 +11,7 @@ export const eventLimit: Cause = {
   hidesEffects: true,
   page: {
     title: 'The simulation reached its limit of events',
-    what: 'The simulation stopped the service’s containers because they did too much work, or it ended before the service had settled or failed for good. A common cause is a loop whose `sleep` fails for lack of a variable. The limits are the same on every machine.',
+    what: 'The simulation stopped the service’s containers because they did too much work, or it ended before it could tell whether the service keeps running. A common cause is a loop that never waits, because the variable in its `sleep` command isn’t set. The limits are the same on every machine.',
     fix: 'If a script loops, check that it waits in each round. After you deploy, run `swarmscope doctor --wait STACK` to watch the new tasks.',
   },
   onCopy: findUndecided,

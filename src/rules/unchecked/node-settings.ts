@@ -14,7 +14,7 @@ export const nodeSettings: Cause = {
     details: [
       'This covers sysctls, ulimits, capabilities, log drivers, volume drivers and the source of a bind mount.',
     ],
-    fix: 'Check the nodes that the message names, or constrain the service to the nodes that you have prepared.',
+    fix: 'Check the nodes that the report names, or constrain the service to the nodes that you have prepared.',
   },
   onCopy: findNodeSettings,
 };

@@ -6,7 +6,7 @@ export const probeFailed: Cause = {
   page: {
     title: 'The probe didn’t finish',
     what: 'The test that you requested with `--probe` has no result, so the traffic between the nodes isn’t checked.',
-    fix: 'Correct the error that the finding quotes, and run the probe again.',
+    fix: 'Correct the error that the report quotes, and run the probe again.',
     manual: 'doctor.md#test-the-traffic-between-nodes',
   },
 };

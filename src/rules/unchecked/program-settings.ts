@@ -12,7 +12,9 @@ export const programSettings: Cause = {
   page: {
     title: 'An application gets untested settings',
     what: 'The change sets a new command, user, health check, limit or similar setting. No running task shows that the application works with it.',
-    details: ['A limit counts if it is lower, and a health check also if it only gives the application less time.'],
+    details: [
+      'The plan reports a limit only if the change lowers it. It reports a health check even if the change only gives the application less time.',
+    ],
     fix: 'After you deploy, run `swarmscope doctor --wait STACK` to watch the new tasks.',
   },
   onCopy: findNewSettings,

@@ -9,9 +9,9 @@ export const uncheckedChange: Cause = {
   clause: 'a changed file wasn’t checked',
   page: {
     title: 'A changed file wasn’t checked',
-    what: 'A comparison with a commit couldn’t plan a changed file that is a stack, may be one, or is read by one. So nothing is known about the effect of that change.',
+    what: 'A file has changed since the commit that you passed to `--base`, but Swarmscope couldn’t plan the change, so its effect is unknown. The file is a stack file, may be one, or is read by a stack.',
     details: [
-      'If the stack is known to be deployed, `--fail-on harm` ends with the status 2. A file that only may be a stack is counted in the headline, and stops nothing.',
+      'If Swarmscope knows that you deploy the stack, `--fail-on harm` exits with 2. If it isn’t sure that the file is a stack file, the report’s first line counts the file, but the exit status doesn’t change.',
       'A change can’t be checked if Docker refuses the stack both before and after it, or refuses an example value. The same holds if the earlier version can’t be read, if Git doesn’t track the stack file, or if the file is a template with loops or conditions.',
       'A file in a mounted folder isn’t checked if it is hidden, or if the folder is too large to copy. That stops nothing.',
     ],

@@ -6,7 +6,7 @@ export const whatIfFailed: Cause = {
   page: {
     title: 'The swarm couldn’t be copied',
     what: 'The test that you requested with `--what-if` has no result, so the effects of losing a node aren’t checked.',
-    fix: 'Correct the error that the finding quotes, and run the command again.',
+    fix: 'Correct the error that the report quotes, and run the command again.',
     manual: 'doctor.md#may-i-reboot-this-node',
   },
 };

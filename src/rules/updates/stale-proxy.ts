@@ -16,7 +16,7 @@ export const staleProxy: Cause = {
   page: {
     title: 'A proxy may use stopped tasks during an update',
     what: 'Traefik refreshes its list of tasks only at intervals. Until the next refresh, it sends requests to tasks that the update has stopped.',
-    fix: 'Take the step that the message names. The steps are `order: start-first`, a health check, and then the label `lbswarm` or an application that keeps serving after SIGTERM.',
+    fix: 'Update with `order: start-first`, and add a health check. Then set Traefik’s label `lbswarm`, or let the application keep serving after SIGTERM. The report names the next step for your service.',
   },
   onCopy: findPollingProxies,
 };

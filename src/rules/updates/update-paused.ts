@@ -21,7 +21,7 @@ export const updatePaused: Cause = {
     title: 'An update is paused',
     what: 'A new task failed during an update or a rollback, so the swarm stopped replacing tasks. The service may now run a mix of two versions.',
     details: [
-      '`doctor` suggests resuming the update only if all updated replicas run steadily. It suggests a rollback if a task of the previous version ran successfully. If the failed tasks have pushed that version out of the history, it suggests the rollback with a caution, provided that the service was at least 30 seconds old at its update.',
+      '`doctor` suggests resuming the update only if all updated replicas run steadily. It suggests a rollback if a task of the previous version ran successfully. Docker keeps only a few old tasks, so the history may no longer show that version. `doctor` then suggests the rollback with a warning, provided that the service had existed for at least 30 seconds before the update.',
       'For `doctor --wait`, a paused or rolled back update is only a warning if it is more than an hour old, or if a later deployment has created a service or replaced tasks.',
     ],
     sample: 'The update of shop_web is paused, because a new task failed.',

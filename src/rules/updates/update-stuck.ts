@@ -14,7 +14,7 @@ export const updateStuck: Cause = {
     title: 'An update makes no progress',
     what: 'An update neither finishes nor fails. Usually a new task is pending, and the swarm waits for it without a time limit.',
     sample: 'The update of shop_web makes no progress.',
-    fix: 'Remove the obstacle that the finding names. With `order: start-first`, the old task may hold the port or the resources that the new task needs, so use `stop-first`. If the finding names no cause, read the engine’s log on the leader.',
+    fix: 'Remove the obstacle that the report names. With `order: start-first`, the old task may hold the port or the resources that the new task needs, so use `stop-first`. If the report names no cause, read the engine’s log on the leader.',
     manual: 'doctor.md#problems',
   },
   layer: 'updates',

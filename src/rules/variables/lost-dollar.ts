@@ -50,7 +50,7 @@ function checkStrayDollars(view: StackView, report: Report, text: string, path: 
   for (const { index } of text.matchAll(/(?<!\$)(?:\$\$)*(?<bare>\$)(?![$_a-z{])/gi)) {
     const at = text.indexOf('$', index + (/^\$*/.exec(text.slice(index))![0].length - 1));
     if (at > last) continue;
-    const message = say('docker stack deploy drops this dollar sign without a message. Double it to keep it.');
+    const message = say('docker stack deploy drops this dollar sign without a warning. Double it to keep it.');
     const range = rangeInTemplate(view, path, at, at + 1);
     const fixes = range
       ? [textFix(view.sourceOf(path), path, say('Double the dollar sign'), [{ ...range, text: '$$' }])]

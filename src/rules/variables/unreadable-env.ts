@@ -9,10 +9,10 @@ export const unreadableEnv: Cause = {
   isAboutFile: true,
   inFiles: checkDotEnv,
   page: {
-    title: 'The .env file has a mistake',
+    title: 'The .env file is invalid',
     what: 'docker compose refuses to run with an invalid `.env` file. docker stack deploy ignores the file, but loading it into your shell may fail.',
     rule: 'Each line is `NAME=value`. Names have letters, digits, dots, dashes and underscores. Each quote needs a closing quote, on the same or a later line, and `$` starts a variable.',
-    fix: 'Close the quote, or correct the name on the line that the error message names.',
+    fix: 'Close the quote, or correct the name on the line that the error names.',
     example: 'GREETING="Hello, world"',
   },
 };

@@ -1,4 +1,4 @@
-// What the work of programs costs. A trial counts it in steps, and stops the containers that spin.
+// Measures the work of programs in steps. A trial counts them, and stops the containers that spin.
 import type { Process, Wait } from './process';
 import { forever, processAtWork } from './process';
 

@@ -45,6 +45,6 @@ ${entries.join('\n')}
 # images: images.yml         # descriptions of your images
 # copies: {/srv/conf: conf}  # the repository's files for paths on the nodes, and for external configs
 # exclude: [archive/**]      # files and folders that the search skips
-# ignore: [idle-connection]  # codes of messages to leave out
+# ignore: [idle-connection]  # codes of problems to leave out
 `;
 }

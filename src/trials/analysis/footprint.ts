@@ -17,12 +17,12 @@ import { traefikServicesOf } from '../complete/repository/traefik-services';
 import { mountedFiles } from '../copy/mounted-files';
 import type { PlanOptions } from '../plan/plan';
 
-/** What the stack files alone show. It needs no other file, so it is quick to read for a whole repository. */
+/** The facts that come from the stack files alone, so they are quick to read for a whole repository. */
 export interface Outline {
   /** The networks, secrets and configs that it creates, and the external ones that it needs. */
   readonly creates: readonly string[];
   readonly needs: readonly string[];
-  /** What it takes away from the others on its swarm: published ports, and a part of the address space. */
+  /** The published ports and the part of the address space that the other stacks on its swarm can't use. */
   readonly takes: readonly string[];
   readonly isTraefik: boolean;
   readonly hasTraefikLabels: boolean;

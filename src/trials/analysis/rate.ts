@@ -76,7 +76,7 @@ function weigh(mistake: FileProblem, plan: Plan): Pick<Problem, 'severity' | 'me
   const { code, severity, message } = mistake;
   if (code === unknownName.code && severity !== 'note') {
     const doubted = say(
-      '{0} This finding may be wrong, because a standalone container or a DNS server may provide this host name.',
+      '{0} This may be no problem, because a standalone container or a DNS server may provide this host name.',
       [message],
     );
     return { severity: 'warning', message: doubted };

@@ -29,7 +29,7 @@ interface Compared {
 
 const unreadable = (error: string): UnreadChange => ({
   reason: say('the stack can’t be read: {0}', error),
-  step: say('Repair that, and plan again.'),
+  step: say('Fix that, and plan again.'),
 });
 
 export async function listStackAccounts(

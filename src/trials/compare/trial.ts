@@ -169,7 +169,7 @@ function findGap(before: Plan | undefined, after: Plan | undefined): UnreadChang
   if (after?.isUntried && before?.refusal !== undefined)
     return {
       reason: say('Docker refuses the stack {0} before and after the change', after.stack),
-      step: say('Plan it without --base, and repair what Docker refuses.'),
+      step: say('Plan it without --base, and fix what Docker refuses.'),
     };
   if (after?.isUntried || (after && before?.isUntried))
     return {

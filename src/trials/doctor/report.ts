@@ -169,7 +169,7 @@ export function withoutIgnored(report: Report, spellings: readonly string[], { k
   const isIgnored = ({ code, otherCodes = [], severity }: SwarmProblem) =>
     [code, ...otherCodes].some((own) => codes.has(own)) && !(keepsErrors && severity === 'error');
 
-  return hideFindings(report, isIgnored, (count) => say('Number of findings that --ignore hides: {0}.', count));
+  return hideFindings(report, isIgnored, (count) => say('Number of problems that --ignore hides: {0}.', count));
 }
 
 export async function dropSilenced(
@@ -180,7 +180,7 @@ export async function dropSilenced(
   return hideFindings(
     report,
     (_, index) => silenced[index] === true,
-    (count) => say('Number of findings that the project silences: {0}.', count),
+    (count) => say('Number of problems that the project silences: {0}.', count),
   );
 }
 

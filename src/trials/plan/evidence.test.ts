@@ -178,7 +178,7 @@ describe("plan's verdict agrees with its details", () => {
     const flaws = unlinked.problems.flatMap((one) => (one.kind === 'file' ? { ...one, isMerged: false } : []));
     expect(headlineOf({ ...unlinked, problems: flaws })).toMatch(/but the files have an error$/);
     const guess = await plan(web({ environment: { DB_URL: 'postgres://legacy:5432/x' } }), cluster);
-    expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This finding may be wrong/s);
+    expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This may be no problem/s);
     const deploy = { mode: 'global', update_config: { order: 'start-first' } };
     const later = {
       services: { edge: { image: 'nginx', ports: [{ target: 80, published: 80, mode: 'host' }], deploy } },

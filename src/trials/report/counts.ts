@@ -94,11 +94,11 @@ export function withFirstStacks(basis: Basis): Basis {
   return { ...basis, stacks: basis.stacks.slice(0, maxStacks), moreStacks: `and ${rest} more, which --verbose lists` };
 }
 
-/** Returns "1 problem is repaired, and 3 older ones remain.", or its part that counts something. */
+/** Returns "1 problem is fixed, and 3 older ones remain.", or its part that counts something. */
 export function olderSentence({ repaired, olderCount }: Difference): string | undefined {
   const noun = repaired.length > 0 ? 'older one' : 'older problem';
   const parts = [];
-  if (repaired.length > 0) parts.push(`${counted(repaired.length, 'problem is', 'problems are')} repaired`);
+  if (repaired.length > 0) parts.push(`${counted(repaired.length, 'problem is', 'problems are')} fixed`);
   if (olderCount > 0) parts.push(counted(olderCount, `${noun} remains`, `${noun}s remain`));
 
   return parts.length > 0 ? `${parts.join(', and ')}.` : undefined;

@@ -51,7 +51,7 @@ it('the counts leave out what is zero', () => {
   expect(report([], { olderCount: 1 }).counts).toEqual([]);
   expect(report([unchanged]).counts).toEqual([]);
   expect(report([{ silenced: [flaw('no-image'), flaw('bad-image')] }], both).counts).toEqual([
-    '1 service changes: web. 1 problem is repaired, and 1 older one remains. 2 problems are silenced.',
+    '1 service changes: web. 1 problem is fixed, and 1 older one remains. 2 problems are silenced.',
   ]);
 });
 

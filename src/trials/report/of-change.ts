@@ -59,7 +59,7 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
     ...adviceSections(plans, options),
     { title: 'Not checked', entries: [...unchecked, ...newMoves, ...doubts] },
     assumedSection(listsAssumptions ? assumedLines(assumptions) : []),
-    { title: 'Repaired', entries: repaired.map((problem) => entryOf(problem, english)) },
+    { title: 'Fixed', entries: repaired.map((problem) => entryOf(problem, english)) },
   ];
 
   const isUnchanged = plans.length + removed.length + repaired.length + unchecked.length === 0;

@@ -30,7 +30,7 @@ export async function sendSteps(client: EngineClient, steps: readonly Connection
 
     let spec: typeof Spec | undefined = Spec;
     for (const step of open) spec = spec && specWithStep(spec, step, (network) => networks.get(network));
-    if (!spec) throw new Error(t('{0} has changed since the repair was tested, so nothing was sent. Try again.', name));
+    if (!spec) throw new Error(t('{0} has changed since the fix was tested, so nothing was sent. Try again.', name));
 
     await client.services.update(ID, Version.Index, spec);
     ids.push(ID);

@@ -30,8 +30,8 @@ it("the DNS panel gives the map's cause and repair for each broken connection", 
   expect((await ask('s_app', 'near', 80)).isGood).toBe(true);
   expect((await ask('s_app', 'near')).isGood).toBe(true);
 
-  await host.receive({ kind: 'fix', label: 'Repair s_app → far…' });
-  await host.receive({ kind: 'fix', label: 'Repair s_app → near:81…' });
+  await host.receive({ kind: 'fix', label: 'Fix s_app → far…' });
+  await host.receive({ kind: 'fix', label: 'Fix s_app → near:81…' });
   expect(editor.repair.mock.calls).toMatchObject([[{ service: 's_app', host: 'far' }], [{ host: 'near', port: 81 }]]);
   expect((await ask('s_app', 'idle')).causes[0]?.fixes).toMatchObject([{ command: 'scaleService' }]);
   expect(editor.connect).not.toHaveBeenCalled();

@@ -59,7 +59,7 @@ it("a service's page has its facts, names, mounts and connections, and hides its
   expect(app.cells('mounts')).toEqual([['/cache', 'bind · /tmp · read-only']]);
   expect(app.cells('variables')).toContainEqual(['A_URL', 'http://near:80']);
   expect(app.section('connections').rows).toMatchObject([
-    { tone: 'bad', detail: expect.stringMatching(/share no network. Put/), buttons: [{ label: 'Repair Connection…' }] },
+    { tone: 'bad', detail: expect.stringMatching(/share no network. Put/), buttons: [{ label: 'Fix Connection…' }] },
     { tone: 'good', cells: ['s_app → near:80 (A_URL)', 'works'], detail: '', buttons: [] },
   ]);
   expect(app.sections.at(-1)?.log).toHaveLength(10);

@@ -173,7 +173,7 @@ function describeConnection(connection: TriedConnection, { model, offer }: PageI
     offer({ id: `${command} ${connectionKey(connection)}`, label, command, argument: { connection } });
 
   const buttons: PageButton[] = [];
-  if (mayBeRepaired) buttons.push(button('repairConnection', t('Repair Connection…')));
+  if (mayBeRepaired) buttons.push(button('repairConnection', t('Fix Connection…')));
   if (findBrowserUrl(model, connection)) buttons.push(button('openInBrowser', t('Open in Browser')));
 
   return {

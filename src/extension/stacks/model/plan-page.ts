@@ -77,7 +77,7 @@ export function planPage(plan: JudgedPlan, options: PageOptions): string {
     gaps.length > 0 ? `<p>${htmlText(gaps.join(' '))}</p>` : '',
     navigation(plan, report, options),
     ...resultParts(plan, report, rows.map(changeRow), options),
-    section(t('Repaired'), repaired.length, htmlList(repaired)),
+    section(t('Fixed'), repaired.length, htmlList(repaired)),
   ];
   return htmlPage(t('Plan of {0}', plan.stack), parts, nonce, isOutdated);
 }

@@ -35,7 +35,7 @@ const faultyDescriptions = ({ config }: LoadedStack) =>
 export function unreadInputDoubts(options: PlanOptions): Problem[] {
   const ofDescriptions = faultyDescriptions(options.loaded).map(({ name, fault }) => {
     const service = scopedName(options.stack, name);
-    const message = say('The plan doesn’t use the description of {0}, because it has a mistake: {1}.', service, fault);
+    const message = say('The plan doesn’t use the description of {0}, because it is invalid: {1}.', service, fault);
     return doubtOf(restsOnExample, [service], message);
   });
   return [

@@ -33,6 +33,6 @@ export function findMapCause(address: Address, asker: Asker, directory: Director
   if (!failure.mayBeRepaired || !directory.offersRepairs) return describeOutcome(failure);
 
   const { name, port } = address;
-  const label = t('Repair {0} → {1}…', client, port === undefined ? name : `${name}:${port}`);
+  const label = t('Fix {0} → {1}…', client, port === undefined ? name : `${name}:${port}`);
   return { ...describeOutcome(failure), fixes: [{ kind: 'repair', label, client, name, port }] };
 }

@@ -52,7 +52,7 @@ export function mapStrings(): Record<string, string> {
     cause: t('Cause'),
     remark: t('Note'),
     fix: t('Fix'),
-    tryingRepair: t('Trying a repair on a copy…'),
+    tryingRepair: t('Trying a fix on a copy…'),
     declaredAt: t('Declared in'),
     declaration: t('{0} of the service {1}', '{0}', '{1}'),
     needs: t('Needs'),
