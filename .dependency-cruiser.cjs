@@ -17,6 +17,7 @@ const floors = {
   'simulation/unix': ['simulation/swarm'],
   'simulation/daemon': [],
   'simulation/engine': [],
+  proxies: ['simulation/engine'],
   client: [TEMPLATE],
   problems: [TEMPLATE],
   observation: [TEMPLATE, 'simulation/unix', 'simulation/daemon'],
@@ -28,7 +29,12 @@ const floors = {
   views: ['simulation/daemon'],
   terminal: ['trials', 'views'],
   'imitations/guests': ['simulation/engine', ...TOP],
-  'imitations/machine-tools': ['trials', 'views'],
+  ...Object.fromEntries(
+    ['buildx', 'compose', 'docker-machine', 'shell-tools', 'internet', 'machine-tools'].map((name) => [
+      `imitations/${name}`,
+      ['trials', 'views'],
+    ]),
+  ),
   'imitations/tutorials': [
     TEMPLATE,
     'observation',
@@ -104,10 +110,17 @@ module.exports = {
       to: { path: OUTER },
     },
     {
-      name: 'guests-without-circles',
-      comment: 'the imitations form no circle of imports, not even of types',
+      name: 'proxies-only-as-guests',
+      comment: 'a cluster receives the proxies as guests, so only the imitations import them',
       severity: 'error',
-      from: { path: OUTER },
+      from: { path: '^src/', pathNot: [TEST, OUTER, within('proxies')] },
+      to: { path: within('proxies') },
+    },
+    {
+      name: 'guests-without-circles',
+      comment: 'the proxies, guests, tools of a machine and tutorials form no circle of imports, not even of types',
+      severity: 'error',
+      from: { path: within('proxies', 'imitations/guests', 'imitations/machine-tools', 'imitations/tutorials') },
       to: { circular: true },
     },
     {
@@ -156,7 +169,7 @@ module.exports = {
       name: 'core-without-node-packages',
       comment: 'packages that need Node stay out of the guests, and of everything below the engine',
       severity: 'error',
-      from: { path: '^src/(api|formats|simulation/(?!engine/)[a-z]+|imitations/guests)/', pathNot: TEST },
+      from: { path: '^src/(api|formats|simulation/(?!engine/)[a-z]+|proxies|imitations/guests)/', pathNot: TEST },
       to: { path: 'node_modules/(dns-packet|@types/node|@leichtgewicht/ip-codec)/' },
     },
     {

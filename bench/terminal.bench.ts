@@ -9,6 +9,7 @@ import type { OpenSimulation } from '../src/client/simulation';
 import { openSimulation } from '../src/client/simulation';
 import { disk } from '../src/client/user-files/node/disk';
 import { machineTools } from '../src/imitations/machine-tools';
+import { hostPrograms } from '../src/imitations/machine-tools/shell-programs';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { listenHttp } from '../src/simulation/engine/listeners/http-listener';
 import { useShellLibrary } from '../src/simulation/engine/listeners/shell-library';
@@ -17,7 +18,6 @@ import { History } from '../src/simulation/unix/line-editor/history';
 import { completeAt } from '../src/terminal/completion';
 import { Session } from '../src/terminal/session/session';
 import type { ShellMachine } from '../src/terminal/shell/machine';
-import { hostPrograms } from '../src/terminal/shell/programs';
 import { startShell } from '../src/terminal/shell/shell';
 import type { Result } from './result';
 
@@ -125,6 +125,7 @@ export default async function terminal(): Promise<Result[]> {
     variables: [],
     alias: () => undefined,
     engine: () => machine.engine(),
+    tools: machine.tools.completions,
   };
   const line = 'docker service update service-1';
   const loop = 'i=0; while [ $i -lt 10000 ]; do i=$((i+1)); done';

@@ -4,6 +4,7 @@ import { newestProfile } from '../src/api';
 import { makeSimulation } from '../src/client/make-simulation';
 import { terminalFiles } from '../src/client/user-files/node/terminal-files';
 import { machineTools } from '../src/imitations/machine-tools';
+import { hostPrograms } from '../src/imitations/machine-tools/shell-programs';
 import { promptGuesses } from '../src/imitations/tutorials/prompt-guesses';
 import { scriptFolder } from '../src/program/sh/testing/run';
 import { openFormer } from '../src/simulation/engine/listeners/former/open-former.web';
@@ -13,7 +14,6 @@ import { complete } from '../src/terminal/completion';
 import { Session as Terminal } from '../src/terminal/session/session';
 import { engineAt } from '../src/terminal/shell/engines';
 import type { ShellMachine } from '../src/terminal/shell/machine';
-import { hostPrograms } from '../src/terminal/shell/programs';
 import { Session } from '../src/views/session';
 
 const { cwd } = scriptFolder();

@@ -3,14 +3,7 @@ import { files } from '../lib.mjs';
 
 /** The path prefixes of the tests of frozen imitations. */
 const frozen = [
-  ...[
-    'src/imitations/guests/servers/',
-    'src/imitations/guests/languages/',
-    'src/imitations/machine-tools/',
-    'src/imitations/tutorials/',
-  ],
-  // A machine's tools
-  ...['src/terminal/machine/', 'src/terminal/tools/', 'src/imitations/guests/proxies/certificates'],
+  ...['src/imitations/', 'src/proxies/certificates'],
   // The programs of well-known images
   ...['base-images', 'catalogue', 'changed-images', 'demo-images', 'image-', 'server-output'].map(
     (name) => `src/simulation/daemon/images/${name}`,
@@ -54,7 +47,7 @@ const exhaustive = [
 const sampled = {
   'src/client/': ['in-process', 'convergence', 'node/http-'],
   'src/extension/': ['manifest/', 'stack-files/', 'stacks/deploy'],
-  'src/imitations/guests/proxies/': ['nginx/settings', 'backends'],
+  'src/proxies/': ['nginx/settings', 'backends'],
   'src/program/': ['check/', 'options/', 'plan.', 'base-inventions', 'doctor.', 'main.'],
   'src/simulation/engine/dns/': ['recorded-lookups'],
   'src/simulation/engine/journal/': ['journal'],

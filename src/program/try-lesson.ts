@@ -1,6 +1,7 @@
 import { EngineClient } from '../client/engine-client';
 import { openSimulation } from '../client/simulation';
 import { machineTools } from '../imitations/machine-tools';
+import { hostPrograms } from '../imitations/machine-tools/shell-programs';
 import { withScriptGuesses } from '../imitations/tutorials/script-guesses';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { millisecond } from '../simulation/runtime';
@@ -8,7 +9,6 @@ import { noInput } from '../simulation/unix';
 import { FileSystem } from '../simulation/unix/files/file-system';
 import { engineAt } from '../terminal/shell/engines';
 import type { ShellMachine } from '../terminal/shell/machine';
-import { hostPrograms } from '../terminal/shell/programs';
 import { startShell } from '../terminal/shell/shell';
 import type { Lesson, LessonStep } from '../trials/exercises/lesson/lesson';
 import { firstUnmetExpectation } from '../trials/exercises/lesson/lesson-progress';

@@ -3,7 +3,7 @@ import { realTransport } from '../../client/node/real-transport';
 import { ReadOnlyTransport } from '../../client/read-only-transport';
 import type { Transport } from '../../client/transport';
 import { EngineApiError, refusalOf } from '../../client/transport';
-import type { RealNetwork } from '../../terminal/internet/real-http';
+import type { RealNetwork } from '../../terminal/shell/real-http';
 import { t } from '../../views/model/l10n';
 import type { OpenCluster } from '../../views/session';
 

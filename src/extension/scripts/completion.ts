@@ -23,11 +23,12 @@ function completion(app: App): vscode.CompletionItemProvider {
   return {
     async provideCompletionItems(document, position) {
       const text = textBefore(document, position);
-      const { commandAt, completeAt } = await shell();
+      const { commandAt, completeAt, machineTools } = await shell();
       const { words, word } = commandAt(text, text.length);
       if (words.length === 0 ? !/^d/.test(word) : !dockerPrograms.test(words[0]!)) return [];
       if (words.length === 0 && !word.startsWith('dock') && !usesDocker(document)) return [];
-      const { from, choices, onlyListed } = await completeAt(text, text.length, scriptContext(app, document));
+      const context = scriptContext(app, document, machineTools.completions);
+      const { from, choices, onlyListed } = await completeAt(text, text.length, context);
       if (onlyListed) return [];
       const range = new vscode.Range(position.translate(0, from - text.length), position);
       return choices.map((choice, index) => {
@@ -55,17 +56,18 @@ const hover: vscode.HoverProvider = {
     const range = document.getWordRangeAtPosition(position, /-{0,2}[\w-]+/);
     if (!range) return undefined;
     const text = textBefore(document, range.end);
-    const { commandAt, parsePartialDockerLine } = await shell();
+    const { commandAt, machineTools, parsePartialDockerLine } = await shell();
+    const { docker } = machineTools.completions;
     const { words, word } = commandAt(text, text.length);
     if (words[0] !== 'docker') return undefined;
     if (word.startsWith('-')) {
-      const { command } = parsePartialDockerLine(words.slice(1));
+      const { command } = parsePartialDockerLine(words.slice(1), docker);
       const flag = command.flags.find(({ name, short }) => word === `--${name}` || word === `-${short}`);
       if (!flag) return undefined;
       const head = `${flag.short ? `-${flag.short}, ` : ''}--${flag.name}${flag.type ? ` ${flag.type}` : ''}`;
       return new vscode.Hover(new vscode.MarkdownString(`${markdownCode(head)}\n\n`).appendText(flag.usage), range);
     }
-    const { command, operands } = parsePartialDockerLine([...words.slice(1), word]);
+    const { command, operands } = parsePartialDockerLine([...words.slice(1), word], docker);
     if (operands.length > 0 || command.path === '') return undefined;
     const usage = `docker ${command.path} ${command.usage}`.trimEnd();
     return new vscode.Hover(

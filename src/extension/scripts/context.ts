@@ -5,8 +5,13 @@ import type { CompletionContext } from '../../terminal/completion';
 import type { App } from '../app';
 
 /** Returns a script's completion context: the Docker programs, and object names while a cluster is open. */
-export function scriptContext(app: App, document: vscode.TextDocument): CompletionContext {
+export function scriptContext(
+  app: App,
+  document: vscode.TextDocument,
+  tools: CompletionContext['tools'],
+): CompletionContext {
   return {
+    tools,
     cwd: shownPath(path.dirname(document.uri.fsPath)),
     files: disk,
     commands: ['docker', 'docker-compose', 'docker-machine'],

@@ -1,18 +1,18 @@
 // Exports all guests (imitated servers and languages), one per line. Their interface is in
 // `src/simulation/daemon/guest.ts`.
+
+export { caddy } from '../../proxies/caddy';
+export { dockerFlow } from '../../proxies/docker-flow';
+export { dockercloudHaproxy } from '../../proxies/dockercloud-haproxy';
+export { haproxy } from '../../proxies/haproxy';
+export { nginx } from '../../proxies/nginx';
+export { nginxProxy } from '../../proxies/nginx-proxy';
+export { traefik } from '../../proxies/traefik';
 export { languages } from './languages/apps';
 export { phpFpm } from './languages/php';
-export { caddy } from './proxies/caddy';
-export { consul } from './proxies/consul';
-export { dockerFlow } from './proxies/docker-flow';
-export { dockercloudHaproxy } from './proxies/dockercloud-haproxy';
-export { haproxy } from './proxies/haproxy';
-export { nginx } from './proxies/nginx';
-export { nginxProxy } from './proxies/nginx-proxy';
-export { onMachine } from './proxies/on-machine';
-export { traefik } from './proxies/traefik';
 export { alertmanager } from './servers/alertmanager';
 export { apache } from './servers/apache';
+export { consul } from './servers/consul';
 export { elasticsearch } from './servers/elasticsearch';
 export { etcd } from './servers/etcd';
 export { prometheusExporters } from './servers/exporters';
@@ -31,6 +31,7 @@ export { mosquitto } from './servers/mosquitto';
 export { mysqlAndMariadb } from './servers/mysql';
 export { nats } from './servers/nats';
 export { nextcloud } from './servers/nextcloud';
+export { onMachine } from './servers/on-machine';
 export { podinfo } from './servers/podinfo';
 export { portainer } from './servers/portainer';
 export { postgres } from './servers/postgres';

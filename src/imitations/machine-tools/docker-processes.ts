@@ -9,10 +9,10 @@ import { call, derive, finish } from '../../simulation/unix/run-command';
 import { bootTime } from '../../terminal/shell/descriptors';
 import { hasHostname } from '../../terminal/shell/engines';
 import { waitFor } from '../../terminal/shell/wait-for';
-import { daemonJsonError } from '../../terminal/tools/daemon-json';
-import { engineCommand, engineStartError, validateDaemonConfig } from '../../terminal/tools/engine-start';
-import { storeWrittenFiles } from '../../terminal/tools/login';
-import { labOf, outsideOf, ownMachine, switchEngine } from '../../terminal/tools/own-machine';
+import { daemonJsonError } from '../shell-tools/daemon-json';
+import { engineCommand, engineStartError, validateDaemonConfig } from '../shell-tools/engine-start';
+import { storeWrittenFiles } from '../shell-tools/login';
+import { labOf, outsideOf, ownMachine, switchEngine } from '../shell-tools/own-machine';
 
 export const dockerd = {
   pid: enginePid,

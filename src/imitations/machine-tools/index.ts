@@ -7,11 +7,20 @@ import { ps, top } from '../../simulation/unix/programs/processes/ps';
 import { uptime } from '../../simulation/unix/programs/system/uptime';
 import { versionProgram } from '../../simulation/unix/programs/versions';
 import { terminalOf } from '../../simulation/unix/shell/redirect';
+import { asProgram } from '../../terminal/shell/host-program';
 import type { MachineTools } from '../../terminal/shell/machine';
-import { withNetns } from '../../terminal/tools/namespaces';
+import { BuiltInMachines } from '../docker-machine/built-in-machines';
 import { perl } from '../guests/languages/perl';
 import { mc } from '../guests/servers/minio/mc';
+import { shellNetwork } from '../internet/outside';
+import { bringLogs, withLogFiles } from '../shell-tools/log-files';
+import { engineFor } from '../shell-tools/login-engine';
+import { namespaceFiles, withNetns } from '../shell-tools/namespaces';
+import { showSwarmFile } from '../shell-tools/openssl/node-certificate';
+import { withProcessFiles } from '../shell-tools/process-files';
+import { withSwarmFiles } from '../shell-tools/swarm-files';
 import { go, javaBuilder, npm, pip, withScripts, withStandIns } from './builders';
+import { completions } from './completions';
 import { crontab } from './crontab';
 import { engineProgram, withDockerProcesses } from './docker-processes';
 import { firewallCommand } from './firewall/firewall-cmd';
@@ -37,9 +46,9 @@ import {
   rpm,
   snap,
 } from './packages/package-manager';
+import { shellPrograms, wrappers } from './shell-programs';
 import { exportfs, mount, showmount, umount } from './storage/nfs';
 import { systemFacts, withHardware } from './system-facts';
-import { withSocket } from './systemd/docker-socket';
 import { journalctl, logger } from './systemd/journal';
 import { otherInits } from './systemd/other-inits';
 import {
@@ -61,7 +70,7 @@ import { whiptail } from './whiptail';
 
 const named = (names: string, program: Program) => Object.fromEntries(names.split(' ').map((name) => [name, program]));
 
-const programs: MachineTools['programs'] = {
+const programs: Readonly<Record<string, Program>> = {
   crontab,
   git,
   make,
@@ -133,10 +142,23 @@ const programs: MachineTools['programs'] = {
   dialog: whiptail,
 };
 
-/** The imitated administration tools of a machine. A shell gets them together with its machine. */
+/** The imitated tools of a machine. A shell gets them together with its machine. */
 export const machineTools: MachineTools = {
-  programs,
-  wrappers: { docker: withSocket, 'docker-compose': withSocket },
+  programs: {
+    ...shellPrograms,
+    ...Object.fromEntries(Object.entries(programs).map(([name, program]) => [name, () => program])),
+  },
+  wrappers,
+  completions,
+  network: shellNetwork,
+  engineFor,
+  atPrompt: (machine) => new BuiltInMachines(machine),
+  withEngineFiles: (program, machine) =>
+    withSwarmFiles(withLogFiles(withProcessFiles(program)), () => asProgram(showSwarmFile, machine, undefined)),
+  *filesFor(pattern, process) {
+    yield* bringLogs(pattern, process);
+    return yield* namespaceFiles(pattern, process);
+  },
   installed: installedProgram,
   // Hides Alpine's commands from lookups on other systems, although they still run there. Also hides `dialog` and
   // `whiptail` without a terminal, so that a script uses its fallback.

@@ -8,9 +8,9 @@ import { neighbourMac } from '../../simulation/unix/programs/network/ip';
 import { machineLinks } from '../../simulation/unix/programs/network/machine-links';
 import type { Run } from '../../simulation/unix/run-command';
 import { derive, finish } from '../../simulation/unix/run-command';
-import { bridgeVethInterfaces, overlayInterfaces } from '../../terminal/tools/namespace-links';
-import { enteredNamespace, namespaceOf } from '../../terminal/tools/namespaces';
-import { cutsBy, ownMachine, setCard, setLink } from '../../terminal/tools/own-machine';
+import { bridgeVethInterfaces, overlayInterfaces } from '../shell-tools/namespace-links';
+import { enteredNamespace, namespaceOf } from '../shell-tools/namespaces';
+import { cutsBy, ownMachine, setCard, setLink } from '../shell-tools/own-machine';
 
 /** Common names of a machine's network interface on different systems. */
 const usual = /^(?:eth\d|en(?:[ps]|o)\w+)$/;

@@ -14,7 +14,7 @@ import type { Run } from '../../simulation/unix/run-command';
 import { call, derive, finish } from '../../simulation/unix/run-command';
 import { bootTime } from '../../terminal/shell/descriptors';
 import { waitFor } from '../../terminal/shell/wait-for';
-import { ipvsFaults, labOf, ownMachine } from '../../terminal/tools/own-machine';
+import { ipvsFaults, labOf, ownMachine } from '../shell-tools/own-machine';
 import { withDockerProcesses } from './docker-processes';
 import { withHardware } from './system-facts';
 

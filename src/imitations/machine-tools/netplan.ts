@@ -4,8 +4,8 @@ import { stripPrefixLength } from '../../simulation/network/address';
 import type { Program } from '../../simulation/unix';
 import { hasAddress, hasHostname } from '../../terminal/shell/engines';
 import { waitFor } from '../../terminal/shell/wait-for';
-import { isInLogin, storeWrittenFiles } from '../../terminal/tools/login';
-import { labOf } from '../../terminal/tools/own-machine';
+import { isInLogin, storeWrittenFiles } from '../shell-tools/login';
+import { labOf } from '../shell-tools/own-machine';
 
 const folder = '/etc/netplan';
 

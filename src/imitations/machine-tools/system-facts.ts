@@ -9,7 +9,7 @@ import { zoneOf } from '../../simulation/unix/programs/system/time-zone';
 import type { Run } from '../../simulation/unix/run-command';
 import { derive, finish } from '../../simulation/unix/run-command';
 import { waitFor } from '../../terminal/shell/wait-for';
-import { outsideOf, ownMachine } from '../../terminal/tools/own-machine';
+import { outsideOf, ownMachine } from '../shell-tools/own-machine';
 import { dpkg, dpkgQuery } from './packages/package-manager';
 
 /** Formats the properties requested with systemd's `show -p NAME [--value]`, in the order of `known`. */

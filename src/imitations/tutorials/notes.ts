@@ -1,6 +1,6 @@
 import type { Process } from '../../simulation/unix';
 import type { Cli } from '../../terminal/docker/cli';
-import { outsideOf } from '../../terminal/tools/own-machine';
+import { outsideOf } from '../shell-tools/own-machine';
 
 export type Say = (line: string) => void;
 

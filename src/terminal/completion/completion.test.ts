@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
+import { completions } from '../../imitations/machine-tools/completions';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { FileSystem } from '../../simulation/unix/files/file-system';
 import type { CompletionContext } from '.';
@@ -35,6 +36,7 @@ beforeAll(async () => {
     variable: (name) => (name === 'HOME' ? '/home/me' : undefined),
     alias: (name) => (name === 'drit' ? 'docker exec -it' : undefined),
     engine: () => client,
+    tools: completions,
   };
 });
 

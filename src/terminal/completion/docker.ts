@@ -1,23 +1,10 @@
 import { listFilters } from '../../api';
-import { buildxCommand } from '../buildx/command';
-import { composeCommand } from '../compose/plugin/command';
 import type { Command, Flag } from '../docker';
 import { dockerCommand, findCommand } from '../docker';
 import type { CompletionContext, Value } from './context';
 import { filteredLists, operandKind, optionKinds, optionStarts, optionWords } from './docker-data';
 import { fileCompletions } from './files';
-import { composeServices } from './neighbours';
 import { objectCompletions } from './objects';
-
-/** Docker's command tree, including the buildx and compose plugins. */
-const whole: Command = {
-  ...dockerCommand,
-  commands: [
-    ...dockerCommand.commands,
-    { ...buildxCommand, short: 'Docker Buildx' },
-    { ...composeCommand, short: 'Docker Compose' },
-  ].sort((a, b) => (a.name < b.name ? -1 : 1)),
-};
 
 /** The parser's state at the end of a partly typed docker command line. */
 export interface DockerPlace {
@@ -35,8 +22,8 @@ function flagOf(command: Command, word: string): Flag | undefined {
 }
 
 /** Parses the arguments after `docker` to find the subcommand, its operands and any option that awaits a value. */
-export function parsePartialDockerLine(words: readonly string[]): DockerPlace {
-  let command = whole;
+export function parsePartialDockerLine(words: readonly string[], docker: Command): DockerPlace {
+  let command = docker;
   const operands: string[] = [];
   for (let index = 0; index < words.length; index++) {
     const word = words[index]!;
@@ -119,7 +106,7 @@ export async function dockerValues(
   word: string,
   context: CompletionContext,
 ): Promise<readonly Value[]> {
-  const { command, flag, operands } = parsePartialDockerLine(words);
+  const { command, flag, operands } = parsePartialDockerLine(words, context.tools.docker);
   if (flag) return valuesOf(flag, command, word, context);
   const [, name, value] = /^--([\w-]+)=(.*)$/s.exec(word) ?? [];
   if (name !== undefined) {
@@ -129,7 +116,7 @@ export async function dockerValues(
   }
   if (word.startsWith('-') && !(command.verbatim && operands.length > 0)) return flagsFor(command, word);
   if (command.path.startsWith('compose '))
-    return operands.length > 0 && command.verbatim ? [] : composeServices(context);
+    return operands.length > 0 && command.verbatim ? [] : context.tools.composeServices(context);
   if (command.commands.length > 0)
     return command.commands
       .filter(({ hidden }) => !hidden)

@@ -5,20 +5,16 @@ import type { ShellMachine } from '../shell/machine';
 import { programsOf } from '../shell/programs';
 import type { CommandLine } from './command-line';
 import { commandAt, quoteCompletion } from './command-line';
-import type { CompletionContext, Value } from './context';
+import type { CompletionContext, Source, Value } from './context';
+import { dnsValues } from './dns';
 import { dockerValues, parsePartialDockerLine, subcommandFlags } from './docker';
 import { fileCompletions } from './files';
-import { composeValues, dnsValues, machineValues } from './neighbours';
 
 export type { CompletionContext } from './context';
-
-type Source = (words: readonly string[], word: string, context: CompletionContext) => Promise<readonly Value[]>;
 
 /** The function that completes each command's arguments, by command name. */
 const sources: Readonly<Record<string, Source>> = {
   docker: dockerValues,
-  'docker-compose': composeValues,
-  'docker-machine': machineValues,
   dig: dnsValues,
   drill: dnsValues,
   nslookup: dnsValues,
@@ -43,7 +39,7 @@ async function valuesFor(line: CommandLine, context: CompletionContext): Promise
   if (redirected) return fileCompletions(word, context);
   if (name === undefined)
     return word.includes('/') ? fileCompletions(word, context) : context.commands.map((text) => ({ text }));
-  const source = Object.hasOwn(sources, name) ? sources[name] : undefined;
+  const source = [sources, context.tools.sources].find((table) => Object.hasOwn(table, name))?.[name];
   if (source) return source(rest, word, context).catch(() => []);
   if (['help', 'man', 'which', 'type', 'watch'].includes(name)) {
     if (rest.length === 0) return context.commands.map((text) => ({ text }));
@@ -79,7 +75,7 @@ export async function completeAt(text: string, at: number, context: CompletionCo
   if (choices.length > 0 || !/^--\w/.test(line.word)) return { from: line.from, choices };
   // TALK-19: `docker` itself has no option with this prefix, so list the matching options of its subcommands.
   const [name, ...rest] = plainWords(line.words, context);
-  const nowhere = name === 'docker' && parsePartialDockerLine(rest).command.path === '';
+  const nowhere = name === 'docker' && parsePartialDockerLine(rest, context.tools.docker).command.path === '';
   return { from: line.from, choices: nowhere ? subcommandFlags(line.word) : [], onlyListed: true };
 }
 
@@ -99,5 +95,6 @@ export function complete(text: string, at: number, shell: Shell, machine: ShellM
     variables: shell.variables.names(),
     alias: (name) => shell.aliases.get(name),
     engine: () => machine.engine(shell.variables.text('DOCKER_HOST')),
+    tools: machine.tools.completions,
   });
 }

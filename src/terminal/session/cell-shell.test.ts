@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import '../../../test/shell-library.mjs';
-import { hostPrograms } from '../shell/programs';
+import { hostPrograms } from '../../imitations/machine-tools/shell-programs';
 import { testMachine } from '../shell/testing/testbed';
 import { CellShell } from './cell-shell';
 import { ShownText } from './shown-text';

@@ -5,9 +5,8 @@ import type { LabNode } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { stackLabel } from '../../stack/convert/namespace';
 import type { HostOutput, HostProgram } from '../host-process';
-import { hasHostname, isOn } from '../shell/engines';
+import { hasHostname, isOn, machineList } from '../shell/engines';
 import type { ShellMachine } from '../shell/machine';
-import { machineList } from '../tools/own-login';
 
 /** The number of characters of a command's error output that are searched for hints. */
 const mostKept = 4_000;

@@ -144,3 +144,12 @@ export function engineAt(engines: Engines, address: string | undefined, tls?: En
   };
   return new EngineClient(new LazyTransport(address, find));
 }
+
+/** The maximum number of machines that a hint names. */
+const mostNamed = 5;
+
+/** Formats the first few machine names for a hint. */
+export function machineList(all: readonly LabNode[]): string {
+  const names = all.slice(0, mostNamed).map(({ Hostname, renamed }) => renamed ?? Hostname);
+  return names.join(', ') + (all.length > mostNamed ? ` and ${all.length - mostNamed} more` : '');
+}

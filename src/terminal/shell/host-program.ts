@@ -7,9 +7,8 @@ import { BrokenPipe } from '../../simulation/unix/pipe';
 import { catchCtrlC } from '../../simulation/unix/process';
 import type { HostInput, HostOutput, HostProcess, HostProgram } from '../host-process';
 import { killedReason, terminatedReason } from '../host-process';
-import { syncLoginFiles } from '../tools/disks';
-import { engineFor } from './alias';
 import { hostFiles } from './files';
+import { syncLoginFiles } from './login-disks';
 import type { Screen, ShellMachine } from './machine';
 import { behindTunnel } from './tunnels';
 
@@ -169,7 +168,7 @@ export function asProgram(run: HostProgram, machine: ShellMachine, screen: Scree
           passOn = undefined;
         };
       },
-      engine: (address, tls) => engineFor(process, machine, behindTunnel(process, address), tls),
+      engine: (address, tls) => machine.tools.engineFor(process, machine, behindTunnel(process, address), tls),
     };
     const whole = async (): Promise<number> => {
       if (machine.startTime) await machine.clock.sleep(machine.startTime, abort.signal);

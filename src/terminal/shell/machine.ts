@@ -3,10 +3,12 @@ import type { EngineClient } from '../../client/engine-client';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Process, Program } from '../../simulation/unix';
 import type { Files } from '../../simulation/unix/files';
+import type { Outside } from '../../simulation/unix/outside';
 import type { Run } from '../../simulation/unix/run-command';
+import type { ToolCompletions } from '../completion/context';
 import type { ChosenContext, EngineTls, HostClock, HostProgram } from '../host-process';
-import type { RealNetwork } from '../internet/real-http';
-import type { Guesses } from './guesses';
+import type { Guesses, ShellGuesses } from './guesses';
+import type { RealNetwork } from './real-http';
 
 /** The machine that a shell runs on, as provided by the editor, the command line or a test. */
 export interface ShellMachine {
@@ -50,9 +52,25 @@ export interface ShellMachine {
   engine(address?: string, tls?: EngineTls, options?: { readonly present: boolean }): EngineClient;
 }
 
-/** Imitations of a machine's administration tools, such as systemd, package managers and git. */
+/** Imitations of a machine's tools, such as ssh, systemd, package managers and git. */
 export interface MachineTools {
-  readonly programs: Readonly<Record<string, Program>>;
+  readonly programs: Readonly<Record<string, ShellTool>>;
+  readonly completions: ToolCompletions;
+  /** Returns the network that a shell's programs reach from outside the containers. */
+  network(
+    folder: string,
+    engine: (process: Process) => EngineClient,
+    guesses: ShellGuesses,
+    machine: ShellMachine,
+  ): Outside;
+  /** Returns the engine that an address means to a process, which may run in an SSH login. */
+  engineFor(process: Process, machine: ShellMachine, address?: string, tls?: EngineTls): EngineClient;
+  /** Returns the programs that replace the machine's at one terminal. `begin` tells them each typed command. */
+  atPrompt(machine: ShellMachine): { begin(command: string): void; programs(): ShellMachine['programs'] };
+  /** Lets a program read the files that an engine keeps on its machine, such as logs and certificates. */
+  withEngineFiles(program: Program, machine: ShellMachine): Program;
+  /** Provides those files before the shell expands a pattern. */
+  readonly filesFor: NonNullable<Process['filesFor']>;
   /** Wrappers around the machine's own programs, by program name. */
   readonly wrappers: Readonly<Record<string, (program: Program) => Program>>;
   /** Returns the program that an installed package provides for a command, if any. */

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
+import { hostPrograms } from '../../imitations/machine-tools/shell-programs';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { engineAt } from './engines';
-import { hostPrograms } from './programs';
 import { runScript, testMachine } from './testing/testbed';
 
 const config = { nodes: 2, managers: 1 };

@@ -21,7 +21,7 @@ import { toolName } from '../../simulation/unix/table';
 import { CliError } from '../docker/errors';
 import type { EngineTls, HostOutput, HostProcess, HostProgram } from '../host-process';
 import { killedReason } from '../host-process';
-import { askEngine } from '../internet/ask-engine';
+import { askEngine } from './ask-engine';
 import { hasHostname, isSimulated } from './engines';
 import { hostFiles } from './files';
 import type { ShellMachine } from './machine';

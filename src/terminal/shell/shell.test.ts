@@ -1,7 +1,7 @@
 import { compareSync } from 'bcryptjs';
 import { describe, expect, it } from 'vitest';
+import { openssl } from '../../imitations/shell-tools/openssl';
 import type { HostProgram } from '../host-process';
-import { openssl } from '../tools/openssl';
 import { passTurns, runScript, testMachine } from './testing/testbed';
 
 const upper: HostProgram = async ({ stdin, stdout }) => {

@@ -16,20 +16,14 @@ import { longestScript } from '../../simulation/unix/search-path';
 import type { Shell } from '../../simulation/unix/shell/shell';
 import type { Terminal } from '../../simulation/unix/terminal';
 import { programFolder } from '../host-process';
-import { engineHttpOutcome } from '../internet/ask-engine';
-import { shellNetwork } from '../internet/outside';
-import { syncLoginFiles } from '../tools/disks';
-import { bringLogs, withLogFiles } from '../tools/log-files';
-import { namespaceFiles } from '../tools/namespaces';
-import { showSwarmFile } from '../tools/openssl/node-certificate';
-import type { ShellOutside } from '../tools/own-machine';
-import { withProcessFiles } from '../tools/process-files';
-import { withSwarmFiles } from '../tools/swarm-files';
+import { engineHttpOutcome } from './ask-engine';
 import { withDescriptors, withMachineFiles, withPipeAt } from './descriptors';
 import { asProgram } from './host-program';
+import { syncLoginFiles } from './login-disks';
 import type { Screen, ShellMachine } from './machine';
+import type { ShellOutside } from './outside';
 import { loginPid, processesOfMachine, shellPid } from './processes';
-import { programsOf, toolNamed, wrappers } from './programs';
+import { programsOf, toolNamed } from './programs';
 import { realEngineRefusal } from './real-engine';
 import { remoteCommandsOf } from './remote-commands';
 import { giveWay, HostTime } from './time';
@@ -178,8 +172,7 @@ function programFor(
     const own = Object.hasOwn(machine.programs, command) ? machine.programs[command] : undefined;
     if (own) {
       const program = asProgram(own, machine, screen);
-      const inShell = wrappers[command]?.(program) ?? program;
-      return machine.tools.wrappers[command]?.(inShell) ?? inShell;
+      return machine.tools.wrappers[command]?.(program) ?? program;
     }
     const tool = toolNamed(command, machine);
     // `cat` and `ls` sync the files first if the machine has mounted a shared folder, which may be one of its own.
@@ -226,7 +219,7 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     // Listen again for containers' docker commands, since the editor may have returned from a real swarm or reopened
     // the simulation.
     if (terminal) remoteCommands.listen();
-    const whole = program && withUnknownWork(withSwarmFiles(withLogFiles(withProcessFiles(program)), show), machine);
+    const whole = program && withUnknownWork(machine.tools.withEngineFiles(program, machine), machine);
     return whole && (machine.observe?.(whole) ?? whole);
   };
   const first = {
@@ -240,8 +233,7 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     vanish: () => {},
   };
   const processes = processesOfMachine(first);
-  const show = () => asProgram(showSwarmFile, machine, undefined);
-  const network = shellNetwork(options.cwd, client, guesses, machine);
+  const network = machine.tools.network(options.cwd, client, guesses, machine);
   const way: ShellOutside = {
     ...network,
     // With a real engine, connect to the named socket itself, as it may lead to a different engine than the shell's.
@@ -300,10 +292,7 @@ export function startShell(machine: ShellMachine, options: ShellOptions): Runnin
     wallTime: () => machine.timers.now(),
     ...(machine.clock.timeout !== undefined && { needsRests: true }),
     ctrlCAfter: guesses.ctrlCAfter,
-    *filesFor(pattern, process) {
-      yield* bringLogs(pattern, process);
-      return yield* namespaceFiles(pattern, process);
-    },
+    filesFor: machine.tools.filesFor,
     ownProgram: guesses.around?.(ownProgram) ?? ownProgram,
     // This is a getter so that `this` is the calling process: in an ssh login, it has another machine's files and
     // installed packages.

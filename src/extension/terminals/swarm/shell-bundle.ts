@@ -4,6 +4,7 @@
 import '../../../imitations/guests/install';
 
 export { machineTools } from '../../../imitations/machine-tools';
+export { hostPrograms } from '../../../imitations/machine-tools/shell-programs';
 export { promptGuesses } from '../../../imitations/tutorials/prompt-guesses';
 export { loadShellLibrary } from '../../../simulation/engine/listeners/shell-library';
 export { complete, completeAt } from '../../../terminal/completion';
@@ -13,4 +14,3 @@ export { CellShell } from '../../../terminal/session/cell-shell';
 export { Session } from '../../../terminal/session/session';
 export { ShownText } from '../../../terminal/session/shown-text';
 export { engineAt } from '../../../terminal/shell/engines';
-export { hostPrograms } from '../../../terminal/shell/programs';

@@ -1,8 +1,8 @@
 import type { HttpReply } from '../../../simulation/daemon/guest';
+import { JsonFileStore } from '../../../simulation/daemon/guests/json-file';
 import { hashText } from '../../../simulation/runtime/hash';
 import type { Process } from '../../../simulation/unix';
 import { hostAddresses, httpRequest, parseUrl } from '../../../simulation/unix';
-import { JsonFileStore } from './json-file';
 
 /** Replicates data among the servers of a cluster. Each server keeps a copy on its volume, and the newest copy wins. */
 export function replicatedData<Data>(

@@ -1,6 +1,6 @@
 import { unitMark } from '../../../formats/paths';
 import type { Program } from '../../../simulation/unix';
-import { cutsBy, setCuts } from '../../../terminal/tools/own-machine';
+import { cutsBy, setCuts } from '../../shell-tools/own-machine';
 
 /** Returns the note that is printed for a firewall rule that would block swarm traffic but has no effect. */
 const unheeded = (name: string): string =>

@@ -7,7 +7,7 @@ import { subnetOf } from '../../../simulation/unix/programs/network/interfaces';
 import { resolverPort } from '../../../simulation/unix/programs/network/listeners';
 import { portNames } from '../../../simulation/unix/programs/network/port-names';
 import { derive, finish } from '../../../simulation/unix/run-command';
-import { enteredNamespace } from '../../../terminal/tools/namespaces';
+import { enteredNamespace } from '../../shell-tools/namespaces';
 import { changeFilter, filterTableOf } from './packet-filter';
 
 /** An iptables table: each chain with its rules, as `iptables -S` prints them. */

@@ -6,10 +6,10 @@ import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { readAll } from '../../../simulation/unix/input';
 import type { Run } from '../../../simulation/unix/run-command';
 import { hasAddress, hasHostname } from '../../../terminal/shell/engines';
+import { diskOf } from '../../../terminal/shell/login-disks';
 import { waitFor } from '../../../terminal/shell/wait-for';
-import { diskOf } from '../../../terminal/tools/disks';
-import type { Cut } from '../../../terminal/tools/own-machine';
-import { labOf, ownMachine, setCuts } from '../../../terminal/tools/own-machine';
+import type { Cut } from '../../shell-tools/own-machine';
+import { labOf, ownMachine, setCuts } from '../../shell-tools/own-machine';
 import { ufwChain } from './ufw/chains';
 
 /** A machine's `filter` table, without Docker's own rules. */

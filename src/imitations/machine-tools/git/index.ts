@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../simulation/unix/option-value';
-import type { ShellOutside } from '../../../terminal/tools/own-machine';
+import type { ShellOutside } from '../../../terminal/shell/outside';
 import { Repository } from './repository';
 
 /** Git options that take the next argument as their value. */

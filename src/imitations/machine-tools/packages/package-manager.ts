@@ -13,9 +13,9 @@ import { debianPackage } from '../../../simulation/unix/programs/packages/packag
 import { confirmAptInstall, packageSource } from '../../../simulation/unix/programs/packages/packages';
 import type { Run } from '../../../simulation/unix/run-command';
 import { fitsPattern } from '../../../simulation/unix/shell/expansion/pattern';
-import { pageAt } from '../../../terminal/internet/pages';
 import { waitFor } from '../../../terminal/shell/wait-for';
-import { outsideOf } from '../../../terminal/tools/own-machine';
+import { pageAt } from '../../internet/pages';
+import { outsideOf } from '../../shell-tools/own-machine';
 import { askedPackages, install, installedVersions, notePackages, noteUnsimulatedPackage } from './installed';
 
 /** Packages that are preinstalled on a simulated machine. */

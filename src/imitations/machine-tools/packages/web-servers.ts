@@ -2,6 +2,8 @@
 
 import type { MachineServer, StartedServer } from '../../../formats/machine-servers';
 import { formatStartedServer, serverMark, serverVersions } from '../../../formats/machine-servers';
+import { Haproxy } from '../../../proxies/haproxy/haproxy';
+import { nginxCommand, readTexts } from '../../../proxies/nginx/command';
 import type { Process, Program } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
@@ -9,11 +11,9 @@ import { optionValue } from '../../../simulation/unix/option-value';
 import { isAddress, resolveHostAddresses } from '../../../simulation/unix/programs/dns/dns-client';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
-import { storeWrittenFiles } from '../../../terminal/tools/login';
-import { outsideOf, ownMachine } from '../../../terminal/tools/own-machine';
-import { Haproxy } from '../../guests/proxies/haproxy/haproxy';
-import { nginxCommand, readTexts } from '../../guests/proxies/nginx/command';
-import { serverProcess } from '../../guests/proxies/on-machine';
+import { serverProcess } from '../../guests/servers/on-machine';
+import { storeWrittenFiles } from '../../shell-tools/login';
+import { outsideOf, ownMachine } from '../../shell-tools/own-machine';
 import { activeMark } from '../systemd/units';
 import type { MachinePackage } from './package';
 

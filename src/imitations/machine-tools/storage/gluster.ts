@@ -10,8 +10,8 @@ import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { readAnswer } from '../../../simulation/unix/input';
 import type { Neighbour } from '../../../simulation/unix/outside';
 import type { Run } from '../../../simulation/unix/run-command';
-import { diskOf, syncLoginFiles } from '../../../terminal/tools/disks';
-import { machineOf, storeWrittenFiles } from '../../../terminal/tools/login';
+import { diskOf, syncLoginFiles } from '../../../terminal/shell/login-disks';
+import { machineOf, storeWrittenFiles } from '../../shell-tools/login';
 import type { MachinePackage } from '../packages/package';
 
 interface Brick {

@@ -9,9 +9,9 @@ import type { Files } from '../../../simulation/unix/files';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import { mount as listMounts } from '../../../simulation/unix/programs/files/mount';
 import type { Run } from '../../../simulation/unix/run-command';
-import { diskOf, syncLoginFiles } from '../../../terminal/tools/disks';
-import { machineOf, readConfigRows } from '../../../terminal/tools/login';
-import { ownMachine } from '../../../terminal/tools/own-machine';
+import { diskOf, syncLoginFiles } from '../../../terminal/shell/login-disks';
+import { machineOf, readConfigRows } from '../../shell-tools/login';
+import { ownMachine } from '../../shell-tools/own-machine';
 import { hasVolumes, placeOfVolume } from './gluster';
 
 /** Returns the folders in `/etc/exports`, each with its clients. */

@@ -4,7 +4,7 @@
 import { socketMark } from '../../../formats/paths';
 import type { Process, Program } from '../../../simulation/unix';
 import { call, derive, finish } from '../../../simulation/unix/run-command';
-import { isInLogin } from '../../../terminal/tools/login';
+import { isInLogin } from '../../shell-tools/login';
 
 /** Returns true if a docker command talks to the engine of the machine that it runs on. */
 const isOfOwnEngine = (process: Process): boolean =>

@@ -9,8 +9,8 @@ import { formattedTime } from '../../../simulation/unix/programs/system/date';
 import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
 import { waitFor } from '../../../terminal/shell/wait-for';
-import { engineStartLines } from '../../../terminal/tools/engine-log';
-import { labOf, ownMachine } from '../../../terminal/tools/own-machine';
+import { engineStartLines } from '../../shell-tools/engine-log';
+import { labOf, ownMachine } from '../../shell-tools/own-machine';
 import { activeSince } from './units';
 
 /** Returns the journal lines of the engine's last start. `isBare` omits the time and process name. */

@@ -11,9 +11,9 @@ import { hostname as tellHostname } from '../../../simulation/unix/programs/netw
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
 import { signalOf } from '../../../simulation/unix/signal-names';
-import { dockerMachineOutput, storeWrittenFiles } from '../../../terminal/tools/login';
-import { outsideOf, ownMachine, switchEngine } from '../../../terminal/tools/own-machine';
-import { dropLogins, rebootsInBackground, schedulePowerOn } from '../../../terminal/tools/reboot';
+import { dockerMachineOutput, storeWrittenFiles } from '../../shell-tools/login';
+import { outsideOf, ownMachine, switchEngine } from '../../shell-tools/own-machine';
+import { dropLogins, rebootsInBackground, schedulePowerOn } from '../../shell-tools/reboot';
 import { signalEngine } from '../docker-processes';
 import { changeServices, reloadServices } from './service-changes';
 import { activeStateOf, listedServices, listUnits, showUnit, showUnitStatus } from './service-reports';

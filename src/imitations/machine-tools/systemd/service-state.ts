@@ -1,7 +1,7 @@
 import { socketMark, unitMark } from '../../../formats/paths';
 import type { Process } from '../../../simulation/unix';
 import type { Run } from '../../../simulation/unix/run-command';
-import { ownMachine } from '../../../terminal/tools/own-machine';
+import { ownMachine } from '../../shell-tools/own-machine';
 import { isUnsimulatedPackage } from '../packages/installed';
 import { failedMark, isActive, unitInstallLinks, writtenUnitPath } from './units';
 

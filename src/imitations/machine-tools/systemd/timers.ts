@@ -9,9 +9,9 @@ import { formattedTime } from '../../../simulation/unix/programs/system/date';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive } from '../../../simulation/unix/run-command';
 import { startJob } from '../../../simulation/unix/shell/jobs';
-import { syncLoginFiles } from '../../../terminal/tools/disks';
-import { storeWrittenFiles } from '../../../terminal/tools/login';
-import { ownMachine } from '../../../terminal/tools/own-machine';
+import { syncLoginFiles } from '../../../terminal/shell/login-disks';
+import { storeWrittenFiles } from '../../shell-tools/login';
+import { ownMachine } from '../../shell-tools/own-machine';
 import {
   activeMark,
   isActive,

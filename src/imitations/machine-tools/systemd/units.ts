@@ -8,7 +8,7 @@ import type { Run } from '../../../simulation/unix/run-command';
 import { call, derive } from '../../../simulation/unix/run-command';
 import { startJob } from '../../../simulation/unix/shell/jobs';
 import { bootTime } from '../../../terminal/shell/descriptors';
-import { isInLogin, storeWrittenFiles } from '../../../terminal/tools/login';
+import { isInLogin, storeWrittenFiles } from '../../shell-tools/login';
 
 /** Runs the systemd services that a script has written. */
 

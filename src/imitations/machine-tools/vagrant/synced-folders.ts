@@ -10,11 +10,11 @@ import { fileFingerprint, hasFingerprint } from '../../../simulation/daemon/copi
 import type { Process } from '../../../simulation/unix';
 import type { Files } from '../../../simulation/unix/files';
 import type { Run } from '../../../simulation/unix/run-command';
+import { diskOf } from '../../../terminal/shell/login-disks';
 import { waitFor } from '../../../terminal/shell/wait-for';
-import { diskOf } from '../../../terminal/tools/disks';
-import { storeWrittenFiles } from '../../../terminal/tools/login';
-import { isShowingPast } from '../../../terminal/tools/own-login';
-import { labOf, outsideOf } from '../../../terminal/tools/own-machine';
+import { storeWrittenFiles } from '../../shell-tools/login';
+import { isShowingPast } from '../../shell-tools/own-login';
+import { labOf, outsideOf } from '../../shell-tools/own-machine';
 
 /** The number of characters after which a request is sent, so that none blocks the editor or the simulation. */
 const mostAtOnce = 500_000;

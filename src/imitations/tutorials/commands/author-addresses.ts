@@ -5,11 +5,11 @@ import { cidrsOverlap } from '../../../simulation/network/ipam';
 import type { Process } from '../../../simulation/unix';
 import { derive } from '../../../simulation/unix/derive';
 import type { Run } from '../../../simulation/unix/run-command';
-import { bridgesOf } from '../../../terminal/internet/bridges';
-import { listenersOf } from '../../../terminal/internet/listeners';
 import { hasHostname } from '../../../terminal/shell/engines';
 import { waitFor } from '../../../terminal/shell/wait-for';
-import { labOf, outsideOf } from '../../../terminal/tools/own-machine';
+import { bridgesOf } from '../../internet/bridges';
+import { listenersOf } from '../../internet/listeners';
+import { labOf, outsideOf } from '../../shell-tools/own-machine';
 import { sayGuess } from '../notes';
 
 const isPrivate = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;

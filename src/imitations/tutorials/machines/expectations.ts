@@ -1,4 +1,4 @@
-import { ubuntuFor } from '../../../terminal/machine/ubuntu';
+import { ubuntuFor } from '../../docker-machine/ubuntu';
 import { imagesWithBuild } from './called-scripts';
 import type { Expected, Given } from './expected';
 import { defaultNodeNamesIn, searchedNodeNames, workersIn } from './named-nodes';

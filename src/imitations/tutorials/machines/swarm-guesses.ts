@@ -2,7 +2,7 @@ import type { LabAddNode } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
 import type { UserFiles } from '../../../client/user-files/user-files';
 import type { ClusterConfig } from '../../../simulation/engine/config';
-import { filesOfUbuntu } from '../../../terminal/machine/ubuntu';
+import { filesOfUbuntu } from '../../docker-machine/ubuntu';
 import { roleByName } from '../pages/roles';
 import type { Expected } from './expected';
 import { firstInit } from './first-init';

@@ -2,8 +2,8 @@ import type { Process, Program } from '../../../simulation/unix';
 import { normalizePath } from '../../../simulation/unix/files/file-system';
 import type { Run } from '../../../simulation/unix/run-command';
 import { derive, finish } from '../../../simulation/unix/run-command';
-import { sshRemoteCommand } from '../../../terminal/tools/login';
-import { ownMachine } from '../../../terminal/tools/own-machine';
+import { sshRemoteCommand } from '../../shell-tools/login';
+import { ownMachine } from '../../shell-tools/own-machine';
 import { sayGuess } from '../notes';
 
 /**

@@ -1,7 +1,7 @@
 import { singleQuoted } from '../../../formats/words';
 import type { Files } from '../../../simulation/unix/files';
 import { parseShell, ShellSyntaxError } from '../../../simulation/unix/shell/syntax';
-import { sshRemoteCommand } from '../../../terminal/tools/login';
+import { sshRemoteCommand } from '../../shell-tools/login';
 import { feedFollowingLines, replaceEditorCommand } from './edited-lines';
 import { substitutions, withQuotedPlaceholders } from './placeholders';
 import { endsFirstTerminal, inFirstTerminal, keepsTerminal, stopFirstTerminal } from './second-terminal';

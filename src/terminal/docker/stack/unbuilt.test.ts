@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { EngineClient } from '../../../client/engine-client';
 import { openSimulation } from '../../../client/simulation';
+import { hostPrograms } from '../../../imitations/machine-tools/shell-programs';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { noInput } from '../../../simulation/unix';
-import { hostPrograms } from '../../shell/programs';
 import { startShell } from '../../shell/shell';
 import { testMachine } from '../../shell/testing/testbed';
 

@@ -1,5 +1,6 @@
 import { messageOf } from '../../../../api/errors';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { unknownReply } from '../../../../simulation/daemon/guests/http';
 import type { Micros, Timer } from '../../../../simulation/runtime';
 import { millisecond, second } from '../../../../simulation/runtime';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
@@ -9,7 +10,6 @@ import { withAnswerDelay } from '../../../../simulation/unix/answer-time';
 import { markStandIn } from '../../../../simulation/unix/built-program';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { pythonAccess } from '../../../../simulation/unix/log-time';
-import { unknownReply } from '../../common/http';
 import { goProgramArgv, goProgramOf } from '../go/build';
 import { javaProgramOf } from '../java/build';
 import { JavaScript } from '../node/quickjs';

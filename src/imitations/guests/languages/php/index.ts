@@ -1,5 +1,5 @@
 import type { Guest } from '../../../../simulation/daemon/guest';
-import { startLog } from '../../common/start';
+import { startLog } from '../../../../simulation/daemon/guests/start';
 import { fpmLog, PhpFpm } from './server';
 
 export const phpFpm: Guest = {

@@ -1,4 +1,6 @@
+import { fastcgi } from '../../../../proxies/nginx/fastcgi';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { askedPath, joinWithin, mediaTypeOfFile } from '../../../../simulation/daemon/guests/site';
 import { noteUnchecked } from '../../../../simulation/runtime/unchecked';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { sleep, toolName } from '../../../../simulation/unix';
@@ -9,7 +11,6 @@ import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import type { Run } from '../../../../simulation/unix/run-command';
-import { askedPath, joinWithin, mediaTypeOfFile } from '../../common/site';
 import { JavaScript } from '../node/quickjs';
 import { httpAnswerFromProgram } from '../python/python';
 import type { Interpreter } from '../runtime/interpreter';
@@ -140,9 +141,6 @@ export function* phpProgram(process: Process, words: readonly string[]): Run<num
   process.stdout(printed.body);
   return printed.status;
 }
-
-/** The headers in which the simulated nginx passes FastCGI parameters to PHP-FPM. */
-export const fastcgi = { file: 'fastcgi-script-filename', client: 'fastcgi-remote-addr' } as const;
 
 /** PHP-FPM, which runs pages on behalf of a web server. */
 export class PhpFpm implements Server {

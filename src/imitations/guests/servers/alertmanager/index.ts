@@ -2,10 +2,10 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { parse } from 'yaml';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { json, parsePath } from '../../../../simulation/daemon/guests/http';
 import type { Micros } from '../../../../simulation/runtime';
 import { second, timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
-import { json, parsePath } from '../../common/http';
 import type { Labels } from '../prometheus/promql';
 
 interface Given {

@@ -1,13 +1,19 @@
+import { forwardToUpstreams } from '../../../../proxies/forward';
+import { WeightedRoundRobin } from '../../../../proxies/round-robin';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { parsePath, unknownReply } from '../../../../simulation/daemon/guests/http';
+import {
+  askedPath,
+  headersOfFile,
+  isReadableOnlyByRoot,
+  joinWithin,
+  mediaTypeOfFile,
+} from '../../../../simulation/daemon/guests/site';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { logTime } from '../../../../simulation/unix/log-time';
 import { byteLength } from '../../../../simulation/unix/programs/http/http-client';
-import { forwardToUpstreams } from '../../common/forward';
-import { parsePath, unknownReply } from '../../common/http';
-import { WeightedRoundRobin } from '../../common/round-robin';
-import { askedPath, headersOfFile, isReadableOnlyByRoot, joinWithin, mediaTypeOfFile } from '../../common/site';
 import { Php } from '../../languages/php/server';
 import type { Block } from './conf';
 import { ApacheConf, directivesNamed, lastDirectiveArgs } from './conf';

@@ -1,6 +1,6 @@
 // Finds the front controller that handles an Apache request for a missing file.
 import { isAtOrBelow } from '../../../../formats/paths';
-import { joinWithin } from '../../common/site';
+import { joinWithin } from '../../../../simulation/daemon/guests/site';
 import type { Block } from './conf';
 import { lastDirectiveArgs } from './conf';
 import { matchApachePattern } from './rules';

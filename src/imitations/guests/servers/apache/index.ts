@@ -1,6 +1,12 @@
 import type { Command, Guest, GuestServer } from '../../../../simulation/daemon/guest';
+import {
+  failedStartWith,
+  isOfficial,
+  isReadOnly,
+  mayHaveCustomFiles,
+  startLog,
+} from '../../../../simulation/daemon/guests/start';
 import { hostAddresses } from '../../../../simulation/unix';
-import { failedStartWith, isOfficial, isReadOnly, mayHaveCustomFiles, startLog } from '../../common/start';
 import { Apache } from './apache';
 import { apacheCommand } from './command';
 import { ApacheConf } from './conf';

@@ -1,12 +1,12 @@
 // Finds the Apache directives that apply to a request, and applies them.
 
+import { isAddressInNetwork } from '../../../../proxies/haproxy/rules';
 import type { HttpReply } from '../../../../simulation/daemon/guest';
+import { askedHost, joinWithin } from '../../../../simulation/daemon/guests/site';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { basicAccount, isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
 import { statusText } from '../../../../simulation/unix/programs/http/http-client';
-import { askedHost, joinWithin } from '../../common/site';
-import { isAddressInNetwork } from '../../proxies/haproxy/rules';
 import type { ApacheConf, Block, Directive } from './conf';
 import { directivesNamed, lastDirectiveArgs } from './conf';
 

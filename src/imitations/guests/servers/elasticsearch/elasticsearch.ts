@@ -1,12 +1,12 @@
 import { parseDocument } from 'yaml';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { parsePath } from '../../../../simulation/daemon/guests/http';
 import { isOlderVersion } from '../../../../simulation/daemon/images/releases';
 import { stripPrefixLength } from '../../../../simulation/network/address';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest } from '../../../../simulation/unix';
 import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
-import { parsePath } from '../../common/http';
 import type { Document, Index } from './search';
 import { elasticId, elasticPrettyJson, matchesIndex, search } from './search';
 

@@ -1,5 +1,5 @@
 import type { Guest } from '../../../../simulation/daemon/guest';
-import { outsideBuilds } from '../../common/tools';
+import { outsideBuilds } from '../../../../simulation/daemon/guests/tools';
 import { certificateTool } from './certutil';
 import { Elasticsearch } from './elasticsearch';
 

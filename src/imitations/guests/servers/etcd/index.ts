@@ -4,6 +4,11 @@
 import { jsonScalarText } from '../../../../formats/json';
 import { bytesOf } from '../../../../formats/octets';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { goError, json, parsePath, unknownReply } from '../../../../simulation/daemon/guests/http';
+import type { Fields } from '../../../../simulation/daemon/guests/json-file';
+import { parseObjectOrEmpty } from '../../../../simulation/daemon/guests/json-file';
+import { failedStartWith } from '../../../../simulation/daemon/guests/start';
+import { outsideBuilds } from '../../../../simulation/daemon/guests/tools';
 import { second } from '../../../../simulation/runtime';
 import type { Process, Program } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest, parseUrl, sleep } from '../../../../simulation/unix';
@@ -12,12 +17,7 @@ import { reportGap } from '../../../../simulation/unix/gap';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { readOptions } from '../../../../simulation/unix/options';
 import { hashes } from '../../../../simulation/unix/programs/text/digests';
-import { goError, json, parsePath, unknownReply } from '../../common/http';
-import type { Fields } from '../../common/json-file';
-import { parseObjectOrEmpty } from '../../common/json-file';
 import { replicatedData } from '../../common/replicated-data';
-import { failedStartWith } from '../../common/start';
-import { outsideBuilds } from '../../common/tools';
 
 type Node = { key: string; value?: string; dir?: true; modifiedIndex?: number; createdIndex?: number };
 /** The cluster's state. The v2 and v3 APIs have separate keys. `urls` holds the members' advertised client URLs. */

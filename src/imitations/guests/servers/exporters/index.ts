@@ -3,6 +3,7 @@
 
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { askedPath } from '../../../../simulation/daemon/guests/site';
 import type { Micros } from '../../../../simulation/runtime';
 import { second } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
@@ -11,7 +12,6 @@ import { usualMachine } from '../../../../simulation/unix/machine';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { diskBlocks } from '../../../../simulation/unix/programs/files/mount';
 import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
-import { askedPath } from '../../common/site';
 import type { Labels } from '../prometheus/promql';
 import { sum } from '../prometheus/promql';
 import { askRedis } from '../redis/reply';

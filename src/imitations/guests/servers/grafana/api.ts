@@ -2,9 +2,9 @@
 
 import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import type { HttpReply } from '../../../../simulation/daemon/guest';
-import { unknownReply } from '../../common/http';
-import type { Fields } from '../../common/json-file';
-import { fieldsOf, parseObjectOrEmpty } from '../../common/json-file';
+import { unknownReply } from '../../../../simulation/daemon/guests/http';
+import type { Fields } from '../../../../simulation/daemon/guests/json-file';
+import { fieldsOf, parseObjectOrEmpty } from '../../../../simulation/daemon/guests/json-file';
 import type { Board, Data } from './data';
 import { putBoard, putSource } from './data';
 

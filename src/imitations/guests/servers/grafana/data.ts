@@ -1,11 +1,11 @@
 // Stores Grafana's data sources, folders and dashboards, and reads the files that provision them.
 import { parse } from 'yaml';
 import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
+import type { Fields } from '../../../../simulation/daemon/guests/json-file';
+import { fieldsOf, lowerCaseFields, parseObjectOrEmpty } from '../../../../simulation/daemon/guests/json-file';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { Process } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
-import type { Fields } from '../../common/json-file';
-import { fieldsOf, lowerCaseFields, parseObjectOrEmpty } from '../../common/json-file';
 
 export type Source = ReturnType<typeof sourceOf>;
 

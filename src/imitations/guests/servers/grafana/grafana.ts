@@ -1,13 +1,18 @@
 import { jsonScalarText } from '../../../../formats/json';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { parsePath, unknownReply } from '../../../../simulation/daemon/guests/http';
+import {
+  isInAssumedMount,
+  JsonFileStore,
+  lowerCaseFields,
+  parseObjectOrEmpty,
+} from '../../../../simulation/daemon/guests/json-file';
+import { askedPath } from '../../../../simulation/daemon/guests/site';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process, Program } from '../../../../simulation/unix';
 import { httpRequest } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
-import { parsePath, unknownReply } from '../../common/http';
-import { isInAssumedMount, JsonFileStore, lowerCaseFields, parseObjectOrEmpty } from '../../common/json-file';
-import { askedPath } from '../../common/site';
 import type { Call } from './api';
 import { badRequest, grafanaReply, messageReply, search, serveDashboards, serveDataSources, serveFolders } from './api';
 import type { Data } from './data';

@@ -1,5 +1,5 @@
 import type { Guest } from '../../../../simulation/daemon/guest';
-import { outsideBuilds } from '../../common/tools';
+import { outsideBuilds } from '../../../../simulation/daemon/guests/tools';
 import { Grafana, resetPassword } from './grafana';
 
 export const grafana: Guest = {

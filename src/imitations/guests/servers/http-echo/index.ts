@@ -1,9 +1,9 @@
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { askedPath } from '../../../../simulation/daemon/guests/site';
+import { startLog } from '../../../../simulation/daemon/guests/start';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { clientPort } from '../../../../simulation/unix/capture';
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
-import { askedPath } from '../../common/site';
-import { startLog } from '../../common/start';
 
 /** Imitates `hashicorp/http-echo`, which responds to each request with the text given on its command line. */
 class HttpEcho implements Server {

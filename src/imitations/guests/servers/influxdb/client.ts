@@ -1,10 +1,10 @@
 // Imitates `influx -execute`, the command-line client of InfluxDB 1.
 
 import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
+import { fieldsOf, parseObjectOrEmpty } from '../../../../simulation/daemon/guests/json-file';
 import { millisecond } from '../../../../simulation/runtime';
 import type { Program } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest, sleep } from '../../../../simulation/unix';
-import { fieldsOf, parseObjectOrEmpty } from '../../common/json-file';
 import { statementsOf } from './influxql';
 
 const option = /^--?(database|execute|format|host|password|port|precision|username)(?:=(.*))?$/s;

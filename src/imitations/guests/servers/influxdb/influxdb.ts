@@ -1,9 +1,9 @@
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { goError, json, parsePath, unknownReply } from '../../../../simulation/daemon/guests/http';
+import { isInAssumedMount, JsonFileStore } from '../../../../simulation/daemon/guests/json-file';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
-import { goError, json, parsePath, unknownReply } from '../../common/http';
-import { isInAssumedMount, JsonFileStore } from '../../common/json-file';
 import { Influxdb2 } from './influxdb2';
 import type { Data, Statement } from './influxql';
 import { statementsOf } from './influxql';

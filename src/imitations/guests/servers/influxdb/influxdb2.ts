@@ -1,9 +1,14 @@
 import { jsonScalarText } from '../../../../formats/json';
 import type { HttpReply } from '../../../../simulation/daemon/guest';
+import { json, unknownReply } from '../../../../simulation/daemon/guests/http';
+import {
+  isInAssumedMount,
+  JsonFileStore,
+  lowerCaseFields,
+  parseObjectOrEmpty,
+} from '../../../../simulation/daemon/guests/json-file';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
-import { json, unknownReply } from '../../common/http';
-import { isInAssumedMount, JsonFileStore, lowerCaseFields, parseObjectOrEmpty } from '../../common/json-file';
 import { durationNanoseconds } from './influxql';
 
 interface Setup {

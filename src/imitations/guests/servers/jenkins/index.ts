@@ -1,6 +1,6 @@
 import type { Guest, Server } from '../../../../simulation/daemon/guest';
+import { unknownReply } from '../../../../simulation/daemon/guests/http';
 import type { Process } from '../../../../simulation/unix';
-import { unknownReply } from '../../common/http';
 
 /**
  * Imitates Jenkins 2, which sends anonymous clients to its login page unless custom configuration replaces the setup

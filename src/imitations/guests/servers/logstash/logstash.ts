@@ -1,11 +1,11 @@
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { json } from '../../../../simulation/daemon/guests/http';
+import { workInterval } from '../../../../simulation/daemon/guests/site';
 import { second } from '../../../../simulation/runtime';
 import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
 import { forever, sleep } from '../../../../simulation/unix';
-import { json } from '../../common/http';
 import type { LogEvent } from '../../common/log-events';
 import { datedIndexName, driverLogEvent, indexLogEvent, logEventTime } from '../../common/log-events';
-import { workInterval } from '../../common/site';
 import type { Plugin } from './conf';
 import { pluginsOf } from './conf';
 

@@ -1,11 +1,11 @@
 import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Memory, Server } from '../../../../simulation/daemon/guest';
+import { json, parsePath, unknownReply } from '../../../../simulation/daemon/guests/http';
+import { fieldsOf, parseObjectOrEmpty } from '../../../../simulation/daemon/guests/json-file';
 import { second } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { json, parsePath, unknownReply } from '../../common/http';
-import { fieldsOf, parseObjectOrEmpty } from '../../common/json-file';
 import type { Labels } from '../prometheus/promql';
 import { matcher, QueryError, unquoted } from '../prometheus/promql';
 import { parsePrometheusDuration } from '../prometheus/rules';

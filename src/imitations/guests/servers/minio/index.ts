@@ -1,5 +1,5 @@
 import type { Guest } from '../../../../simulation/daemon/guest';
-import { failedStartWith, startLog } from '../../common/start';
+import { failedStartWith, startLog } from '../../../../simulation/daemon/guests/start';
 import { mc } from './mc';
 import { minioLog, minioTrouble, openMinio } from './minio';
 

@@ -2,16 +2,16 @@
 import { assumedText } from '../../../../api';
 import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { json, parsePath, unknownReply } from '../../../../simulation/daemon/guests/http';
+import type { Fields } from '../../../../simulation/daemon/guests/json-file';
+import { fieldsOf, parseObjectOrEmpty } from '../../../../simulation/daemon/guests/json-file';
+import { mediaTypeOfFile } from '../../../../simulation/daemon/guests/site';
 import { timestamp } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { byteLength } from '../../../../simulation/unix/files/file-facts';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { json, parsePath, unknownReply } from '../../common/http';
-import type { Fields } from '../../common/json-file';
-import { fieldsOf, parseObjectOrEmpty } from '../../common/json-file';
 import { replicatedData } from '../../common/replicated-data';
-import { mediaTypeOfFile } from '../../common/site';
 import type { McAnswer } from './mc';
 
 /**

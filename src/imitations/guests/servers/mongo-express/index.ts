@@ -1,8 +1,8 @@
 import type { Guest, Server } from '../../../../simulation/daemon/guest';
+import { unknownReply } from '../../../../simulation/daemon/guests/http';
+import { askedPath } from '../../../../simulation/daemon/guests/site';
 import type { Process } from '../../../../simulation/unix';
 import { basicAccount } from '../../../../simulation/unix/programs/accounts/passwords';
-import { unknownReply } from '../../common/http';
-import { askedPath } from '../../common/site';
 
 /**
  * Imitates mongo-express's login. It asks for a password by default since 1.0.0, and has a setting to turn that off

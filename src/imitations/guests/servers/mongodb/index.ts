@@ -1,12 +1,17 @@
 import type { Container } from '../../../../simulation/daemon/containers/container';
 import { writeServerLog } from '../../../../simulation/daemon/containers/logs/server-log';
 import type { Guest, GuestServer, Lock } from '../../../../simulation/daemon/guest';
+import {
+  envOrFileValue,
+  isPortClosedByFlags,
+  keepsData,
+  writeAtFirstStart,
+} from '../../../../simulation/daemon/guests/start';
 import type { Process } from '../../../../simulation/unix';
 import { toolName } from '../../../../simulation/unix';
 import { derive } from '../../../../simulation/unix/derive';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { call } from '../../../../simulation/unix/run-command';
-import { envOrFileValue, isPortClosedByFlags, keepsData, writeAtFirstStart } from '../../common/start';
 import { collectionsFile, firstStartFile, firstState, Mongodb } from './mongodb';
 import { mongosh } from './mongosh';
 import { mongodump, mongoexport, mongoimport, mongorestore } from './mongosh/dump';

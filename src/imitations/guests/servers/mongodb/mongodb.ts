@@ -1,9 +1,9 @@
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { envOrFileValue } from '../../../../simulation/daemon/guests/start';
 import { second } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import type { DatabaseQuery } from '../../../../simulation/unix/programs/http/http';
-import { envOrFileValue } from '../../common/start';
 import type { Document, Index } from './documents';
 import {
   checkUnique,

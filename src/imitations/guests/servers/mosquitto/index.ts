@@ -3,6 +3,9 @@ import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { arrayOrEmpty, jsonScalarText } from '../../../../formats/json';
 import type { Command, Guest, Server } from '../../../../simulation/daemon/guest';
+import { json, unknownReply } from '../../../../simulation/daemon/guests/http';
+import { isInAssumedMount, parseObjectOrEmpty } from '../../../../simulation/daemon/guests/json-file';
+import { outsideBuilds } from '../../../../simulation/daemon/guests/tools';
 import type { Simulation } from '../../../../simulation/runtime';
 import { second } from '../../../../simulation/runtime';
 import { fromBase64, toBase64 } from '../../../../simulation/runtime/base64';
@@ -14,10 +17,7 @@ import { optionValue } from '../../../../simulation/unix/option-value';
 import { readOptions } from '../../../../simulation/unix/options';
 import { either } from '../../../../simulation/unix/process';
 import { unsimulated } from '../../../../simulation/unix/table';
-import { json, unknownReply } from '../../common/http';
-import { isInAssumedMount, parseObjectOrEmpty } from '../../common/json-file';
 import { nextPush, notifyPush } from '../../common/pushes';
-import { outsideBuilds } from '../../common/tools';
 
 const isOld = ({ env }: Process) => /^1\./.test(env.get('MOSQUITTO_VERSION') ?? '');
 

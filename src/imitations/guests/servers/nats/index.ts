@@ -1,7 +1,7 @@
 import type { Guest, Server } from '../../../../simulation/daemon/guest';
+import { unknownReply } from '../../../../simulation/daemon/guests/http';
+import { startLog } from '../../../../simulation/daemon/guests/start';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { unknownReply } from '../../common/http';
-import { startLog } from '../../common/start';
 
 const monitorPort = (argv: readonly string[]) => optionValue(argv, '-m', '--m', '-http_port', '--http_port');
 

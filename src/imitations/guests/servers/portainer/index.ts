@@ -1,12 +1,12 @@
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { json, unknownReply } from '../../../../simulation/daemon/guests/http';
+import { askedPath } from '../../../../simulation/daemon/guests/site';
 import { second } from '../../../../simulation/runtime';
 import { sha256 } from '../../../../simulation/swarm/ca/sha256';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { base64 } from '../../../../simulation/unix';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
-import { json, unknownReply } from '../../common/http';
-import { askedPath } from '../../common/site';
 
 /** The file that stores the hash of the first administrator's login. */
 const file = '/data/admin.sum';

@@ -1,6 +1,6 @@
 import type { Guest, GuestServer } from '../../../../simulation/daemon/guest';
-import { failedStartWith, isOfficial, isReadOnly, rootLacks } from '../../common/start';
-import { outsideBuilds } from '../../common/tools';
+import { failedStartWith, isOfficial, isReadOnly, rootLacks } from '../../../../simulation/daemon/guests/start';
+import { outsideBuilds } from '../../../../simulation/daemon/guests/tools';
 import { pgPromote } from '../sql/database';
 import { dataFolder, isLeftOpen } from '../sql/files';
 import { primaryOf } from '../sql/standby';

@@ -1,12 +1,12 @@
 import { parse, parseDocument } from 'yaml';
 import type { Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { json, parsePath } from '../../../../simulation/daemon/guests/http';
+import { workInterval } from '../../../../simulation/daemon/guests/site';
 import type { Micros } from '../../../../simulation/runtime';
 import { second, timestamp } from '../../../../simulation/runtime';
 import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
 import { hostAddresses, httpRequest, sleep } from '../../../../simulation/unix';
-import { json, parsePath } from '../../common/http';
-import { workInterval } from '../../common/site';
 import { exporterMayLackMetric, momentHeader } from '../exporters';
 import type { Labels, Past, Sample, Value } from './promql';
 import { numberText, Query, QueryError, readNumber } from './promql';

@@ -1,7 +1,7 @@
 import type { Guest, HttpReply, Memory, Server } from '../../../../simulation/daemon/guest';
+import { goError, parsePath, unknownReply } from '../../../../simulation/daemon/guests/http';
 import { second } from '../../../../simulation/runtime';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
-import { goError, parsePath, unknownReply } from '../../common/http';
 import type { Labels } from '../prometheus/promql';
 
 interface Series {

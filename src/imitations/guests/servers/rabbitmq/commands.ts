@@ -1,5 +1,5 @@
 import { closestSpelling } from '../../../../formats/spelling';
-import type { ToolReply } from '../../common/tools';
+import type { ToolReply } from '../../../../simulation/daemon/guests/tools';
 
 /** The commands that `rabbitmqctl help` lists in 3.13 and 4. */
 const commands =

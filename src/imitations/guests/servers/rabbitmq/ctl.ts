@@ -1,8 +1,8 @@
+import { parseObjectOrEmpty } from '../../../../simulation/daemon/guests/json-file';
+import type { ToolReply } from '../../../../simulation/daemon/guests/tools';
 import { toolName } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import { parseObjectOrEmpty } from '../../common/json-file';
-import type { ToolReply } from '../../common/tools';
 import { unknownCommand } from './commands';
 import { exportDefinitions, hasPassword, importDefinitions } from './definitions';
 import type { RabbitNode, State } from './node';

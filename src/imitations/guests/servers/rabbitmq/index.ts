@@ -1,8 +1,8 @@
 import type { Guest } from '../../../../simulation/daemon/guest';
+import type { Tool } from '../../../../simulation/daemon/guests/tools';
+import { outsideBuilds, serverTool } from '../../../../simulation/daemon/guests/tools';
 import { millisecond } from '../../../../simulation/runtime';
 import { optionValue } from '../../../../simulation/unix/option-value';
-import type { Tool } from '../../common/tools';
-import { outsideBuilds, serverTool } from '../../common/tools';
 import { Rabbitmq } from './rabbitmq';
 
 const tool: Tool = {

@@ -1,6 +1,6 @@
 import type { HttpReply } from '../../../../simulation/daemon/guest';
+import { json, parsePath, unknownApi } from '../../../../simulation/daemon/guests/http';
 import type { HttpRequest } from '../../../../simulation/unix';
-import { json, parsePath, unknownApi } from '../../common/http';
 import { exportDefinitions, hasPassword } from './definitions';
 import type { RabbitNode } from './node';
 

@@ -1,6 +1,6 @@
+import { isInAssumedMount } from '../../../../simulation/daemon/guests/json-file';
 import type { Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
-import { isInAssumedMount } from '../../common/json-file';
 import type { Definitions } from './definitions';
 import { importDefinitions } from './definitions';
 

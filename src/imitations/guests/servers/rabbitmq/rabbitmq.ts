@@ -1,7 +1,7 @@
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { json } from '../../../../simulation/daemon/guests/http';
+import { toolAnswer, toolRequest } from '../../../../simulation/daemon/guests/tools';
 import type { HttpRequest } from '../../../../simulation/unix';
-import { json } from '../../common/http';
-import { toolAnswer, toolRequest } from '../../common/tools';
 import { runTool } from './ctl';
 import { managementAnswer } from './management';
 import type { Message } from './node';

@@ -1,5 +1,5 @@
 import type { Guest, GuestServer } from '../../../../simulation/daemon/guest';
-import { failedStartWith, isOfficial, mayHaveCustomFiles, rootLacks } from '../../common/start';
+import { failedStartWith, isOfficial, mayHaveCustomFiles, rootLacks } from '../../../../simulation/daemon/guests/start';
 import { redisCli } from './cli';
 import { settingsFileOf } from './files';
 import { protocol } from './protocol';

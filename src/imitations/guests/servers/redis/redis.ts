@@ -1,6 +1,7 @@
 import { assumedText } from '../../../../api';
 import { tryParseJson } from '../../../../formats/json';
 import type { HttpReply, Memory, Server } from '../../../../simulation/daemon/guest';
+import { envOrFileValue } from '../../../../simulation/daemon/guests/start';
 import { stripPrefixLength } from '../../../../simulation/network/address';
 import { second } from '../../../../simulation/runtime';
 import type { Process, Wait } from '../../../../simulation/unix';
@@ -8,7 +9,6 @@ import { hostAddresses, sleep } from '../../../../simulation/unix';
 import { normalizePath } from '../../../../simulation/unix/files/file-system';
 import type { DatabaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { notifyPush } from '../../common/pushes';
-import { envOrFileValue } from '../../common/start';
 import { RedisAccounts } from './accounts';
 import { RedisChannels } from './channels';
 import { RedisCluster } from './cluster';

@@ -1,6 +1,6 @@
 import type { Guest } from '../../../../simulation/daemon/guest';
-import { startLog } from '../../common/start';
-import { outsideBuilds } from '../../common/tools';
+import { startLog } from '../../../../simulation/daemon/guests/start';
+import { outsideBuilds } from '../../../../simulation/daemon/guests/tools';
 import { RegistryServer } from './registry';
 import { garbageCollector } from './store';
 

@@ -1,11 +1,11 @@
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { goError, goResponse, parsePath } from '../../../../simulation/daemon/guests/http';
 import type { ImageDefinition } from '../../../../simulation/daemon/images/definition';
 import { writeConfiguration } from '../../../../simulation/daemon/images/image-configuration';
 import { digestFromName } from '../../../../simulation/daemon/images/registry';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { logTime } from '../../../../simulation/unix/log-time';
 import { engineLogin, isLoggedIn } from '../../../../simulation/unix/programs/accounts/passwords';
-import { goError, goResponse, parsePath } from '../../common/http';
 import { blobDigests, isDigest, parseRegistryJson, RegistryStore } from './store';
 
 const type = 'application/vnd.docker.distribution.manifest.v2+json';

@@ -1,4 +1,5 @@
 import type { HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { envOrFileValue } from '../../../../simulation/daemon/guests/start';
 import { digestFromName } from '../../../../simulation/daemon/images/registry';
 import { stripPrefixLength } from '../../../../simulation/network/address';
 import { second, timestamp } from '../../../../simulation/runtime';
@@ -9,7 +10,6 @@ import { sleep } from '../../../../simulation/unix';
 import { derive } from '../../../../simulation/unix/derive';
 import type { DatabaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { interfacesOf } from '../../../../simulation/unix/programs/network/interfaces';
-import { envOrFileValue } from '../../common/start';
 import { accountFor, isTrusted } from './accounts';
 import { doBlock } from './blocks';
 import { psqlListing } from './catalogue';

@@ -1,6 +1,6 @@
+import { envOrFileValue, writeAtFirstStart } from '../../../../simulation/daemon/guests/start';
 import { timestamp } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
-import { envOrFileValue, writeAtFirstStart } from '../../common/start';
 import { firstGrants } from './grants';
 import type { Data } from './tables';
 

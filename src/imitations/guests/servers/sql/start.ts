@@ -2,13 +2,13 @@ import type { Container } from '../../../../simulation/daemon/containers/contain
 import { serverLog, writeServerLog } from '../../../../simulation/daemon/containers/logs/server-log';
 import { runsOwnEntrypoint } from '../../../../simulation/daemon/containers/processes/main-process';
 import type { GuestServer } from '../../../../simulation/daemon/guest';
+import { envOrFileValue, isPortClosedByFlags, keepsData } from '../../../../simulation/daemon/guests/start';
 import type { Behaviour } from '../../../../simulation/daemon/images/definition';
 import { hasTrait, imageFacts } from '../../../../simulation/daemon/images/facts';
 import { millisecond } from '../../../../simulation/runtime';
 import type { Process } from '../../../../simulation/unix';
 import type { Run } from '../../../../simulation/unix/run-command';
 import { call, derive } from '../../../../simulation/unix/run-command';
-import { envOrFileValue, isPortClosedByFlags, keepsData } from '../../common/start';
 import { Database } from './database';
 import {
   dataFolder,

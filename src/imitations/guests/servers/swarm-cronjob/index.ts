@@ -1,6 +1,7 @@
 import { tryParseDuration } from '../../../../formats/duration';
 import type { Labelled, Neighbours } from '../../../../simulation/daemon/containers/network/neighbours';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { unknownReply } from '../../../../simulation/daemon/guests/http';
 import { second } from '../../../../simulation/runtime';
 import type { Process, Wait } from '../../../../simulation/unix';
 import { sleep } from '../../../../simulation/unix';
@@ -9,7 +10,6 @@ import { cronShorthands, isDue } from '../../../../simulation/unix/programs/proc
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
 import { zoneOf } from '../../../../simulation/unix/programs/system/time-zone';
 import { derive, finish } from '../../../../simulation/unix/run-command';
-import { unknownReply } from '../../common/http';
 
 const isOn = ({ labels }: Labelled, name: string): boolean =>
   /^(?:1|t|true)$/i.test(labels[`swarm.cronjob.${name}`] ?? '');

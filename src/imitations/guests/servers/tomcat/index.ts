@@ -1,6 +1,6 @@
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { joinWithin, mediaTypeOfFile } from '../../../../simulation/daemon/guests/site';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
-import { joinWithin, mediaTypeOfFile } from '../../common/site';
 
 const folder = '/usr/local/tomcat/webapps';
 const usualPages = ['index.html', 'index.htm', 'index.jsp'];

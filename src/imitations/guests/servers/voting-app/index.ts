@@ -1,13 +1,13 @@
 // Imitates Docker's example voting app. Its page pushes votes to Redis, and its worker moves them to PostgreSQL.
 
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { parsePath, unknownReply } from '../../../../simulation/daemon/guests/http';
 import { millisecond, second } from '../../../../simulation/runtime';
 import { hashText } from '../../../../simulation/runtime/hash';
 import type { HttpRequest, Process, Wait } from '../../../../simulation/unix';
 import { hostAddresses, sleep } from '../../../../simulation/unix';
 import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
 import { formattedTime } from '../../../../simulation/unix/programs/system/date';
-import { parsePath, unknownReply } from '../../common/http';
 import { nextPush } from '../../common/pushes';
 import { askRedis } from '../redis/reply';
 

@@ -1,11 +1,11 @@
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { startLog } from '../../../../simulation/daemon/guests/start';
 import { stripPrefixLength } from '../../../../simulation/network/address';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { delayAnswer } from '../../../../simulation/unix/answer-time';
 import { clientPort } from '../../../../simulation/unix/capture';
 import { optionValue } from '../../../../simulation/unix/option-value';
 import { headerName } from '../../../../simulation/unix/programs/http/http-client';
-import { startLog } from '../../common/start';
 
 /** Imitates `traefik/whoami`, which responds with its host name, its addresses and the request. */
 class Whoami implements Server {

@@ -1,11 +1,11 @@
 import { assumedText } from '../../../../api';
 import type { Guest, HttpReply, Server } from '../../../../simulation/daemon/guest';
+import { unknownReply } from '../../../../simulation/daemon/guests/http';
+import { askedPath, isReadableOnlyByRoot, joinWithin } from '../../../../simulation/daemon/guests/site';
+import { envOrFileValue } from '../../../../simulation/daemon/guests/start';
 import type { HttpRequest, Process } from '../../../../simulation/unix';
 import { hostAddresses } from '../../../../simulation/unix';
 import { databaseQuery } from '../../../../simulation/unix/programs/http/http';
-import { unknownReply } from '../../common/http';
-import { askedPath, isReadableOnlyByRoot, joinWithin } from '../../common/site';
-import { envOrFileValue } from '../../common/start';
 import { Apache, debianApacheHeader, packagedPhp } from '../apache/apache';
 
 /** Returns a page's response headers in Apache's order. */
