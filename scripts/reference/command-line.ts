@@ -38,7 +38,7 @@ export function commandLine(): string[] {
   const rows = all.map(([name, { summary }]) => [linkTo(`swarmscope ${name}`), fromPlainText(summary)]);
 
   return [
-    '`swarmscope COMMAND --help` prints the same options in your terminal, and `swarmscope --version` prints the version. [The guide to the command line](../program.md) has examples.',
+    '`swarmscope COMMAND --help` prints the same options in your terminal, and `swarmscope --version` prints the version. [The guides](../README.md) have examples.',
     table(['command', 'purpose'], rows),
     '## Exit statuses',
     'These are the usual meanings, and the sections below add the details. `swarmscope sh` exits with the status of its script.',
