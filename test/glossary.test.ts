@@ -1,6 +1,8 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { levels } from '../src/problems/problem';
+import { arrowStatuses } from '../src/trials/connections/map/connection-map';
 
 const root = path.resolve(import.meta.dirname, '..');
 const read = (file: string): string => fs.readFileSync(path.join(root, file), 'utf8');
@@ -59,5 +61,51 @@ describe("the glossary's terms in English", () => {
     ['failing', /\bsick\b/i],
   ])('messages say "%s"', (_term, synonym) => {
     expect(messages.map(({ prose }) => prose).filter((prose) => synonym.test(prose))).toEqual([]);
+  });
+});
+
+describe('a problem and a fix have no other names', () => {
+  const synonym = /\b(findings?|mistakes?|messages?|repair(s|ed|ing)?)\b/i;
+
+  /** Matches the label of Docker's field `Status.Message`, and texts about the messages in a queue. */
+  const otherMeaning = /^Message$|RabbitMQ|message broker|A job or a message/;
+
+  const usesSynonym = (text: string): boolean => synonym.test(text.replace(code, '')) && !otherMeaning.test(text);
+
+  it.each([
+    ['Choose a repair', true],
+    ['Correct the key that the message names.', true],
+    ['The field `findings` lists the problems.', false],
+  ])('"%s" uses another name: %s', (text, expected) => {
+    expect(usesSynonym(text)).toBe(expected);
+  });
+
+  it("in the editor's texts", () => {
+    expect(messages.map(({ english }) => english).filter(usesSynonym)).toEqual([]);
+  });
+
+  const reference = fs.readdirSync(path.join(root, 'docs/reference')).map((name) => `docs/reference/${name}`);
+
+  it.each([...reference, 'action.yml'])('in %s', (file) => {
+    expect(read(file).replace(code, '').split('\n').filter(usesSynonym)).toEqual([]);
+  });
+});
+
+describe('the glossary explains, with their Chinese,', () => {
+  const rows = read('docs/glossary.md').matchAll(/^\| (.+?) \|.*\| \p{Script=Han}[^|]*\|$/gmu);
+  const terms = new Set([...rows].flatMap(([, names = '']) => names.split(', ')));
+  const unexplained = (words: readonly string[]) => words.filter((word) => !terms.has(word));
+
+  it("the levels and a connection's results", () => {
+    expect(unexplained([...levels, ...arrowStatuses])).toEqual([]);
+  });
+
+  it("the headings of a plan's sections", () => {
+    const source = ['of-plan', 'of-change', 'of-folder', 'text'].map((name) => read(`src/trials/report/${name}.ts`));
+    const titles = source.join('\n').matchAll(/(?:title: (?:words\(say\()?|titled\()'([^']+)'/g);
+    const headings = [...titles].map(([, heading = '']) => heading);
+
+    expect(headings.length).toBeGreaterThan(10);
+    expect(unexplained(headings)).toEqual([]);
   });
 });

@@ -109,7 +109,9 @@ const touchesRollout = ({ services = [] }: JudgedPlan, name: string): boolean =>
   );
 
 const oldAdviceSentence = (count: number): string | undefined =>
-  count > 0 ? `--verbose has ${counted(count, 'piece', 'pieces')} of advice that held before too.` : undefined;
+  count > 0
+    ? `--verbose has ${counted(count, 'piece', 'pieces')} of advice that also applied before the change.`
+    : undefined;
 
 const removalSentence = (stack: string): string =>
   `The stack ${stack} is no longer in the project. It runs until you remove it, and its data stays in its volumes.`;
