@@ -30,6 +30,7 @@ interface SearchResult<State> {
 
 /** One fault can hide the next, as misplaced labels hide a missing network. */
 const maxSteps = 4;
+/** The most edits that one search tries on a copy. */
 const maxTrials = 8;
 
 /** A route's ID quotes its proxy's settings, which a repair may change. */
