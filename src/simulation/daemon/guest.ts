@@ -182,6 +182,8 @@ export interface HttpReply {
   readonly hops?: readonly string[];
   /** True if the real server's answer isn't known. */
   readonly isUnknown?: boolean;
+  /** The part of its API that the imitation lacks for this request. The client's failure then proves nothing. */
+  readonly gap?: string;
 }
 
 /** A server's in-memory data, as pairs of name and text. */

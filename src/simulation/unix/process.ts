@@ -5,6 +5,7 @@ import type { Micros, Simulation } from '../runtime';
 import { millisecond } from '../runtime';
 import type { Ping, Tap } from './capture';
 import type { Files } from './files';
+import type { Gap } from './gap';
 import { noteGap } from './gap';
 import { OverLimit } from './limit';
 import type { Machine } from './machine';
@@ -121,11 +122,8 @@ export interface Process {
   lacks?(path: string, isIncluded?: boolean): boolean;
   /** Notes that a script's course depends on the file at an absolute path, whether or not the simulation has it. */
   dependsOn?(path: string): void;
-  /**
-   * Notes that the imitation lacks something which the real program may have, so that its failure proves nothing. `what`
-   * names an option or a program, and never a value.
-   */
-  noteGap?(what: string): void;
+  /** Notes that the imitation lacks something which the real program may have, so that its failure proves nothing. */
+  noteGap?(gap: Gap): void;
   /** Notes that an interpreted program looked for a file that the simulation doesn't have. */
   noteMissingFile?: (() => void) | undefined;
   /** True if we only assume which programs the image has, and which editions of them. */

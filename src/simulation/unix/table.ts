@@ -3,7 +3,7 @@ import { isAtOrBelow } from '../../formats/paths';
 import { markStandIn } from './built-program';
 import { derive } from './derive';
 import { normalizePath } from './files/file-system';
-import { reportGap } from './gap';
+import { reportGap, reportSkippedWork } from './gap';
 import { isGnu } from './gnu';
 import { withLongOptions } from './long-options';
 import { isOnNoExec } from './machine';
@@ -58,7 +58,7 @@ export function toolName(command: string): string {
 /** Stands in for a tool that the image has but the simulation doesn't implement. */
 export const unsimulated: Program = (process) => {
   markStandIn(process);
-  process.stderr(`${process.argv[0]}: is in the image, but what it does is not simulated\n`);
+  reportSkippedWork(process, `${process.argv[0]}: is in the image, but what it does is not simulated`);
   return 0;
 };
 

@@ -10,6 +10,7 @@ import type { Slot } from '../../observation/slots';
 import { slotsOf } from '../../observation/slots';
 import { standIn } from '../../simulation/daemon/agent/stand-in';
 import { nodeMatches, parseConstraints } from '../../simulation/swarm/constraint';
+import { gapBehind } from '../../simulation/unix/gap';
 import type { ServiceNameFilter } from './settled';
 import { observe } from './sick-services';
 import type { TrialCluster } from './trial-cluster';
@@ -177,7 +178,13 @@ async function readContainerExit(
   if (checked && checked.ExitCode !== 0) {
     const output = stripRuntimePrefix(checked.Output).trim().split('\n').at(-1)!;
     const message = `its health check ends with ${checked.ExitCode}: ${output || 'no output'}`;
-    return { reason: 'unhealthy', exitCode: checked.ExitCode, output, message, gap: container?.checkGap };
+    return {
+      reason: 'unhealthy',
+      exitCode: checked.ExitCode,
+      output,
+      message,
+      gap: gapBehind(container?.checkGap, output),
+    };
   }
   const isComplete = Status.State === 'complete';
   if (!isComplete && !Status.Err?.startsWith('task: non-zero exit')) return undefined;
@@ -192,7 +199,7 @@ async function readContainerExit(
   const files = container && {
     usedFiles: [...(container.usedFiles ?? [])],
     unseenFile: findUnseenFile(container, output),
-    gap: container.scriptGap,
+    gap: gapBehind(container.scriptGap, output),
   };
   if (!isComplete) return { ...exit, ...files, output, message };
   const image = found.Config.Cmd?.length ? undefined : (await images.inspect(found.Config.Image ?? '')).Config;

@@ -77,7 +77,7 @@ describe("deciding whether a simulated program's exit is certain", () => {
 
   it.each<[string, ContainerSpec, RegExp]>([
     ['bad option', {}, /^sure/],
-    ["this isn't simulated", {}, /^runs program: .*keeps running/],
+    ["this isn't simulated", {}, /^sure/],
     ['connect: timed out', {}, /^runs program/],
     ['cat: /proc/x: No such file', {}, /^runs program: .*finds \/proc\/x/],
     ["cat: can't open '/data/x': No such file", { Mounts }, /^runs program: .*finds \/data\/x\./],
@@ -92,6 +92,10 @@ describe("deciding whether a simulated program's exit is certain", () => {
     [missing, { Configs: [script], Mounts }, /finds \/certs\/a\.pem\./],
   ])('guessFor decides whether an exit with the output "%s" is certain for %j', (output, container, expected) => {
     expect(guess({ output }, of(container))).toMatch(expected);
+  });
+
+  it('an exit is not certain if an imitation has noted a gap', () => {
+    expect(guess({ output: "this isn't simulated", gap: 'sed' }, of({}))).toMatch(/^runs program: .*keeps running/);
   });
 
   it('a simulated exit is certain if real tasks ended the same way, or if memory ran out', () => {

@@ -310,7 +310,7 @@ const missingFileIn = (output: string): string | undefined =>
 /** True if an error refers to resources that only real machines have: kernel files, stored files or outside hosts. */
 function needsRealMachine(error: string, container: ContainerSpec, hasData: boolean): boolean {
   const { Image = '', Command, Args, Mounts = [], Secrets, Configs } = container;
-  if (/(n't|not) simulated|\/(proc|sys)\/|timed out|unreachable|no route to host/i.test(error)) return true;
+  if (/\/(proc|sys)\/|timed out|unreachable|no route to host/i.test(error)) return true;
   const file = missingFileIn(error);
   const stored = hasData ? Mounts.filter(({ Type, Source }) => Type !== 'tmpfs' && Source) : [];
   if (stored.some(({ Target }) => file?.startsWith(`${Target}/`))) return true;

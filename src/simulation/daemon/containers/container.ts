@@ -12,6 +12,7 @@ import type { HttpRequest, Process, ProcessTable, Running } from '../../unix';
 import { derive } from '../../unix/derive';
 import type { FileFacts } from '../../unix/files/file-facts';
 import type { FileSystem } from '../../unix/files/file-system';
+import type { Gap } from '../../unix/gap';
 import type { HttpAnswer } from '../../unix/process';
 import type { Memory, Server } from '../guest';
 import type { Behaviour, ImageDefinition } from '../images/definition';
@@ -150,8 +151,8 @@ export class Container {
   /** The files that the main script has run, read or looked for. They aren't part of the stored state. */
   declare usedFiles?: Set<string>;
   /** What an imitation lacked for the main script, and for the latest health check. They aren't stored either. */
-  declare scriptGap?: string;
-  declare checkGap?: string | undefined;
+  declare scriptGap?: Gap;
+  declare checkGap?: Gap | undefined;
   /**
    * Set if the container runs a build step, so its programs always exit. `guessed` lists programs with unknown results,
    * and `origin` is the stage's base image.

@@ -13,9 +13,10 @@ export function json(status: number, value: unknown): HttpReply {
 }
 
 /** The response to an API call that isn't simulated. Its status is 200, so that a setup script can continue. */
-export const unknownApi = json(200, {
-  note: "The simulation doesn't know this part of the API: nothing was read or changed",
-});
+export const unknownApi: HttpReply = {
+  ...json(200, { note: "The simulation doesn't know this part of the API: nothing was read or changed" }),
+  gap: 'HTTP API',
+};
 
 /**
  * Returns a response with its headers in Go's order: the given ones sorted by name, then `Date` and `Content-Length`.

@@ -2,7 +2,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { toBase64 } from '../../runtime/base64';
 import { markStandIn } from '../built-program';
 import { normalizePath } from '../files/file-system';
-import { reportGap } from '../gap';
+import { reportGap, reportSkippedWork } from '../gap';
 import type { Process, Program } from '../process';
 import { opensslPasswd } from './accounts/passwords';
 import { seededRandomNumbers } from './chance';
@@ -87,7 +87,7 @@ function make(process: Process, command: string): number {
   const name = argv.includes('-pubout') ? 'PUBLIC KEY' : made[isOwn ? 'x509' : command]!;
   if (!argv.includes('-noout')) return write(process, optionOf(process, '-out'), pem(name));
   if (argv.includes('-check') || argv.includes('-checkend')) return 0;
-  stderr(`openssl ${command}: what a file of this container says isn't simulated\n`);
+  reportSkippedWork(process, `openssl ${command}: what a file of this container says isn't simulated`);
   return 0;
 }
 

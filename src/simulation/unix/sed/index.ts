@@ -1,6 +1,6 @@
 import { rewrite, whyUnread, writeLike } from '../files';
 import { busy, normalizePath } from '../files/file-system';
-import { reportGap } from '../gap';
+import { GapError, noteGap, reportGap } from '../gap';
 import { isGnu } from '../gnu';
 import { moreInput, readAll } from '../input';
 import type { Expression } from '../library/expression';
@@ -469,7 +469,8 @@ export const sed: Program = function* (process) {
   } catch (error) {
     if (error instanceof ExpressionError)
       return complain(`-e expression #1, char ${scripts[0]!.length}: Invalid preceding regular expression`);
-    if (!(error instanceof SedError)) throw error;
+    if (error instanceof GapError) noteGap(process);
+    else if (!(error instanceof SedError)) throw error;
     return complain(error.message);
   }
   let status = 0;

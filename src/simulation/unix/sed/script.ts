@@ -1,4 +1,5 @@
 import { contentOf } from '../../../formats/octets';
+import { GapError } from '../gap';
 import { Expression, ExpressionError, endOfList, fromBasic, hasPerlGroup, withoutPerl } from '../library/expression';
 
 /** A sed address: the condition that selects the lines for a command. */
@@ -135,7 +136,7 @@ class Reader {
       this.#at += code[0].length;
       put({ text: code[1]! });
     } else if (/[=dDgGhHnNpPxz]/.test(name)) put();
-    else if (name === 'F') this.#fail("the command `F' isn't simulated");
+    else if (name === 'F') throw new GapError(`${this.title}, char ${this.#at}: the command \`F' isn't simulated`);
     else this.#fail(`unknown command: \`${name}'`);
     this.#skip(/[ \t]/);
     const next = this.text[this.#at];

@@ -4,6 +4,7 @@ import { second } from '../../../../simulation/runtime';
 import type { Program } from '../../../../simulation/unix';
 import { sleep } from '../../../../simulation/unix';
 import { markStandIn, noteImitated } from '../../../../simulation/unix/built-program';
+import { reportSkippedWork } from '../../../../simulation/unix/gap';
 import { ofLibraries, unlisted } from '../../../../simulation/unix/process';
 import { installServers } from '../../../../simulation/unix/programs/packages/yum';
 import { switchModules } from '../../servers/apache/command';
@@ -39,7 +40,7 @@ export function buildToolProgram({ container, argv, name }: Command): Program {
       process.stderr("git: the simulation doesn't reach the real network: the clone has no files\n");
     // Says that the program isn't simulated, because the user would otherwise assume that it did its work.
     else if (!builds && !installers.test(name) && !/^(?:go|jar|javac|mvn|gradle)/.test(name))
-      process.stderr(`${name}: what this program does is not simulated\n`);
+      reportSkippedWork(process, `${name}: what this program does is not simulated`);
     if (name === 'go' || name === 'go-wrapper') buildGo(process);
     if (/^(?:jar|javac|mvnw?|gradlew?)$/.test(name)) buildJava(process);
     buildPages(process);

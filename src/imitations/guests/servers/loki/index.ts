@@ -33,7 +33,7 @@ const condition = new RegExp(`(\\w*)\\s*([=!~|]+)\\s*(${quoted})`, 'g');
  * Explains a limit of the simulation. The status is 200, as a real Loki would accept the request, so scripts that only
  * check the status continue.
  */
-const lacks = (what: string): HttpReply => ({ status: 200, body: `The simulated Loki ${what}\n` });
+const lacks = (what: string): HttpReply => ({ status: 200, body: `The simulated Loki ${what}\n`, gap: 'Loki API' });
 
 /** Compiles a query of label matchers and line filters into a predicate. Throws a `QueryError` for any other query. */
 function filterOf(text: string): (entry: Entry) => boolean {

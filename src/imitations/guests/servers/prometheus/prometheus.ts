@@ -60,7 +60,11 @@ interface Present {
   readonly groups: ReturnType<typeof readRuleGroups>;
 }
 
-const refusal = (error: string): HttpReply => json(400, { status: 'error', errorType: 'bad_data', error });
+/** Refuses a query. The imitation knows only a part of the language, so the real server may accept it. */
+const refusal = (error: string): HttpReply => ({
+  ...json(400, { status: 'error', errorType: 'bad_data', error }),
+  gap: 'PromQL',
+});
 
 /** Imitates Prometheus. It reports whether its configured targets are up, and queries their current metrics. */
 export class Prometheus implements Server {
@@ -226,7 +230,7 @@ export class Prometheus implements Server {
       case '/api/v1/label/job/values':
         return success([...new Set(this.#targets().map(({ labels }) => labels.job))].sort());
       default:
-        if (path.startsWith('/api/')) return plain('404 page not found\n', 404);
+        if (path.startsWith('/api/')) return { ...plain('404 page not found\n', 404), gap: 'Prometheus API' };
         return {
           status: 200,
           headers: { 'content-type': 'text/html; charset=utf-8' },

@@ -7,6 +7,8 @@ import type { HttpOutcome, HttpRequest, Input, Machine, Process, Program, Signal
 import { httpRequest, isSimulated, ProcessTable, Running, toolName } from '../../../unix';
 import type { Ping, Tap } from '../../../unix/capture';
 import type { FileSystem } from '../../../unix/files/file-system';
+import type { Gap } from '../../../unix/gap';
+import { weightierGap } from '../../../unix/gap';
 import { ofMachineMark } from '../../../unix/gnu';
 import type { Link } from '../../../unix/machine';
 import type { Echo } from '../../../unix/process';
@@ -63,7 +65,7 @@ export interface ProbeNotes {
   /** True if an interpreted program looked in vain for a file, which the real container may have. */
   missesFile?: boolean;
   /** What an imitation lacked. */
-  gap?: string;
+  gap?: Gap;
   readonly log: NonNullable<HttpRequest['check']>['log'];
 }
 
@@ -305,9 +307,9 @@ export class ContainerProcess implements Process {
     if (this.container.usedFiles.size < maxUsedFiles) this.container.usedFiles.add(path);
   }
 
-  noteGap(what: string): void {
-    if (this.extra?.probe) this.extra.probe.gap ??= what;
-    else if (this.extra?.first) this.container.scriptGap = what;
+  noteGap(gap: Gap): void {
+    if (this.extra?.probe) this.extra.probe.gap = weightierGap(this.extra.probe.gap, gap);
+    else if (this.extra?.first) this.container.scriptGap = weightierGap(this.container.scriptGap, gap);
   }
 
   noteMissingFile(): void {
@@ -435,6 +437,7 @@ export class ContainerProcess implements Process {
     const outcome = this.host.http(this.container, host, port, check ? { ...whole, isProbe: true, check } : whole);
     if (outcome.kind === 'answer' && outcome.assumed && outcome.body.endsWith(`${assumedText}\n`))
       noteUnchecked(this.sim, 'download', `${whole.headers.host ?? host}${whole.path.replace(/\?.*/, '')}`);
+    if (outcome.kind === 'answer' && outcome.gap) this.noteGap({ what: outcome.gap });
     if (probe && outcome.kind === 'answer' && outcome.status < 500) probe.guessed ||= outcome.assumed ?? false;
     else if (probe && !whole.isSurvey) probe.failed = true;
     return outcome;

@@ -1,4 +1,5 @@
 import type { TarEntry } from '../../archive/tar';
+import { GapError } from '../../gap';
 import { Expression, fromBasic } from '../../library/expression';
 import { replacementText } from '../../sed/script';
 
@@ -13,7 +14,7 @@ export function tarTransformer(expressions: readonly string[] = []): (entry: Tar
   for (let rest of expressions)
     for (let scope = 's'; rest !== ''; ) {
       const [all, given, , from = '', to = '', flags = ''] = substitution.exec(rest) ?? [];
-      if (all === undefined) throw new Error(`--transform with '${rest}' isn't simulated`);
+      if (all === undefined) throw new GapError(`--transform with '${rest}' isn't simulated`);
       [rest, scope] = [rest.slice(all.length), given ?? scope];
       const expression = Expression.of(flags.includes('x') ? from : fromBasic(from), {
         ignoreCase: flags.includes('i'),

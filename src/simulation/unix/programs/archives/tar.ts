@@ -7,6 +7,7 @@ import { keepFacts } from '../../files';
 import type { FileStat } from '../../files/file-facts';
 import { normalizePath } from '../../files/file-system';
 import { usualMask } from '../../files/masked';
+import { GapError, noteGap } from '../../gap';
 import { isGnu, isOfPackage } from '../../gnu';
 import { readAll } from '../../input';
 import type { Options } from '../../options';
@@ -170,6 +171,7 @@ export const tar: Program = function* (process): Run {
     // The reader closed the pipe early, as `head` does.
     if (error instanceof BrokenPipe) throw error;
     const message = messageOf(error);
+    if (error instanceof GapError) noteGap(process, message);
     if (!isGnu(process)) {
       process.stderr(`tar: ${message}\n`);
       return 1;

@@ -1,6 +1,7 @@
 import { messageOf } from '../../../../api/errors';
 import { pipeBit } from '../../files/file-facts';
 import { busy, normalizePath } from '../../files/file-system';
+import { noteGap } from '../../gap';
 import { isGnu } from '../../gnu';
 import { renewPipe } from '../../named-pipe';
 import type { OptionSpec, Options } from '../../options';
@@ -109,7 +110,10 @@ const removeAll = onPaths(
     if (/(?:^|\/)\.\.?\/*$/.test(given) && isFolder) return "refusing to remove '.' or '..' directory";
     // The real rm empties the linked folder. The simulation refuses, because one stray slash could delete the user's
     // files.
-    if (isBehind && isFolder && fs.list(path).length > 0) return "emptying a folder through a link isn't simulated";
+    if (isBehind && isFolder && fs.list(path).length > 0) {
+      noteGap(process);
+      return "emptying a folder through a link isn't simulated";
+    }
     if (isBehind) return options.has('f') ? undefined : 'Not a directory';
     if (fs.isMountPoint?.(path)) {
       let why = busy;

@@ -147,6 +147,8 @@ export type HttpOutcome =
        * True if the simulation has no description of the server: it knows that the server responds, but not with what.
        */
       readonly assumed?: boolean;
+      /** The part of its API that the imitated server lacks for this request. */
+      readonly gap?: string;
       /** Set if the server is a proxy for an engine's socket. */
       readonly proxy?: SocketProxy;
       /** The raw text that the server sent, if it isn't HTTP. */
