@@ -1,4 +1,4 @@
-// Reads a stack file in which another tool, such as Ansible, fills in placeholders before Docker sees it.
+// Reads a stack file in which another tool, such as Ansible, or its reader fills in placeholders before Docker sees it.
 import { runToCompletion } from '../../formats/steps';
 import type { Node } from '../yaml/nodes';
 import { sizeProblem } from '../yaml/size';
@@ -6,6 +6,7 @@ import { SourceDocument } from '../yaml/source';
 import type { Parsed } from '../yaml/thorough';
 import { parseThoroughly } from '../yaml/thorough';
 import type { Path, YamlValue } from '../yaml/values';
+import { hasBlanks, replaceBlanks } from './blanks';
 
 /** A document whose values have a variable in place of each placeholder. Its text and its positions are the file's. */
 export class TemplateDocument extends SourceDocument {
@@ -85,6 +86,22 @@ function unmask(root: Node | null, written: readonly string[]): Node | null {
   return root && visit(root);
 }
 
+/** Reads an example file, whose reader replaces the blanks by hand or with `sed`. */
+function parseBlanks(document: SourceDocument): SourceDocument {
+  const { text, problems, value } = document;
+  if (problems.length > 0 || !hasBlanks(value)) return document;
+
+  const placeholders = new Map<string, string>();
+  const toVariable = (blank: string) => {
+    placeholders.set(nameVariable(blank), blank);
+    return `\${${nameVariable(blank)}}`;
+  };
+
+  const { root, errors } = runToCompletion(parseThoroughly(text));
+  const filled = root && replaceBlanks(root, toVariable);
+  return placeholders.size > 0 ? new TemplateDocument(text, { root: filled, errors }, placeholders, false) : document;
+}
+
 const comment = /(?:^|[ \t])#(?![{}]).*/gm;
 const lineOfMarkup = /^[ \t]*(?:\{\{.*\}\}|<%.*%>)[ \t]*$/m;
 
@@ -110,13 +127,18 @@ function parseTemplate(document: SourceDocument): SourceDocument {
   return new TemplateDocument(text, { root: unmask(root, written), errors }, placeholders, hasLogic);
 }
 
+function parseEither(document: SourceDocument): SourceDocument {
+  const template = parseTemplate(document);
+  return template === document ? parseBlanks(document) : template;
+}
+
 const templates = new WeakMap<SourceDocument, SourceDocument>();
 
 /** Returns a `TemplateDocument` if a file is another tool's template, and otherwise the same document. */
 export function readAsTemplate(document: SourceDocument): SourceDocument {
   if (document instanceof TemplateDocument) return document;
 
-  const read = templates.get(document) ?? parseTemplate(document);
+  const read = templates.get(document) ?? parseEither(document);
   templates.set(document, read);
   return read;
 }
