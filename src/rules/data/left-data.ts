@@ -1,8 +1,9 @@
 // Finds the data that a change leaves behind. Plans, forecasts and `--what-if` all ask here.
 
-import type { Mount, Service, ServiceSpec, Task } from '../../api';
+import type { Mount, Service, ServiceSpec, Task, TaskSpec } from '../../api';
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
 import { pathsOverlap } from '../../formats/paths';
 import { isPerSlot } from '../../observation/data/mounts';
 import { runsDatabaseServer } from '../../observation/data/servers';
@@ -17,11 +18,10 @@ import type { ClusterView } from '../../stack/checks';
 import { scopedName, shortName } from '../../stack/convert/namespace';
 import type { StoredData } from '../../stack/data/stored-data';
 import { storedDataOf, unreplicatedDataOf } from '../../stack/data/stored-data';
-import type { ChangeFacts, ChangeInputs } from '../on-copy';
+import type { ChangeInputs } from '../on-copy';
 import { findBypassingFolder } from './bypassed-mount';
 import type { Holder } from './holders';
 import { holdersOf, isScaledToZero, lastHoldersOf, lastTaskOfEachSlot } from './holders';
-import { describeUnknownPlace, mayKeepNode } from './invented-place';
 import type { Separation } from './separation';
 import { dependsOnPlace, separationFix, separationMessage, separationSummary } from './separation';
 
@@ -40,6 +40,40 @@ export interface DataProblem extends Problem {
   readonly isCertain: boolean;
   /** The data and its nodes in a few words, for a list. */
   readonly summary: Message;
+  /** Set if the new task can't run on the node that has the data. */
+  readonly move?: Move;
+}
+
+/** The constraints of the task that has the data, and those of its successor. */
+export interface Move {
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+}
+
+const constraintsOf = ({ Placement }: TaskSpec) => Placement?.Constraints ?? [];
+
+/** Turns a problem into a doubt. The words for a move name no node, because the real one is unknown. */
+export function doubtPlace(problem: DataProblem): DataProblem {
+  const {
+    services: [service],
+    volume,
+    move,
+  } = problem;
+  if (!move) return { ...problem, level: 'doubt' };
+
+  return {
+    ...problem,
+    level: 'doubt',
+    isCertain: false,
+    clause: 'data may stay behind',
+    message: say(
+      'Swarmscope doesn’t know which node has the data of {0} in {1}. It stays behind unless that node meets the new constraints.',
+      service,
+      volume,
+    ),
+    summary: say('{0}, if {1} starts on another node', volume, service),
+    fix: say('Check that the node which runs {0} now meets the new constraints.', service),
+  };
 }
 
 export const isDataProblem = (problem: Problem): problem is DataProblem => problem.kind === 'data';
@@ -65,14 +99,7 @@ interface KnownSwarm extends ClusterView {
 
 /** Returns the data that the `services` and the `removed` services leave behind. */
 export function findLeftData(
-  {
-    cluster: given,
-    stack,
-    images,
-    isPresumedWorking,
-    earlier,
-    givenCluster,
-  }: ChangeInputs & Pick<ChangeFacts, 'givenCluster'>,
+  { cluster: given, stack, images, isPresumedWorking, earlier }: ChangeInputs,
   services: readonly Succession[],
   removed: readonly Service[] = [],
 ): LeftData[] {
@@ -95,7 +122,6 @@ export function findLeftData(
   };
 
   const tracked = new Set(earlier?.stacks.flatMap(({ trackedMounts = [] }) => trackedMounts));
-  const hasInventedNodes = isPresumedWorking && !givenCluster;
 
   const found: LeftData[] = [];
   for (const tried of services) {
@@ -113,10 +139,9 @@ export function findLeftData(
       const separation = tracked.has(data.name) ? undefined : separationOf(service, data, cluster);
       if (!separation) return [];
 
-      const mayStay =
-        hasInventedNodes && separation.kind === 'moves' && mayKeepNode(data.holder.spec, wanted.TaskTemplate);
-      if (!mayStay) return leftData(name, data, separation, levelOf(service, data, separation));
-      return { ...leftData(name, data, separation, 'doubt'), ...describeUnknownPlace(name, data.name) };
+      const left = leftData(name, data, separation, levelOf(service, data, separation));
+      if (separation.kind !== 'moves') return left;
+      return { ...left, move: { from: constraintsOf(data.holder.spec), to: constraintsOf(wanted.TaskTemplate) } };
     });
     found.push(...(own.length > 0 ? own : splitData(service, cluster)));
   }

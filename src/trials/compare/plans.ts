@@ -4,7 +4,7 @@ import { fileLineText } from '../../formats/file-line';
 import { say } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
-import { isDataProblem } from '../../rules/data/left-data';
+import { doubtPlace, isDataProblem } from '../../rules/data/left-data';
 import { movedData } from '../../rules/data/moved-data';
 import { doubtOf, limitOf } from '../../rules/on-copy';
 import { nodeSettings } from '../../rules/unchecked/node-settings';
@@ -18,6 +18,8 @@ import type { LoadedStack } from '../../stack/compose/load';
 import type { Side } from '../analysis/earlier';
 import { compareSides } from '../analysis/earlier';
 import { ratePlan } from '../analysis/rate';
+import { findInventionBehind } from '../copy/blame/blame';
+import { inventedNodes } from '../copy/blame/invention';
 import { isBrokenConnection } from '../plan/connection-problem';
 import type { JudgedPlan, Plan } from '../plan/plan';
 import { excuseServices, failingServices, triedConnections } from '../plan/verdict';
@@ -152,8 +154,8 @@ function markUntried(plan: JudgedPlan): JudgedPlan {
 }
 
 /**
- * An invented swarm's nodes are a guess. If the base could move a task too, that risk to its data is only a doubt. What
- * the nodes must offer is among the assumptions already.
+ * An invented swarm's nodes are a guess, so a risk to data that rests on them is only a doubt. The assumptions already
+ * list what the nodes must offer.
  */
 export function discountInventedNodes(plan: JudgedPlan): JudgedPlan {
   const isPlacedAnew = (name: string) =>
@@ -161,10 +163,13 @@ export function discountInventedNodes(plan: JudgedPlan): JudgedPlan {
       ({ service, fields }) =>
         service === name && fields.some(({ path }) => ['placement', 'replicas', 'mode'].includes(String(path[1]))),
     );
-  const weigh = (problem: Problem): Problem =>
-    isDataProblem(problem) && problem.level && !problem.isCertain && !isPlacedAnew(problem.services[0])
-      ? { ...problem, level: 'doubt' }
-      : problem;
+  const weigh = (problem: Problem): Problem => {
+    if (!isDataProblem(problem) || !problem.level) return problem;
+
+    const { isCertain, move, services } = problem;
+    const risk = { kind: 'data', isCertain, move, isPlacedAnew: isPlacedAnew(services[0]) ?? false } as const;
+    return findInventionBehind(risk, [inventedNodes]) ? doubtPlace(problem) : problem;
+  };
 
   return { ...plan, problems: plan.problems.filter(({ code }) => code !== nodeSettings.code).map(weigh) };
 }

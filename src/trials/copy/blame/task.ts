@@ -69,7 +69,7 @@ const namesPath = (text: string, target: string): boolean => pathsIn(text).some(
 const accessError = /permission denied|read-only file system|invalid mount/i;
 
 function isNamedInError(invention: Invention, { end: { output }, image }: FailedTask): boolean {
-  if (invention.kind === 'variables') return false;
+  if (invention.kind === 'variables' || invention.kind === 'nodes') return false;
   if (invention.kind === 'value') return quotesValue(output, invention.value);
 
   const isRefusedMount = image?.refuses?.some(({ mounts }) => mounts?.includes(invention.target));
@@ -81,6 +81,8 @@ const settingsPath = /\/etc\/|conf|^\/docker-entrypoint|\.(?:cnf|cfg|ini|ya?ml|t
 
 /** True if the program that failed reads an invention, and its error shows no other cause. */
 function isRead(invention: Invention, task: FailedTask): boolean {
+  if (invention.kind === 'nodes') return false;
+
   const { container, image, end } = task;
   const missing = missingProgramIn(end);
   const isMissing = missing !== undefined;

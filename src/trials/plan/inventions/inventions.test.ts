@@ -77,11 +77,23 @@ it.each<[string, string, object, Record<string, string>?]>([
     { image: 'acme/web', ...checks('curl -x socks5://a b 2>/dev/null') },
   ],
   ['an option that our find lacks', 'program', script('find /tmp -context a 2>/dev/null')],
-  ['an expression that our tar lacks', 'program', script('tar -cf /tmp/a --transform y /etc/hosts 2>/dev/null', { image: 'debian' })],
+  [
+    'an expression that our tar lacks',
+    'program',
+    script('tar -cf /tmp/a --transform y /etc/hosts 2>/dev/null', { image: 'debian' }),
+  ],
   ['a command that our sed lacks', 'program', script('sed F /etc/hosts 2>/dev/null')],
   ['a command that no sed has', 'fails', script('sed K /etc/hosts')],
-  ['the work that a tool skips', 'program', script('openssl x509 -noout -in /etc/hosts -dates | grep -q 20', { image: 'debian' })],
-  ['an error after skipped work', 'fails', script('openssl x509 -noout -in /etc/hosts -dates; cat /x', { image: 'debian' })],
+  [
+    'the work that a tool skips',
+    'program',
+    script('apk add openssl; openssl x509 -noout -in /etc/hosts -dates | grep -q 20'),
+  ],
+  [
+    'an error after skipped work',
+    'fails',
+    script('apk add openssl; openssl x509 -noout -in /etc/hosts -dates; cat /x'),
+  ],
   ['its own words about a simulation', 'fails', script('echo this is not simulated; false')],
   ['a command that our Redis lacks', 'program', asksRedis('bitfield a get u8 0')],
   ['a command that no Redis accepts', 'fails', asksRedis('-e get')],
@@ -135,7 +147,7 @@ it.each([
   ['grafana/loki', '3100/loki/api/v1/query_range?query=rate', 'program'],
   ['grafana/loki', '3100/loki/api/v1/labels', 'fails'],
 ])('a script that misses a word in the answer of %s at %s gives "%s"', async (image, address, expected) => {
-  const web = script(`sleep 20; wget -qO- 'http://api:${address}' 2>/dev/null | grep -q values`);
+  const web = script(`sleep 3; wget -qO- 'http://api:${address}' 2>/dev/null | grep -q values`);
 
   const stack = await complete(web, {}, true, { api: { image } });
   const { failures, notChecked = [] } = await planStack({ stack: 's', host, ...stack });

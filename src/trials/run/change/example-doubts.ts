@@ -6,15 +6,16 @@ import type { Problem } from '../../../problems/problem';
 import { firstService } from '../../../problems/problem';
 import { doubtOf } from '../../../rules/on-copy';
 import { restsOnExample } from '../../../rules/unchecked/stand-in';
-import { findInventionBehind } from '../../copy/blame/blame';
+import { findExamplesBehind, findInventionBehind } from '../../copy/blame/blame';
+import type { Refusal } from '../../copy/blame/refusal';
 import { wordsFor } from '../../plan/context';
 import { inventionsOf } from '../../plan/inventions/inventions';
 import type { Plan, PlanOptions } from '../../plan/plan';
 import { emptyFacts } from '../../plan/plan';
+import { withExamples } from '../../plan/unset-variables';
 import { excuseServices } from '../../plan/verdict';
 import type { TriedStack } from '../stacks/try-stacks';
-import { untriedStack } from '../stacks/try-stacks';
-import { refusedExamples } from './refused-examples';
+import { refusalAlone, untriedStack } from '../stacks/try-stacks';
 
 /** Turns a refusal of an example value, and a task that finds no node for one, into a doubt. */
 export async function withExampleDoubts(tried: TriedStack): Promise<TriedStack> {
@@ -24,7 +25,9 @@ export async function withExampleDoubts(tried: TriedStack): Promise<TriedStack> 
   const words = wordsFor(options);
 
   if (plan.refusal !== undefined) {
-    const refused = await refusedExamples(plan.refusal, options);
+    const { loaded, env = {} } = options;
+    const retry: Refusal['retry'] = (values) => refusalAlone(options, withExamples(loaded, env, values));
+    const refused = await findExamplesBehind({ error: plan.refusal, loaded, env, retry }, variables);
     if (refused.length > 0) return untried(plan, refused, options);
 
     const note = say(

@@ -3,31 +3,41 @@
 import { containsWords } from '../../../formats/word-search';
 import { isFreeText } from '../../../stack/change/unset-uses';
 import { valueAt } from '../../../stack/checks/stack-view';
-import type { LoadProblem, StackSource } from '../../../stack/compose/load';
+import type { LoadedStack, LoadProblem, StackSource } from '../../../stack/compose/load';
 import { variablesIn } from '../../../stack/compose/template';
 import type { Path } from '../../../stack/yaml/values';
-import { quotedParts, quotesValue } from '../../copy/blame/quotes';
-import type { PlanOptions } from '../../plan/plan';
-import { withExamples } from '../../plan/unset-variables';
-import { refusalAlone } from '../stacks/try-stacks';
+import { quotedParts, quotesValue } from './quotes';
 
-/** Returns the variables whose examples Docker refuses: its error has their place, repeats them, or changes with them. */
-export async function refusedExamples(refusal: string, options: PlanOptions): Promise<string[]> {
-  const [problem] = options.loaded.problems;
-  if (problem) return examplesAt(options, (_, path) => isBadValueAt(problem, path));
-
-  const repeated = examplesAt(options, (source, path) => isRepeated(refusal, source, path));
-  return repeated.length > 0 ? repeated : refusedNumbers(refusal, options);
+export interface Refusal {
+  readonly error: string;
+  readonly loaded: LoadedStack;
+  readonly env: Readonly<Record<string, string>>;
+  /** Deploys the stack alone with other values, and returns Docker's refusal if there is one. */
+  readonly retry: (
+    values: readonly { readonly name: string; readonly example: string }[],
+  ) => Promise<string | undefined>;
 }
 
-/** Returns the variables that have example values at the chosen places, unless Docker accepts any text there. */
-function examplesAt({ loaded, examples }: PlanOptions, isChosen: (source: StackSource, path: Path) => boolean) {
+/** Returns the variables whose place the error has, or whose values it repeats. */
+export function blameByText({ error, loaded }: Refusal, variables: readonly string[]): string[] {
+  const [problem] = loaded.problems;
+  return variablesAt(loaded, variables, (source, path) =>
+    problem ? isBadValueAt(problem, path) : isRepeated(error, source, path),
+  );
+}
+
+/** Returns those of the variables that stand at the chosen places, unless Docker accepts any text there. */
+function variablesAt(
+  loaded: LoadedStack,
+  variables: readonly string[],
+  isChosen: (source: StackSource, path: Path) => boolean,
+) {
   const names = loaded.sources.flatMap((source) =>
     source.templates
       .filter(({ path }) => !isFreeText(path) && isChosen(source, path))
       .flatMap(({ text }) => variablesIn(text).map(({ name }) => name)),
   );
-  return [...new Set(names)].filter((name) => examples?.variables.includes(name));
+  return [...new Set(names)].filter((name) => variables.includes(name));
 }
 
 /** A wrong type doesn't count, because a variable always gives a string. */
@@ -52,22 +62,22 @@ const anyNumber = /\d[\d.]*/g;
  * Finds the numbers that Docker converts before it refuses them, as it converts 512k to bytes. If such a number is
  * doubled, the error goes away or has another number.
  */
-async function refusedNumbers(refusal: string, options: PlanOptions): Promise<string[]> {
-  const { loaded, env = {} } = options;
-  const numbers = examplesAt(options, () => true).filter((name) => Number(env[name]) > 0);
-  const refusalWithDoubled = (names: readonly string[]) => {
-    const doubled = names.map((name) => ({ name, example: String(2 * Number(env[name])) }));
-    return refusalAlone(options, withExamples(loaded, env, doubled));
-  };
-  if (numbers.length === 0 || (await refusalWithDoubled(numbers)) === refusal) return [];
+export async function blameByRetry(
+  { error, loaded, env, retry }: Refusal,
+  variables: readonly string[],
+): Promise<string[]> {
+  const numbers = variablesAt(loaded, variables, () => true).filter((name) => Number(env[name]) > 0);
+  const refusalWithDoubled = (names: readonly string[]) =>
+    retry(names.map((name) => ({ name, example: String(2 * Number(env[name])) })));
+  if (numbers.length === 0 || (await refusalWithDoubled(numbers)) === error) return [];
 
   // Another stack may cause the refusal, and these trials leave the other stacks out.
-  if ((await refusalWithDoubled([])) !== refusal) return [];
+  if ((await refusalWithDoubled([])) !== error) return [];
 
   const refused: string[] = [];
   for (const name of numbers) {
     const other = await refusalWithDoubled([name]);
-    const hasOtherNumber = other !== refusal && other?.replace(anyNumber, '') === refusal.replace(anyNumber, '');
+    const hasOtherNumber = other !== error && other?.replace(anyNumber, '') === error.replace(anyNumber, '');
     if (other === undefined || hasOtherNumber) refused.push(name);
   }
   return refused;
