@@ -47,3 +47,28 @@ it('points to the line that Docker refuses', async () => {
   expect(out).toContain('two-stack.yml:3');
   expect(out).toMatch(/three-stack\.yml:[35]/);
 });
+
+it('reports a name that two stacks share only if they may run together', async () => {
+  const stack = (port: number) =>
+    JSON.stringify({
+      services: {
+        web: { image: 'nginx', ports: [`${port}:80`], networks: ['edge'] },
+        app: {
+          image: `acme/app${port}`,
+          environment: { WEB_URL: 'http://web' },
+          networks: ['edge'],
+          deploy: { replicas: 1 },
+        },
+      },
+      networks: { edge: { external: true } },
+    });
+  const sharedName = /also has the name "web"|Several services have the name web/;
+
+  write('one-stack.yml', stack(80));
+  write('two-stack.yml', stack(80));
+  const { status, out } = await run(plan);
+  expect([status, sharedName.test(out)]).toEqual([0, false]);
+
+  write('two-stack.yml', stack(81));
+  expect((await run(plan)).out).toMatch(sharedName);
+});

@@ -35,6 +35,8 @@ export interface StackToCheck {
   readonly isBaseAssumed?: boolean;
   /** True for a stack that isn't checked itself, and only tells the others what runs beside them. */
   readonly isNeighbour?: boolean;
+  /** The names of the stacks that are assumed never to run together with this one. */
+  readonly rivals?: readonly string[];
 }
 
 export interface CheckOptions {
@@ -109,13 +111,14 @@ export function* checkEachStack(
   const ignored = new Set(ignore.flatMap(silencedCodes));
   const results: StackFindings[] = [];
   for (const [index, view] of views.entries()) {
-    const { shownName = view.name ?? '', dotEnv, isBaseAssumed = false, isNeighbour } = stacks[index]!;
+    const { shownName = view.name ?? '', dotEnv, isBaseAssumed = false, isNeighbour, rivals = [] } = stacks[index]!;
     if (view.loaded.sources.length === 0 || isNeighbour) continue;
 
     const facts: FileFacts = {
       view,
       names: new StackNames(view),
       neighbours,
+      rivals,
       traefiks: isReadable(view) ? traefiksOf(view, neighbours).map((one) => traefikSetupOf(one, contents)) : [],
       project,
       contents,

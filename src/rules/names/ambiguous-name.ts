@@ -68,12 +68,13 @@ interface SharedName extends Details {
  * Reports names that two services have on the same network, which resolve to both (DISC-57). It is only a note while
  * no service on that network uses the name.
  */
-function* checkSharedNames({ view, neighbours, contents }: FileFacts, report: Report): Generator<void> {
+function* checkSharedNames(facts: FileFacts, report: Report): Generator<void> {
+  const { view, neighbours, contents } = facts;
   for (const [name, service] of view.services) {
     for (const network of view.networksOf(service)) {
       const aliases = service.networks?.[network]?.aliases ?? [];
       const inside = aliases.flatMap((alias) => sharedInStack(view, name, network, alias));
-      const outside = sharedWithNeighbours(view, name, network, aliases, neighbours);
+      const outside = sharedWithNeighbours(facts, name, network, aliases);
 
       const used = new Set<string>();
       for (const host of new Set([...inside, ...outside].map((shared) => shared.host)))
@@ -106,11 +107,10 @@ function sharedInStack(view: StackView, name: string, network: string, alias: st
 }
 
 function sharedWithNeighbours(
-  view: StackView,
+  { view, neighbours, rivals }: FileFacts,
   name: string,
   network: string,
   aliases: readonly string[],
-  neighbours: Neighbours,
 ): SharedName[] {
   const declared = view.config.networks[network];
   const real = view.networkName(network);
@@ -119,7 +119,7 @@ function sharedWithNeighbours(
   // Each stack may be deployed with another value.
   if (hasUnknownPart(real)) return [];
 
-  const others = neighbours.on(real, view);
+  const others = neighbours.on(real, view).filter(({ from }) => !rivals.includes(from));
   return [name, ...aliases].flatMap((dnsName) => {
     const host = dnsName.toLowerCase();
     const other = others.find(({ names }) => names.includes(host));

@@ -14,6 +14,8 @@ import { repositoryOf } from '../../stack/project/disk';
 import { isIgnoredByGit } from '../../stack/project/git-ignore';
 import { isGuess } from '../../stack/project/open';
 import type { Project } from '../../stack/project/types';
+import type { StackPair } from '../complete/repository/rival-stacks';
+import { rivalsOf, separateRivals } from '../complete/repository/rival-stacks';
 import type { Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
 import type { ReadStack } from './read-stacks';
 import { readSettings } from './settings';
@@ -60,7 +62,11 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   const { stacks, neighbours } = round;
   const { runSteps = runToCompletion } = request;
 
-  const all = [...stacks.map((read) => toCheck(read, false)), ...neighbours.map((read) => toCheck(read, true))];
+  const pairs = options.cluster ? [] : findRivals(round);
+  const all = [...stacks, ...neighbours].map((read, index) => ({
+    ...toCheck(read, index >= stacks.length),
+    rivals: rivalsOf(read.stack, pairs),
+  }));
   const found = await runSteps(catching(checkEachStack(all, options)));
   if (typeof found !== 'string') {
     const results = stacks.map(({ opened, stack, written }, index) => {
@@ -83,6 +89,17 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
     return { opened, stack, error: `${files} is not checked, because of an internal error in Swarmscope: ${found}` };
   });
   return { stacks: [], unread };
+}
+
+/** Returns the pairs of stacks that a trial takes for alternatives. */
+function findRivals({ stacks, neighbours }: Round): StackPair[] {
+  const all = [...stacks, ...neighbours];
+  const undeployed = all.filter(({ stack, opened }) => !opened.isNamed && opened.project?.undeployed?.includes(stack));
+  const named = all.map(({ stack, written }) => ({ stack, loaded: written }));
+  return separateRivals(
+    named,
+    undeployed.map(({ stack }) => stack),
+  ).rivalries;
 }
 
 /** The problems of a file that may be no stack are at most doubts. */

@@ -7,7 +7,8 @@ import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { isGuess } from '../../stack/project/open';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
-import { rivalProblem } from '../complete/repository/rival-stacks';
+import type { StackPair } from '../complete/repository/rival-stacks';
+import { rivalProblem, rivalsOf } from '../complete/repository/rival-stacks';
 import type { JudgedPlan, PlanOptions } from '../plan/plan';
 import type { AnalysedStack, AnalysisRequest, CompletedStack, TrialResult } from './analysis';
 import { assumedHosts } from './assumed-hosts';
@@ -77,7 +78,7 @@ export async function tryCompleted(
   compare = compareWithSwarm(request.cluster),
 ) {
   const { cluster, files, trial } = request;
-  const { plans, options, ofCrashed, nodeCount, ...copy } = await deploy(completed, request);
+  const { plans, options, ofCrashed, nodeCount, ...copy } = await deploy(completed, rivalries, request);
 
   const reported = completed.filter(({ isNeighbour }) => !isNeighbour);
   const forRules = reported.map((stack) => withAssumedInputs(stack.source, stack, request));
@@ -121,7 +122,7 @@ export async function tryCompleted(
 
 const allExamples = { fillsAll: true };
 
-async function deploy(stacks: readonly CompletedStack[], request: RequestWithTrial) {
+async function deploy(stacks: readonly CompletedStack[], rivalries: readonly StackPair[], request: RequestWithTrial) {
   const { askRegistries, onProgress, afterTrial, memory, ...settings } = request.trial;
   const options = {
     ...settings,
@@ -134,6 +135,7 @@ async function deploy(stacks: readonly CompletedStack[], request: RequestWithTri
   const all: PlanOptions[] = stacks.map((stack, index) => ({
     ...options,
     ...stack,
+    rivals: rivalsOf(stack.stack, rivalries),
     afterTrial,
     onDeploy: () => onProgress?.(stack.stack, index + 1, stacks.length),
   }));

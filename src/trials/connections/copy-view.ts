@@ -28,6 +28,14 @@ export interface ListedRoute {
   readonly route: ProxyRoute;
 }
 
+/** Returns what the stack files say about a service, and its spec doesn't. */
+export type FileHints = (service: string) => {
+  /** The entries of `expose`, which Docker drops. */
+  readonly expose?: readonly string[] | undefined;
+  /** The stacks that run in the copy, but are assumed never to run together with the service's own. */
+  readonly rivals?: readonly string[] | undefined;
+};
+
 /** An index of a copy's services, running tasks and addresses at one moment. */
 export class CopyView {
   readonly names: SwarmNames;
@@ -49,6 +57,7 @@ export class CopyView {
     readonly trial: TrialCluster,
     readonly earlier?: CopyView,
     readonly examplesOf: ExampleValues = earlier?.examplesOf ?? (() => []),
+    readonly hintsOf: FileHints = earlier?.hintsOf ?? (() => ({})),
   ) {
     const services: readonly Service[] = trial.all('service');
     this.names = new SwarmNames(services);

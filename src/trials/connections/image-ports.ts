@@ -35,7 +35,7 @@ const mayUseOtherPort = (cause: Message, service: string, ports: readonly number
 export function judgePortBySources(copy: CopyView, target: RunningTask, port: number): Outcome {
   const { service, container } = target;
   const sources = findPortSources(copy, target);
-  const { variable, configured, checked } = sources;
+  const { variable, configured, checked, listed } = sources;
   if (variable !== undefined && variable !== port) {
     const cause = say('The connection uses port {0}, but {1} has PORT={2}.', port, service, variable);
     return mayUseOtherPort(cause, service, [variable]);
@@ -45,6 +45,10 @@ export function judgePortBySources(copy: CopyView, target: RunningTask, port: nu
   if (configured.includes(port) || checked.includes(port)) return confirmed;
 
   const exposed = exposedPortsOf(container, port);
+  // A list that lacks one of the server's other ports may be out of date.
+  const others = [...configured, ...checked, ...(exposed?.value ?? [])];
+  if ([port, ...others].every((named) => listed.includes(named))) return confirmed;
+
   if (exposed && exposed.source.kind !== 'other-tag') {
     if (exposed.value.includes(port))
       return configuredPorts(container, true).every((other) => exposed.value.includes(other)) ? confirmed : openPort;

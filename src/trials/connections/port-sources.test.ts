@@ -15,13 +15,22 @@ async function resultOf(kind: Connection['kind'], services: Services, examples: 
   const { trial, deploy } = await openSwarm();
   await deploy(services);
 
-  const all = await tryAll(new CopyView(trial, undefined, () => examples), ({ Spec }) => Spec.Name === 's_app');
+  const hintsOf = () => ({ expose: (services.app as { expose?: string[] }).expose });
+  const all = await tryAll(
+    new CopyView(trial, undefined, () => examples, hintsOf),
+    ({ Spec }) => Spec.Name === 's_app',
+  );
   const tried = all.find((connection) => connection.kind === kind);
   return [tried?.isPartial ? 'partly' : tried?.result, tried?.code].filter(Boolean).join(' ');
 }
 
 const behindProxy = (more: object) => ({ proxy: traefik(), app: { image: 'acme/app', ...routed(3000), ...more } });
 const checking = (port: number) => ({ healthcheck: { test: `curl -f http://localhost:${port}/`, interval: '5s' } });
+const startedBy = (line: string) => ({
+  image: 'grafana/grafana',
+  entrypoint: ['sh', '/start.sh'],
+  files: { '/start.sh': `${line}\nexec /run.sh\n` },
+});
 
 it.each<[string, string, object]>([
   ['nothing else', 'partly', {}],
@@ -30,6 +39,10 @@ it.each<[string, string, object]>([
   ['a flag in a script', 'works', { command: ['sh', '-c', 'app serve --port 3000'] }],
   ['an address for all interfaces', 'works', { environment: { CONSOLE: '0.0.0.0:3000' } }],
   ['the address of another host', 'partly', { environment: { CONSOLE: 'example.com:3000' } }],
+  ['an exposed port', 'works', { expose: ['3000'] }],
+  ['another exposed port', 'partly', { expose: ['4000', '3000/udp'] }],
+  ['an exposed port beside that of the health check', 'works', { ...checking(4000), expose: ['3000', '4000'] }],
+  ['an exposed port, and another health check', 'partly other-port', { ...checking(4000), expose: ['3000'] }],
   ['a published port', 'works', { ports: ['8000:3000'] }],
   ['another published port', 'partly', { ports: ['2222:22'] }],
   ['a port that only the nodes have', 'partly other-port', { ports: ['3000:8000'] }],
@@ -37,6 +50,8 @@ it.each<[string, string, object]>([
   ['another health check, and several published ports', 'partly', { ...checking(4000), ports: ['1:3000', '2:22'] }],
   ['another health check', 'partly other-port', checking(4000)],
   ['a health check of a server on loopback', 'partly', { ...checking(3000), environment: { HOST: '127.0.0.1' } }],
+  ['a usual port and a start script', 'works', startedBy('export A=b')],
+  ['a start script that edits the port', 'partly', startedBy('sed -i s/3000/4000/ /tmp/a.ini')],
   ['a usual port and a flag', 'works', { image: 'grafana/grafana', command: '--packaging=docker' }],
   [
     'a usual port and an unread folder',

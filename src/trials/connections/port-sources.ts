@@ -20,6 +20,8 @@ export interface PortSources {
   /** The ports of the container's own address that its health check asks for. */
   readonly checked: readonly number[];
   readonly published: readonly { readonly outside: number | undefined; readonly inside: number }[];
+  /** The ports under the stack file's key `expose`. */
+  readonly listed: readonly number[];
   /** The ports in the labels for Traefik. */
   readonly routed: readonly number[];
   /** The ports in other services' addresses for it. */
@@ -64,9 +66,12 @@ const addressesIn = memoizeByObject((copy: CopyView) => {
   return groupBy(addresses, ({ server }) => server);
 });
 
+const exposedPort = /^(\d+)(?:\/tcp)?$/;
+
 export function findPortSources(copy: CopyView, { service, container }: RunningTask): PortSources {
   const spec = copy.service(service);
   const examples = copy.examplesOf(service);
+  const { expose = [] } = copy.hintsOf(service);
 
   // An example value is no evidence, unless the same variable also gives the port of a route or a published port.
   const sharedNames = examples.filter(({ path }) => path.includes('labels') || path[0] === 'ports').map(nameOf);
@@ -83,6 +88,10 @@ export function findPortSources(copy: CopyView, { service, container }: RunningT
     configured: configuredPorts(container, true).filter(isGiven('environment')).filter(isGiven('command')),
     checked: checkedPorts(spec, container).filter(isGiven('healthcheck')),
     published: published.map(({ PublishedPort, TargetPort = 0 }) => ({ outside: PublishedPort, inside: TargetPort })),
+    listed: expose
+      .flatMap((entry) => exposedPort.exec(entry)?.[1] ?? [])
+      .map(Number)
+      .filter(isGiven('expose')),
     routed: routed.map(({ value }) => Number(value)),
     addressed: (addressesIn(copy).get(service) ?? []).map(({ port }) => port),
     opened: openedPorts(container).filter(isGiven('environment')).filter(isGiven('command')),

@@ -146,7 +146,7 @@ function maySetPort(container: Container, path: string): boolean {
 const portSettingsOf = memoizeByObject((container: Container) =>
   textFilesOf(container)
     .filter(({ path }) => maySetPort(container, path))
-    .map(({ path, text }) => ({ path, lines: text.match(addressLine) ?? [] })),
+    .map(({ path, text }) => ({ path, text, lines: text.match(addressLine) ?? [] })),
 );
 
 /** Returns true if a readable file may take a known server off one of its image's ports. */
@@ -157,7 +157,9 @@ function mayMovePort(container: Container, port?: number): boolean {
 }
 
 function movesOff(container: Container, port: number | undefined) {
-  return ({ path, lines }: { readonly path: string; readonly lines: readonly string[] }): boolean => {
+  return ({ path, text, lines }: ReturnType<typeof portSettingsOf>[number]): boolean => {
+    // A start script replaces no settings, but it may edit them.
+    if (lines.length === 0 && path.endsWith('.sh')) return text.match(portNumber)?.includes(String(port)) ?? false;
     // A file that replaces the image's own also drops the image's address, and many servers then listen on loopback.
     if (lines.length === 0) return namedFilesOf(container).includes(path);
     if (lines.some((line) => loopbackSetting.test(line) || unreadValue.test(line))) return true;

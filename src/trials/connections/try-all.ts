@@ -1,4 +1,5 @@
 // Tries all connections of a copy: once for the doctor, or before and after a change.
+
 import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
@@ -12,6 +13,7 @@ import type { ComparedConnections } from './compare';
 import { compareConnections } from './compare';
 import type { Connection, Outcome, TriedConnection } from './connection';
 import { connectionKey } from './connection';
+import type { FileHints } from './copy-view';
 import { CopyView } from './copy-view';
 import type { ExampleValues } from './invented';
 import { hasInventedHost, withoutInventedFailure } from './invented';
@@ -108,6 +110,7 @@ export async function compareAroundChange(
   scope: ServiceScope = () => true,
   isAssumed: (connection: Connection) => boolean = () => false,
   examplesOf: ExampleValues = () => [],
+  hintsOf?: FileHints,
 ): Promise<() => Promise<ComparedConnections>> {
   // Any connection may change, as through a shared middleware. Those in the scope come first, because of the limit.
   const ordered = (copy: CopyView) => {
@@ -115,7 +118,7 @@ export async function compareAroundChange(
     return [...(groups.get(true) ?? []), ...(groups.get(false) ?? [])];
   };
 
-  const old = new CopyView(trial, undefined, examplesOf);
+  const old = new CopyView(trial, undefined, examplesOf, hintsOf);
   const isReal = (connection: TriedConnection) => !hasInventedHost(connection, examplesOf);
   const before = (await tryEach(old, ordered(old))).filter(isReal);
 

@@ -148,6 +148,8 @@ export interface PlanOptions {
   readonly imageRecords?: readonly ImageRecord[] | undefined;
   /** The ends of the paths that the repository's scripts make executable. A `*` stands for any part of a name. */
   readonly madeExecutable?: readonly string[];
+  /** The stacks that are assumed never to run together with this one. */
+  readonly rivals?: readonly string[];
   /** The images whose Dockerfiles are too large to read. */
   readonly oversizedBuilds?: readonly string[];
   /** The keys of the services whose mounted paths of Windows were translated. */

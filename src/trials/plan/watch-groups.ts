@@ -5,6 +5,7 @@ import { hiddenValue } from '../../formats/credentials';
 import { stackOf } from '../../observation/observation';
 import type { ClusterView } from '../../stack/checks';
 import type { Connection, TriedConnection } from '../connections/connection';
+import type { FileHints } from '../connections/copy-view';
 import type { ExampleValues } from '../connections/invented';
 import type { ServiceScope } from '../connections/try-all';
 import { compareAroundChange } from '../connections/try-all';
@@ -17,6 +18,7 @@ interface WatchOptions {
   /** The changed services. */
   readonly scope: ServiceScope;
   readonly examplesOf?: ExampleValues;
+  readonly hintsOf?: FileHints;
 }
 
 /**
@@ -25,7 +27,7 @@ interface WatchOptions {
  */
 export async function watchGroups(
   trial: TrialCluster,
-  { cluster, scope, examplesOf }: WatchOptions,
+  { cluster, scope, examplesOf, hintsOf }: WatchOptions,
 ): Promise<(groups: readonly ReadonlySet<string>[]) => Promise<PlannedConnections[]>> {
   const variables = new Map(cluster?.services?.map(({ Spec }) => [Spec.Name, Spec.TaskTemplate.ContainerSpec?.Env]));
   // If the snapshot hides a variable, the copy uses the stack files' value, so the host that the real service uses now
@@ -41,7 +43,7 @@ export async function watchGroups(
   };
 
   const former = trial.all('service');
-  const compare = await compareAroundChange(trial, scope, isHidden, examplesOf);
+  const compare = await compareAroundChange(trial, scope, isHidden, examplesOf, hintsOf);
   return async (groups) => {
     const compared = await compare();
     const connections = groupBy(compared.connections, (connection) => groupOf(connection, groups));

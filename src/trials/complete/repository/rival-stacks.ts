@@ -98,6 +98,10 @@ export function separateRivals<Given extends Stack>(
   return { stacks: given.map((stack) => tried.get(stack) ?? stack), rivalries };
 }
 
+/** Returns the stacks that are assumed never to run together with a stack. */
+export const rivalsOf = (name: string, pairs: readonly StackPair[]): string[] =>
+  pairs.flatMap(({ stack, rival }) => (stack === name ? [rival] : rival === name ? [stack] : []));
+
 /** Returns the rivalries that the earlier side lacks. There, each stack is compared only with the port's first holder. */
 export function findNewRivalries(earlier: readonly Rivalry[], later: readonly Rivalry[]): Rivalry[] {
   const involves = ({ stack, rival }: Rivalry, name: string) => stack === name || rival === name;

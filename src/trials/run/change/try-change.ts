@@ -1,8 +1,10 @@
 // The one trial behind a plan, a forecast and a power loss: it makes a change in a copy, and reports what happened.
+
 import type { Service } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import { isRunning } from '../../../observation/observation';
 import { provenSettings } from '../../../stack/change/changed-service';
+import { shortName } from '../../../stack/convert/namespace';
 import { RolloutRecorder } from '../../copy/rollout';
 import type { TrialCluster } from '../../copy/trial-cluster';
 import { waitingTasks } from '../../copy/waiting-tasks';
@@ -52,13 +54,18 @@ export async function tryChange(
   const listed = parts.filter(({ isBackground }) => !isBackground);
   const inScope = new Set(listed.flatMap(({ services }) => [...services]));
   const scope = ({ Spec }: Service) => inScope.has(Spec.Name);
+  const contextOf = (service: string) => parts.find(({ services }) => services.has(service))?.context;
+  const hintsOf = (service: string) => {
+    const { loaded, stack = '', rivals } = contextOf(service) ?? {};
+    return { expose: loaded?.config.services[shortName(stack, service)]?.expose, rivals };
+  };
   const examplesOf = (service: string) => {
-    const own = parts.find(({ services }) => services.has(service))?.context;
+    const own = contextOf(service);
     return own ? inventionsOf(service, {}, own).filter((invention) => invention.kind === 'value') : [];
   };
   const connectionsAfter = context.skipsConnections
     ? undefined
-    : await watchGroups(trial, { cluster: context.snapshot ?? cluster, scope, examplesOf });
+    : await watchGroups(trial, { cluster: context.snapshot ?? cluster, scope, examplesOf, hintsOf });
   const recorder = new RolloutRecorder(trial);
   recorder.begin();
 
