@@ -18,9 +18,13 @@ export interface TriedConversion extends Omit<Conversion, 'env'> {
 
 const isInFile = (problem: Problem): problem is FileProblem => problem.kind === 'file' && 'range' in problem;
 
+/** A task's problem names its cause only in the evidence. */
+const describeOne = ({ kind, message, code, evidence: [error] = [] }: Problem): Message =>
+  say('{0} [{1}]', [kind === 'task' && error ? say('{0} ({1})', [message], [error]) : message], code);
+
 function describe(problems: readonly Problem[]): Message[] {
   const joined = [...problems.filter((one) => !isInFile(one)), ...groupDiagnostics(problems.filter(isInFile))];
-  return joined.map(({ message, code }) => say('{0} [{1}]', [message], code));
+  return joined.map(describeOne);
 }
 
 /** Returns the lists that a conversion's report has about its result. */

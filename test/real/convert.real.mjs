@@ -41,7 +41,7 @@ export default async function test(swarm, step) {
     swarm.write('compose.yaml', compose);
     swarm.write('.env', 'TITLE=Sun & sea\r\n');
     swarm.write('setup.env', 'OWNER="Ann Lee"\n');
-    swarm.write('setup.sh', '#!/bin/sh\necho "$TITLE by $OWNER" > /www/index.html\n');
+    swarm.write('setup.sh', '#!/bin/sh\necho "$TITLE by $OWNER" > /www/index.html\n', 0o755);
 
     const { processOptions } = swarm;
     const program = path.join(root, 'dist/swarmscope.js');
