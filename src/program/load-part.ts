@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 import { deserialize, serialize } from 'node:v8';
@@ -16,7 +15,8 @@ interface CachedCode {
 const folder = path.join(__dirname, 'program');
 const opening = Buffer.from('(function (exports, require, module, __filename, __dirname) {');
 const closing = Buffer.from('\n})');
-const nodeRequire = createRequire(path.join(folder, 'part.js'));
+/** `createRequire` would do the same, but its module takes milliseconds to load. */
+const nodeRequire = (wanted: string) => require(wanted.startsWith('.') ? path.join(folder, wanted) : wanted);
 
 const modules = new Map<string, { readonly exports: unknown }>();
 /** V8's code cache from the previous run of the same command. */

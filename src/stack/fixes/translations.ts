@@ -126,7 +126,11 @@ export function translateKey(yaml: YamlEditor, path: Path, translation: Translat
 export function translationFixes(view: StackView, path: Path): Fix[] {
   const source = view.sourceOf(path);
   const key = String(path[2]);
-  const translationAt = (at: Path) => findTranslation(key, valueAt(source.raw, at), writtenText(source.document, at));
+  const translationAt = (at: Path) => {
+    const value = valueAt(source.raw, at);
+    // Only a number's spelling matters, and finding it needs a thorough parse of the file.
+    return findTranslation(key, value, typeof value === 'number' ? writtenText(source.document, at) : undefined);
+  };
   // A later file's value wins before and after the fix.
   const { sources } = view.loaded;
   const weaker = sources.slice(0, sources.indexOf(source) + 1);

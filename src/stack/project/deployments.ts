@@ -44,7 +44,7 @@ const mayDeploy = /\bstack\W+(?:deploy|up)\b|\buses:.{0,200}(?:stack|swarm)|comp
 
 /** A manual often mentions these commands, but only one with a file or a variable says what is deployed. */
 const showsDeployment =
-  /\bstack\W+(?:deploy|up)\b[^\n`]{0,400}\s(?:-\w*c|--compose-file|\$)|compose\b[^\n`#]{0,200}\sup\b/;
+  /\bstack\W+(?:deploy|up)\b[^\n`]{0,400}\s(?:-\w*c|--compose-file|\$)|compose\b[^\n`#]{0,200}\sup\b/i;
 
 export async function findFileUses(
   scripts: RepositoryScripts,

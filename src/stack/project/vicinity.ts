@@ -11,9 +11,9 @@ import type { Candidate } from './candidates';
 import type { Deployment } from './deployments';
 import { isInFolder } from './disk';
 import { subjectOf, wordsOf } from './names';
-import { isManual } from './scripts/repository-scripts';
+import { deployToOneSwarm } from './scripts/repository-scripts';
 
-/** What a search knows before it has loaded a file. */
+/** A search knows this much before it has loaded a file. */
 export interface Unloaded {
   /** The texts of the files that may be stacks or their parts, by path. */
   readonly texts: ReadonlyMap<string, string>;
@@ -27,10 +27,6 @@ const topicOfFile = (path: string): string => topicOf(subjectOf(path));
 /** True for a file that may be a base, an override, a variant or a namesake of the named one. */
 const isRelated = (other: string, named: string): boolean =>
   isInFolder(folderOf(other), named) || topicOfFile(other) === topicOfFile(named);
-
-/** Two manuals may describe unrelated examples, but a repository's scripts deploy to one swarm. */
-const mayRunTogether = (one: Deployment, other: Deployment): boolean =>
-  one.script === other.script || !(isManual(one.script) || isManual(other.script));
 
 /** Returns the files that decide what the named ones are, and those that are deployed with them. */
 export function findRelatedFiles(named: readonly string[], { texts, deployments }: Unloaded): Set<string> {
@@ -92,7 +88,8 @@ export function standsAlone(stack: Candidate, name: string, related: ReadonlySet
 
   const own = all.deployments.filter(({ files, isCertain }) => isCertain && files.includes(stack.path));
   const isCommandedWith = (other: Deployment) =>
-    topicOf(other.name ?? '') === topicOf(name) || own.some((command) => mayRunTogether(command, other));
+    topicOf(other.name ?? '') === topicOf(name) ||
+    own.some((command) => deployToOneSwarm(command.script, other.script));
   if (all.deployments.some((other) => !other.files.includes(stack.path) && isCommandedWith(other))) return false;
 
   const others = [...all.texts].filter(([path]) => !stack.files.includes(path));

@@ -1,6 +1,6 @@
 // Decides which other stacks a trial deploys beside the reported ones. A repository may hold unrelated stacks.
 import { memoizeByObject } from '../../simulation/runtime/once';
-import { isManual } from '../../stack/project/scripts/repository-scripts';
+import { deployToOneSwarm } from '../../stack/project/scripts/repository-scripts';
 import { readOutline } from './footprint';
 import type { ReadStack } from './read-stacks';
 import type { Touch } from './touches';
@@ -16,15 +16,13 @@ function findDeployer({ opened: { name = '', evidence, project } }: ReadStack): 
   return project?.undeployed?.includes(name) ? undefined : evidence?.file;
 }
 
-/** True if the repository shows that two stacks share a swarm. Two manuals may describe unrelated examples. */
+/** True if the repository shows that two stacks share a swarm. */
 function runTogether(one: ReadStack, other: ReadStack): boolean {
   if (one.isInBase && other.isInBase) return true;
 
   const first = findDeployer(one);
   const second = findDeployer(other);
-  if (first === undefined || second === undefined) return false;
-
-  return first === second || !(isManual(first) || isManual(second));
+  return first !== undefined && second !== undefined && deployToOneSwarm(first, second);
 }
 
 /** Returns the neighbours that something ties to one of the stacks, and those that these need. */

@@ -88,8 +88,8 @@ const classes: Readonly<Record<string, readonly [stored: string, others: string]
     // An operation that was in progress starts again.
     '#operation #stopping #removed context',
   ],
-  '../imitations/guests/proxies/consul/consul.ts Consul': ['#pairs #changed #peers #servers #index #isLed', 'process'],
-  '../imitations/guests/proxies/docker-flow/proxy.ts FlowProxy': ['#services', 'process neighbours'],
+  '../imitations/guests/servers/consul/consul.ts Consul': ['#pairs #changed #peers #servers #index #isLed', 'process'],
+  '../proxies/docker-flow/proxy.ts FlowProxy': ['#services', 'process neighbours'],
   'unix/files/file-system.ts FileSystem': [
     '#mounts #own #folders #facts #ownLinks',
     '#base #tree #made onChange beforeChange live writer #given #now #born #firstLinks #readOnly',

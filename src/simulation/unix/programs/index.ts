@@ -391,12 +391,16 @@ function appletOf(name: string): Program | undefined {
   return Object.hasOwn(programs, name) && programs[name]!.images.includes('busybox') ? programs[name]!.run : undefined;
 }
 
+const toolsByUserland = new Map<Userland, readonly string[]>();
+
 /** Returns the names of the programs that a family of base images includes. */
 export function toolsOf(userland: Userland): readonly string[] {
-  return [
+  const tools = toolsByUserland.get(userland) ?? [
     ...Object.keys(programs).filter((name) => programs[name]!.images.includes(userland)),
     ...unsimulated[userland],
   ];
+  toolsByUserland.set(userland, tools);
+  return tools;
 }
 
 /** Returns the folder that holds a program in a container. */

@@ -56,6 +56,10 @@ function kindOf(path: string): Kind | undefined {
 
 export const isManual = (path: string): boolean => kindOf(path) === 'manual';
 
+/** Two manuals may describe unrelated examples, but a repository's scripts deploy to one swarm. */
+export const deployToOneSwarm = (one: string, other: string): boolean =>
+  one === other || !(isManual(one) || isManual(other));
+
 interface ScriptFile {
   readonly path: string;
   readonly kind: Kind;
