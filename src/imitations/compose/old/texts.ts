@@ -83,7 +83,7 @@ Usage: config [options]
 Options:
     --resolve-image-digests  Ask the registries for each tag's digest
     --no-interpolate         Leave the variables as they are written
-    -q, --quiet              Print mistakes alone
+    -q, --quiet              Print only errors
     --profiles               Only the names of the profiles
     --services               Only the names of the services
     --volumes                Only the names of the volumes

@@ -28,7 +28,7 @@ compose build | 0+ | [OPTIONS] [SERVICE...] | Make the images of services that h
   +all
   --build-arg stringArray | Value for an ARG, as NAME=value
   --builder string | Which builder does the work
-  --check | Only look for mistakes
+  --check | Only look for errors
   --compress {hidden} | Pack the folder before it is sent (default true)
   --force-rm {hidden} | Delete the steps' containers after a failure, too (default true)
   -m --memory bytes | Most memory; beyond it a process is killed
@@ -63,7 +63,7 @@ compose config | 0+ | [OPTIONS] [SERVICE...] | Print the files as one, with vari
   --no-path-resolution | Leave relative paths as they are
   -o --output string | File to write; else the standard output
   --profiles | Only the names of the profiles
-  -q --quiet | Print mistakes alone
+  -q --quiet | Print only errors
   --resolve-image-digests | Ask the registries for each tag's digest
   --services | Only the names of the services
   --variables | Only the variables that the files use
