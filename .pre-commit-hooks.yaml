@@ -1,6 +1,6 @@
 - id: swarmscope-check
   name: swarmscope check
-  description: Finds mistakes in the repository's Docker Swarm stack files.
+  description: Finds problems in the repository's Docker Swarm stack files.
   entry: swarmscope check
   language: node
   files: (\.ya?ml|\.env)$

@@ -20,7 +20,7 @@ inputs:
     description: The name of the stack
     default: ""
   fail-on:
-    description: The lowest level of a problem that fails the job. For check, error (the default) or warning. For plan, failure (the default), harm or doubt
+    description: The mildest level of a problem that fails the job, which is failure (the default), harm, doubt or warning
     default: ""
   accept:
     description: The problems of plan to accept, one CODE or CODE:SERVICE on each line

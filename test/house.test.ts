@@ -62,7 +62,7 @@ describe('source files', () => {
     // Simulated containers have their own /tmp and /root, so their commands and tests may use these paths.
     const outside = among.filter(
       ({ file }) =>
-        !/^(src\/(simulation\/(unix|daemon|engine)|imitations\/(guests|machine-tools)|terminal|stack|rules|trials|site)|test\/conformance)\//.test(
+        !/^(src\/(simulation\/(unix|daemon|engine)|imitations\/(?!tutorials\/)[a-z-]+|proxies|terminal|stack|rules|trials|site)|test\/conformance)\//.test(
           file,
         ),
     );
