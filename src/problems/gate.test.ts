@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { say } from '../formats/message';
 import { withLevel } from '../rules/codes';
 import type { Gate } from './gate';
-import { acceptanceOf, isBlocking } from './gate';
+import { acceptanceOf, isAccepted, isBlocking } from './gate';
 import type { Problem } from './problem';
 
 const message = say('{0}', '');
@@ -29,4 +29,13 @@ it('many services are accepted under the name of the one that causes their probl
     acceptanceOf([{ severity: 'warning', code: 'x', message, services: [...names], subject }]).replaceAll('x:', '');
 
   expect([value('ab', { name: 'z' }), value('abcd', { name: 'z' }), value('abcd')]).toEqual(['a,b', 'z', 'a,b,c,d']);
+});
+
+it.each<[Partial<Problem>, boolean]>([
+  [{}, true],
+  [{ kind: 'refusal' }, false],
+  [{ isMerged: true }, false],
+])('a problem with %j can be accepted: %s', (more, isAcceptable) => {
+  const problem: Problem = { code: 'crash', severity: 'error', level: 'failure', message, ...more };
+  expect(isAccepted(problem, { failOn: 'failure', accept: ['crash'] })).toBe(isAcceptable);
 });

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { findingsOf } from '../check/testing/findings';
+
+const judge = (settings: object) =>
+  findingsOf('changing-hostname', {
+    services: { queue: { image: 'rabbitmq:4', volumes: ['mail:/var/lib/rabbitmq'], ...settings } },
+    volumes: { mail: {} },
+    configs: { names: { external: true } },
+  });
+
+it.each([
+  [{ replicas: 1 }, /hostname: queue\n/],
+  [{ replicas: 2 }, /hostname: .?queue-\{\{\.Task\.Slot\}\}/],
+  [{ mode: 'global' }, /hostname: .?queue-\{\{\.Node\.ID\}\}/],
+])('the fix gives each task of %j a lasting name of its own', (deploy, name) => {
+  expect(judge({ deploy })[0]?.fixed).toMatch(name);
+});
+
+it.each([
+  { environment: { RABBITMQ_NODENAME: 'rabbit@queue' } },
+  { environment: { RABBITMQ_NODENAME: '$NODE' } },
+  { configs: [{ source: 'names', target: '/etc/rabbitmq/rabbitmq-env.conf' }] },
+])('%j may give the node a fixed name', (settings) => {
+  expect(judge(settings)).toEqual([]);
+});

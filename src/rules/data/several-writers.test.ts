@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import type { Mount, ServiceSpec, Task } from '../../api';
+import type { ServiceFacts } from '../../diagnosis/testing/timeline';
+import { serviceOf, swarmAt, taskOf } from '../../diagnosis/testing/timeline';
+import { english } from '../../formats/message';
+import { findingsOf, isReported } from '../check/testing/findings';
+import type { ReportScope } from '../in-swarm';
+import { factsOf, problemsOnCopy } from '../testing/change-facts';
+import { movedFromData } from './data-left-behind';
+import { sharedData } from './shared-data';
+import { splitData } from './split-data';
+
+const Target = '/var/lib/postgresql/data';
+const rows: Mount = { Type: 'volume', Source: 'rows', Target };
+const perSlot: Mount = { ...rows, Source: 'rows-{{.Task.Slot}}' };
+const storing = (mount: Mount, facts: ServiceFacts = {}, Image = 'postgres:17') =>
+  serviceOf('db', { ...facts, task: { ContainerSpec: { Image, Mounts: [mount] } } });
+
+describe('in a stack file', () => {
+  const nfs = { driver_opts: { type: 'nfs', o: 'addr=192.0.2.1', device: ':/rows' } };
+  const onePerNode = { replicas: 2, placement: { max_replicas_per_node: 1 } };
+
+  it.each([
+    ['one volume', {}, { replicas: 2 }, true],
+    ['a volume for each slot', { name: perSlot.Source }, { replicas: 2 }, false],
+    ['one slot and start-first', { name: perSlot.Source }, { update_config: { order: 'start-first' } }, true],
+    ['a volume for each task', { name: 'rows-{{.Task.ID}}' }, { replicas: 2 }, false],
+    ['a local volume and one task per node', {}, onePerNode, false],
+    ['shared storage and one task per node', nfs, onePerNode, true],
+  ])('a database is judged with %s', (_, volume, deploy, isShared) => {
+    const db = { image: 'postgres:17', volumes: [`rows:${Target}`], deploy };
+    expect(isReported('shared-data', { services: { db }, volumes: { rows: volume } })).toBe(isShared);
+  });
+
+  it('a queue with replicas is split only for clients that use its virtual IP', () => {
+    const isSplit = (host: string) => {
+      const client = { image: 'shop', environment: { QUEUE_URL: `redis://${host}:6379` } };
+      const queue = { image: 'redis:7', deploy: { replicas: 2 } };
+      return isReported('split-data', { services: { queue, web: client, worker: client } });
+    };
+
+    expect([isSplit('queue'), isSplit('tasks.queue')]).toEqual([true, false]);
+  });
+
+  it.each([
+    [{}, 'warning', 'Each node has its own copy'],
+    [{ placement: { constraints: ['node.role == manager'] } }, 'note', 'If the constraints'],
+  ])('local data is judged by the nodes that %j allows', (deploy, severity, words) => {
+    const judge = (volumes: string[], mode = 'replicated') =>
+      findingsOf('local-data', { services: { web: { image: 'shop', volumes, deploy: { ...deploy, mode } } } });
+
+    expect(judge(['/srv/a:/data', '/srv/b:/uploads'])).toMatchObject([
+      { severity, message: expect.stringContaining(words) },
+    ]);
+    expect(judge(['./data:/data'], 'global')).toMatchObject([{ severity }]);
+    expect(judge(['/srv/a:/data'], 'global')).toEqual([]);
+  });
+});
+
+describe('in a change', () => {
+  const startFirst = { UpdateConfig: { Parallelism: 1, Order: 'start-first' } } as const;
+  const grown = { Mode: { Replicated: { Replicas: 2 } } };
+
+  it.each<[string, Mount, Partial<ServiceSpec>, number]>([
+    ['start-first with a volume', rows, startFirst, 1],
+    ['start-first with a volume for each slot', perSlot, startFirst, 1],
+    ['start-first with an anonymous volume', { Type: 'volume', Target }, startFirst, 0],
+    ['start-first with a folder', { Type: 'bind', Source: '/srv/a', Target: '/data' }, startFirst, 1],
+    ['start-first with a single file', { Type: 'bind', Source: '/srv/a', Target: '/data/a.json' }, startFirst, 0],
+    ['a second replica with a volume', rows, grown, 1],
+    ['a second replica with a volume for each slot', perSlot, grown, 0],
+  ])('%s is judged for a second writer', (_, mount, change, count) => {
+    const before = storing(mount, {}, 'shop:1');
+    const running = [taskOf(before, 'running', 0, 1)];
+    const service = { name: 'db', image: 'shop:1', before, running, wanted: { ...before.Spec, ...change } };
+
+    expect(problemsOnCopy(factsOf(service, { cluster: {} }), sharedData)).toHaveLength(count);
+    expect(problemsOnCopy(factsOf(service), sharedData)).toEqual([]);
+  });
+});
+
+describe('in a running swarm', () => {
+  const twoNodes = [{ Slot: 1 }, { Slot: 2, NodeID: 'drained' }];
+  const oneNode = [{ Slot: 1 }, { Slot: 2 }];
+
+  function splitOf(mount: Mount, places: Partial<Task>[], facts: ServiceFacts = {}) {
+    const db = storing(mount, { replicas: 2, ...facts });
+    const tasks = places.map((place) => taskOf(db, 'running', 0, 1, place));
+    return splitData.inReport?.(swarmAt(100, [db], tasks), { services: [db] } as unknown as ReportScope) ?? [];
+  }
+
+  it('a database is split if its tasks have different nodes or volumes', () => {
+    const ofGlobal = twoNodes.map((place) => ({ ...place, Slot: 0 }));
+
+    expect(splitOf(rows, twoNodes)).toHaveLength(1);
+    expect(splitOf(perSlot, oneNode)).toHaveLength(1);
+    expect(splitOf(rows, ofGlobal, { Mode: { Global: {} } })).toHaveLength(1);
+    expect(splitOf(rows, oneNode)).toEqual([]);
+    expect(splitOf(rows, twoNodes, { Mode: { ReplicatedJob: {} } })).toEqual([]);
+  });
+
+  it('the evidence warns of corruption only if the nodes may share the storage', () => {
+    const evidenceOf = (mount: Mount) => splitOf(mount, twoNodes)[0]?.evidence.map(english).join();
+
+    expect(evidenceOf({ Type: 'bind', Source: '/mnt/rows', Target })).toContain('corrupts');
+    expect(evidenceOf(rows)).not.toContain('corrupts');
+  });
+
+  it('a task has moved from its data unless another replica uses the same volume there', () => {
+    function moves(mount: Mount, hasNeighbour: boolean, facts: ServiceFacts = {}) {
+      const db = storing(mount, { replicas: 2, ...facts });
+      const tasks = [
+        taskOf(db, 'shutdown', 0, 600, { NodeID: 'drained' }),
+        taskOf(db, 'running', 600, 601),
+        taskOf(db, 'running', 0, 1, { Slot: 2, NodeID: hasNeighbour ? 'drained' : 'up' }),
+      ];
+      return movedFromData(swarmAt(900, [db], tasks), [db]).length;
+    }
+
+    expect([moves(rows, false), moves(rows, true), moves(perSlot, true)]).toEqual([1, 0, 1]);
+    expect(moves(rows, false, { Mode: { ReplicatedJob: {} } })).toBe(0);
+  });
+});

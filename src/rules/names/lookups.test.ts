@@ -1,0 +1,35 @@
+import { describe, expect, it } from 'vitest';
+import { isReported } from '../check/testing/findings';
+
+const calling = (host: string, more = {}) => ({
+  image: 'shop',
+  environment: { API_URL: `http://${host}:8080` },
+  ...more,
+});
+
+describe('a name that no service has', () => {
+  it('is unknown, unless the service is on the node’s network', () => {
+    const networks = { outside: { external: true, name: 'host' } };
+    const onHost = calling('billing', { networks: ['outside'] });
+
+    expect(isReported('unknown-name', { services: { web: calling('billing') } })).toBe(true);
+    expect(isReported('unknown-name', { services: { web: onHost }, networks })).toBe(false);
+  });
+
+  it('is no mistake of a command that only stores it', () => {
+    const web = calling('billing', { image: 'traefik:1.7', command: ['storeconfig'] });
+    expect(isReported('unknown-name', { services: { web } })).toBe(false);
+  });
+
+  it('is reported on a shared network only if it resembles a service’s name', () => {
+    const networks = { edge: { external: true } };
+    const isUnknown = (host: string) =>
+      isReported('unknown-name', {
+        services: { web: calling(host, { networks: ['edge'] }), billing: { image: 'shop', networks: ['edge'] } },
+        networks,
+      });
+
+    expect(isUnknown('biling')).toBe(true);
+    expect(isUnknown('payments')).toBe(false);
+  });
+});

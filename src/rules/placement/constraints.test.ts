@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { findingsOf, isReported } from '../check/testing/findings';
+
+const placed = (placement: object, more = {}) => ({
+  services: { web: { image: 'nginx', deploy: { placement, ...more } } },
+});
+
+it.each([
+  [['node.labels. == a'], true],
+  [['node.platform.arch == amd64'], true],
+  [['node.platform.arch != amd64'], false],
+  [['node.role == master'], true],
+  [['node.role != master'], false],
+  [['node.hostname == a', 'node.hostname == b'], true],
+  [['node.hostname == a', 'node.hostname != a'], true],
+  [['node.hostname == a', 'node.hostname != b'], false],
+  [['node.hostname != a', 'node.hostname != b'], false],
+  [['node.ip == 10.0.0.0/8', 'node.ip == 10.1.0.0/16'], false],
+  [['node.role != manager', 'node.role != worker'], true],
+  [['node.role != manager', 'node.role != manager'], false],
+  [['node.role != manager', 'node.role != master'], false],
+])('the constraints %j are impossible: %s', (constraints, isImpossible) => {
+  expect(isReported('impossible-constraint', placed({ constraints }))).toBe(isImpossible);
+});
+
+it('a preference without a label is a note for a built-in key, and otherwise a warning with a fix', () => {
+  const spreadOver = (spread: string) => findingsOf('ignored-preference', placed({ preferences: [{ spread }] }));
+
+  expect(spreadOver('node.labels.rack')).toEqual([]);
+  expect(spreadOver('node.id')).toMatchObject([
+    { severity: 'note', message: expect.stringContaining('node.labels.zone'), fixed: undefined },
+  ]);
+  expect(spreadOver('rack')).toMatchObject([
+    { severity: 'warning', fixed: expect.stringContaining('node.labels.rack') },
+  ]);
+});
+
+describe('too many replicas', () => {
+  it('are no fault of a pinned job, whose tasks run one after another', () => {
+    const placement = { constraints: ['node.hostname == a'], max_replicas_per_node: 1 };
+
+    expect(isReported('too-many-replicas', placed(placement, { replicas: 2 }))).toBe(true);
+    expect(isReported('too-many-replicas', placed(placement, { replicas: 2, mode: 'replicated-job' }))).toBe(false);
+  });
+
+  it.each([
+    [{ memory: '3G' }, [expect.stringMatching(/reserves 6.* of memory/)]],
+    [{ cpus: '1.5' }, ['The stack reserves 3 CPUs; the nodes have 2.']],
+    [{ cpus: '1', memory: '2G' }, []],
+  ])('are judged for the whole stack if two services reserve %j', (reservations, expected) => {
+    const service = { image: 'nginx', deploy: { resources: { reservations } } };
+    const cluster = { nodes: [{ name: 'a', role: 'manager', cpus: 2, memory: '4G' }] };
+
+    const found = findingsOf('too-many-replicas', { services: { web: service, api: service } }, { cluster });
+    expect(found.map(({ message }) => message)).toEqual(expected);
+  });
+});

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { findingsAt } from '../../diagnosis/testing/findings';
+import type { ServiceFacts } from '../../diagnosis/testing/timeline';
+import { findingsOf } from '../check/testing/findings';
+
+it.each([
+  [7, false],
+  [8, true],
+])('the reasons of %i nodes are cut: %s', (count, isCut) => {
+  const nodes = Array.from({ length: count }, (_, index) => ({ name: `n${index}`, role: 'manager' }));
+  const web = { image: 'nginx', deploy: { placement: { constraints: ['node.labels.disk == ssd'] } } };
+  const [finding] = findingsOf('no-suitable-node', { services: { web } }, { cluster: { nodes } });
+
+  expect(finding?.message.includes(' more')).toBe(isCut);
+});
+
+it.each<[string, ServiceFacts['Mode'], string]>([
+  ['node.labels.disk==ssd', { Global: {} }, 'warning'],
+  ['node.platform.os==windows', { Global: {} }, 'note'],
+  ['node.labels.disk==ssd', { GlobalJob: {} }, 'note'],
+])('no node for %s in the mode %j gives a %s', (constraint, Mode, severity) => {
+  const facts = { Mode, task: { Placement: { Constraints: [constraint] } } };
+
+  expect(findingsAt(100, facts, [])).toMatchObject([{ code: 'runs-nowhere', severity }]);
+  expect(findingsAt(100, facts, [], { nodes: [] })).toEqual([]);
+});

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { english } from '../../formats/message';
+import { loadStack } from '../../stack/compose/load';
+import { checkStacks } from '../check/check';
+import { groupDiagnostics } from '../check/grouping';
+
+const check = (text: string) =>
+  checkStacks([{ stack: loadStack({ files: [{ name: 's.yml', text }], folder: '/repo', env: {} }) }], {});
+
+it.each([
+  ['    replicas: 2', /belongs under "deploy"/, [/^Move/]],
+  ['    imagee: nginx', /Did you mean "image"\?/, [/^Change/, /^Remove/]],
+  ['    deploy: {memory: 1G}', /belongs under .* or /, [/^Move/, /^Move/]],
+])('the unknown key in %j gets its place or its spelling', (line, words, titles) => {
+  const [finding] = check(`services:\n  web:\n    user: a\n${line}\n`).filter(({ code }) => code === 'unknown-key');
+
+  expect(finding && english(finding.message)).toMatch(words);
+  expect(finding?.fixes.map(({ title }) => english(title))).toEqual(
+    titles.map((title) => expect.stringMatching(title)),
+  );
+});
+
+it.each([
+  ['services:\n  web:\n    ports:\n      - 80\n     - 81\n', /^This list item is indented differently/],
+  ['services:\n  web:\n    image: a\n   user: b\n', /^The indentation of this line/],
+  ['services: [\n', /^yaml: /],
+])('the syntax error in %j is explained', (text, words) => {
+  expect(check(text).map(({ message }) => english(message))).toEqual([expect.stringMatching(words)]);
+});
+
+it.each([
+  [6, /: s1, s2, s3, s4, s5\.$/],
+  [7, /: s1, s2, s3, s4, s5, …\.$/],
+])('a mistake in %i services names at most five repeats', (count, ending) => {
+  const lines = Array.from({ length: count }, (_, index) => `  s${index}: {image: nginx, colour: red}\n`);
+  const groups = groupDiagnostics(check(`services:\n${lines.join('')}`));
+
+  expect(groups.map(({ message }) => english(message))).toEqual([expect.stringMatching(ending)]);
+});
