@@ -28,7 +28,7 @@ const frames = {
   'no-network': { part: lastGroup, window: { height: 620 } },
   trees: { part: '.part.sidebar', window: { height: 600 } },
   'map-arrow': { part: lastGroup, window: { width: 2150, height: 800 } },
-  dns: { part: '.part.panel', cut: { height: 216 } },
+  dns: { part: '.part.panel', higher: 20 },
   terminal: { part: '.part.panel', higher: 20, window: { width: 1580 } },
   preview: { part: editors, window: { height: 560 } },
   snippets: { part: editors, cut: { width: 760, height: 390 } },

@@ -35,7 +35,8 @@ export const projectDisk: ProjectDisk = {
     fs.readdirSync(folder, { withFileTypes: true }).map((entry) => ({ name: entry.name, kind: kindOf(entry) })),
   stat: async (file) => statOf(file),
   read: stackFiles.read,
-  realPath: async (file) => fs.realpathSync(file),
+  // The native function is quicker, but on Windows it would replace a mapped drive with its network path.
+  realPath: async (file) => (process.platform === 'win32' ? fs.realpathSync : fs.realpathSync.native)(file),
   documents: new Map(),
 };
 

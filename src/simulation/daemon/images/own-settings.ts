@@ -82,9 +82,10 @@ export function withOwnSettings(
   const named = image.env?.find((pair) => /^\w+_VERSION=/.test(pair))?.split('=')[1];
   const release = named ?? releaseOf(image, tag) ?? '';
   const kind = `${image.base} ${image.command?.[0]} ${tag}`;
-  return rows.reduce((result, row) => {
-    const { images, where = '', since, before, byRelease: _, environment: __, ...fields } = row;
-    if (!images.split(' ').includes(image.name) || !new RegExp(where).test(kind)) return result;
+  const own = rows.filter(({ images }) => ` ${images} `.includes(` ${image.name} `));
+  return own.reduce((result, row) => {
+    const { images: _images, where = '', since, before, byRelease: _, environment: __, ...fields } = row;
+    if (!new RegExp(where).test(kind)) return result;
     if ((since && !hasReached(release, since)) || (before && !isOlderVersion(release, before))) return result;
     const description = readDescription(fields, `settings of ${image.name}`, image.name);
     return { ...extended(result, description), env: variablesWith(result, row, release) };

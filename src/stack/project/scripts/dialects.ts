@@ -18,8 +18,12 @@ const mayBeCommand = /docker|podman|\b(?:cd|cp|tee)\b|^\W*(?:export )?\w+=|\S +>
 
 const yamlName = /\.ya?ml\b/i;
 
+/** Such a command alone neither builds, deploys nor writes a file. */
+const managesObjects = /^docker (?:service|node|network|volume|secret|config|swarm)\b[^|>&;]*$/;
+
 /** Most code in a sentence is only a name. */
-const isCommand = (code: string): boolean => mayBeCommand.test(code) || yamlName.test(code);
+const isCommand = (code: string): boolean =>
+  (mayBeCommand.test(code) || yamlName.test(code)) && !managesObjects.test(code);
 
 /** Reads each line by itself, because an apostrophe in prose opens no quotation. */
 export function readManual(text: string): ShellCommand[] {
