@@ -31,12 +31,14 @@ const script = (text: string, more: object = {}) => ({ image: 'nginx:alpine', co
 const serve = 'exec nginx -g "daemon off;"';
 const clientOf = (host: string, more?: object) => script(`sleep 2; wget -qO- http://${host}; ${serve}`, more);
 const attempts = { deploy: { restart_policy: { max_attempts: 2 } } };
+const manyAttempts = { deploy: { restart_policy: { max_attempts: 30 } } };
 const unseen = (more?: object) => script(`test -f /keys/a; ${serve}`, { volumes: ['/srv/keys:/keys'], ...more });
 const checked = (test: string, interval: string) => ({ image: 'nginx:alpine', healthcheck: { test, interval } });
 
 it.each<[string, object, number]>([
   ['keeps crashing', script('exit 3'), 45],
   ['has used up its attempts', script('exit 3', attempts), 30],
+  ['has more attempts than a trial follows', script('exit 3', manyAttempts), 45],
   ['never gets healthy', checked('false', '30s'), 330],
 ])('a trial stops waiting for a service that %s', async (_, bad, limit) => {
   const { failed, seconds } = await plan({ bad, web: checked('true', '5s') });

@@ -263,9 +263,11 @@ const hasSettled = ({ state }: Watched): boolean => isAtRest(state) && !state.is
 const mayRollBack = (service: Service): boolean =>
   service.PreviousSpec !== undefined && (!service.UpdateStatus || isUpdating(service));
 
-/** False if a rollback or a limit of attempts may end a service's loop. */
-const isEndless = (service: Service): boolean =>
-  !mayRollBack(service) && !service.Spec.TaskTemplate.RestartPolicy?.MaxAttempts;
+/** False if a rollback or a limit of attempts may end a service's loop while a trial follows it. */
+function isEndless(service: Service): boolean {
+  const limit = service.Spec.TaskTemplate.RestartPolicy?.MaxAttempts || Infinity;
+  return !mayRollBack(service) && limit > crashLoop.tasks;
+}
 
 /** Returns an upper bound, in milliseconds, for a service's successful update. */
 export function updateTime({ Spec: { Mode, UpdateConfig, TaskTemplate } }: Service, nodes: number): number {
