@@ -121,3 +121,25 @@ describe('in a running swarm', () => {
     expect(moves(rows, false, { Mode: { ReplicatedJob: {} } })).toBe(0);
   });
 });
+
+it('a mount with an unknown target, a job and a stopped service have no local data', () => {
+  const isLocal = (target: string, deploy = {}) => {
+    const web = { image: 'shop', volumes: [{ type: 'volume', source: 'rows', target }], deploy };
+    return isReported('local-data', { services: { web }, volumes: { rows: {} } });
+  };
+
+  expect(isLocal('/data')).toBe(true);
+  expect(isLocal('/data/$PART')).toBe(false);
+  expect(isLocal('/data', { replicas: 0 })).toBe(false);
+  expect(isLocal('/data', { mode: 'replicated-job' })).toBe(false);
+});
+
+it('a replica that no longer runs hasn’t moved from its data', () => {
+  const db = storing(rows);
+  const movesTo = (stage: 'running' | 'shutdown') => {
+    const tasks = [taskOf(db, 'shutdown', 0, 600, { NodeID: 'drained' }), taskOf(db, stage, 600, 800)];
+    return movedFromData(swarmAt(900, [db], tasks), [db]).length;
+  };
+
+  expect([movesTo('running'), movesTo('shutdown')]).toEqual([1, 0]);
+});

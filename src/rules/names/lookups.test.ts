@@ -33,3 +33,11 @@ describe('a name that no service has', () => {
     expect(isUnknown('payments')).toBe(false);
   });
 });
+
+it.each([{ extra_hosts: ['billing:192.0.2.1'] }, { hostname: 'billing' }])('%j gives a service the name', (more) => {
+  expect(isReported('unknown-name', { services: { web: calling('billing', more) } })).toBe(false);
+});
+
+it('a name with a dot is usually public', () => {
+  expect(isReported('unknown-name', { services: { web: calling('billing.corp') } })).toBe(false);
+});

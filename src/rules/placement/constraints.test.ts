@@ -55,3 +55,30 @@ describe('too many replicas', () => {
     expect(found.map(({ message }) => message)).toEqual(expected);
   });
 });
+
+it('the reservations of a stack have to fit the nodes that are up, without those of jobs', () => {
+  const reserving = (mode: string) => ({
+    image: 'nginx',
+    deploy: { mode, resources: { reservations: { cpus: '2' } } },
+  });
+  const isTooMuch = (State: string, mode = 'replicated') => {
+    const nodeOf = (ID: string, state: string) => ({
+      ID,
+      Spec: { Role: 'manager', Availability: 'active' },
+      Status: { State: state },
+      Description: { Hostname: ID, Resources: { NanoCPUs: 2e9 } },
+    });
+    const cluster = { nodes: [nodeOf('a', 'ready'), nodeOf('b', State)] };
+    const services = { web: reserving('replicated'), api: reserving(mode) };
+    return isReported('too-many-replicas', { services }, { cluster });
+  };
+
+  expect([isTooMuch('ready'), isTooMuch('down'), isTooMuch('down', 'replicated-job')]).toEqual([false, true, false]);
+});
+
+it.each([
+  ['labels.disk == ssd', 'node.labels.disk == ssd'],
+  ['node.rol == manager', 'node.role == manager'],
+])('the constraint %s gets the key that it probably means', (constraint, meant) => {
+  expect(findingsOf('impossible-constraint', placed({ constraints: [constraint] }))[0]?.fixed).toContain(meant);
+});

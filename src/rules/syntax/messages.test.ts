@@ -37,3 +37,20 @@ it.each([
 
   expect(groups.map(({ message }) => english(message))).toEqual([expect.stringMatching(ending)]);
 });
+
+it.each([
+  ['{type: cluster, source: rows, target: /data}', ['undeclared']],
+  ['{type: cluster, source: "group:rows", target: /data}', []],
+])('the mount %s needs a declaration unless it names a group', (mount, codes) => {
+  const found = check(`services: {web: {image: nginx, volumes: [${mount}]}}`);
+  expect(found.map(({ code }) => code).filter((code) => code === 'undeclared')).toEqual(codes);
+});
+
+it.each([
+  ['secrets: [key]', 'Declare "key" as external'],
+  ['configs: [key]', 'Declare "key" as external'],
+  ['volumes: ["key:/data"]', 'Declare "key"'],
+])('the fix for %s declares the object', (settings, title) => {
+  const finding = check(`services: {web: {image: nginx, ${settings}}}`).find(({ code }) => code === 'undeclared');
+  expect(finding?.fixes.map((fix) => english(fix.title))).toEqual([title]);
+});

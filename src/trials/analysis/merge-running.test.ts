@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import { serviceOf } from '../../diagnosis/testing/timeline';
+import { english, say } from '../../formats/message';
+import type { SwarmProblem } from '../../observation/finding';
+import type { Problem } from '../../problems/problem';
+import { failuresByService, mergeRunningMistakes } from './merge-running';
+
+const message = say('{0}', 'It is wrong.');
+const services = [serviceOf('web'), serviceOf('api')];
+
+const findingOf = (code: string, severity: Problem['severity'] = 'error') =>
+  ({ code, severity, message, subject: { id: '' }, serviceIDs: ['web'], evidence: [] }) as unknown as SwarmProblem;
+const mistakeOf = (code: string, service: string, more: Partial<Problem> = {}): Problem => ({
+  code,
+  severity: 'warning',
+  message,
+  services: [service],
+  ...more,
+});
+const merge = (findings: SwarmProblem[], mistakes: Problem[], tried: object[] = []) =>
+  mergeRunningMistakes(findings, mistakes, tried as Parameters<typeof mergeRunningMistakes>[2], services);
+
+it('a note about tasks is no failure of their service', () => {
+  expect([...failuresByService([findingOf('unhealthy')]).keys()]).toEqual(['web']);
+  expect([...failuresByService([findingOf('unhealthy', 'note')]).keys()]).toEqual([]);
+});
+
+it('a mistake is left out if a finding shows its effect on the same service', () => {
+  const moved = findingOf('data-left-behind');
+
+  expect(merge([moved], [mistakeOf('local-data', 'web')])).toHaveLength(1);
+  expect(merge([moved], [mistakeOf('local-data', 'api')])).toHaveLength(2);
+});
+
+it('a mistake joins a failure’s evidence only if it may explain it', () => {
+  const merged = (code: string) => merge([findingOf('unhealthy')], [mistakeOf(code, 'web')]);
+
+  expect(merged('own-localhost').map(({ hints }) => hints?.length)).toEqual([1]);
+  expect(merged('update-stops-all').map(({ code }) => code)).toEqual(['unhealthy', 'update-stops-all']);
+});
+
+it('an unknown name is left out if the same service’s connection to it fails', () => {
+  const broken = { kind: 'name', result: 'fails', code: 'no-shared-network', service: 'web', host: 'db' };
+  const countFor = (service: string, host: string) =>
+    merge([], [mistakeOf('unknown-name', service, { host })], [broken]).length;
+
+  expect([countFor('web', 'db'), countFor('api', 'db'), countFor('web', 'cache')]).toEqual([0, 1, 1]);
+});
+
+it('the mistakes of one cause become one finding', () => {
+  const joined = (more: Partial<Problem>) =>
+    merge([], [mistakeOf('local-data', 'api', more), mistakeOf('local-data', 'web', more)])[0];
+  const warning = joined({ stack: 'shop' });
+  const note = joined({ severity: 'note' });
+
+  expect(warning && english(warning.message)).toBe('api: It is wrong. The same problem affects web.');
+  expect([warning?.evidence.length, warning?.command]).toEqual([1, 'swarmscope export shop']);
+  expect([note?.evidence.length, note?.command]).toEqual([2, undefined]);
+});
