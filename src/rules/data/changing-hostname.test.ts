@@ -23,3 +23,8 @@ it.each([
 ])('%j may give the node a fixed name', (settings) => {
   expect(judge(settings)).toEqual([]);
 });
+
+it('the problem marks a host name that changes, and otherwise the image', () => {
+  expect(judge({ hostname: 'mq-{{.Task.ID}}' })[0]?.marked).toContain('.Task.ID');
+  expect(judge({})[0]?.marked).toBe('rabbitmq:4');
+});

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { Node, SwarmInfo } from '../../api';
 import { english } from '../../formats/message';
 import { certificateExpiry } from './certificate-expiry';
+import { managerDown } from './manager-down';
 import { quorumLost } from './quorum-lost';
 import { swarmLocked } from './swarm-locked';
 
@@ -37,4 +38,24 @@ it('a manager is locked only while it can’t control the swarm', () => {
 
   expect(judge(false)).toHaveLength(1);
   expect(judge(true)).toEqual([]);
+});
+
+it('a lost manager names the labels that it lacks after it has joined again', () => {
+  const nodeOf = (State: string, Labels: object, more = {}) =>
+    ({
+      ID: State,
+      Description: { Hostname: 'a' },
+      Spec: { Labels },
+      Status: { State, Addr: '10.0.0.1' },
+      ...more,
+    }) as Node;
+  const old = nodeOf('down', { zone: 'b' }, { ManagerStatus: { Reachability: 'unreachable' } });
+  const evidenceWith = (labels: object) =>
+    managerDown
+      .inSwarm?.({ now: 0, nodes: [old, nodeOf('ready', labels)] }, scope)[0]
+      ?.evidence.map(english)
+      .join();
+
+  expect(evidenceWith({})).toContain('without its labels: zone=b');
+  expect(evidenceWith({ zone: 'b' })).not.toContain('without its labels');
 });

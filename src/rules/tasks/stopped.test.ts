@@ -4,6 +4,7 @@ import type { Row } from '../../diagnosis/testing/findings';
 import { findingsAt, taskAt } from '../../diagnosis/testing/findings';
 import type { ServiceFacts } from '../../diagnosis/testing/timeline';
 import { at, checked, image, oneShot, port, restart } from '../../diagnosis/testing/timeline';
+import { say } from '../../formats/message';
 
 const Mounts: Mount[] = [{ Type: 'volume', Source: 'rows', Target: '/var/lib/postgresql/data' }];
 const database: TaskSpec = { ContainerSpec: { Image: 'postgres:17', Mounts } };
@@ -43,6 +44,14 @@ describe('a stopped task that the swarm doesn’t restart', () => {
       { code: 'unhealthy', severity: 'warning' },
     ]);
   });
+});
+
+it('a task is only probably unhealthy until the manager shows its failed check', () => {
+  const facts = { ...port, task: { ...checked, ...restart('on-failure') } };
+  const reasonOf = (more = {}) => findingsAt(100, facts, [[0, 0, 35]], more)[0]?.reason;
+
+  expect(reasonOf()).toEqual(say('probably unhealthy'));
+  expect(reasonOf({ failedChecks: new Map([[taskAt(0), 'down']]) })).toEqual(say('unhealthy'));
 });
 
 describe('a crash', () => {

@@ -57,3 +57,11 @@ it('the mistakes of one cause become one finding', () => {
   expect([warning?.evidence.length, warning?.command]).toEqual([1, 'swarmscope export shop']);
   expect([note?.evidence.length, note?.command]).toEqual([2, undefined]);
 });
+
+it('the editor sends only a stack’s service to its stack file', () => {
+  const adviceOf = (more: Partial<Problem>) =>
+    english(merge([], [mistakeOf('local-data', 'web', more)])[0]?.fix.inEditor ?? message);
+
+  expect(adviceOf({ stack: 'shop' })).toContain('Open the stack file');
+  expect(adviceOf({})).toBe('Change the settings of the service.');
+});
