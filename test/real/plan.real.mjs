@@ -64,7 +64,8 @@ export default async function test(swarm, step) {
     const changes = { order: 'start-first', zone: 'CET' };
     const { status, out } = await plan(changes);
     assert.equal(status, 1, out);
-    assert.match(out, /shop_db can use shop_data while the old one still does/);
+    // The report breaks a long line, at a word that depends on the length of the temporary folder's path.
+    assert.match(out.replace(/\s+/g, ' '), /shop_db can use shop_data while the old one still does/);
     const [old] = await containers('swarm-2', 'shop_db');
     await swarm.deploy('shop', shop(changes));
     // The overlap can be shorter than the polling interval, so compare the containers' start and finish times.
