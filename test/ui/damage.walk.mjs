@@ -13,9 +13,9 @@ export default async function walk(workbench, step) {
     await workbench.openContainer('Swarmscope');
     for (const name of names) await workbench.row('Networks', name);
   };
-  /** Returns the notifications, except `createNetwork`'s and the restore progress that slow machines show. */
-  const told = async () =>
-    (await workbench.notifications()).filter((text) => !/Restoring the swarm|^Network \S+ created/.test(text));
+  /** A slow machine shows the restore's progress, and a restarting VS Code sometimes fails to write its own settings. */
+  const unrelated = /^Network \S+ created|Restoring the swarm|^Unable to write into user settings/;
+  const told = async () => (await workbench.notifications()).filter((text) => !unrelated.test(text));
   /** Kills the extension host. Waits first, as a kill within two seconds of a replay counts as that replay's crash. */
   const killHost = async (meanwhile) => {
     await workbench.until(() => !fs.existsSync(`${journal()}.opening`), 'the end of the replay');
