@@ -10,6 +10,6 @@ export function tuneForShortRun(): void {
   setFlagsFromString('--interrupt-budget=2000000 --no-parallel-scavenge --semi-space-growth-factor=16');
   // The code cache is written at the end, and a long run would have dropped the code of the start by then.
   setFlagsFromString('--no-flush-bytecode');
-  // By default, the heap grows to four times its live objects before V8 collects the garbage of earlier trials.
+  // V8 then collects the garbage of earlier trials when the heap has 2.5 times its live objects, instead of four times.
   setFlagsFromString('--heap-growing-percent=150');
 }

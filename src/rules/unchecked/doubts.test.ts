@@ -57,7 +57,7 @@ describe('a setting that the program may not bear', () => {
     expect(doubts(programSettings, undefined, readOnly, {}, withoutSwarm)).toEqual([]);
   });
 
-  it('is no setting of the nodes', () => {
+  it('raises no doubt about the nodes', () => {
     expect(doubts(nodeSettings, {}, readOnly)).toEqual([]);
   });
 });

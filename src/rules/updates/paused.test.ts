@@ -21,7 +21,7 @@ it('a paused update points to the logs of the task that paused it, if that had a
   expect(taskBehind(taskOf(service, 'rejected', 100, 106, { Status }))).toEqual([undefined]);
 });
 
-it('a paused update of a one-shot service is no problem once the new version has completed', () => {
+it('the diagnosis ignores a one-shot service’s paused update once the new version has completed', () => {
   const facts = { ...oneShot('true'), update: ['paused', 100], task: restart('none') } as const;
   const old = { Spec: { ...image('app:1'), ...restart('none') } };
 

@@ -20,7 +20,7 @@ const mistakeOf = (code: string, service: string, more: Partial<Problem> = {}): 
 const merge = (findings: SwarmProblem[], mistakes: Problem[], tried: object[] = []) =>
   mergeRunningMistakes(findings, mistakes, tried as Parameters<typeof mergeRunningMistakes>[2], services);
 
-it('a note about tasks is no failure of their service', () => {
+it('the merge counts an error as a service’s failure, but not a note', () => {
   expect([...failuresByService([findingOf('unhealthy')]).keys()]).toEqual(['web']);
   expect([...failuresByService([findingOf('unhealthy', 'note')]).keys()]).toEqual([]);
 });
