@@ -47,6 +47,15 @@ it.each<[string, object, number]>([
   expect(seconds).toBeLessThan(limit);
 });
 
+it('a trial follows a service until it has used up a lower limit of attempts', async () => {
+  const { failed, seconds } = await plan({
+    bad: script('exit 3', { deploy: { restart_policy: { max_attempts: 20 } } }),
+  });
+
+  expect(failed).toEqual(['s0_bad']);
+  expect(seconds).toBeGreaterThan(100);
+});
+
 it.each<[string, object]>([
   ['is slow to get healthy', { db: checked('true', '100s') }],
   ['sleeps before it listens', { db: script(`sleep 100; ${serve}`) }],
