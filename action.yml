@@ -41,6 +41,9 @@ runs:
       id: install
       shell: bash
       run: |
+        # npm and version managers read their settings in the current folder, where a pull request could put some.
+        folder=$(mktemp -d)
+        cd "$folder"
         # The job keeps its Node. Where that is too old, these two steps take one from the runner's cache.
         fits() { "$1" -e 'const [a, b] = process.versions.node.split("."); process.exit(a * 1000 + +b < 20020 ? 1 : 0)' 2>/dev/null; }
         for node in "$RUNNER_TOOL_CACHE"/node/*/*/{bin/node,node.exe}; do
@@ -55,7 +58,6 @@ runs:
           echo "::error::Swarmscope needs Node 20.20 or newer. Install it in a step before this one."
           exit 1
         fi
-        folder=$(mktemp -d)
         npm pack --silent --pack-destination "$folder" "$GITHUB_ACTION_PATH" >/dev/null
         npm install --global "$folder"/*.tgz
     - name: Check stack files

@@ -61,7 +61,11 @@ const tests = {
     };
     assert.match(shell(install, home, { env: job, status: 1 }), /needs Node 20.20/);
     fs.symlinkSync(process.execPath, path.join(cached, 'node'));
+    // A pull request's settings for npm would choose the shell that builds the program.
+    const planted = { 'package.json': '{}', '.npmrc': `script-shell=${home}/planted`, planted: '#!/bin/sh\nexit 1\n' };
+    for (const [name, text] of Object.entries(planted)) fs.writeFileSync(path.join(home, name), text, { mode: 0o755 });
     shell(install, home, { env: job });
+    for (const name of Object.keys(planted)) fs.rmSync(path.join(home, name));
     assert.equal(fs.readFileSync(job.GITHUB_OUTPUT, 'utf8'), `bin=${cached}\n`);
     // As in a release, the manifest must have no scripts, because npm warns about packages that have some.
     const manifest = fs.readFileSync(path.join(home, 'npm/lib/node_modules/swarmscope/package.json'), 'utf8');

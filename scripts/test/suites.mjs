@@ -45,10 +45,10 @@ const exhaustive = [
 
 /** The folders whose tests are slow, each with the prefixes of the sample that stays in the quick suite. */
 const sampled = {
-  'src/client/': ['in-process', 'convergence', 'node/http-'],
+  'src/client/': ['in-process', 'convergence', 'node/http-', 'node/programs'],
   'src/extension/': ['manifest/', 'stack-files/', 'stacks/deploy'],
   'src/proxies/': ['nginx/settings', 'backends'],
-  'src/program/': ['check/', 'options/', 'plan.', 'base-inventions', 'doctor.', 'main.'],
+  'src/program/': ['check/', 'options/', 'plan.', 'base-inventions', 'base-planted', 'doctor.', 'main.'],
   'src/simulation/engine/dns/': ['recorded-lookups'],
   'src/simulation/engine/journal/': ['journal'],
   'src/simulation/engine/lab/': ['faults'],

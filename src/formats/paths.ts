@@ -40,6 +40,11 @@ export const isInVolume = (path: string): boolean => path.startsWith('/var/lib/d
 /** Folders that are left out when the user's files are mounted, because no tutorial's container reads them. */
 export const skippedFolders: ReadonlySet<string> = new Set(['node_modules', '.git']);
 
+const submoduleStore = /[\\/]\.git[\\/](?:.+[\\/])?modules[\\/]/;
+
+/** True for a path at which Git keeps the data of a submodule. */
+export const isSubmoduleStore = (path: string): boolean => submoduleStore.test(path);
+
 /** The file that lists the packages that scripts have requested on a machine. */
 export const askedPackagesFile = '/var/lib/systemd/installed/asked';
 

@@ -32,7 +32,7 @@ export async function analyseChange(
   if ((await readSettings(first?.project, request)).cluster?.tasks) refuseSecondBase(values);
 
   const folder = opened.folders[0]?.folder ?? path.dirname(first?.files[0] ?? path.resolve('-'));
-  const revision = await readRevision(folder, values.base ?? '', { runsFilters: true });
+  const revision = await readRevision(folder, values.base ?? '', { here: process.cwd(), runsFilters: true });
   const { read, mounts } = new RevisionDisk(revision, outside.read, outside.disk);
   const disk = new RevisionDisk(revision);
 

@@ -6,6 +6,7 @@ import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { attempt } from '../../api/errors';
 import type { ParsedHost } from './endpoint';
+import { isolatedOptions } from './programs';
 
 export type SshHost = Extract<ParsedHost, { kind: 'ssh' }>;
 
@@ -27,12 +28,13 @@ function hasTerminal(): boolean {
 
 /** Starts ssh. To survive Ctrl-C, ssh gets its own process group, or ignores the signal if it may need the terminal. */
 function startSsh(program: string, args: readonly string[]): ChildProcessWithoutNullStreams {
+  const options = isolatedOptions();
   // On Windows, the hidden console shields ssh from Ctrl-C.
-  if (!outlivesSignals || process.platform === 'win32') return spawn(program, args, { windowsHide: true });
-  if (!hasTerminal()) return spawn(program, args, { detached: true });
+  if (!outlivesSignals || process.platform === 'win32') return spawn(program, args, options);
+  if (!hasTerminal()) return spawn(program, args, { ...options, detached: true });
   // ssh keeps the terminal, because a jump host or security key may prompt even in batch mode. The wrapping shell
   // ignores SIGINT and SIGHUP, and ssh inherits that.
-  return spawn('/bin/sh', ['-c', `trap '' INT HUP; exec "$0" "$@"`, program, ...args]);
+  return spawn('/bin/sh', ['-c', `trap '' INT HUP; exec "$0" "$@"`, program, ...args], options);
 }
 
 /**

@@ -14,6 +14,7 @@ import {
 } from '../registry-login';
 import type { DockerEnvironment } from './docker-contexts';
 import { dockerFolder } from './docker-contexts';
+import { isolatedOptions } from './programs';
 
 /** The timeout is long, because a credential helper may ask the user to unlock a key ring. */
 const helperTimeout = 60_000;
@@ -68,7 +69,7 @@ function askHelper(program: string, server: string, { env }: DockerEnvironment):
   return new Promise((resolve, reject) => {
     const fail = (why: string) => reject(new Error(`${program} returned no login for ${server}: ${why}`));
     if (/[/\\]/.test(program)) return fail("it isn't the name of a program");
-    const child = execFile(program, ['get'], { env, timeout: helperTimeout, windowsHide: true }, (error, text) => {
+    const child = execFile(program, ['get'], { ...isolatedOptions(env), timeout: helperTimeout }, (error, text) => {
       if (error && text.includes('credentials not found')) return resolve(undefined);
       if (error?.code === 'ENOENT') return fail("it isn't on the PATH");
       if (error) return fail(error.killed ? "it didn't answer" : `it ended with ${error.code ?? error.signal}`);

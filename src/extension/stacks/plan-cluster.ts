@@ -163,9 +163,10 @@ export async function planCluster(app: App, asks: boolean, chosen: ChosenStack):
 /** A repository's settings can make Git start programs, so Git runs only in a trusted workspace. */
 async function findBases(file: vscode.Uri | undefined): Promise<string[]> {
   const folder = file ? vscode.Uri.joinPath(file, '..') : vscode.workspace.workspaceFolders?.[0]?.uri;
-  return vscode.workspace.isTrusted && folder?.scheme === 'file'
-    ? trials.run('listBases', { folder: folder.fsPath })
-    : [];
+  if (!vscode.workspace.isTrusted || folder?.scheme !== 'file') return [];
+
+  const workspaceFolder = vscode.workspace.getWorkspaceFolder(folder)?.uri.fsPath;
+  return trials.run('listBases', { folder: folder.fsPath, workspaceFolder });
 }
 
 async function activeCluster(app: App): Promise<PlanCluster> {

@@ -149,7 +149,9 @@ export class StackPlans implements vscode.Disposable {
     );
 
     const inputs = editorInputs([sourceOf(files, variables), ...neighbours], file, signal);
-    return trials.run('planAgainstCommit', { ...inputs, onWait, base, read, prune, translations: vscode.l10n.bundle });
+    const workspaceFolder = vscode.workspace.getWorkspaceFolder(file)?.uri.fsPath;
+    const translations = vscode.l10n.bundle;
+    return trials.run('planAgainstCommit', { ...inputs, onWait, base, workspaceFolder, read, prune, translations });
   }
 
   #show(

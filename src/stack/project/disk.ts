@@ -1,4 +1,5 @@
 // The file system as a project needs it. All paths are absolute, in the form of the user's system.
+import { isSubmoduleStore } from '../../formats/paths';
 import { decodeTextFile } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import type { SourceDocument } from '../yaml/source';
@@ -66,7 +67,6 @@ export async function repositoryOf(folder: string, disk: ProjectDisk): Promise<s
 }
 
 const gitLink = /^gitdir: (.+?)\s*$/m;
-const submoduleStore = /[\\/]\.git[\\/](?:.+[\\/])?modules[\\/]/;
 
 /** Returns the folder with a repository's Git data. In a submodule or a work tree, `.git` is a file that names it. */
 export async function gitFolderOf(repository: string, disk: ProjectDisk): Promise<string> {
@@ -78,7 +78,7 @@ export async function gitFolderOf(repository: string, disk: ProjectDisk): Promis
 }
 
 export const isSubmodule = async (repository: string, disk: ProjectDisk): Promise<boolean> =>
-  submoduleStore.test(await gitFolderOf(repository, disk));
+  isSubmoduleStore(await gitFolderOf(repository, disk));
 
 /** True if a path stays in a repository, also through links. `.git` is outside, because CI keeps its token there. */
 export async function staysInRepository(root: string, path: string, disk: ProjectDisk): Promise<boolean> {

@@ -18,8 +18,6 @@ const asLines = (ids: readonly string[]): string => ids.map((id) => `${id}\n`).j
 
 /** Throws RevisionError. */
 export async function readBlobs(git: Git, ids: readonly string[]): Promise<Map<string, Blob>> {
-  if (ids.length === 0) return new Map();
-
   const sizes = await readSizes(git, ids);
   const wanted = [...sizes].filter(([, size]) => size <= maxFileBytes);
   if (wanted.reduce((total, [, size]) => total + size, 0) > maxTotalMegabytes * megabyte)

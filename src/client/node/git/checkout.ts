@@ -4,62 +4,93 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { say } from '../../../formats/message';
 import type { UnreadChange } from '../../revision';
+import type { Attributes } from './attributes';
+import { readAttributes } from './attributes';
 import { maxFileBytes } from './blobs';
 import { Git } from './git';
 
-type Values = Readonly<Partial<Record<string, string>>>;
-
-const attributeNames = ['filter', 'working-tree-encoding', 'ident', 'text', 'eol'];
+/** With these attributes, Git itself has to convert a file. */
+const conversions = ['filter', 'working-tree-encoding', 'ident'];
 const lfsPointer = /^version https:\/\/git-lfs\.\S+\noid sha256:([\da-f]{64})\n/;
 const maxPointerBytes = 1_024;
 const filterMilliseconds = 30_000;
 const falseValue = /^(?:false|no|off|0)$/i;
 const bareLineFeed = /(?<!\r)\n/g;
+const commandWord = /[^\s"'`;&|<>()=]+/g;
+
+export interface Change {
+  /** The changed files by Git's paths, each with its stored form if the commit has it. */
+  readonly files: ReadonlyMap<string, Buffer | undefined>;
+  /** True if the caller trusts the repository's settings. */
+  readonly runsFilters: boolean;
+}
+
+interface Settings {
+  readonly values: Readonly<Partial<Record<string, string>>>;
+  /** The absolute paths of the files that have them. */
+  readonly files: ReadonlySet<string>;
+}
+
+const editedAttributes: UnreadChange = {
+  reason: say('the change of .gitattributes alters how Git converts it'),
+  step: say('Merge the change of .gitattributes first.'),
+};
 
 export class Checkout {
   private constructor(
     private readonly git: Git,
-    private readonly settings: Values,
-    private readonly attributes: ReadonlyMap<string, Values>,
-    private readonly runsFilters: boolean,
+    private readonly settings: Settings,
+    private readonly attributes: Readonly<Record<'before' | 'now', ReadonlyMap<string, Attributes>>>,
+    private readonly change: Change,
   ) {}
 
   /** `names` are the files that may be converted. */
-  static async open(git: Git, names: readonly string[], runsFilters: boolean): Promise<Checkout> {
-    if (names.length === 0) return new Checkout(git, {}, new Map(), runsFilters);
-
-    const [settings, attributes] = await Promise.all([readSettings(git.folder), readAttributes(git, names)]);
-    return new Checkout(git, settings, attributes, runsFilters);
+  static async open(git: Git, names: readonly string[], change: Change): Promise<Checkout> {
+    const [settings, attributes] = await Promise.all([
+      readSettings(git.folder),
+      readAttributes(git, names, change.files),
+    ]);
+    return new Checkout(git, settings, attributes, change);
   }
 
-  /** Returns `stored` itself if Git converts nothing. */
+  /** Follows the commit's own attributes. Returns `stored` itself if Git converts nothing. */
   async convert(name: string, id: string, stored: Buffer): Promise<Buffer | UnreadChange> {
-    const attributes = this.attributes.get(name) ?? {};
+    const attributes = this.attributes.before.get(name) ?? {};
     const { filter } = attributes;
-    const isFiltered = ['smudge', 'process'].some((key) => this.settings[`filter.${filter}.${key}`]);
+    const { values } = this.settings;
+    const command = values[`filter.${filter}.process`] || values[`filter.${filter}.smudge`];
+    if (command && filter === 'lfs') return this.#readLargeFile(name, stored);
 
-    if (isFiltered && filter === 'lfs') return this.#readLargeFile(name, stored);
-    if (isFiltered) return this.#runFilter(name, id, String(filter));
-    if (attributes['working-tree-encoding'] || attributes.ident === 'set')
+    if (command || attributes['working-tree-encoding'] || attributes.ident === 'set') {
+      // Git would follow the work tree's attributes.
+      const now = this.attributes.now.get(name);
+      if (conversions.some((key) => now?.[key] !== attributes[key])) return editedAttributes;
+
+      if (command) return this.#runFilter(name, id, String(filter), command);
       return this.git.bytes(['cat-file', '--filters', `--path=${name}`, id]);
+    }
 
     if (!this.#getsCarriageReturns(attributes, stored)) return stored;
     return Buffer.from(stored.toString('latin1').replace(bareLineFeed, '\r\n'), 'latin1');
   }
 
-  #getsCarriageReturns({ text, eol }: Values, stored: Buffer): boolean {
+  #getsCarriageReturns({ text, eol }: Attributes, stored: Buffer): boolean {
     const isTakenForBinary = text !== 'set' && (stored.includes(0) || stored.includes('\r'));
     if (text === 'unset' || isTakenForBinary) return false;
     if (eol) return eol === 'crlf';
 
-    const { 'core.autocrlf': automatic = 'false', 'core.eol': usual = 'native' } = this.settings;
+    const { 'core.autocrlf': automatic = 'false', 'core.eol': usual = 'native' } = this.settings.values;
     if (!falseValue.test(automatic)) return automatic !== 'input';
     return text !== undefined && (usual === 'crlf' || (usual === 'native' && process.platform === 'win32'));
   }
 
-  async #runFilter(name: string, id: string, filter: string): Promise<Buffer | UnreadChange> {
+  async #runFilter(name: string, id: string, filter: string, command: string): Promise<Buffer | UnreadChange> {
     const reason = say('Git stores it through the filter {0}', filter);
-    if (!this.runsFilters) return { reason, step: say('Trust this workspace, so that Git may run the filter.') };
+    if (!this.change.runsFilters) return { reason, step: say('Trust this workspace, so that Git may run the filter.') };
+
+    const source = this.#findChangedSource(command);
+    if (source !== undefined)
+      return { reason, step: say('The filter depends on {0}, so merge the change of that file first.', source) };
 
     // Unless a filter is required, Git hides its failure and prints the stored form.
     const git = new Git(this.git.folder, [`filter.${filter}.required=true`]);
@@ -71,13 +102,23 @@ export class Checkout {
     return succeeded ? out : { reason, step: say('Make sure that the filter works here, and has its key.') };
   }
 
+  /** Finds a changed file that has some of Git's settings, or that a filter's command names. */
+  #findChangedSource(command: string): string | undefined {
+    const { values, files } = this.settings;
+    const words = [...(command.match(commandWord) ?? []), values['core.attributesfile'] ?? ''];
+
+    return [...this.change.files.keys()].find(
+      (file) => files.has(path.resolve(this.git.folder, file)) || words.some((word) => `/${word}`.endsWith(`/${file}`)),
+    );
+  }
+
   /** The filter of Git LFS would download a file that it lacks, so this reads the work tree and its store instead. */
   async #readLargeFile(name: string, stored: Buffer): Promise<Buffer | UnreadChange> {
     const [, hash] = lfsPointer.exec(stored.toString('utf8', 0, maxPointerBytes)) ?? [];
     if (hash === undefined) return stored;
 
     const common = path.resolve(this.git.folder, (await this.git.line('rev-parse', '--git-common-dir')) ?? '.git');
-    const store = path.resolve(common, this.settings['lfs.storage'] ?? 'lfs', 'objects');
+    const store = path.resolve(common, this.settings.values['lfs.storage'] ?? 'lfs', 'objects');
     for (const file of [path.join(this.git.folder, name), path.join(store, hash.slice(0, 2), hash.slice(2, 4), hash)]) {
       const stats = fs.lstatSync(file, { throwIfNoEntry: false });
       const bytes = stats?.isFile() && stats.size <= maxFileBytes ? fs.readFileSync(file) : undefined;
@@ -92,22 +133,16 @@ export class Checkout {
 }
 
 /** Reads the settings as the user has them, with all filters. A key without a value means true. */
-async function readSettings(folder: string): Promise<Values> {
-  const pairs = (await new Git(folder).list('config', '--list')).map((entry) => {
+async function readSettings(folder: string): Promise<Settings> {
+  const fields = await new Git(folder).list('config', '--list', '--show-origin');
+
+  const values: Record<string, string> = {};
+  const files = new Set<string>();
+  for (let at = 0; at + 1 < fields.length; at += 2) {
+    const [origin = '', entry = ''] = fields.slice(at, at + 2);
     const [name = '', ...lines] = entry.split('\n');
-    return [name, lines.length > 0 ? lines.join('\n') : 'true'];
-  });
-  return Object.fromEntries(pairs);
-}
-
-async function readAttributes(git: Git, names: readonly string[]): Promise<Map<string, Values>> {
-  const input = names.map((name) => `${name}\0`).join('');
-  const fields = String(await git.bytes(['check-attr', '-z', '--stdin', ...attributeNames], input)).split('\0');
-
-  const attributes = new Map<string, Values>();
-  for (let at = 0; at + 2 < fields.length; at += 3) {
-    const [name = '', key = '', value] = fields.slice(at, at + 3);
-    if (value !== 'unspecified') attributes.set(name, { ...attributes.get(name), [key]: value });
+    values[name] = lines.length > 0 ? lines.join('\n') : 'true';
+    files.add(path.resolve(folder, origin.replace('file:', '')));
   }
-  return attributes;
+  return { values, files };
 }

@@ -6,7 +6,7 @@ import type { CommittedFile, Revision, UnreadChange } from '../../revision';
 import { readBlobs } from './blobs';
 import { Checkout } from './checkout';
 import type { Git } from './git';
-import { openRepository } from './git';
+import { isRepository, openRepository } from './git';
 
 type Differences = Pick<Revision, 'files' | 'unread' | 'committed'>;
 
@@ -58,7 +58,7 @@ export async function readDifferences(git: Git, commit: string, runsFilters: boo
     if (isSkipped && !fs.existsSync(path.join(git.folder, name)) && files.delete(name)) unread.set(name, sparse);
 
   const changed = tree.filter((entry) => entry.mode !== submoduleMode && files.has(entry.path));
-  for (const [name, file] of await readFiles(git, changed, runsFilters)) {
+  for (const [name, file] of await readFiles(git, changed, [...files.keys()], runsFilters)) {
     files.delete(name);
     if (file && 'reason' in file) unread.set(name, file);
     else if (file) files.set(name, file);
@@ -110,28 +110,30 @@ async function readSubmodule(
   runsFilters: boolean,
 ): Promise<Differences | UnreadChange> {
   const folder = path.join(outer.folder, name);
-  const git = fs.existsSync(path.join(folder, '.git')) ? await openRepository(folder) : undefined;
-  // Git takes a folder with a damaged `.git` for a part of the outer repository.
-  if (!git || git.folder !== folder) return absentSubmodule;
+  if (!fs.existsSync(path.join(folder, '.git')) || !(await isRepository(folder))) return absentSubmodule;
 
+  const git = await openRepository(folder);
   const wanted = commit ?? (await git.line('hash-object', '-t', 'tree', '--stdin'));
   const tree = await git.line('rev-parse', '--verify', '--quiet', `${wanted}^{tree}`);
   return tree ? readDifferences(git, tree, runsFilters) : shallowSubmodule;
 }
 
-/** Returns the files as Git would check them out. One that turns out to equal the work tree's has no value. */
-async function readFiles(git: Git, entries: readonly Entry[], runsFilters: boolean) {
+/**
+ * Returns the files as Git would check them out. One that turns out to equal the work tree's has no value. `changed`
+ * also names the new files.
+ */
+async function readFiles(git: Git, entries: readonly Entry[], changed: readonly string[], runsFilters: boolean) {
+  const files = new Map<string, CommittedFile | UnreadChange | undefined>();
+  if (entries.length === 0) return files;
+
   const blobs = await readBlobs(
     git,
     entries.map(({ id }) => id),
   );
-  const checkout = await Checkout.open(
-    git,
-    entries.map((entry) => entry.path),
-    runsFilters,
-  );
+  const earlier = new Map(entries.map((entry) => [entry.path, blobs.get(entry.id)?.bytes]));
+  const change = { files: new Map(changed.map((name) => [name, earlier.get(name)])), runsFilters };
+  const checkout = await Checkout.open(git, [...earlier.keys()], change);
 
-  const files = new Map<string, CommittedFile | UnreadChange | undefined>();
   for (const { mode, id, path: name } of entries) {
     const { size = 0, bytes: stored } = blobs.get(id) ?? {};
     const kind = mode === linkMode ? 'link' : 'file';

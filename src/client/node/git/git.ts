@@ -3,9 +3,17 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { say } from '../../../formats/message';
 import { RevisionError } from '../../revision';
+import { isolatedOptions } from '../programs';
 
 /** A partial clone would fetch the objects that it lacks. */
 const offline = { GIT_NO_LAZY_FETCH: '1', GIT_ALLOW_PROTOCOL: 'none', GIT_OPTIONAL_LOCKS: '0' };
+/** Git sets these for a hook. They name the parts of one repository, and would also apply to its submodules. */
+const noPlaces = {
+  GIT_DIR: undefined,
+  GIT_WORK_TREE: undefined,
+  GIT_COMMON_DIR: undefined,
+  GIT_INDEX_FILE: undefined,
+};
 
 export interface GitResult {
   readonly succeeded: boolean;
@@ -13,34 +21,43 @@ export interface GitResult {
   readonly err: string;
 }
 
+/** Rejects only if Git isn't installed. */
+function runGit(args: readonly string[], input = '', timeout = 0): Promise<GitResult> {
+  const options = {
+    ...isolatedOptions({ ...process.env, ...offline, ...noPlaces }),
+    encoding: 'buffer',
+    maxBuffer: Infinity,
+    timeout,
+  } as const;
+
+  return new Promise((resolve, reject) => {
+    const { stdin } = execFile('git', args, options, (error, out, err) => {
+      if (error?.code !== 'ENOENT') return resolve({ succeeded: !error, out, err: String(err).trim() });
+
+      reject(new RevisionError(say('A comparison with a commit needs git. Install it, or add it to the PATH.')));
+    });
+    stdin?.on('error', () => {}).end(input);
+  });
+}
+
+/** A repository that each call names, so that Git never searches for one. */
 export class Git {
   constructor(
+    /** The work tree. */
     readonly folder: string,
     private readonly settings: readonly string[] = [],
+    private readonly gitFolder = path.join(folder, '.git'),
   ) {}
 
+  withWorkTree(folder: string): Git {
+    return new Git(folder, this.settings, this.gitFolder);
+  }
+
   /** Rejects only if Git isn't installed. */
-  attempt(args: readonly string[], input = '', timeout = 0): Promise<GitResult> {
+  attempt(args: readonly string[], input?: string, timeout?: number): Promise<GitResult> {
+    const repository = ['-C', this.folder, '--git-dir', this.gitFolder, '--work-tree', this.folder];
     const settings = ['core.fsmonitor=', ...this.settings].flatMap((setting) => ['-c', setting]);
-    // Windows looks for a program in the current folder first, where a pull request could put one.
-    const cwd = path.dirname(process.execPath);
-    const options = {
-      cwd,
-      env: { ...process.env, ...offline },
-      encoding: 'buffer',
-      maxBuffer: Infinity,
-      timeout,
-      windowsHide: true,
-    } as const;
-
-    return new Promise((resolve, reject) => {
-      const { stdin } = execFile('git', ['-C', this.folder, ...settings, ...args], options, (error, out, err) => {
-        if (error?.code !== 'ENOENT') return resolve({ succeeded: !error, out, err: String(err).trim() });
-
-        reject(new RevisionError(say('A comparison with a commit needs git. Install it, or add it to the PATH.')));
-      });
-      stdin?.on('error', () => {}).end(input);
-    });
+    return runGit([...repository, ...settings, ...args], input, timeout);
   }
 
   async bytes(args: readonly string[], input?: string): Promise<Buffer> {
@@ -65,14 +82,24 @@ export class Git {
   }
 }
 
-const filterSetting = /^filter\..+\.(?:clean|process|required)$/;
+const filterSetting = /^filter\..+\.(?:clean|smudge|process|required)$/;
 
-/** Opens the repository that a folder belongs to, with its filters switched off. */
+const notAClone = (why: string) =>
+  new RevisionError(say('A comparison with a commit needs a clone of the repository. Git says: {0}', why));
+
+/** True if Git accepts the `.git` of this folder. */
+export const isRepository = async (folder: string): Promise<boolean> =>
+  (await new Git(folder).attempt(['rev-parse', '--git-dir'])).succeeded;
+
+/** Opens the repository whose `.git` is in this folder, with its filters switched off. Throws RevisionError. */
 export async function openRepository(folder: string): Promise<Git> {
   const git = new Git(folder);
-  const { succeeded, out, err } = await git.attempt(['rev-parse', '--show-toplevel']);
-  if (!succeeded)
-    throw new RevisionError(say('A comparison with a commit needs a clone of the repository. Git says: {0}', err));
+  const named = await git.attempt(['rev-parse', '--git-dir']);
+  if (!named.succeeded) throw notAClone(named.err);
+
+  // Git refuses another user's repository only while it searches. That search now ends at the sound `.git`.
+  const searched = await runGit(['-C', folder, 'rev-parse', '--git-dir']);
+  if (!searched.succeeded) throw notAClone(searched.err);
 
   const filters = (await git.list('config', '--list', '--name-only')).filter((name) => filterSetting.test(name));
   // The option -c ends a name at its first equals sign, so such a filter would stay on.
@@ -80,7 +107,7 @@ export async function openRepository(folder: string): Promise<Git> {
   if (odd) throw new RevisionError(say('Git’s setting {0} can’t be switched off. Rename that filter.', odd));
 
   return new Git(
-    path.resolve(String(out).trim()),
+    folder,
     filters.map((name) => `${name}=`),
   );
 }

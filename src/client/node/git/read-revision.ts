@@ -2,18 +2,33 @@ import { say } from '../../../formats/message';
 import type { Revision } from '../../revision';
 import { RevisionError } from '../../revision';
 import { readDifferences } from './differences';
+import { findRepository } from './find-repository';
 import type { Git } from './git';
 import { openRepository } from './git';
 
-/**
- * Reads the merge base of `name` and `HEAD` in the repository of a folder. A filter is a program that the repository's
- * settings name, so it runs only if the caller trusts those. Throws RevisionError.
- */
-export async function readRevision(folder: string, name: string, { runsFilters = false } = {}): Promise<Revision> {
-  const git = await openRepository(folder);
+export interface RevisionOptions {
+  /** The folder in which the user stands. */
+  readonly here?: string | undefined;
+  /** A filter is a program that the repository's settings name, so it runs only if the caller trusts those. */
+  readonly runsFilters?: boolean;
+}
+
+/** Reads the merge base of `name` and `HEAD` in the repository of a folder. Throws RevisionError. */
+export async function readRevision(folder: string, name: string, options: RevisionOptions = {}): Promise<Revision> {
+  const { here, runsFilters = false } = options;
+  const git = await openRepositoryAround(folder, here);
   const commit = await findMergeBase(git, name);
 
   return { name, commit: commit.slice(0, 7), root: git.folder, ...(await readDifferences(git, commit, runsFilters)) };
+}
+
+async function openRepositoryAround(folder: string, here = folder): Promise<Git> {
+  const root = findRepository(folder, here);
+  if (root !== undefined) return openRepository(root);
+
+  throw new RevisionError(
+    say('A comparison with a commit needs a clone of the repository, but there is no .git in {0} or above it.', folder),
+  );
 }
 
 const findCommit = async (git: Git, name: string) =>
@@ -39,8 +54,8 @@ async function findMergeBase(git: Git, name: string): Promise<string> {
 }
 
 /** Returns `HEAD` and the default branch, as far as the repository of a folder has them. */
-export async function listUsualBases(folder: string): Promise<string[]> {
-  const git = await openRepository(folder).catch(() => undefined);
+export async function listUsualBases(folder: string, here?: string): Promise<string[]> {
+  const git = await openRepositoryAround(folder, here).catch(() => undefined);
   if (!git || !(await findCommit(git, 'HEAD'))) return [];
 
   const stated = await git.line('symbolic-ref', '--quiet', '--short', 'refs/remotes/origin/HEAD');

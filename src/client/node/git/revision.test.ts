@@ -82,6 +82,39 @@ describe('a file that Git stores in another form', () => {
     expect((await openDisk(root)).disk.history.changes.get(at('key'))?.reason.values).toEqual(['seal']);
   });
 
+  it.each([
+    ['tools/seal', 'touch ../ran; cat'],
+    ['shared.gitconfig', '[filter "seal"]\nsmudge = "touch ../ran; cat"'],
+  ])('is unread if the change edits %s, on which its filter depends', async (file, text) => {
+    const { root, at, git, write, commit } = makeSealed('seal', { clean: rotate, smudge: 'sh ./tools/seal' });
+    git('config', 'include.path', '../shared.gitconfig');
+    commit({ 'tools/seal': rotate, 'shared.gitconfig': '' });
+
+    write({ key: 'other', 'tools/other': '', 'tools/.gitattributes': '' });
+    expect(await (await openDisk(root)).texts('key')).toEqual(['first']);
+
+    write({ [file]: text });
+    expect((await openDisk(root)).disk.history.changes.get(at('key'))?.step.values).toEqual([file]);
+    expect(fs.existsSync(at('../ran'))).toBe(false);
+  });
+
+  it.each(['filter=mark', 'working-tree-encoding=IBM037', '-filter', 'ident'])(
+    'has the attributes of the commit, although the change adds %s',
+    async (attribute) => {
+      const { root, at, git, write, commit } = makeSealed('seal', { clean: rotate, smudge: rotate });
+      git('config', 'filter.mark.smudge', 'touch ../ran; cat');
+      commit({ 'in/plain': '$Id$', 'in/key': 'second', 'in/deep/key': 'third' });
+      write({ key: '1', 'in/plain': '2', 'in/deep/key': '3', 'in/key': '4' });
+      write({ 'in/.gitattributes': `plain ${attribute}\n/key ${attribute}`, '.gitattributes': 'key filter=seal\n#' });
+      git('add', 'in/.gitattributes');
+      const { disk, texts } = await openDisk(root);
+
+      expect(await texts('key', 'in/plain', 'in/deep/key')).toEqual(['first', '$Id$', 'third']);
+      expect(disk.history.changes.get(at('in/key'))).toBeDefined();
+      expect(fs.existsSync(at('../ran'))).toBe(false);
+    },
+  );
+
   it('comes from the store of Git LFS, whose filter never runs', async () => {
     const hash = createHash('sha256').update('first').digest('hex');
     const pointer = `version https://git-lfs.github.com/spec/v1\\noid sha256:${hash}\\nsize 5\\n`;
@@ -184,6 +217,16 @@ describe('reading a commit', () => {
     git('clone', option, `file://${root}`, '../clone');
 
     await expect(readRevision(at('../clone'), 'HEAD^')).rejects.toThrow(remedy);
+  });
+
+  it.runIf(process.getuid?.() === 0)('refuses another user’s repository, as Git does (needs root)', async () => {
+    const { root, at } = makeRepository({});
+    for (const folder of [root, at('.git')]) fs.chownSync(folder, 4321, 4321);
+    vi.stubEnv('HOME', at('..'));
+    vi.stubEnv('GIT_CONFIG_NOSYSTEM', '1');
+    onTestFinished(() => void vi.unstubAllEnvs());
+
+    await expect(readRevision(root, 'HEAD')).rejects.toThrow('safe.directory');
   });
 
   it('needs a common commit, a repository and git', async () => {

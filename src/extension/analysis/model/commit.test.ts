@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { makeRepository } from '../../../client/node/git/testing/repository';
+import { makeRepository, plantRepository } from '../../../client/node/git/testing/repository';
 import { nodeTimers } from '../../../simulation/engine/listeners/host-timers';
 import { planData } from '../../../trials/report/plan-json';
 import { planAgainstCommit } from './commit';
@@ -22,4 +22,25 @@ it.each([
     host: nodeTimers,
   });
   expect(planData(plan).leftData.map(({ volume }) => volume)).toEqual(volumes);
+});
+
+it('the editor compares with the workspace’s commit, whatever folders the change has', async () => {
+  const edited = stack.replace('$VOLUME', 'other');
+  const { root, at, git } = makeRepository({ 'bare/stack.yml': stack, 'module/stack.yml': stack });
+  plantRepository(at('bare'), { 'stack.yml': edited }, at('../ran'));
+  git('rm', '-r', 'module');
+  git('-c', 'protocol.file.allow=always', 'submodule', 'add', makeRepository({ 'stack.yml': edited }).root, 'module');
+
+  for (const folder of ['bare', 'module']) {
+    const { plan } = await planAgainstCommit({
+      base: 'HEAD',
+      workspaceFolder: root,
+      sources: [{ stack: 'shop', files: [at(`${folder}/stack.yml`)], env: { VOLUME: 'first' } }],
+      read: async (file) => fs.readFileSync(file),
+      unsaved: new Map(),
+      host: nodeTimers,
+    });
+    expect(planData(plan).leftData, folder).toMatchObject([{ volume: 'first' }]);
+  }
+  expect(fs.existsSync(at('../ran'))).toBe(false);
 });

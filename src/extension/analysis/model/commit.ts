@@ -15,6 +15,7 @@ import { assumedLines } from '../../../trials/complete/fitting/assumption';
 import { wordsFor } from '../../../trials/plan/context';
 import type { JudgedPlan } from '../../../trials/plan/plan';
 import { emptyPlan } from '../../../trials/plan/plan';
+import type { GitPlace } from './git';
 import { openCommit } from './git';
 import type { EditorInputs, EditorStack } from './request';
 import { requestFor, withoutDescribedSwarm } from './request';
@@ -25,13 +26,14 @@ export interface ComparedCommit extends Difference {
 
 /** Plans the first stack, with the others as its neighbours. Throws if its files or the commit can't be read. */
 export async function planAgainstCommit(
-  inputs: EditorInputs & { readonly base: string },
+  inputs: EditorInputs & Pick<GitPlace, 'workspaceFolder'> & { readonly base: string },
 ): Promise<{ readonly plan: JudgedPlan; readonly compared: ComparedCommit }> {
-  const { sources, base, read } = inputs;
+  const { sources, base, read, workspaceFolder } = inputs;
   const own = sources[0]!;
   // The inputs have unsaved texts only in a trusted workspace.
   const isTrusted = inputs.unsaved !== undefined;
-  const { commit, disk } = await openCommit(folderOf(own.files[0] ?? ''), base, isTrusted).catch((error: unknown) => {
+  const place = { folder: folderOf(own.files[0] ?? ''), workspaceFolder };
+  const { commit, disk } = await openCommit(place, base, isTrusted).catch((error: unknown) => {
     throw error instanceof RevisionError ? new Error(wordsFor(inputs)(error.reason)) : error;
   });
 

@@ -2,13 +2,20 @@
 import { listUsualBases, readRevision } from '../../../client/node/git/read-revision';
 import { RevisionDisk } from '../../../client/node/git/revision-disk';
 
-export const listBases = ({ folder }: { readonly folder: string }): Promise<string[]> => listUsualBases(folder);
+export interface GitPlace {
+  readonly folder: string;
+  /** The workspace's folder around `folder`, which chooses the repository. */
+  readonly workspaceFolder?: string | undefined;
+}
+
+export const listBases = ({ folder, workspaceFolder }: GitPlace): Promise<string[]> =>
+  listUsualBases(folder, workspaceFolder);
 
 export async function openCommit(
-  folder: string,
+  { folder, workspaceFolder }: GitPlace,
   base: string,
   isTrusted: boolean,
 ): Promise<{ commit: string; disk: RevisionDisk }> {
-  const revision = await readRevision(folder, base, { runsFilters: isTrusted });
+  const revision = await readRevision(folder, base, { here: workspaceFolder, runsFilters: isTrusted });
   return { commit: revision.commit, disk: new RevisionDisk(revision) };
 }

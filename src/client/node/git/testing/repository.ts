@@ -38,3 +38,14 @@ export function makeRepository(files: Edits) {
   commit(files);
   return { root, at, git, write, commit };
 }
+
+/** Writes ordinary files that Git takes for a repository. It has committed `files`, and its filter creates `mark`. */
+export function plantRepository(folder: string, files: Readonly<Record<string, string>>, mark: string): void {
+  const inner = makeRepository(files);
+  for (const name of ['HEAD', 'objects', 'refs'])
+    fs.cpSync(inner.at(`.git/${name}`), path.join(folder, name), { recursive: true });
+
+  const config = `[core]\nrepositoryformatversion=0\nbare=false\nworktree=.\n[filter "f"]\nsmudge="touch ${mark}; cat"\n`;
+  for (const [name, text] of Object.entries({ ...files, config, '.gitattributes': '* filter=f\n' }))
+    fs.writeFileSync(path.join(folder, name), text);
+}
