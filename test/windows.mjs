@@ -121,6 +121,21 @@ const tests = {
     await expectRun(['check', '--fix', 'compose\\compose.yaml'], /Fixed 1 problem/);
     for (const name of ['stack.yml', 'compose.yaml']) assert.match(read(`compose/${name}`), / memory: 1g\r\n/);
   },
+  async 'convert --run starts the program of the PATH, and not one of the current folder'() {
+    fs.writeFileSync(at('run.yml'), 'services:\r\n  web: {image: "nginx:$TAG"}\r\n');
+    fs.writeFileSync(at('run.env'), 'TAG=50% & "more"\r\n');
+    fs.copyFileSync(process.execPath, at('cmd.exe'));
+    const options = ['convert', '--run', 'run.yml', '--variables', 'run.env'];
+    await expectRun([...options, 'cmd', '/c', 'set', 'TAG'], /^TAG=50% & "more"/);
+    fs.rmSync(at('cmd.exe'));
+  },
+  async 'the ssh of the current folder never starts'() {
+    // Node would refuse the first option of ssh in its own words.
+    fs.copyFileSync(process.execPath, at('ssh.exe'));
+    const output = await expectRun(['doctor', '--host', 'ssh://127.0.0.1:1'], /ssh/, 2);
+    assert.doesNotMatch(output, /bad option/);
+    fs.rmSync(at('ssh.exe'));
+  },
   'images loads its bundle, and asks no registry for a name with an unset variable'() {
     fs.writeFileSync(at('unset.yml'), 'services:\n  web: {image: "127.0.0.1:1/web:$NO_TAG"}\n');
     return expectRun(['images', at('unset.yml')], /needs a value for NO_TAG/, 1);

@@ -48,7 +48,7 @@ const sampled = {
   'src/client/': ['in-process', 'convergence', 'node/http-', 'node/programs'],
   'src/extension/': ['manifest/', 'stack-files/', 'stacks/deploy'],
   'src/proxies/': ['nginx/settings', 'backends'],
-  'src/program/': ['check/', 'options/', 'plan.', 'base-inventions', 'base-planted', 'doctor.', 'main.'],
+  'src/program/': ['check/', 'options/', 'plan.', 'base-inventions', 'base-planted', 'convert-', 'doctor.', 'main.'],
   'src/simulation/engine/dns/': ['recorded-lookups'],
   'src/simulation/engine/journal/': ['journal'],
   'src/simulation/engine/lab/': ['faults'],

@@ -32,8 +32,14 @@ export function splitWords(line: string): string[] {
 
 export const singleQuoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
+/** Matches a quote, and a backslash that fish would take for an escape between single quotes. */
+const endsQuotes = /'|\\(?=[\\']|$)/g;
+
+/** Quotes a word so that fish reads it as a POSIX shell does. */
+export const quoteForAnyShell = (text: string): string => `'${text.replace(endsQuotes, "'\\$&'")}'`;
+
 /** Quotes a word for a shell if necessary. Each value in a printed command goes through this function. */
-export const quoteIfNeeded = (text: string) => (/^[\w./:=@%+,-]+$/.test(text) ? text : singleQuoted(text));
+export const quoteIfNeeded = (text: string) => (/^[\w./:=@%+,-]+$/.test(text) ? text : quoteForAnyShell(text));
 
 /** Builds a comment for the user's shell. A line break would end it, and make the rest a command. */
 export const commentLine = (text: string): string => `# ${text.replace(/[\r\n]+/g, ' ')}`;

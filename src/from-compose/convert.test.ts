@@ -197,9 +197,9 @@ it('steps create the configs and secrets that Compose had inline', async () => {
 
   expect(file.configs.a).toMatchObject({ external: true, name: 'myshop_a' });
   expect(file['x-variables']).toEqual({ SECRET_B: '$${B}', CONFIG_A: 'on $$(id)' });
-  expect(commands.slice(1, 3)).toEqual([
-    'printf %s "$SECRET_B" | docker secret create myshop_b -',
-    'printf %s "$CONFIG_A" | docker config create myshop_a -',
+  expect(commands.slice(0, -1)).toEqual([
+    `swarmscope convert --run stack.yml -- sh -c 'printf %s "$SECRET_B" | docker secret create myshop_b -'`,
+    `swarmscope convert --run stack.yml -- sh -c 'printf %s "$CONFIG_A" | docker config create myshop_a -'`,
   ]);
 });
 
@@ -211,7 +211,7 @@ it('a built image gets a registry and a command that shows no credential', async
 `);
 
   expect([services.worker.image, services.api.image]).toEqual(['${REGISTRY}/site', 'acme/api']);
-  expect(commands[2]).toBe(
+  expect(commands[1]).toBe(
     'docker build --tag "${REGISTRY}"/site --file app/Prod --target run --build-arg V=1 app && docker push "${REGISTRY}"/site',
   );
   expect(summary).toContain('--build-arg "$BUILD_OPTION"');

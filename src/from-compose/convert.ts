@@ -1,7 +1,6 @@
 // Makes a stack file from a Compose project. It only reads the disk.
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
-import { quoteIfNeeded } from '../formats/words';
 import type { Problem } from '../problems/problem';
 import { checkStacks } from '../rules/check/check';
 import { needsManager } from '../rules/routes/needs-manager';
@@ -34,7 +33,8 @@ import { convertRoutes } from './proxies';
 import { renameObjects, renameServices } from './refused-names';
 import { relocatePaths } from './relocate';
 import { convertRestarts } from './restarts';
-import { convertExpressions, declareVariables, renameHarmfulVariables, variableSteps } from './variables';
+import { listSteps } from './steps';
+import { convertExpressions, declareVariables, renameHarmfulVariables } from './variables';
 
 export interface ConvertOptions extends ProjectChoice, Pick<Surroundings, 'accessOf'> {
   /** The absolute path that the stack file will have. The default is `stack.yml` in the project's folder. */
@@ -52,7 +52,7 @@ export interface Conversion {
   /** The absolute paths of the files that were read. */
   readonly composeFiles: readonly string[];
   readonly envFiles: readonly string[];
-  /** The shell's variables after the steps. They may be credentials. */
+  /** The variables that Docker gets in the steps. They may be credentials. */
   readonly env: Variables;
   readonly changes: readonly Message[];
   readonly losses: readonly Message[];
@@ -104,7 +104,7 @@ export async function convertCompose(options: ConvertOptions): Promise<Conversio
     renameServices,
     makeAttachable,
     convertRoutes,
-    convertBuilds,
+    () => convertBuilds(draft, project),
     pinData,
     declareVariables,
   ];
@@ -114,13 +114,7 @@ export async function convertCompose(options: ConvertOptions): Promise<Conversio
   }
 
   const problems = await fixRest(draft);
-  const stackFile = relativePath(folder, output);
-  const login = draft.pathsOf('build').length > 0 ? ' --with-registry-auth' : '';
-  draft.addStep(
-    say('Deploy the stack. If Compose runs this project, stop it first with "docker compose down".'),
-    `docker stack deploy${login} -c ${quoteIfNeeded(stackFile)} ${stack}`,
-  );
-  const steps = [...variableSteps(draft, project, stackFile), ...draft.steps];
+  const steps = listSteps(draft, project, relativePath(folder, output));
 
   draft.yaml.set([], relocatePaths(draft.yaml.get([]) as YamlMap, folder, folderOf(output), draft.env));
   return {

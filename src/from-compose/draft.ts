@@ -19,6 +19,8 @@ import { evaluate } from './definitions';
 export interface Step {
   readonly text: Message;
   readonly commands: readonly string[];
+  /** True if the commands may read the stack's variables. */
+  readonly readsVariables?: boolean;
 }
 
 /** A file's mode, owner and group. */
@@ -166,9 +168,19 @@ export class Draft {
 
   /** Adds a step, or its commands to an equal one. */
   addStep(text: Message, ...commands: string[]): void {
+    this.#add({ text, commands });
+  }
+
+  /** Adds a step whose command may read the stack's variables. */
+  addScript(text: Message, command: string): void {
+    this.#add({ text, commands: [command], readsVariables: true });
+  }
+
+  #add(added: Step): void {
+    const { text, commands } = added;
     const index = this.steps.findIndex((step) => JSON.stringify(step.text) === JSON.stringify(text));
     const all = new Set([...(this.steps[index]?.commands ?? []), ...commands]);
-    this.steps[index < 0 ? this.steps.length : index] = { text, commands: [...all] };
+    this.steps[index < 0 ? this.steps.length : index] = { ...added, commands: [...all] };
   }
 
   /** Returns a value with its variables filled in, or as it is written if one of them is unset. */

@@ -142,7 +142,7 @@ export function convertInlineObjects(draft: Draft): void {
       draft.yaml.set(path, { external: true, name });
 
       draft.changes.add(path, say('A stack file can’t hold its text, so a step creates it.'));
-      draft.addStep(
+      draft.addScript(
         say('Create the secrets and configs that the Compose file had inline.'),
         `printf %s "$${variable}" | docker ${kind} create ${quoteIfNeeded(draft.resolve(name))} -`,
       );

@@ -5,28 +5,29 @@ import { readPairs } from '../stack/proxies/pairs';
 import type { YamlMap, YamlValue } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
 import type { Draft } from './draft';
+import type { ComposeProject } from './locate';
 import { shellWord } from './shell';
 
 const registry = 'REGISTRY';
 const exampleRegistry = 'registry.example.com';
 
-export function convertBuilds(draft: Draft): void {
+export function convertBuilds(draft: Draft, project: ComposeProject): void {
   const { yaml } = draft;
 
   for (const name of draft.names()) {
     const build = yaml.get(['services', name, 'build']);
     if (!build) continue;
 
-    const image = nameImage(draft, name);
+    const image = nameImage(draft, name, project);
     draft.losses.add(['services', name], say('A swarm ignores "build", so a step builds the image.'));
     const command = buildCommand(draft, isMap(build) ? build : { context: build }, image);
-    if (command) draft.addStep(say('Build and push the images, unless their registry has them.'), command);
+    if (command) draft.addScript(say('Build and push the images, unless their registry has them.'), command);
     else draft.addStep(say('Build the image of "{0}", and push it as {1}.', name, image));
   }
 }
 
 /** Puts an image without a registry or an account into the user's registry, for all services that run it. */
-function nameImage(draft: Draft, service: string): string {
+function nameImage(draft: Draft, service: string, { fromFiles }: ComposeProject): string {
   const { yaml } = draft;
   const own = ['services', service, 'image'];
   const old = String(yaml.get(own) ?? `${draft.around.stack}-${service}`.toLowerCase());
@@ -38,6 +39,9 @@ function nameImage(draft: Draft, service: string): string {
     yaml.set(path, image);
     draft.changes.add(path, say('The image comes from your registry, because a swarm builds none.'));
   }
+
+  // An exported example would win over the value in `.env`.
+  if (fromFiles[registry]) return image;
 
   draft.env[registry] ??= exampleRegistry;
   draft.addStep(

@@ -1,19 +1,17 @@
 // Docker reads no `.env`, and knows fewer forms of variables than Compose.
 import { say } from '../formats/message';
-import { quoteIfNeeded } from '../formats/words';
 import { closingBrace } from '../stack/compose/substitute';
-import { relativePath } from '../stack/project/disk';
 import { readPairs } from '../stack/proxies/pairs';
 import { changeTexts } from '../stack/yaml/texts';
 import type { YamlMap } from '../stack/yaml/values';
 import { definitionsKey, evaluate, projectName, writeDefinitions } from './definitions';
-import type { Draft, Step } from './draft';
+import type { Draft } from './draft';
 import { fillIn } from './draft';
-import { canExport } from './exports';
 import type { ComposeProject } from './locate';
+import { canExport } from './reserved-names';
 import { listVariables, renameVariables } from './uses';
 
-/** Gives another name to each variable of `.env` that would do harm in the shell. */
+/** Gives another name to each variable of `.env` that a shell or a program would obey. */
 export function renameHarmfulVariables(draft: Draft, { fromFiles }: ComposeProject): void {
   const { yaml, env } = draft;
 
@@ -33,7 +31,7 @@ export function renameHarmfulVariables(draft: Draft, { fromFiles }: ComposeProje
     const other = draft.define(`STACK_${name}`, definition, env[name]);
     draft.changes.add(
       [],
-      say('The variable {0} is called {1}, because it has another meaning in your shell.', name, other),
+      say('The variable {0} is called {1}, because a shell or a program would obey that name.', name, other),
     );
     return other;
   };
@@ -95,30 +93,4 @@ export function declareVariables(draft: Draft): void {
     throw new Error(`the stack file needs the section ${definitionsKey} for itself. Give yours another name`);
   yaml.set([definitionsKey], writeDefinitions(all));
   draft.changes.add([], say('"{0}" says where the values come from that Docker can’t work out.', definitionsKey));
-}
-
-/** Returns the steps that give the shell the variables that Compose had. */
-export function variableSteps(
-  draft: Draft,
-  { envFiles, fromFiles, folder }: ComposeProject,
-  stackFile: string,
-): Step[] {
-  const file = draft.yaml.get([]) as YamlMap;
-  const needsLoading =
-    definitionsKey in file || [...listVariables(file)].some((name) => Object.hasOwn(fromFiles, name));
-  const open = draft.view().loaded.unset.map(({ name }) => name);
-  const unset = [...new Set([...open, ...draft.unset])].filter((name) => !draft.definitions.has(name));
-
-  const names = envFiles.map((path) => relativePath(folder, path));
-  const options = names.join() === '.env' ? [] : names.flatMap((name) => ['--variables', name]);
-  const words = ['--exports', stackFile, ...options].map(quoteIfNeeded).join(' ');
-
-  const steps: Step[] = [];
-  if (unset.length > 0)
-    steps.push({ text: say('Set these variables in your shell: {0}.', unset.join(', ')), commands: [] });
-  if (needsLoading) {
-    const text = say('Load the variables, because docker stack deploy doesn’t read .env.');
-    steps.push({ text, commands: [`eval "$(swarmscope convert ${words})"`] });
-  }
-  return steps;
 }

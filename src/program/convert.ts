@@ -1,16 +1,11 @@
-import fs from 'node:fs';
-import path from 'node:path';
 import { messageOf } from '../api/errors';
-import { decodeTextFile } from '../formats/text';
-import { writeExports } from '../from-compose/exports';
-import { readDocuments } from '../stack/compose-files/documents';
+import { printExports, runWithVariables } from './convert-variables';
 import { printHelp } from './options/help';
-import { readCommandLine } from './options/read';
-import { environment, stackFiles } from './stack-files';
-import { fileErrorText, printError, UsageError } from './usage';
+import { countOptionWords, readCommandLine } from './options/read';
+import { printError, UsageError } from './usage';
 
 export async function convert(args: readonly string[]): Promise<number> {
-  const { values, positionals } = readCommandLine('convert', args);
+  const { values, positionals, command } = readArguments(args);
   if (values.help) return printHelp('convert');
 
   const [file, another] = positionals;
@@ -18,12 +13,19 @@ export async function convert(args: readonly string[]): Promise<number> {
     throw new UsageError(
       "give several Compose files with -f: 'swarmscope convert -f compose.yaml -f prod.yaml -o stack.yml'",
     );
-  if (values.exports !== undefined && (file ?? values.file ?? values.output ?? values.profile) !== undefined)
+
+  const converts = (file ?? values.file ?? values.output ?? values.profile) !== undefined;
+  if (values.exports !== undefined && converts)
     throw new UsageError('--exports converts nothing, and takes only --variables');
+  if (values.run && (converts || values.exports !== undefined || command.length === 0))
+    throw new UsageError(
+      "--run takes only --variables, and then a command: 'swarmscope convert --run stack.yml -- docker stack deploy -c stack.yml shop'",
+    );
 
   try {
+    if (values.run) return await runWithVariables(values.run, command, values.variables);
     if (values.exports !== undefined) return await printExports(values.exports, values.variables);
-    // A plan loads the simulation, which the step for the variables must not wait for.
+    // A plan loads the simulation, which a deployment must not wait for.
     return await (await import('./convert-project')).convertProject(file, values);
   } catch (error) {
     printError(messageOf(error));
@@ -33,13 +35,11 @@ export async function convert(args: readonly string[]): Promise<number> {
   }
 }
 
-async function printExports(file: string, envFiles = fs.existsSync('.env') ? ['.env'] : []): Promise<number> {
-  if (process.stdout.isTTY)
-    throw new Error('--exports would show passwords here. Run it as: eval "$(swarmscope convert --exports FILE)"');
+/** After `--run`, the first argument starts the command. `--` is optional, because PowerShell may swallow it. */
+function readArguments(args: readonly string[]) {
+  const count = countOptionWords('convert', args);
+  const leading = readCommandLine('convert', args.slice(0, count));
+  if (!leading.values.run) return { ...readCommandLine('convert', args), command: [] };
 
-  const bytes = await stackFiles.read(file).catch((error) => Promise.reject(new Error(fileErrorText(file, error))));
-  const [document] = readDocuments(decodeTextFile(bytes));
-  const place = { folder: path.resolve(), env: environment(), disk: stackFiles };
-  process.stdout.write(await writeExports(document?.value ?? {}, envFiles, place));
-  return 0;
+  return { ...leading, command: args.slice(args[count] === '--' ? count + 1 : count) };
 }

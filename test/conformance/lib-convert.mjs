@@ -10,15 +10,14 @@ import { root } from '../../scripts/lib.mjs';
 
 const program = process.env.SWARMSCOPE_PROGRAM ?? path.join(root, 'dist/swarmscope.js');
 
-/** Stand-ins for the steps: a deployment becomes `docker stack config`, and the other changes are left out. */
-const standIns = `swarmscope() { "$NODE" "$PROGRAM" "$@"; }
-mkdir() { :; }
-docker() {
-  if [ "$1 $2" = 'stack deploy' ]; then command docker stack config -c "$STACK_FILE"
-  elif [ "$2" = create ] && [ "$1" != network ]; then cat > "$OBJECTS/$3"
-  fi
-}
-`;
+/** Stand-ins for the steps' programs: a deployment becomes `docker stack config`, and the other changes are left out. */
+const standIns = {
+  swarmscope: 'exec "$NODE" "$PROGRAM" "$@"',
+  mkdir: ':',
+  docker: `if [ "$1 $2" = 'stack deploy' ]; then PATH=$REAL_PATH exec docker stack config -c "$STACK_FILE"
+elif [ "$2" = create ] && [ "$1" != network ]; then cat > "$OBJECTS/$3"
+fi`,
+};
 
 /** Returns the status and the report of `convert`, and each difference with whether the report names it. */
 export function compareProject(compose, folder, options = []) {
@@ -42,8 +41,13 @@ export function compareProject(compose, folder, options = []) {
     if (status > 1) throw new Error(`convert ended with ${status}: ${stderr}`);
 
     const steps = report.match(/^ {7}.*/gm).join('\n');
-    const variables = { NODE: process.execPath, PROGRAM: program, STACK_FILE: output, OBJECTS: temporary };
-    const after = parse(outputOf('bash', ['-ec', standIns + steps], variables));
+    const programs = fs.mkdtempSync(path.join(temporary, 'bin-'));
+    for (const [name, script] of Object.entries(standIns))
+      fs.writeFileSync(path.join(programs, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+
+    const paths = { PATH: `${programs}:${process.env.PATH}`, REAL_PATH: process.env.PATH };
+    const variables = { ...paths, NODE: process.execPath, PROGRAM: program, STACK_FILE: output, OBJECTS: temporary };
+    const after = parse(outputOf('bash', ['-ec', steps], variables));
 
     const readObject = (name) => fs.readFileSync(path.join(temporary, name), 'utf8');
     const differences = findDifferences(before, after, readObject).map((one) => ({

@@ -57,6 +57,13 @@ export function readCommandLine<Name extends CommandName>(
   return { values: values as OptionValues<Name>, positionals };
 }
 
+/** Counts the words before a command's first argument, or before `--`. */
+export function countOptionWords(name: CommandName, args: readonly string[]): number {
+  const options = forNode(optionsOf(commands[name]));
+  const { tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
+  return tokens.find(({ kind }) => kind !== 'option')?.index ?? args.length;
+}
+
 function forNode(options: Command['options']): ParseArgsConfig['options'] {
   const config = (option: Option) => ({
     type: option.value ? ('string' as const) : ('boolean' as const),

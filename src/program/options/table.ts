@@ -219,10 +219,11 @@ export const commands = {
 
   convert: {
     summary: 'Make a stack file from a Compose project',
-    synopsis: '[OPTIONS] [COMPOSE.yml]',
+    synopsis: '[OPTIONS] [COMPOSE.yml | --run STACK.yml -- COMMAND...]',
     examples: {
       'compose.yaml -o stack.yml': 'Write the stack file',
       'compose.yaml --profile tools': 'Print it, with the services of a profile',
+      '--run stack.yml -- ./deploy.sh': 'Deploy it with the variables of .env',
     },
     takes: 'files',
     options: {
@@ -235,12 +236,17 @@ export const commands = {
       },
       variables: { value: 'FILE', isRepeatable: true, text: "File to read instead of .env, like Compose's --env-file" },
       profile: { value: 'NAME', isRepeatable: true, text: 'Include the services of this profile' },
-      exports: { value: 'FILE', text: "Convert nothing, and print this stack file's variables for a shell's eval" },
+      run: {
+        value: 'FILE',
+        isRepeatable: true,
+        text: "Convert nothing, and start COMMAND with this stack file's variables",
+      },
+      exports: { value: 'FILE', text: "Convert nothing, and print them for a shell's eval. --run is safer" },
     },
     notes: [
       'Without -f, the command reads what docker compose would: the files of COMPOSE_FILE, or else the usual file and its override.',
       "The command keeps comments, anchors and variables, and never overwrites a file. It lists what it has changed, what a swarm can't do, and the steps that remain for you.",
-      "It ends with a plan of the result. The exit status is 1 if the stack wouldn't work after the steps, and 2 if a file can't be read or written.",
+      "It ends with a plan of the result. The exit status is 1 if the stack wouldn't work after the steps, and 2 if a file can't be read or written. With --run, it is that of COMMAND.",
     ],
   },
 

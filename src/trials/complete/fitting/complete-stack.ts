@@ -1,6 +1,6 @@
 import { assumedText } from '../../../api';
 import { decodeTextFile } from '../../../formats/text';
-import { quoteIfNeeded } from '../../../formats/words';
+import { commentLine, quoteIfNeeded } from '../../../formats/words';
 import type { ImageRecord } from '../../../simulation/daemon/images/records';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
 import type { LoadedStack } from '../../../stack/compose/load';
@@ -118,7 +118,10 @@ export async function completeStack(
     const own = text === undefined ? undefined : variablesOf(text, env);
     if (own) {
       env = { ...own, ...env };
-      assumptions.push({ kind: 'file', name: beside, line: 'set -a; . ./.env; set +a' });
+      const line = commentLine(
+        'Deploy with the variables of .env: swarmscope convert --run FILE -- docker stack deploy',
+      );
+      assumptions.push({ kind: 'file', name: beside, line });
     }
   }
   const sampled = await withSampleValues(openVariables(files, lookupIn(env)), folder, samples, from.read);
