@@ -29,6 +29,7 @@ import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { judgePortBySources } from './image-ports';
 import { explainMissingAlias, explainNoSharedNetwork } from './name-failures';
+import { failsBySharedName, isSharedByAccident } from './name-owners';
 import {
   fails,
   failsBy,
@@ -189,17 +190,9 @@ function sharedName(copy: CopyView, client: Service, host: string, leadsTo: read
     return copy.names.near(client, host).length > 0 ? failsByStaleAlias(Name, cause) : { ...works, cause };
   }
   if (leadsTo.length < 2) return undefined;
-  const theirs = copy.networksOf(services[0]!);
-  const network = copy.networksOf(client).find((own) => theirs.includes(own))?.Spec.Name ?? '';
-  const shared = failsBy(
-    { kind: 'ambiguous-name', name: bareName(host), network, services: leadsTo },
-    { service: leadsTo[0], name: bareName(host) },
-  );
-  // A short name that two stacks share is usually an accident, and fails. An alias that several services were given on
-  // purpose works, and balances the requests.
-  const isAccident =
-    new Set(services.map(stackOf)).size > 1 && leadsTo.some((name) => name.endsWith(`_${bareName(host)}`));
-  return isAccident ? shared : { ...works, cause: shared.cause };
+
+  const shared = failsBySharedName(copy, client, host, leadsTo);
+  return isSharedByAccident(services, host) ? shared : { ...works, cause: shared.cause };
 }
 
 /**

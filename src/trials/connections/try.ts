@@ -8,6 +8,7 @@ import { judgeChangedServer } from './changed-server';
 import type { Declared } from './collect';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
+import { areOneApplication, failsBySharedName } from './name-owners';
 import { maybeUnused, noTaskOutcome, notChecked, unknownSetup } from './outcomes';
 import { keepUsablePorts } from './port-advice';
 import { findRangeStarts } from './port-ranges';
@@ -28,7 +29,7 @@ export function tryConnection(copy: CopyView, connection: Declared): Outcome {
 }
 
 function tryFrom(copy: CopyView, task: RunningTask, connection: Declared): Outcome {
-  const { kind, service, host, port, detail: { upstream, protocol, login } = {} } = connection;
+  const { kind, service, host, port, detail: { upstream, protocol } = {} } = connection;
   if (kind === 'port') return tryPort(copy, task, connection);
   if (kind === 'route') return tryRoute(copy, connection);
 
@@ -43,10 +44,24 @@ function tryFrom(copy: CopyView, task: RunningTask, connection: Declared): Outco
   if (outcome.result !== 'works' || !server) return { ...outcome, question, hops };
 
   // The DNS panel can't show a refused login, so that outcome has no question.
-  const refusal =
-    (login && refusedLogin(copy, service, server, login)) ??
-    judgeChangedServer(copy, service, server, login !== undefined);
+  const refusal = judgeLogins(copy, connection, leadsTo ?? []);
   return refusal ? { ...refusal, leadsTo, hops } : { ...outcome, question, hops };
+}
+
+/** If a name has several owners and one refuses the client, the name is the cause: the password may fit another. */
+function judgeLogins(copy: CopyView, connection: Declared, servers: readonly string[]): Outcome | undefined {
+  const { service, host, detail: { login } = {} } = connection;
+  const outcomes = servers.map(
+    (server) =>
+      (login && refusedLogin(copy, service, server, login)) ??
+      judgeChangedServer(copy, service, server, login !== undefined),
+  );
+
+  const refusals = outcomes.filter((outcome) => outcome?.result === 'fails');
+  if (refusals.length === 0) return outcomes.find(Boolean);
+
+  const refuseAsOne = refusals.length === servers.length && areOneApplication(servers.map((one) => copy.service(one)));
+  return refuseAsOne ? refusals[0] : failsBySharedName(copy, copy.service(service), host, servers);
 }
 
 function tryPort(copy: CopyView, task: RunningTask, { service, port, targetPort, detail }: Declared): Outcome {

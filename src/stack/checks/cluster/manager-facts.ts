@@ -10,6 +10,8 @@ export interface PlainContainer {
   readonly isRunning: boolean;
   /** The engine's words, such as `Exited (0) 2 minutes ago`. */
   readonly status: string;
+  /** The Compose project that it belongs to, and its service there. */
+  readonly compose?: { readonly project: string; readonly service: string } | undefined;
   /** The swarm's networks that it is on, each with its other names there. */
   readonly overlays: readonly { readonly id: string; readonly aliases: readonly string[] }[];
   /** The names that it resolves on its other networks, in lower case. */

@@ -4,10 +4,12 @@ import { groupBy } from '../../../formats/collections';
 import { say } from '../../../formats/message';
 import { minute } from '../../../observation/ends';
 import { loggedError } from '../../../rules/connections/logged-error';
+import { ambiguousName } from '../../../rules/names/ambiguous-name';
 import { unknownName } from '../../../rules/names/unknown-name';
 import { portNotServed } from '../../../rules/ports/port-not-served';
 import { loginRefused } from '../../../rules/secrets/login-refused';
 import type { Outcome, TriedConnection } from '../connection';
+import { areOneApplication } from '../name-owners';
 import { fails, notChecked } from '../outcomes';
 import { parseAccessLine } from './access-log';
 import type { LoggedSwarm, LogVerdict } from './logged-swarm';
@@ -143,7 +145,11 @@ function judgeComplaints(
   const proof = lastRepeated(lines.filter((line) => (line.time ?? now) > started + allowance(line)));
   if (proof) {
     const line = logged.quote(proof.text, task);
-    return { outcome: failureOf(proof.complaint.kind, connection, line), quote: say('Log of {0}: {1}', service, line) };
+    const { kind } = proof.complaint;
+    const owners = leadsTo.flatMap((name) => logged.service(name) ?? []);
+    const isNameAtFault = kind === 'login' && owners.length > 1 && !areOneApplication(owners);
+    const outcome = isNameAtFault ? blameSharedName(connection, line) : failureOf(kind, connection, line);
+    return { outcome, quote: say('Log of {0}: {1}', service, line) };
   }
 
   const early = lastRepeated(lines.filter(({ time = now }) => time > started));
@@ -156,6 +162,21 @@ function judgeComplaints(
     logged.quote(early.text, task),
   );
   return { outcome: notChecked(reason), isSettling: true };
+}
+
+/** The client's password may be right for its own server, so no password is to be changed. */
+function blameSharedName({ service, host, leadsTo = [] }: TriedConnection, line: string): Outcome {
+  return fails(
+    ambiguousName.code,
+    say(
+      'The name {0} leads to each of {1}, and one refuses the login of {2}: {3}',
+      host,
+      leadsTo.join(', '),
+      service,
+      line,
+    ),
+    say('Let {0} use the full name of its own server.', service),
+  );
 }
 
 function failureOf(kind: Complaint['kind'], { service, host, leadsTo }: TriedConnection, line: string): Outcome {

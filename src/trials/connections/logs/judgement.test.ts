@@ -223,3 +223,11 @@ describe("a server's log against its EXPOSE", () => {
     expect((await judge([{ ...toDb, port }], { db })).tried[0]?.code).toBe(code);
   });
 });
+
+it.each([
+  [['db'], 'login-refused'],
+  [['db', 'other'], 'ambiguous-name'],
+])('a refused login at a name that leads to %j is %s', async (leadsTo, code) => {
+  const web = repeats(`${wrongPassword} at db:5432`);
+  expect((await judge([{ ...toDb, leadsTo }], { web, other: {} })).tried).toMatchObject([{ code }]);
+});

@@ -146,3 +146,52 @@ it("judges a plain container that names a service, unless a neighbour has the se
   await take(swarm, ['docker run -d --name own --network tools --network-alias cache redis:7', 20]);
   expect((await reportOn(swarm.client)).found).toEqual([]);
 });
+
+describe('a name with several owners', () => {
+  const labels = (project: string, service: string) =>
+    `-l com.docker.compose.project=${project} -l com.docker.compose.service=${service}`;
+  const server = (password: string) => `-e POSTGRES_USER=app -e POSTGRES_PASSWORD=${password} postgres:16`;
+  const owners = {
+    'a container of Compose': (name: string, password: string) =>
+      `docker run -d --name ${name}-db ${labels(name, 'db')} --network edge --network-alias db ${server(password)}`,
+    'a plain container': (name: string, password: string) =>
+      `docker run -d --name ${name}-db --network edge --network-alias db ${server(password)}`,
+    'a service': (name: string, password: string) =>
+      `docker service create -d --name ${name}-db --network name=edge,alias=db ${server(password)}`,
+  };
+  const client = `docker run -d --name app ${labels('forum', 'app')} --network edge -e DATABASE_URL=postgres://app:forum-pw@db/app acme/app:1`;
+  const problemsWith = async (...servers: string[]) =>
+    (await reportOn((await swarmAfter(...servers, client)).client)).found.join('\n');
+
+  const kinds = Object.keys(owners) as (keyof typeof owners)[];
+  it.each(kinds.flatMap((first) => kinds.map((second) => [first, second] as const)))(
+    'is the cause, and no password is, for %s and %s',
+    async (first, second) => {
+      // The owner that refuses comes first in one order, and last in the other.
+      for (const other of ['blog', 'wiki']) {
+        const found = await problemsWith(owners[first](other, 'other-pw'), owners[second]('forum', 'forum-pw'));
+        expect(found).toMatch(/app → db.*have the name db/);
+        expect(found).not.toContain('password');
+      }
+    },
+  );
+
+  it('leads the client of a Compose project to its own server, even if the passwords agree', async () => {
+    const swarm = await swarmAfter(
+      ...['blog', 'forum'].map((name) => owners['a container of Compose'](name, 'forum-pw')),
+      client,
+    );
+    const { findings } = await fullReport({ swarm: await readForReport(swarm.client, {}), host });
+
+    expect(findings.map(({ fix }) => fix && english(fix)).join()).toContain('such as forum-db,');
+  });
+
+  it('is no problem if the user gave it to servers that all accept the client', async () => {
+    expect(await problemsWith(...['a', 'b'].map((name) => owners['a plain container'](name, 'forum-pw')))).toBe('');
+  });
+
+  it('leaves the blame on the password if the owners are replicas that all refuse it', async () => {
+    const replica = (name: string) => owners['a container of Compose']('forum', 'other-pw').replace('forum-db', name);
+    expect(await problemsWith(replica('db-1'), replica('db-2'))).toContain('with a password that differs');
+  });
+});

@@ -6,6 +6,7 @@ import { say } from '../../../formats/message';
 import { shortList } from '../../../observation/finding';
 import { forEachConcurrently } from '../../../observation/requests';
 import type { ManagerFacts, PlainContainer } from '../../../stack/checks/cluster/manager-facts';
+import { composeProjectLabel, composeServiceLabel } from '../name-owners';
 import type { Budget } from './budget';
 import { reasonOf } from './budget';
 import { proxyFamilyOf } from './proxy-settings';
@@ -14,7 +15,6 @@ import { proxyFamilyOf } from './proxy-settings';
 const maxInspected = 50;
 
 const taskLabel = 'com.docker.swarm.task.id';
-const composeServiceLabel = 'com.docker.compose.service';
 /** Matches an image's start script, which the simulated image has under its own name. */
 const startScript = /entrypoint[^/]*$/;
 
@@ -69,12 +69,14 @@ export async function readPlainContainers(
     const details = inspected.get(container.Id);
     const endpoints = endpointsOf(container);
     const neighbours = endpoints.flatMap(([name]) => (overlays.has(name) ? [] : (localNames.get(name) ?? [])));
+    const { [composeProjectLabel]: project, [composeServiceLabel]: service } = container.Labels ?? {};
     return {
       id: container.Id,
       name: nameOf(container),
       image: container.Image,
       isRunning: container.State === 'running',
       status: String(container.Status),
+      compose: typeof project === 'string' && typeof service === 'string' ? { project, service } : undefined,
       overlays: endpoints.flatMap(([name, endpoint]) => {
         const id = overlays.get(name);
         return id ? { id, aliases: endpoint?.Aliases ?? [] } : [];

@@ -8,6 +8,7 @@ import type { ManagerFacts, PlainContainer, ProxyFiles } from '../../../stack/ch
 import type { LoadedStack } from '../../../stack/compose/load';
 import { connectionsInSpec } from '../collect';
 import type { TriedConnection } from '../connection';
+import { composeProjectLabel, composeServiceLabel } from '../name-owners';
 import { SwarmNames } from '../names';
 import { proxyFamilyOf, resolvePath, wordsOf } from './proxy-settings';
 
@@ -88,12 +89,13 @@ function freeName({ id, name }: PlainContainer, taken: Set<string>): string {
 }
 
 function serviceOf(
-  { id, name, overlays, settings }: PlainContainer,
+  { id, name, compose, overlays, settings }: PlainContainer,
   Name: string,
   nodeID: string,
 ): Service | undefined {
   if (!settings) return undefined;
 
+  const ofCompose = compose && { [composeProjectLabel]: compose.project, [composeServiceLabel]: compose.service };
   const EndpointSpec = { Mode: 'dnsrr', Ports: settings.ports } as const;
   return {
     ID: id,
@@ -103,7 +105,7 @@ function serviceOf(
     Spec: {
       Name,
       // Traefik's swarm provider doesn't see a plain container.
-      Labels: { [standInLabel]: name, 'traefik.enable': 'false' },
+      Labels: { [standInLabel]: name, 'traefik.enable': 'false', ...ofCompose },
       Mode: { Replicated: { Replicas: 1 } },
       EndpointSpec,
       TaskTemplate: {
