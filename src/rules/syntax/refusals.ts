@@ -9,6 +9,7 @@ import { strayCharacters } from '../../stack/checks/stray-characters';
 import type { LoadProblem } from '../../stack/compose/load';
 import { forbidden } from '../../stack/compose/properties';
 import { removalFix } from '../../stack/fixes/fix';
+import { findServicesAtKey, findServicesInValue } from '../../stack/fixes/misplaced-services';
 import { knownEntries, versionWith } from '../../stack/schema/lookup';
 import type { Path } from '../../stack/yaml/values';
 import type { Report } from '../check/report';
@@ -29,8 +30,29 @@ export const isReadable = memoizeByObject(
   (view: StackView) => !findStrayCharacters(view) && view.loaded.problems.every(({ kind }) => kind !== 'syntax'),
 );
 
+/** Leaves out the errors that a misplaced service explains, because their fixes would take that service apart. */
 export const listRefusals = (view: StackView, kind: LoadProblem['kind']): LoadProblem[] =>
-  isReadable(view) ? view.loaded.problems.filter((problem) => problem.kind === kind) : [];
+  sortRefusals(view).others.filter((problem) => problem.kind === kind);
+
+/** Returns the paths of the services that Docker refuses because they don't stand under `services`. */
+export const listMisplacedServices = (view: StackView): Path[] => sortRefusals(view).services;
+
+const sortRefusals = memoizeByObject((view: StackView) => {
+  const services = new Map<string, Path>();
+  const others: LoadProblem[] = [];
+  for (const problem of isReadable(view) ? view.loaded.problems : []) {
+    const found = findServicesBehind(view, problem);
+    if (found.length === 0) others.push(problem);
+    for (const path of found) services.set(JSON.stringify(path), path);
+  }
+  return { services: [...services.values()], others };
+});
+
+function findServicesBehind(view: StackView, { kind, path, schema }: LoadProblem): Path[] {
+  if (kind === 'forbidden') return findServicesAtKey(view, path);
+  if (schema?.kind === 'unknown') return findServicesAtKey(view, [...schema.path, schema.entry ?? '']);
+  return schema ? findServicesInValue(view, schema.path) : [];
+}
 
 /** A key that the schema doesn't allow at its place. */
 export interface ExtraKey {

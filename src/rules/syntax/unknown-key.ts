@@ -4,13 +4,14 @@ import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import { correctionFix, removalFix } from '../../stack/fixes/fix';
 import { findRightPlaces, moveFix, parentName } from '../../stack/fixes/misplaced-keys';
+import { hasOnlyServiceKeys } from '../../stack/fixes/misplaced-services';
 import { knownEntries } from '../../stack/schema/lookup';
 import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
 import type { ExtraKey } from './refusals';
-import { listExtraKeys } from './refusals';
+import { listExtraKeys, listMisplacedServices } from './refusals';
 
 export const unknownKey: Cause = {
   code: 'unknown-key',
@@ -29,6 +30,14 @@ export const unknownKey: Cause = {
 
 function checkUnknownKeys({ view }: FileFacts, report: Report): void {
   for (const key of listExtraKeys(view, 'unknown')) reportUnknown(view, report, key);
+  for (const path of listMisplacedServices(view)) reportMisplacedService(view, report, path);
+}
+
+function reportMisplacedService(view: StackView, report: Report, path: Path): void {
+  const name = String(path.at(-1));
+  const place = ['services', name];
+  const fixes = [moveFix(view, path, place)];
+  report.add(view, path, 'error', misplacedMessage(name, [place]), { key: true, fixes, isGeneral: true });
 }
 
 function reportUnknown(view: StackView, report: Report, { parent, entry, path }: ExtraKey): void {
@@ -49,6 +58,11 @@ function reportUnknown(view: StackView, report: Report, { parent, entry, path }:
       fixes,
       isGeneral: true,
     });
+    return;
+  }
+
+  if (!meant && hasOnlyServiceKeys(view.at(path))) {
+    reportMisplacedService(view, report, path);
     return;
   }
 

@@ -10,6 +10,7 @@ import type { Path, YamlValue } from '../yaml/values';
 import { isSameYaml, withBigints } from '../yaml/values';
 import type { PathEdit } from './anchors';
 import { confineEdits, editOnePath } from './anchors';
+import { holdsService } from './misplaced-services';
 import { fitEdits } from './text-edits';
 import { YamlEditor } from './yaml/editor';
 
@@ -38,7 +39,10 @@ export function correctionFix(
   return fileFix(title, name, editOnePath(document, path, mistake, edit));
 }
 
+/** The fix has no steps if it would remove a service. */
 export function removalFix(view: StackView, path: Path, title = say('Remove "{0}"', String(path.at(-1)))): Fix {
+  if (holdsService(valueAt(view.sourceOf(path).raw, path))) return { title, steps: [] };
+
   return correctionFix(view.sourceOf(path), path, title, (yaml, at) => yaml.remove(at));
 }
 

@@ -35,8 +35,7 @@ function commonDepth(from: Path, to: Path): number {
  */
 export function findRightPlaces(view: StackView, path: Path, mayRespell: boolean): Path[] {
   const key = String(path.at(-1));
-  if (path.length === 1) return view.has([key, 'image']) ? [['services', key]] : [];
-  if (path.length === 2) return [];
+  if (path.length <= 2) return [];
 
   const places = listPlaces(view, path.slice(0, 2));
   const keys = places.map((place) => String(place.at(-1)));
