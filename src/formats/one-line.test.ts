@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { escapeCiCommands, oneLine, oneLineIn } from './one-line';
+import { escapeCiCommands, formatJson, oneLine, oneLineIn } from './one-line';
 
 it('oneLine escapes line breaks and control characters, and keeps all other text', () => {
   expect(oneLine('a\nb\r\x1b[2J\u202e\u009b')).toBe('a\\nb\\r\\u001b[2J\\u202e\\u009b');
@@ -12,4 +12,12 @@ it('escapeCiCommands escapes text that a CI server would run as a command', () =
   expect(escapeCiCommands(report)).toBe(
     'web: fine\n  \\u003a:stop-commands::x\n\\u003a:error::y\n a::b #\\u0023vso[task.complete]',
   );
+});
+
+it('JSON escapes what the other formats do, and keeps its data', () => {
+  const data = { '##[key]': ['\x1b[2J \x7f\x9b \\\u202e \u2028', '##[error]a ##vso[b]', '\n::stop::', 'é 名'] };
+  const json = formatJson(data);
+
+  expect(JSON.parse(json)).toEqual(data);
+  expect(json).not.toMatch(/##|[^\n -~é名]|^\s*::/m);
 });

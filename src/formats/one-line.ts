@@ -32,3 +32,9 @@ export function oneLineIn<T>(data: T): T {
 export function escapeCiCommands(report: string): string {
   return report.replace(/^(\s*):(?=:)/gm, '$1\\u003a').replace(/##(?=\[|vso\[|teamcity\[)/g, '#\\u0023');
 }
+
+/** Escapes a JSON text as the other formats are. It still parses to the same data. */
+export const escapeJson = (json: string): string => escapeCiCommands(escapeEachLine(json));
+
+/** Formats data as JSON for the output, with a line break at its end. */
+export const formatJson = (data: unknown): string => `${escapeJson(JSON.stringify(data, null, 2))}\n`;

@@ -2,6 +2,7 @@ import type { Task } from '../api';
 import { shownOutput } from '../formats/credentials';
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
+import { hidePersonalData } from '../formats/personal-data';
 import type { Severity } from '../problems/problem';
 import { memoizeByObject } from '../simulation/runtime/once';
 import { minute, restartDelayOf } from './ends';
@@ -144,8 +145,8 @@ export function findErrorLine(log: readonly string[]): string | undefined {
 const clearestError = (lines: readonly string[]): string | undefined =>
   signs.map((sign) => lines.findLast((line) => sign.test(line))).find(Boolean);
 
-/** Shortens a line for a quote. Of a refused login, only its phrase remains. */
+/** Shortens a line for a quote. Personal data is hidden, and of a refused login only its phrase remains. */
 export function shortLogLine(line: string): string {
-  const text = findRefusedLogin(line)?.phrase ?? line.trim();
+  const text = findRefusedLogin(line)?.phrase ?? hidePersonalData(line.trim());
   return text.length > 300 ? `${text.slice(0, 300)}…` : text;
 }

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { english } from '../formats/message';
-import { escapeCiCommands, escapeEachLine, oneLine } from '../formats/one-line';
+import { escapeCiCommands, escapeEachLine, formatJson, oneLine } from '../formats/one-line';
 import { beforeDeploy, readStack } from '../stack';
 import { withFileValues } from '../stack/change/file-values';
 import { compareStack } from '../stack/compare/compare-stack';
@@ -44,8 +44,7 @@ export async function diff(args: readonly string[]): Promise<number> {
       ([service, names]) => `whether ${names} of ${service} changes: the snapshot has no value of it`,
     );
 
-    if (values.format === 'json')
-      process.stdout.write(`${JSON.stringify({ stack: name, changes, notChecked }, null, 2)}\n`);
+    if (values.format === 'json') process.stdout.write(formatJson({ stack: name, changes, notChecked }));
     else process.stdout.write(escapeCiCommands(diffText(changes, loaded).split('\n').map(oneLine).join('\n')));
     for (const text of notChecked) printError(oneLine(`not checked: ${text}`));
     return changes.length === 0 ? 0 : 1;

@@ -8,7 +8,7 @@ import { announcementOf, planProbe, probe } from '../diagnosis/probe/probe';
 import { LeftBehind } from '../diagnosis/probe/temporary';
 import type { Message } from '../formats/message';
 import { english } from '../formats/message';
-import { oneLine } from '../formats/one-line';
+import { formatJson, oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
 import type { Gate } from '../problems/gate';
 import { isAccepted } from '../problems/gate';
@@ -53,7 +53,7 @@ type Values = OptionValues<'doctor'>;
 const printers = {
   text: (report: Report) => swarmText(reportOfSwarm(report), paletteOf()),
   markdown: (report: Report) => swarmMarkdown(reportOfSwarm(report)),
-  json: (report: Report) => `${JSON.stringify(swarmData(report), null, 2)}\n`,
+  json: (report: Report) => formatJson(swarmData(report)),
 };
 
 export async function doctor(args: readonly string[]): Promise<number> {

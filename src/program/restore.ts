@@ -3,7 +3,7 @@ import { listRuns, summarizeFileChanges } from '../client/user-files/node/backup
 import type { RestoreResult } from '../client/user-files/node/backup/restore';
 import { restoreRun } from '../client/user-files/node/backup/restore';
 import { disk, shownPath } from '../client/user-files/node/disk';
-import { oneLine } from '../formats/one-line';
+import { formatJson, oneLine } from '../formats/one-line';
 import { relativeIfInside } from '../formats/paths';
 import { withoutLinks } from '../simulation/unix/files/paths';
 import { printHelp } from './options/help';
@@ -61,7 +61,7 @@ export async function restore(args: readonly string[]): Promise<number> {
   const here = withoutLinks(disk, shownPath(process.cwd()));
   const runs = listRuns((folder) => wanted !== undefined || folder === here);
   if (values.list) {
-    if (values.format === 'json') process.stdout.write(`${JSON.stringify(runs.map(summaryOf), null, 2)}\n`);
+    if (values.format === 'json') process.stdout.write(formatJson(runs.map(summaryOf)));
     else print(tableOf(runs));
     return 0;
   }

@@ -1,4 +1,5 @@
 import { stringifyApiJson } from '../api/exact-integers';
+import { escapeJson } from '../formats/one-line';
 import { readSnapshot } from '../stack/snapshot/read-swarm';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
@@ -15,7 +16,7 @@ export async function snapshot(args: readonly string[]): Promise<number> {
     const found = await withSwarm({ context, host }, (client) =>
       readSnapshot(client, withEnv || values['show-values']),
     );
-    const text = `${stringifyApiJson(found, 1)}\n`;
+    const text = `${escapeJson(stringifyApiJson(found, 1))}\n`;
     if (output === undefined || output === '-') process.stdout.write(text);
     else await writeAtomically(output, text, 0o600);
     return 0;

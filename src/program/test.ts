@@ -1,3 +1,4 @@
+import { formatJson } from '../formats/one-line';
 import '../imitations/guests/install';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -25,7 +26,7 @@ import { fileErrorText, isUsageError, printError, UsageError } from './usage';
 const reporters = {
   text: textReport,
   junit: junitReport,
-  json: (results: readonly ScenarioResult[]) => `${JSON.stringify(results, null, 2)}\n`,
+  json: (results: readonly ScenarioResult[]) => formatJson(results),
 };
 
 export async function test(args: readonly string[]): Promise<number> {

@@ -2,7 +2,7 @@
 
 import { breakLongLines } from '../formats/long-lines';
 import { english } from '../formats/message';
-import { escapeCiCommands } from '../formats/one-line';
+import { escapeCiCommands, formatJson } from '../formats/one-line';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import { analyse } from '../trials/analysis/analyse';
@@ -112,7 +112,7 @@ export async function printTrial({ format }: TrialValues, attempt: () => Promise
   try {
     const { report, text, status, tried = [] } = await attempt();
     const shown = format === 'text' ? breakLongLines(text) : text;
-    process.stdout.write(format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : escapeCiCommands(shown));
+    process.stdout.write(format === 'json' ? formatJson(report) : escapeCiCommands(shown));
     if (tried.some(({ missing }) => hasMissingInputs(missing))) process.stderr.write(missingHelp);
     return status;
   } catch (error) {

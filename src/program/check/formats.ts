@@ -1,4 +1,4 @@
-import { escapeCiCommands, oneLine } from '../../formats/one-line';
+import { escapeCiCommands, formatJson, oneLine } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
 import type { Fix } from '../../problems/fix';
@@ -104,7 +104,7 @@ function json(found: readonly FileProblem[], files: Documents): string {
     message: english(diagnostic.message),
     ...(diagnostic.fixes[0] ? { fix: fixed(files, diagnostic.file, diagnostic.fixes[0]) } : {}),
   }));
-  return `${JSON.stringify({ diagnostics }, null, 2)}\n`;
+  return formatJson({ diagnostics });
 }
 
 function fixed(files: Documents, own: string, fix: Fix) {
@@ -146,5 +146,5 @@ function sarif(found: readonly FileProblem[], files: Documents): string {
     version: '2.1.0',
     runs: [{ tool: { driver }, columnKind: 'utf16CodeUnits', results }],
   };
-  return `${JSON.stringify(log, null, 2)}\n`;
+  return formatJson(log);
 }

@@ -6,7 +6,7 @@ import { readRegistries } from '../../client/node/registry/read-registries';
 import { platformsOfNodes } from '../../client/registry/platforms';
 import { registryHostOf } from '../../client/registry-login';
 import { english } from '../../formats/message';
-import { escapeCiCommands, oneLine } from '../../formats/one-line';
+import { escapeCiCommands, formatJson, oneLine } from '../../formats/one-line';
 import type { WritableDisk } from '../../trials/analysis/recording/images-file';
 import { creatingImagesFile } from '../../trials/analysis/recording/images-file';
 import type { Recording } from '../../trials/analysis/recording/record-images';
@@ -96,5 +96,5 @@ function jsonOf({ file, isWritten, outcomes, limits }: Recording): string {
   const images = outcomes.map((outcome) =>
     outcome.result === 'unread' ? { ...outcome, reason: english(outcome.reason) } : outcome,
   );
-  return `${JSON.stringify({ file: shownPath(file.path), written: isWritten, images, limits }, null, 2)}\n`;
+  return formatJson({ file: shownPath(file.path), written: isWritten, images, limits });
 }
