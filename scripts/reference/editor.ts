@@ -12,10 +12,7 @@ function commandRow([name, description]: [string, string]): string[] {
   return [`*${command.title[0]}*`, description, command.palette === false ? 'no' : 'yes', code(`swarmscope.${name}`)];
 }
 
-function keyRow({ title, key = '', isKeyTaken }: Command): string[] {
-  const condition = isKeyTaken ? ', while a Swarmscope view has the focus' : '';
-  return [`Ctrl+K ${key.toUpperCase()}`, `*${title[0]}*${condition}`];
-}
+const keyRow = ({ title, key = '' }: Command): string[] => [`Ctrl+K ${key.toUpperCase()}`, `*${title[0]}*`];
 
 export function editorCommands(): string[] {
   const described = Object.values(commandDescriptions).flatMap(Object.keys);
@@ -29,7 +26,7 @@ export function editorCommands(): string[] {
     'Press F1 and type `Swarmscope` to see the commands in the palette. It shows only those that apply at the moment: for example, you can’t cause faults in a real swarm. Commands that aren’t in the palette appear as buttons, in context menus, or in lists such as *Break Something…*.',
     'Use a command’s ID to bind a key to it, or to call it from another extension. [The guide to the editor](../editor.md) has examples.',
     '## Keys',
-    'Press Ctrl+K, release it, and then press the letter. On a Mac, use Cmd+K.',
+    'In a view or tab of Swarmscope, press Ctrl+K, release it, and then press the letter. On a Mac, use Cmd+K.',
     table(['keys', 'command'], withKeys.map(keyRow)),
     ...Object.entries(commandDescriptions).flatMap(([topic, descriptions]) => [
       `## ${topic}`,

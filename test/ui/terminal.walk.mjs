@@ -146,7 +146,7 @@ async function useRealEngine(workbench, step) {
   try {
     await step('a real engine is marked as REAL, and an open Swarm terminal stays with the simulation', async () => {
       server = await serve(socket);
-      await workbench.press('Mod+K', 'x');
+      await workbench.runCommand('Swarmscope: Open Swarm Terminal');
       await workbench.terminalShows(/^swarm-1 .*\$$/m);
       await workbench.terminalType('sleep 1d & echo go$?');
       await workbench.terminalShows('go0');

@@ -18,10 +18,8 @@ export interface Command {
    * second window or a file. With `time`, it is disabled while the editor shows the present of another window's swarm.
    */
   readonly changes?: 'swarm' | 'time';
-  /** The shortcut's key after Ctrl+K (Cmd+K on a Mac). VS Code leaves few of these free. */
+  /** The shortcut's key after Ctrl+K (Cmd+K on a Mac). It works only in our own views and tabs. */
   readonly key?: string;
-  /** True if VS Code binds the key too. Our shortcut then works only while one of our views has the focus. */
-  readonly isKeyTaken?: boolean;
 }
 
 /** The `when` condition for a desktop editor. A browser has neither sockets nor Docker contexts. */
@@ -58,7 +56,6 @@ export const commands = {
     title: ['Scale Service…', '伸缩服务…'],
     icon: 'multiple-windows',
     key: 'r',
-    isKeyTaken: true,
     changes: 'swarm',
   },
   updateImage: {

@@ -56,8 +56,9 @@ it('the command palette has the menu actions of nodes, services, networks, stack
   ]);
 });
 
-it("the Ctrl+K R key binding applies only while one of the extension's views has focus", () => {
-  expect(contributes.keybindings.find(({ key }) => key === 'ctrl+k r')?.when).toMatch(/^focusedView =~/);
+it("each shortcut applies only in the extension's own views, and never in a terminal", () => {
+  const conditions = new Set(contributes.keybindings.map(({ when }) => when));
+  expect([...conditions]).toEqual([expect.stringMatching(/^!terminalFocus && \(focusedView =~ \/\^swarmscope/)]);
 });
 
 it('only YAML files in the workspace activate the extension, not unopened scripts', () => {

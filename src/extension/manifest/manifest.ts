@@ -11,6 +11,9 @@ import { Texts } from './text';
 import { viewContributions } from './views';
 import { walkthroughs } from './walkthrough';
 
+/** On a Mac, Cmd+K clears the terminal, and any chord that starts with it would win there. */
+const inOwnView = '!terminalFocus && (focusedView =~ /^swarmscope\\./ || activeWebviewPanelId =~ /^swarmscope\\./)';
+
 /** Builds `contributes` and `capabilities` of `package.json`, and their texts. `npm run manifest` writes them. */
 export function manifest() {
   const texts = new Texts();
@@ -25,14 +28,14 @@ export function manifest() {
       ...(command.icon && { icon: `$(${command.icon})` }),
       ...(enablementOf(command) && { enablement: enablementOf(command) }),
     })),
-    keybindings: all.flatMap(([name, { key, isKeyTaken }]) =>
+    keybindings: all.flatMap(([name, { key }]) =>
       key === undefined
         ? []
         : {
             command: `swarmscope.${name}`,
             key: `ctrl+k ${key}`,
             mac: `cmd+k ${key}`,
-            ...(isKeyTaken && { when: 'focusedView =~ /^swarmscope\\./' }),
+            when: inOwnView,
           },
     ),
     submenus: Object.entries(submenus).map(([name, label]) => ({
