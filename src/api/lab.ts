@@ -250,10 +250,14 @@ export interface LabDnsRequest {
   readonly from: string;
   readonly name: string;
   readonly type?: string;
+  /** The default is `udp`, whose reply is cut off at 512 bytes. */
+  readonly transport?: 'udp' | 'tcp';
 }
 
 export interface LabDnsResponse {
   readonly reply: DnsReply;
+  /** If the client has asked again over TCP: the number of records in the truncated reply. */
+  readonly recordsOverUdp?: number;
   readonly trace: readonly DnsHop[];
   /** Causes of a wrong or missing answer, and of failing requests to the name. */
   readonly troubles?: readonly Trouble[];

@@ -112,6 +112,14 @@ export class LabClient {
     return this.#call({ method: 'POST', path: '/lab/dns', body: request });
   }
 
+  /** Asks as `dig` does: over UDP, and again over TCP if the reply is truncated. */
+  async resolve(request: LabDnsRequest): Promise<LabDnsResponse> {
+    const first = await this.dns(request);
+    if (!first.reply.flags.tc) return first;
+
+    return { ...(await this.dns({ ...request, transport: 'tcp' })), recordsOverUdp: first.reply.answers.length };
+  }
+
   /** Resolves a name as a container would, without changing any state. */
   lookUp({ from, name, type = 'A' }: LabDnsRequest, explain = false): Promise<LabDnsLookup> {
     const query = new URLSearchParams({ from, name, type, ...(explain && { explain: 'true' }) });

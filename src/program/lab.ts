@@ -3,6 +3,7 @@ import { EngineClient } from '../client/engine-client';
 import type { LabClient, LabResetKind } from '../client/lab-client';
 import { HttpTransport } from '../client/node/http-transport';
 import { EngineApiError } from '../client/transport';
+import { escapeJson, formatJson } from '../formats/one-line';
 import { outcomeText } from '../views/model/http-outcome';
 import { t } from '../views/model/l10n';
 import { isByDesign, troubleText } from '../views/model/trouble-text';
@@ -10,7 +11,7 @@ import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
 import { commands, subcommandsOf } from './options/table';
 import { didYouMean } from './options/words';
-import { UsageError } from './usage';
+import { printError, UsageError } from './usage';
 
 const planes = new Map<string, LabPlane>([
   ['4789', 'data'],
@@ -131,7 +132,7 @@ export async function runLabCommand(engine: EngineClient, words: readonly string
 }
 
 function print(value: unknown): void {
-  process.stdout.write(`${JSON.stringify(value, undefined, 2)}\n`);
+  process.stdout.write(formatJson(value));
 }
 
 /** Expands a short node name: `n1` is swarm-1. */
@@ -174,15 +175,16 @@ async function dns(client: EngineClient, [from, name, type]: readonly string[], 
   if (name === undefined && (from === 'on' || from === 'off')) return upstream(client.lab, from);
   if (from === undefined || name === undefined) throw new UsageError('lab dns: give a container and a name');
 
-  const response = await client.lab.dns({ from, name, ...(type === undefined ? {} : { type }) });
+  const response = await client.lab.resolve({ from, name, ...(type === undefined ? {} : { type }) });
   if (isTerminal) {
     const { explainQuery } = await import('./lab-dns');
     process.stdout.write(await explainQuery(client, { from, name, type: type?.toUpperCase() ?? 'A' }, response));
     return;
   }
 
-  const { reply, trace, troubles } = response;
-  for (const hop of trace) process.stdout.write(`${JSON.stringify(hop)}\n`);
+  const { reply, trace, troubles, recordsOverUdp } = response;
+  if (recordsOverUdp !== undefined) printError('the reply over UDP was truncated, so this one came over TCP');
+  for (const hop of trace) process.stdout.write(`${escapeJson(JSON.stringify(hop))}\n`);
   process.stdout.write(`${replyText(reply)}\n`);
   explain(troubles);
 }

@@ -256,7 +256,11 @@ export interface Sandbox {
     options?: QueryOptions,
   ): { readonly reply: DnsReply; readonly trace: readonly DnsHop[] };
   /** Like `resolve`, but engines before swarm mode check /etc/hosts first, as the C library does (TALK-3, TALK-4). */
-  ask(name: string, type: string): { readonly reply: DnsReply; readonly trace: readonly DnsHop[] };
+  ask(
+    name: string,
+    type: string,
+    options?: QueryOptions,
+  ): { readonly reply: DnsReply; readonly trace: readonly DnsHop[] };
   /**
    * Like `resolve`, but without a trace, random draws or any other effect on the simulation. `question` ends in a dot.
    */

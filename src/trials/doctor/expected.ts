@@ -22,7 +22,7 @@ export async function expectedAnswers({
     for (const { task, name, type } of questions) {
       signal?.throwIfAborted();
       const runs = trial.swarm.store.get('task', task)?.Status.State === 'running';
-      answers.push(runs ? await trial.client.lab.dns({ from: task, name, type }) : undefined);
+      answers.push(runs ? await trial.client.lab.resolve({ from: task, name, type }) : undefined);
     }
     return answers;
   } finally {

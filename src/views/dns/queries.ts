@@ -3,7 +3,6 @@ import type { EngineClient } from '../../client/engine-client';
 import { EngineApiError } from '../../client/transport';
 import type { Micros } from '../../simulation/runtime';
 import { parseTimestamp, second } from '../../simulation/runtime';
-import { digText } from '../../simulation/unix/programs/dns/dig-text';
 import { formatDateTime } from '../model/age';
 import { t } from '../model/l10n';
 import { hostname } from '../model/rows/node-rows';
@@ -12,7 +11,7 @@ import { answerText, askersByNode, learnedText, markDifferences } from './model/
 import { noRunningTaskCause } from './model/causes';
 import type { CachedReply, ClientCaches } from './model/client-cache';
 import { cacheKey } from './model/client-cache';
-import { digArguments, questionName } from './model/dig';
+import { questionName, showAsDig } from './model/dig';
 import type { Directory } from './model/directory';
 import { countDnsReplies, dnsOutcome } from './model/distribution';
 import type { QueryContext, Reply } from './model/finding';
@@ -29,7 +28,7 @@ type Lab = EngineClient['lab'];
  * The source of the DNS panel's answers: a simulation, or a simulated copy of a real swarm. The copy has no `http`
  * method.
  */
-export type Resolver = Pick<Lab, 'containers' | 'dns' | 'lookUp'> &
+export type Resolver = Pick<Lab, 'containers' | 'resolve' | 'lookUp'> &
   Partial<Pick<Lab, 'http'>> & {
     clock(): Promise<{ readonly now: string; readonly paused: boolean; readonly speed: number }>;
     /** The name of the real swarm, if the answers come from its copy. */
@@ -82,13 +81,13 @@ export async function askDns(
   const before = parseTimestamp((await resolver.clock()).now);
   const kept = caches.get(key, before);
   if (kept) return fromCache(resolver, question, kept, before, view);
-  const first = await resolver.dns(request);
+  const first = await resolver.resolve(request);
   const { now } = await resolver.clock();
   const replies = [first.reply];
   caches.put(key, question.cache, first.reply, parseTimestamp(now));
   const held = caches.get(key, parseTimestamp(now));
   while (replies.length < question.times && !options.signal?.aborted) {
-    replies.push(held ? held.reply : (await resolver.dns(request)).reply);
+    replies.push(held ? held.reply : (await resolver.resolve(request)).reply);
     if (replies.length % 20 === 0) {
       options.progress?.(replies.length, question.times);
       await yieldToEventLoop();
@@ -113,7 +112,7 @@ export async function askDns(
     answeredAt: Date.now(),
     finding,
     expectedOn: resolver.real,
-    text: isOpen ? '' : digText(first.reply, parseTimestamp(now), digArguments(question)).trim(),
+    text: isOpen ? '' : showAsDig(question, first.reply, parseTimestamp(now)),
     trace: traceText(first.trace, t),
     outcome: isOpen ? t('unknown') : dnsOutcome(first.reply),
     distribution: question.times > 1 ? countDnsReplies(replies) : undefined,
@@ -166,7 +165,7 @@ async function fromCache(
     asker,
     answeredAt: Date.now(),
     finding: { ...finding, isGood: finding.isGood && !stale, ...(stale && { causes: [] }) },
-    text: digText(kept.reply, kept.at, digArguments(question)).trim(),
+    text: showAsDig(question, kept.reply, kept.at),
     trace: [
       { title: t('The answer comes from the client’s own DNS cache'), detail, outcome: stale ? 'miss' : 'hit', place },
       {
@@ -218,7 +217,7 @@ async function askEach(
   const { resolver, signal } = options;
   const { name, type } = question;
   const ask = ({ id }: Asker) =>
-    resolver.dns({ from: id, name: questionName(name, type), type }).catch((error: unknown) => {
+    resolver.resolve({ from: id, name: questionName(name, type), type }).catch((error: unknown) => {
       // The container has ended since it was listed.
       if (error instanceof EngineApiError && error.status === 404) return undefined;
       throw error;

@@ -30,7 +30,7 @@ export interface RealSwarm {
  */
 export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: AbortSignal): Resolver {
   let batch: { readonly questions: DnsQuestion[]; readonly answers: ReturnType<RealSwarm['expect']> } | undefined;
-  const dns: Resolver['dns'] = async ({ from, name, type }) => {
+  const resolve: Resolver['resolve'] = async ({ from, name, type }) => {
     const questions = batch?.questions ?? [];
     batch ??= {
       questions,
@@ -46,9 +46,9 @@ export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: 
   };
   return {
     real: real.name,
-    dns,
+    resolve,
     async lookUp(request) {
-      const { reply, troubles } = await dns(request);
+      const { reply, troubles } = await resolve(request);
       return { rcode: reply.rcode, answers: reply.answers, troubles, now: model.now() };
     },
     // Reports a paused clock: answers change only when the swarm's objects do, so a DNS watch needs no timer.
@@ -69,7 +69,7 @@ export function expectedResolver(real: RealSwarm, model: ClusterModel, signal?: 
 }
 
 /** Removes the details that the simulated copy made up: its sockets, gossip times and external DNS servers. */
-function withoutGuesses({ reply, trace, troubles }: LabDnsResponse): LabDnsResponse {
+function withoutGuesses({ reply, trace, troubles, recordsOverUdp }: LabDnsResponse): LabDnsResponse {
   const isOwn = trace.some(({ hop }) => hop === 'resolver') && !trace.some(({ hop }) => hop === 'forward');
   const kept = ['ask', 'resolver', 'candidate', 'network', 'record', ...(isOwn ? ['answer'] : [])];
   return {
@@ -80,6 +80,7 @@ function withoutGuesses({ reply, trace, troubles }: LabDnsResponse): LabDnsRespo
         hop.hop === 'record' ? { ...hop, records: hop.records.map((record) => ({ ...record, since: '' })) } : hop,
       ),
     troubles,
+    ...(isOwn && recordsOverUdp !== undefined && { recordsOverUdp }),
   };
 }
 

@@ -285,7 +285,7 @@ export class TopologyHost {
         const response = await client.lab.http({ url, ...(asker !== undefined && { from: asker }) });
         this.#environment.post({ kind: 'path', path: httpPath(url, response, places) });
       } else {
-        const response = await client.lab.dns({ from: asker, name: question });
+        const response = await client.lab.resolve({ from: asker, name: question });
         this.#environment.post({ kind: 'path', path: dnsPath(question, response, places) });
       }
     } catch (error) {

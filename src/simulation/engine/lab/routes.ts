@@ -148,13 +148,13 @@ function power({ engine, params, json }: RouteContext<NodeEngine>) {
 }
 
 function dns({ engine, json }: RouteContext<NodeEngine>) {
-  const { from, name, type } = json<LabDnsRequest>();
+  const { from, name, type, transport } = json<LabDnsRequest>();
   if (typeof from !== 'string' || typeof name !== 'string') throw new EngineError(400, 'from and name are required');
   const asker = findContainer(engine.cluster, from);
   const sandbox = asker?.container.sandbox;
   if (!sandbox) throw new EngineError(404, `No such container: ${from}`);
   // The trace is built lazily, when it is read.
-  const { reply, trace } = sandbox.ask(name, type ?? 'A');
+  const { reply, trace } = sandbox.ask(name, type ?? 'A', { transport: transport === 'tcp' ? 'tcp' : 'udp' });
   return ok({ reply, trace, ...troublesField(nameTroubles(asker, name, reply.answers.length > 0)) });
 }
 

@@ -321,9 +321,9 @@ export class ContainerSandbox implements Sandbox {
     this.#updateGateway();
   }
 
-  ask(name: string, type: string): { reply: DnsReply; trace: readonly DnsHop[] } {
+  ask(name: string, type: string, options?: QueryOptions): { reply: DnsReply; trace: readonly DnsHop[] } {
     const { old, node } = this.#host.surroundings;
-    const usual = () => this.resolve(name, type);
+    const usual = () => this.resolve(name, type, options);
     if (!old) return usual();
     const from = {
       old,

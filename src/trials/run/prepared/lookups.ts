@@ -21,7 +21,9 @@ export async function plannedLookups(trial: TrialCluster, plan: Plan): Promise<P
     if (!task || isAddress(name)) continue;
 
     // The resolver refuses a name that DNS can't carry.
-    const response = await trial.client.lab.dns({ from: task.container.id, name, type: 'A' }).catch(() => undefined);
+    const response = await trial.client.lab
+      .resolve({ from: task.container.id, name, type: 'A' })
+      .catch(() => undefined);
     if (!response) continue;
 
     const services = new Set(response.reply.answers.flatMap(({ data }) => copy.ownerOf(data) ?? []));

@@ -1,5 +1,5 @@
 /** Turns a DNS reply into a summary sentence, the owners of its addresses, and the cause of a failure. */
-import type { DnsReply, Trouble } from '../../../api';
+import type { DnsReply, LabDnsResponse } from '../../../api';
 import { t } from '../../model/l10n';
 import { byName } from '../../model/rows/rows';
 import type { Asker, Cause, Finding, Question, Target } from '../protocol';
@@ -11,7 +11,7 @@ import { shortName } from './names';
 import { markOldVip, oldVipCause } from './old-vip';
 import { isAddress } from './query-input';
 
-export type Reply = Pick<DnsReply, 'silent' | 'rcode' | 'answers'>;
+export type Reply = Pick<DnsReply, 'silent' | 'rcode' | 'answers'> & Partial<Pick<DnsReply, 'flags'>>;
 
 /** The container that sends a DNS query, and the cluster data that explains the reply. */
 export interface QueryContext {
@@ -28,7 +28,7 @@ export interface QueryContext {
 
 export async function explainDnsReply(
   question: Pick<Question, 'name' | 'type'>,
-  { reply, troubles }: { readonly reply: Reply; readonly troubles?: readonly Trouble[] },
+  { reply, troubles, recordsOverUdp }: { readonly reply: Reply } & Pick<LabDnsResponse, 'troubles' | 'recordsOverUdp'>,
   view: QueryContext,
 ): Promise<Finding> {
   const { name, type } = question;
@@ -45,10 +45,24 @@ export async function explainDnsReply(
             known.some(({ isNote }) => !isNote),
           )
         : await success(question, data, view);
-  const causes = [...known, ...part.causes];
+  const causes = [...known, ...part.causes, ...describeTruncation(reply, recordsOverUdp)];
   const hasGone = part.targets.flatMap((target) => target.behind ?? target).some(({ kind }) => kind === 'gone');
   const isGood = data.length > 0 && !hasGone && causes.every(({ isNote }) => isNote);
   return { ...part, causes, isGood, name, from: `${shortName(view.asker.name)} · ${view.asker.node}` };
+}
+
+function describeTruncation({ flags }: Reply, recordsOverUdp: number | undefined): Cause[] {
+  if (recordsOverUdp === undefined) return [];
+
+  const retry = {
+    text: t('The answer over UDP was cut off after {0} records, so Swarmscope asked again over TCP.', recordsOverUdp),
+    advice: t(
+      'Some clients don’t, such as BusyBox’s nslookup and the programs of Alpine before 3.18. They see only a part of the addresses.',
+    ),
+    isNote: true,
+  };
+  const limit = { text: t('Even the answer over TCP is cut off, so the name has more records.'), isNote: true };
+  return flags?.tc ? [retry, limit] : [retry];
 }
 
 type Part = Pick<Finding, 'sentence' | 'targets' | 'causes'>;

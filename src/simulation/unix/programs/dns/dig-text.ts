@@ -4,6 +4,7 @@ import type { Micros } from '../../../runtime';
 import { dateText } from '../system/date';
 
 export const digVersion = '9.18.49-1~deb12u3-Debian';
+export const digRetryNotice = ';; Truncated, retrying in TCP mode.\n';
 const withoutRecursion = ';; WARNING: recursion requested but not available\n';
 /** The size in bytes of a DNS reply that has only a header. */
 const headerSize = 12;
@@ -71,16 +72,15 @@ export function digBanner(args: string): string {
 }
 
 /** Returns the output of `dig` with these arguments for a reply that arrived without delay at time `now`. */
-export function digText(reply: DnsReply, now: Micros, args: string): string {
+export function digText(reply: DnsReply, now: Micros, args: string, isRetried = false): string {
   const { server, question } = reply;
   if (reply.silent) {
     const error = `;; communications error to ${server}#53: timed out\n`;
     return `${error.repeat(3)}${digBanner(args)};; no servers could be reached\n`;
   }
-  const received = { reply, forwarded: reply.edns !== undefined, name: question.name, tcp: false };
-  return (
-    digBanner(args) + digAnswerText({ ...defaultDigQuery, type: question.type }, received, { server, now, took: 0 })
-  );
+  const received = { reply, forwarded: reply.edns !== undefined, name: question.name, tcp: isRetried };
+  const answer = digAnswerText({ ...defaultDigQuery, type: question.type }, received, { server, now, took: 0 });
+  return (isRetried ? digRetryNotice : '') + digBanner(args) + answer;
 }
 
 /** Pads text to a column with tabs, then spaces. Adds one column if the text already reaches it. */

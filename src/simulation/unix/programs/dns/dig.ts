@@ -9,6 +9,7 @@ import {
   digAnswerText,
   digBanner,
   digNotImplementedText,
+  digRetryNotice,
   digSections,
   digVersion,
 } from './dig-text';
@@ -179,7 +180,7 @@ function* ask(process: Process, question: Question): Generator<Wait, Received | 
   for (const name of names) {
     found = yield* askName(process, question, name, question.tcp);
     if (found?.reply.flags.tc && !question.ignoreTruncation && !found.tcp) {
-      process.stdout(';; Truncated, retrying in TCP mode.\n');
+      process.stdout(digRetryNotice);
       found = yield* askName(process, question, name, true);
     }
     if (found?.reply.rcode !== 'NXDOMAIN') return found;
