@@ -1,5 +1,6 @@
 import { say } from '../../formats/message';
 import type { Cause, TroubleOf } from '../cause';
+import { soundRelease } from '../nodes/engine-fault';
 
 export const meshWithoutIpv6: Cause = {
   code: 'mesh-without-ipv6',
@@ -14,6 +15,9 @@ export const meshWithoutIpv6: Cause = {
     explain: ({ port }: TroubleOf<'mesh-without-ipv6'>) =>
       say('The engine accepts IPv6 connections on port {0}, but the routing mesh carries only IPv4.', port),
     fix: () =>
-      say('Connect to an IPv4 address such as 127.0.0.1, publish the port with mode: host, or upgrade to Docker 29.9.'),
+      say(
+        'Connect to an IPv4 address such as 127.0.0.1, publish the port with mode: host, or upgrade to Docker {0}.',
+        soundRelease,
+      ),
   },
 };

@@ -82,7 +82,7 @@ it('a finding about missing names advises an upgrade only before engine 29.9.0',
   };
 
   for (const version of ['28.5.2', '29.7.2', '29.8.2'])
-    expect(on(version, withoutOneName), version).toMatch(/name-missing: .*7946.*upgrade .* to Docker 29\.9\.0/);
+    expect(on(version, withoutOneName), version).toMatch(/name-missing: .*7946.*upgrade .* to Docker 29\.10\.0/);
   for (const version of ['29.9.0', '29.10.1', 'dev'])
     expect(on(version, withoutOneName), version).toMatch(/name-missing: (?!.*upgrade)/);
   expect(on('29.7.2')).toBe('');
@@ -100,4 +100,31 @@ it("the diagnosis explains a registry's own error, and blames engine 29.6 only f
   expect(on('29.7.2', failingWith('toomanyrequests: wait'))).toMatch(/^image-missing: .*limit resets/);
   expect(on('29.6.1', refused)).toMatch(/engine-fault: .*even if the node has the image.*: web\./);
   expect(on('29.6.1')).not.toContain('engine-fault');
+});
+
+it('no advice leads to an engine on which a task can’t reach its own node', async () => {
+  const swarm = await testSwarm();
+  const { Addr } = (await swarm.client.nodes.inspect('swarm-2')).Status;
+  await swarm.network('net', undefined, { Options: { encrypted: '' } });
+  await swarm.create('api', {
+    on: 'swarm-1',
+    network: 'net',
+    EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 81 }] },
+  });
+  await swarm.create('web', { on: 'swarm-2', network: 'net', container: { Env: [`API_URL=http://${Addr}:81`] } });
+  await swarm.pass(60);
+  const seen = await readObservation(swarm.client);
+  const adviceOn = (version: string) =>
+    diagnose({ ...seen, nodes: withEngines(seen.nodes ?? [], { 'swarm-2': version }) })
+      .findings.filter(({ code }) => code === 'engine-fault')
+      .map(({ fix }) => fix && english(fix));
+
+  for (const version of ['29.1.3', '29.8.0', '29.9.3']) {
+    const advised =
+      adviceOn(version)
+        .join()
+        .match(/29\.\d+\.\d+(?= or later)/g) ?? [];
+    expect(advised, version).toHaveLength(1);
+    expect(advised.flatMap(adviceOn), version).toEqual([]);
+  }
 });

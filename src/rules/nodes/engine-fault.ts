@@ -34,6 +34,9 @@ export const engineFault: Cause = {
   inProbe: findUnreadablePackets,
 };
 
+/** The earliest release without any of the known faults. Each advice to upgrade to Docker 29 names it. */
+export const soundRelease = '29.10.0';
+
 /** A bug in some releases of the engine. */
 interface EngineFault {
   /** The issue in Docker's bug tracker. */
@@ -60,7 +63,7 @@ const otherEncryption: EngineFault = {
   affects: (network, faulty, others) => isEncrypted(network) && faulty > 0 && others > 0,
   message: (networks) =>
     say('Encrypted networks carry no traffic between some of these engine versions: {0}.', networks),
-  fix: say('Run the same engine version on all nodes, preferably 29.9.0 or later.'),
+  fix: say('Run the same engine version on all nodes, preferably {0} or later.', soundRelease),
 };
 
 /** These engine releases lose overlay peers after updates. Fixed by reverts in 28.3.0, and by moby/moby#50230. */
@@ -85,7 +88,7 @@ const noLocalNames: EngineFault = {
   releases: [['29.0.0', '29.0.0']],
   affects: ({ Driver }, faulty) => /^(?:bridge|macvlan|ipvlan)$/.test(Driver) && faulty > 0,
   message: (networks) => say("Engine 29.0.0 doesn't resolve container names on local networks: {0}.", networks),
-  fix: say('Upgrade these engines to 29.2.1 or later.'),
+  fix: say('Upgrade these engines to {0} or later.', soundRelease),
 };
 
 /** After a restart, this engine release has its iptables rules in the wrong order. Fixed by moby/moby#49538. */
@@ -107,23 +110,24 @@ const ignoredLocalImage: Omit<EngineFault, 'affects'> = {
       'Engine 29.6 rejects a task if the registry refuses its pull, even if the node has the image. Affected services: {0}.',
       services,
     ),
-  fix: say('Deploy with --with-registry-auth, or upgrade these engines to 29.7.2 or later.'),
+  fix: say('Deploy with --with-registry-auth, or upgrade these engines to {0} or later.', soundRelease),
 };
 
 /**
- * On these engine releases, a task may not reach the routing mesh at its own node's address: on 29.8.0 and 29.8.1 without
- * the userland proxy, and on all of them behind a firewall that drops input (moby/moby#53962). The API shows neither.
+ * On these engine releases, a task may not reach the routing mesh at its own node's address: behind a firewall that drops
+ * input, and on 29.8 also without the userland proxy (moby/moby#53713). The API shows neither. Fixed by moby/moby#54006.
  */
 const closedOwnNode: Omit<EngineFault, 'affects'> = {
-  report: 'moby/moby#53713',
+  report: 'moby/moby#53962',
   releases: [['29.8.0', '29.9.99']],
   message: (services) =>
     say(
-      "Since engine 29.8.0, a task may not reach a published port at its own node's address, if the node has a firewall such as ufw or no userland proxy. These services use such an address: {0}.",
+      "On the engines 29.8 and 29.9, a task can't reach a published port at its own node's address if the node has a firewall such as ufw. On 29.8, it also can't without the userland proxy. These services use such an address: {0}.",
       services,
     ),
   fix: say(
-    "Use the service's name on a shared network instead. Or upgrade an engine 29.8 to 29.9.0, and let the firewall accept that port on docker_gwbridge.",
+    "Use the service's name on a shared network instead, or upgrade these engines to {0} or later. Until then, let the firewall accept that port on docker_gwbridge.",
+    soundRelease,
   ),
 };
 
@@ -165,8 +169,9 @@ export function withLostNames(finding: Sign, nodes: readonly Node[]): Sign {
   if (faulty.length === 0) return finding;
 
   const advice = say(
-    'If the port is open, upgrade {0} to Docker 29.9.0 or later. Earlier engines can lose names after a node has restarted or was briefly unreachable.',
+    'If the port is open, upgrade {0} to Docker {1} or later. Engines before 29.9.0 can lose names after a node has restarted or was briefly unreachable.',
     shortList(faulty.map(hostnameOf)),
+    soundRelease,
   );
   return { ...finding, fix: joinSentences(finding.fix, advice) };
 }
