@@ -135,3 +135,11 @@ it.each([
   const { examples } = await complete(stackOf({ healthcheck: { test } }));
   expect(examples.variables).toEqual(variables);
 });
+
+it('no printed command runs .env, or exports a variable that steers a program', async () => {
+  const stack = stackOf({ user: '$WHO', command: '$LD_PRELOAD $MODE' });
+  const { assumptions } = await complete(stack, {}, { '/repo/.env': 'WHO=me' });
+  const commands = assumptions.map(({ line }) => line).filter((line) => !line.startsWith('#'));
+
+  expect([assumptions.length, commands]).toEqual([3, [expect.stringMatching(/^export MODE=/)]]);
+});

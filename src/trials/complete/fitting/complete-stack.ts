@@ -1,6 +1,7 @@
 import { assumedText } from '../../../api';
 import { decodeTextFile } from '../../../formats/text';
 import { commentLine, quoteIfNeeded } from '../../../formats/words';
+import { canExport } from '../../../from-compose/reserved-names';
 import type { ImageRecord } from '../../../simulation/daemon/images/records';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
 import type { LoadedStack } from '../../../stack/compose/load';
@@ -212,6 +213,7 @@ export async function completeStack(
 function variableAssumption({ name, example, sample, isDefault }: OpenVariable): Assumption {
   if (sample !== undefined) return statedAssumption('variable', name, `${name} has its value from ${sample}`);
   if (isDefault) return statedAssumption('variable', name, `${name} has its default value everywhere`);
+  if (!canExport(name)) return statedAssumption('variable', name, `${name} has the value ${quoteIfNeeded(example)}`);
 
   return { kind: 'variable', name, line: `export ${name}=${example && quoteIfNeeded(example)}` };
 }
