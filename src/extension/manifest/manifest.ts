@@ -11,8 +11,12 @@ import { Texts } from './text';
 import { viewContributions } from './views';
 import { walkthroughs } from './walkthrough';
 
+/** VS Code doesn't say which webview has the focus, so ours count while they show and no other control has it. */
+const inOwnWebview =
+  '!inputFocus && !listFocus && (activeWebviewPanelId =~ /^swarmscope\\./ || view.swarmscope.dns.visible || view.swarmscope.timeline.visible)';
+
 /** On a Mac, Cmd+K clears the terminal, and any chord that starts with it would win there. */
-const inOwnView = '!terminalFocus && (focusedView =~ /^swarmscope\\./ || activeWebviewPanelId =~ /^swarmscope\\./)';
+const inOwnView = `!terminalFocus && (focusedView =~ /^swarmscope\\./ || ${inOwnWebview})`;
 
 /** Builds `contributes` and `capabilities` of `package.json`, and their texts. `npm run manifest` writes them. */
 export function manifest() {
