@@ -12,16 +12,17 @@ beforeAll(async () => {
 afterAll(() => panel.close());
 
 it('DISC-18: a truncated answer is asked for again over TCP, and the panel says so', async () => {
-  const { isGood, targets, causes } = await panel.ask('tasks.many');
+  const { isGood, sentence, targets, causes } = await panel.ask('tasks.many');
   const answer = await panel.front();
 
   expect([isGood, targets.length, resultText(answer)]).toEqual([true, 50, '50 tasks']);
-  expect(causes).toMatchObject([{ isNote: true, text: expect.stringMatching(/cut off after 30 records.*TCP/) }]);
+  expect(sentence).toMatch(/50 tasks.*came over TCP/);
+  expect(causes).toMatchObject([{ isNote: true, text: expect.stringContaining('sees only 30') }]);
   expect(answer.text).toMatch(/^;; Truncated, retrying in TCP mode.*\+noedns tasks\.many.*ANSWER: 50.*\(TCP\)/s);
 });
 
 it.each(['tasks.web', 'many'])('the answer for %s fits, and has no such note', async (name) => {
-  expect((await panel.ask(name)).causes).toEqual([]);
+  expect(await panel.ask(name)).toMatchObject({ causes: [], sentence: expect.not.stringContaining('TCP') });
   expect((await panel.front()).text).toMatch(/^; <<>> DiG.*\(UDP\)/s);
 });
 

@@ -48,17 +48,19 @@ export async function explainDnsReply(
   const causes = [...known, ...part.causes, ...describeTruncation(reply, recordsOverUdp)];
   const hasGone = part.targets.flatMap((target) => target.behind ?? target).some(({ kind }) => kind === 'gone');
   const isGood = data.length > 0 && !hasGone && causes.every(({ isNote }) => isNote);
-  return { ...part, causes, isGood, name, from: `${shortName(view.asker.name)} · ${view.asker.node}` };
+
+  // A long list pushes the notes out of view.
+  const sentence =
+    recordsOverUdp === undefined ? part.sentence : t('{0} UDP cut the answer off, so it came over TCP.', part.sentence);
+  return { ...part, sentence, causes, isGood, name, from: `${shortName(view.asker.name)} · ${view.asker.node}` };
 }
 
 function describeTruncation({ flags }: Reply, recordsOverUdp: number | undefined): Cause[] {
   if (recordsOverUdp === undefined) return [];
 
   const retry = {
-    text: t('The answer over UDP was cut off after {0} records, so Swarmscope asked again over TCP.', recordsOverUdp),
-    advice: t(
-      'Some clients don’t, such as BusyBox’s nslookup and the programs of Alpine before 3.18. They see only a part of the addresses.',
-    ),
+    text: t('A client that doesn’t ask again over TCP sees only {0} of the records.', recordsOverUdp),
+    advice: t('Examples are BusyBox’s nslookup, and the programs of Alpine before 3.18.'),
     isNote: true,
   };
   const limit = { text: t('Even the answer over TCP is cut off, so the name has more records.'), isNote: true };
