@@ -51,7 +51,8 @@ function checkMovedData(facts: FileFacts, report: Report): void {
       const goBack = goBackFixes(facts, name, service.image ?? '', from);
       const title = say('Mount the volume at {0}, if it is empty', place);
       const remount = changePartTo(view, path, part, place).map((fix) => ({ ...fix, title, isSecondChoice: true }));
-      report.add(view, path, 'error', message, { part, fixes: [...goBack, ...remount] });
+      const related = [{ path: ['services', name, 'image'], message: say('The image is set here') }];
+      report.add(view, path, 'error', message, { part, related, fixes: [...goBack, ...remount] });
     }
   }
 }
