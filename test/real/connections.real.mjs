@@ -90,4 +90,21 @@ export default async function test(swarm, step) {
     const clients = new Set((await doctor()).match(/c_\w+(?= →)/g));
     assert.deepEqual([...clients].sort(), planned);
   });
+
+  await step('doctor blames the name that containers of two Compose projects really share', async () => {
+    const start = (project, service, ...rest) =>
+      swarm.docker(
+        ...['run', '--detach', '--name', `${project}-${service}-1`, '--network', 'panel', '--network-alias', service],
+        ...['--label', `com.docker.compose.project=${project}`, '--label', `com.docker.compose.service=${service}`],
+        ...rest,
+      );
+    await swarm.docker('network', 'create', '--driver', 'overlay', '--attachable', 'panel');
+    for (const project of ['blog', 'forum']) await start(project, 'db', 'busybox', 'httpd', '-f', '-p', '80');
+    await start('forum', 'app', '--env', 'URL=http://db', 'busybox', 'sleep', '1d');
+
+    const answer = await swarm.docker('exec', 'forum-app-1', 'nslookup', '-type=a', 'db.');
+    assert.equal(answer.match(/^Name:/gm).length, 2);
+    const report = (await swarm.swarmscope('doctor')).out.replace(/\s+/g, ' ');
+    assert.match(report, /forum-app-1 → db.*? have the name db .*? such as forum-db-1/);
+  });
 }
