@@ -10,7 +10,17 @@ const personal = [
   ...['DE89370400440532013000', 'de89370400440532013000', 'DE89 3704 0044 0532 0130 00', 'NO93 8601 1117 947'],
   ...['GB82WEST12345698765432', 'FR14 2004 1010 0505 0001 3M02 606'],
 ];
-const places = ['§', 'failed for §: full', 'to=<§>', '{"to":"§"}', "'§'.", 'GET /users/§/bills', '(§), retry', 'to:§.'];
+const places = [
+  '§',
+  'failed for §: full',
+  'to=<§>',
+  '{"to":"§"}',
+  "'§'.",
+  'GET /users/§/bills',
+  '(§), retry',
+  'to:§.',
+  '["http://shop","§"]',
+];
 
 it.each(personal)('%s is hidden wherever it stands', (data) => {
   const hidden = places.map((place) => hidePersonalData(place.replace('§', data)));
@@ -22,7 +32,7 @@ it.each([
   'postgres://(hidden)@db.example.com/shop and app:(hidden)@db.example.com:3306',
   'git@example.com:acme/shop.git',
   'at 1798754951468, 20270104093005 and 1798754951468711000',
-  'order 4111111111111112, account DE89370400440532013001',
+  'discarded order 4111111111111112, account DE89370400440532013001',
   'request 41111111-1111-1111-4111-111111111111 took 0.4111111111111111',
 ])('%s stays', (line) => expect(hidePersonalData(line)).toBe(line));
 

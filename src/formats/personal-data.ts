@@ -3,7 +3,7 @@ import { hiddenValue } from './credentials';
 
 /** A part of the name may be hidden already. A URL's user and `user@host:port` lead to a server, so they don't match. */
 const emailAddress =
-  /(?<![\p{L}\d._%+-]|:\/\/[^\s/]{0,200})(?!git@)(?:[\p{L}\d._%+-]|(?<=\p{L})'|\(hidden\)){1,64}(?:@|%40)(?:[\p{L}\d-]{1,63}\.){1,8}\p{L}{2,24}(?![\p{L}\d-]|\.\p{L}|:\d)/gu;
+  /(?<![\p{L}\d._%+-]|:\/\/[\w.:%+()-]{0,200})(?!git@)(?:[\p{L}\d._%+-]|(?<=\p{L})'|\(hidden\)){1,64}(?:@|%40)(?:[\p{L}\d-]{1,63}\.){1,8}\p{L}{2,24}(?![\p{L}\d-]|\.\p{L}|:\d)/gu;
 
 const groupedIban = /\b[A-Z]{2}\d\d(?:[ -][A-Z\d]{4}){2,7}(?:[ -][A-Z\d]{1,4})\b/g;
 const plainIban = /\b[a-z]{2}\d\d[a-z\d]{11,30}\b/gi;
@@ -13,7 +13,7 @@ const groupedCard = /(?<![\w.-])[2-6]\d{3}([ -])(?:\d{4}\1\d{4}\1\d{4}(?:\1\d{3}
 const plainCard = /(?<![a-z\d.-])(?:2[2-7]\d{14}|[3-6]\d{12,18})(?![a-z\d-])/gi;
 
 /** An error often quotes a mistyped number, whose check digits are wrong. */
-const mentionsPayment = /card|iban/i;
+const mentionsPayment = /(?<!dis|wild)card|iban/i;
 
 export function hidePersonalData(text: string): string {
   const hideIf = (isValid: (number: string) => boolean) => (number: string) =>

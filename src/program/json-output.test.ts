@@ -10,7 +10,7 @@ it.each([
   ['check', check, 'sarif'],
   ['plan', plan, 'json'],
   ['connections', connections, 'json'],
-])('the file’s text is no command for a build server or a terminal in %s', async (_, command, format) => {
+])('the JSON of %s escapes the commands for a build server or a terminal', async (_, command, format) => {
   const file = '##[error]\u009b2J\u202e.yml';
   const text = 'services: {web: {image: nginx, ports: ["80:80"], "##[error]": 1}}';
   const files = { [file]: format === 'sarif' ? text : text.replace(', "##[error]": 1', ', privileged: true') };

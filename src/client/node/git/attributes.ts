@@ -26,6 +26,9 @@ export async function readAttributes(
   try {
     for (const [name, bytes = ''] of edited) {
       const file = path.join(workTree, name);
+      // A commit that was never checked out can have any path.
+      if (!file.startsWith(workTree + path.sep)) continue;
+
       fs.mkdirSync(path.dirname(file), { recursive: true });
       fs.appendFileSync(file, bytes);
     }

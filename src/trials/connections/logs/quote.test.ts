@@ -17,6 +17,7 @@ it.each([
   "wget: can't connect to remote host (192.0.2.9): Connection refused",
   'java.net.ConnectException: Connection refused: db/192.0.2.9:5432',
   'Connection to 192.0.2.9:5432 refused.',
+  'amqp://(hidden)@192.0.2.9/ timed out',
   'read tcp 127.0.0.1:43210->192.0.2.9:5432: i/o timeout',
 ])('the server that is not reached stays: %s', (line) => expect(quote(line)).toBe(line));
 
@@ -25,6 +26,7 @@ it.each([
   'read tcp 127.0.0.1:8080->§:51234: i/o timeout',
   'connection to client § timed out',
   'connection from § refused',
+  'session of anna@§ timed out',
   'read timeout: §:51234',
   'error: access refused: §',
   'error for a visitor who connects to § in vain',

@@ -23,7 +23,7 @@ const noAnswer = /refused|time(?:d ?)?out|deadline exceeded/i;
 
 /** These match the text before the address of a server. A visitor's address follows other words. */
 const beforeServer = [
-  /(?:\bE(?:CONNREFUSED|[A-Z]+UNREACH|TIMEDOUT)|\bdial (?:tcp|udp)[46]?|\bserver (?:at|on)|Pool\(host=|:\/\/|@)\W{0,3}$/,
+  /(?:\bE(?:CONNREFUSED|[A-Z]+UNREACH|TIMEDOUT)|\bdial (?:tcp|udp)[46]?|\bserver (?:at|on)|Pool\(host=|:\/\/|\(hidden\)@)\W{0,3}$/,
   /\bconnect(?:ing|ion|\(\))? to (?:(?!from|client|peer|user)[\w."'-]+ ){0,3}\W{0,2}(?:[\w.-]*\/)?$/i,
   // The client's side of a connection has a high port.
   /:(?:3[3-9]|[4-6]\d)\d{3}->\[?$/,

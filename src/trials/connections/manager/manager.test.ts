@@ -186,7 +186,7 @@ describe('a name with several owners', () => {
     expect(findings.map(({ fix }) => fix && english(fix)).join()).toContain('such as forum-db,');
   });
 
-  it('is no problem if the user gave it to servers that all accept the client', async () => {
+  it('passes if the user gave it to servers that all accept the client', async () => {
     expect(await problemsWith(...['a', 'b'].map((name) => owners['a plain container'](name, 'forum-pw')))).toBe('');
   });
 
