@@ -65,6 +65,11 @@ it('a service among the dependencies moves before they become a list', async () 
   expect(parse(after).services).toEqual({ web: { image: 'nginx', depends_on: ['build'] }, db: { image: 'redis' } });
 });
 
+it('a service that is only built moves too, although its name is almost a key', async () => {
+  const { after } = await fix('services:\n  web:\n    image: nginx\n    port:\n      build: {context: port}\n');
+  expect(parse(after).services.port).toMatchObject({ build: { context: 'port' } });
+});
+
 it('a service of an override file moves too', async () => {
   const { after } = await fix('services:\n  web:\n    image: nginx\n    db:\n      deploy: {replicas: 2}\n');
   expect(parse(after).services.db).toEqual({ deploy: { replicas: 2 } });

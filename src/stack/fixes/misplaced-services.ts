@@ -40,8 +40,8 @@ export function findServicesAtKey(view: StackView, path: Path): Path[] {
   const outer = findServiceAround(view, path.slice(0, -1));
   if (outer) return [outer];
 
-  const isInPlace = path.length === 2 && path[0] === 'services';
-  return !isInPlace && hasImage(view.at(path)) ? [path] : [];
+  // Directly below a section, Docker refuses a key only for its spelling.
+  return path.length !== 2 && hasImage(view.at(path)) ? [path] : [];
 }
 
 /** Returns the misplaced services that a refused value is, belongs to, or has as entries. */

@@ -225,6 +225,7 @@ describe("a server's log against its EXPOSE", () => {
 });
 
 it.each([
+  [[], 'login-refused'],
   [['db'], 'login-refused'],
   [['db', 'other'], 'ambiguous-name'],
 ])('a refused login at a name that leads to %j is %s', async (leadsTo, code) => {
