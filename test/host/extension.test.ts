@@ -425,9 +425,11 @@ describe('the extension', function () {
       vscode.Uri.parse('vscode://defaultsettings/keybindings.json'),
     );
     const bindings = [...document.getText().matchAll(/"key": "([^"]+)",\s*"command": "([^"]+)"(,\s*"when".*)?/g)];
-    const ours = bindings.filter(
-      ([, , command, when]) => command?.startsWith('swarmscope.') && !when?.includes('focusedView'),
-    );
+    const all = bindings.filter(([, , command]) => command?.startsWith('swarmscope.'));
+    assert.equal(all.filter(([, , , when]) => when?.includes('!terminalFocus')).length, 5);
+
+    // VS Code has the key of Scale Service too, but not for our views.
+    const ours = all.filter(([, , command]) => command !== 'swarmscope.scaleService');
     assert.equal(ours.length, 4);
     assert.deepEqual(
       bindings.filter((other) => !ours.includes(other) && ours.some(([, key]) => key === other[1])),
