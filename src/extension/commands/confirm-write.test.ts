@@ -444,6 +444,62 @@ it('a command called by a program writes to a real swarm without a forecast', as
   expect(await eventsOf(() => editor.handlers.get('createNetwork')!({ name: 'own' }))).toEqual(['write']);
 });
 
+/** The calls of programs that update the service `busy` or the node `swarm-2`. Each changes the spec. */
+const programUpdates: readonly (readonly [string, object])[] = [
+  ['pauseNode', { node: 'swarm-2' }],
+  ['drainNode', { node: 'swarm-2' }],
+  ['activateNode', { node: 'swarm-2' }],
+  ['promoteNode', { node: 'swarm-2' }],
+  ['demoteNode', { node: 'swarm-2' }],
+  ['editNodeLabels', { node: 'swarm-2', labels: ['disk=ssd', 'rack=1'] }],
+  ['scaleService', { service: 'busy', replicas: 2 }],
+  ['updateImage', { service: 'busy', image: 'nginx:1.28' }],
+  ['updateService', { service: 'busy', force: true }],
+  ['restartService', { service: 'busy' }],
+  ['rotateConfig', { config: 'page', data: 'new' }],
+];
+
+async function createBusyService() {
+  const { ID } = await engine.configs.create({ Name: 'page', Data: btoa('old') });
+  const Configs = [{ ConfigID: ID, ConfigName: 'page', File: { Name: 'page', UID: '0', GID: '0', Mode: 0o444 } }];
+  await createService('busy', { TaskTemplate: { ContainerSpec: { Image: 'nginx:1.27', Configs } } });
+}
+
+it.each(programUpdates)(
+  "a program's %s survives a newer version of the same spec, and never overwrites a colleague's change",
+  async (id, form) => {
+    await engine.services.inspect('busy').catch(createBusyService);
+    const [kind, name] = 'node' in form ? (['nodes', 'swarm-2'] as const) : (['services', 'busy'] as const);
+    const specNow = async () => (await engine[kind].inspect(name)).Spec;
+    const raiseVersion = async () => {
+      const { ID, Version, Spec } = await engine[kind].inspect(name);
+      await engine[kind].update(ID, Version.Index, Spec as never);
+    };
+    /** Calls the command, and lets `meanwhile` happen just before each of its first two updates. */
+    const callDuring = (meanwhile: () => Promise<unknown>) => {
+      let updates = 0;
+      onRequest = ({ path }) => path.includes('/update') && ++updates <= 2 && meanwhile();
+      return eventsOf(() => editor.handlers.get(id)!(form));
+    };
+
+    const before = await specNow();
+    await expect(callDuring(labels(kind, name))).rejects.toThrow('update out of sequence');
+    const theirs = await specNow();
+    expect(theirs).toEqual({ ...before, Labels: { ...before.Labels, turn: `${turn}` } });
+
+    expect(await callDuring(raiseVersion)).toEqual(['write']);
+    expect(await specNow()).not.toEqual(theirs);
+  },
+);
+
+it("a program's rollback survives the progress of the update that it rolls back", async () => {
+  await edit('slow', withImage('nginx:1.28'));
+  let writes = 0;
+  onRequest = ({ method }) => method === 'POST' && ++writes === 1 && lab.step({ milliseconds: 300_000 });
+  await eventsOf(() => editor.handlers.get('rollbackService')!({ service: 'slow' }));
+  expect([writes, await imageOf('slow')]).toEqual([2, 'nginx:1.27']);
+});
+
 it("a diagnosis's fix button opens the node label form with the suggested label added", async () => {
   const fill = vi.fn((labels: string[]) => labels);
   Object.assign(editor, { name: 'swarm-2', fill });

@@ -5,6 +5,7 @@ import type { AppliedChange, ApplyOptions, SentStep } from '../../trials/run/pre
 import { applyChange } from '../../trials/run/prepared/apply';
 import type { Conflict } from '../../trials/run/prepared/conflicts';
 import { conflictsOf, haveSpecsChanged } from '../../trials/run/prepared/conflicts';
+import { followVersions } from '../../trials/run/prepared/follow-versions';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
 import { revertSteps } from '../../trials/run/prepared/revert';
@@ -163,7 +164,7 @@ export async function sendWrite<T>(
   after?: AfterWrite<T>,
 ): Promise<T | undefined> {
   if (confirmation.isProgram) {
-    const result = await write(client);
+    const result = await write(followVersions(client));
     await after?.(result, []);
     return result;
   }

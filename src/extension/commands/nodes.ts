@@ -79,9 +79,10 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
       return { node: object.id };
     };
   const checked = (labels: readonly string[]) => toKeyValueStrings(parsePairs(checkedPairs(labels)));
+  const confirmation = input.asking(t('Change the labels of {0}?', object.name));
   if (input.form) {
     if (!Array.isArray(input.form.labels)) throw new Error('"labels" is missing: a list such as ["disk=ssd"]');
-    return change(before, checked(input.form.labels.map(String)))(client);
+    return sendWrite(app, client, confirmation, change(before, checked(input.form.labels.map(String))));
   }
   const list = {
     flag: 'label',
@@ -96,7 +97,6 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
     command: (labels) => dockerCommand('node update', changedEntries('label', before, labels), object.name),
     async finish(labels) {
       if (changedEntries('label', before, labels).length === 0) return undefined;
-      const confirmation = input.asking(t('Change the labels of {0}?', object.name));
       return sendWrite(app, client, confirmation, change(before, labels), (_, sent) =>
         notifyWithUndo(app.log, t('The labels of {0} were changed.', object.name), () => undoWrite(app, client, sent)),
       );

@@ -4,6 +4,7 @@ import type { RegistryAnswers } from '../../stack/change/registry';
 import { resolveImages, withRegistryAnswer } from '../../stack/change/registry';
 import { digestWarning, pinImage } from '../../stack/deploy/image';
 import { repeatEdit } from '../../trials/run/prepared/edits';
+import { followVersions } from '../../trials/run/prepared/follow-versions';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
 import { networkRequest } from '../../views/model/forms/spec';
@@ -50,8 +51,10 @@ export async function sendService(
   options: SendOptions,
 ): Promise<ServiceResponse | undefined> {
   if (options.isProgram) {
-    const response = await (await serviceWrite(app, client, wanted, options))?.write(client);
-    if (!response) return undefined;
+    const made = await serviceWrite(app, client, wanted, options);
+    if (!made) return undefined;
+
+    const response = await made.write(followVersions(client, made.known));
     for (const warning of response.Warnings ?? []) app.log.warn(warning);
     app.model.touch(response.ID);
     await options.after?.(response, []);
@@ -117,17 +120,7 @@ async function serviceWrite(
   const write: Write<ServiceResponse> = async (to) => {
     for (const name of networks) await to.networks.create(networkRequest({ name }));
     if (!now) return to.services.create(pinned.spec, loginOf(image));
-    const version = options.isProgram ? await versionOf(to, now) : now.Version.Index;
-    return { ...(await to.services.update(now.ID, version, pinned.spec, {}, loginOf(image))), ID: now.ID };
+    return { ...(await to.services.update(now.ID, now.Version.Index, pinned.spec, {}, loginOf(image))), ID: now.ID };
   };
   return { ...pinned, write, known: now && [now] };
-}
-
-/**
- * Returns the version for a program's update. This is normally the current version, because every rollout step raises
- * it. If another client has changed the spec, returns the old version, so that the engine refuses the update.
- */
-async function versionOf(client: EngineClient, before: Service): Promise<number> {
-  const now = await client.services.inspect(before.ID);
-  return (JSON.stringify(now.Spec) === JSON.stringify(before.Spec) ? now : before).Version.Index;
 }

@@ -1,4 +1,5 @@
 // Breaks and repairs an example's connection. The state is read from the swarm, so the way back survives a reload.
+import { followVersions } from '../../trials/run/prepared/follow-versions';
 import { sendSteps } from '../../views/connections/send-steps';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -29,16 +30,17 @@ export function breakableLinkOf(
   if (!server || !network) return undefined;
 
   const isBroken = !server.Spec.TaskTemplate.Networks?.some(({ Target }) => Target === network.Id);
+  const writer = followVersions(client);
   const disconnect = async () => {
-    const { Spec, Version } = await client.services.inspect(server.ID);
+    const { Spec, Version } = await writer.services.inspect(server.ID);
     const Networks = (Spec.TaskTemplate.Networks ?? []).filter(({ Target }) => Target !== network.Id);
-    await client.services.update(server.ID, Version.Index, {
+    await writer.services.update(server.ID, Version.Index, {
       ...Spec,
       TaskTemplate: { ...Spec.TaskTemplate, Networks },
     });
   };
   const toggle = async () => {
-    if (isBroken) await sendSteps(client, [{ kind: 'network', service: server.Spec.Name, network: network.Name }]);
+    if (isBroken) await sendSteps(writer, [{ kind: 'network', service: server.Spec.Name, network: network.Name }]);
     else await disconnect();
 
     await client.lab.step({ milliseconds: settlingTime });

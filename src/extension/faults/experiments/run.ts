@@ -1,5 +1,6 @@
 import type { EngineClient } from '../../../client/engine-client';
 import { parseTimestamp } from '../../../simulation/runtime';
+import { followVersions } from '../../../trials/run/prepared/follow-versions';
 import { t } from '../../../views/model/l10n';
 import type { Experiment, ExperimentTarget } from './experiment';
 import { chooseTarget, takeSnapshot } from './experiment';
@@ -81,19 +82,21 @@ export class ExperimentRun {
     for (const id of this.#faults.splice(0)) await this.#client.lab.removeFault(id).catch(() => {});
     if (!this.#updated) return;
     this.#updated = false;
-    const { ID, Version, Spec, UpdateStatus } = await this.#client.services.inspect(this.#target.service.ID);
+    const { services } = followVersions(this.#client);
+    const { ID, Version, Spec, UpdateStatus } = await services.inspect(this.#target.service.ID);
     if (UpdateStatus?.State.startsWith('rollback')) return;
-    await this.#client.services.update(ID, Version.Index, Spec, { rollback: 'previous' });
+    await services.update(ID, Version.Index, Spec, { rollback: 'previous' });
   }
 
   async #break(): Promise<void> {
     const { faults, image } = this.#experiment.breaks(this.#target);
     for (const fault of faults) this.#faults.push((await this.#client.lab.addFault(fault)).id);
     if (image === undefined) return;
-    const { ID, Version, Spec } = await this.#client.services.inspect(this.#target.service.ID);
+    const { services } = followVersions(this.#client);
+    const { ID, Version, Spec } = await services.inspect(this.#target.service.ID);
     const { TaskTemplate } = Spec;
     const ContainerSpec = { ...TaskTemplate.ContainerSpec, Image: image };
-    await this.#client.services.update(ID, Version.Index, {
+    await services.update(ID, Version.Index, {
       ...Spec,
       TaskTemplate: { ...TaskTemplate, ContainerSpec },
     });

@@ -35,7 +35,7 @@ export interface ApplyOptions {
 
 const maxRetries = 20;
 const versionInPath = /(?<=[?&]version=)\d+/;
-const staleVersion = /update out of sequence/;
+export const staleVersion = /update out of sequence/;
 const tasksStillAttached = /in use by task|active endpoints/;
 
 /** Checks all objects, and then sends the steps in order. After a conflict in that check, it sends nothing. */
@@ -71,7 +71,12 @@ export async function applyChange<T>(
   return { result: withIDs(change.result, ids) as T, sent, failed, unsent, conflicts };
 }
 
-async function sendStep(client: EngineClient, step: Step, pause?: ApplyOptions['pause']): Promise<SentStep | Conflict> {
+/** Sends a step with the object's present version, or returns the conflict if its spec has changed. */
+export async function sendStep(
+  client: EngineClient,
+  step: Step,
+  pause?: ApplyOptions['pause'],
+): Promise<SentStep | Conflict> {
   for (let retries = 0; ; retries++) {
     // Check again, because the earlier steps took time, and the engine checks no version for a removal.
     const now = step.action === 'create' ? step.before : await readSubject(client, step);

@@ -5,7 +5,8 @@ import type { TransportRequest, TransportResponse } from '../../../client/transp
 import type { WriteRequest } from '../forecast/requests';
 import { createdID, subjectOf } from '../forecast/requests';
 import type { StoredObject } from './objects';
-import { objectNamed, readObject, storedObject } from './objects';
+import { objectNamed, readObject } from './objects';
+import { ReadObjects } from './read-objects';
 
 /** A function that changes a swarm. Its requests may be only recorded, so it must have no other side effects. */
 export type Write<T = unknown> = (client: EngineClient) => Promise<T>;
@@ -39,21 +40,13 @@ export async function prepareChange<T>(
   write: Write<T>,
   known: readonly Service[] = [],
 ): Promise<PreparedChange<T>> {
-  const seen = new Map<string, StoredObject>();
-  const remember = (kind: string, answers: readonly unknown[]) => {
-    for (const object of answers.map(storedObject)) if (object) seen.set(`${kind} ${object.id}`, object);
-  };
-  remember('services', known);
-
+  const seen = new ReadObjects(client.transport, known);
   const recorded: TransportRequest[] = [];
   const request = async (asked: TransportRequest): Promise<TransportResponse> => {
-    if (asked.method !== 'GET') {
-      const id = createdID(recorded.push(asked) - 1);
-      return { status: 200, headers: {}, body: { ID: id, Id: id } };
-    }
-    const answer = await client.transport.request(asked);
-    if (answer.status < 400) remember(subjectOf(asked).kind, [answer.body].flat());
-    return answer;
+    if (asked.method === 'GET') return seen.read(asked);
+
+    const id = createdID(recorded.push(asked) - 1);
+    return { status: 200, headers: {}, body: { ID: id, Id: id } };
   };
   const refuse = () => Promise.reject(new Error('a stream can’t be prepared'));
   const { label } = client.transport;
@@ -63,7 +56,7 @@ export async function prepareChange<T>(
   for (const asked of recorded) {
     const { kind, id } = subjectOf(asked);
     if (id === undefined) steps.push(stepOf(asked, await objectNamed(client, kind, nameIn(asked.body))));
-    else steps.push(stepOf(asked, seen.get(`${kind} ${id}`) ?? (await readObject(client, kind, id))));
+    else steps.push(stepOf(asked, seen.subjectOf(asked) ?? (await readObject(client, kind, id))));
   }
   return { steps, result };
 }
