@@ -51,6 +51,8 @@ try {
 }
 const result = fs.existsSync(resultFile) ? JSON.parse(fs.readFileSync(resultFile, 'utf8')) : { passed: 0, failed: 1 };
 if (result.error) console.error(result.error);
+// scripts/test.mjs repeats these lines in its summary.
+for (const failure of result.failures ?? []) console.log(`FAILED ${failure}`);
 // A host that exits with an error counts as a failure, even if its tests passed.
 if (broken && result.failed === 0) result.failed = 1;
 fs.rmSync(scratch, { recursive: true, force: true });

@@ -8,7 +8,7 @@ import Mocha from 'mocha';
  * selects tests by a part of their title.
  */
 export async function run(): Promise<void> {
-  const result = { passed: 0, failed: 0, error: '' };
+  const result = { passed: 0, failed: 0, error: '', failures: [] as string[] };
   try {
     const mocha = new Mocha({ ui: 'bdd', color: false, timeout: 90_000, reporter: 'spec' });
     if (process.env.TEST_GREP) mocha.fgrep(process.env.TEST_GREP);
@@ -23,6 +23,7 @@ export async function run(): Promise<void> {
         result.failed = failed;
         done();
       });
+      runner.on('fail', ({ title }, error) => result.failures.push(`${title}: ${String(error).split('\n')[0]}`));
     });
   } catch (error) {
     result.failed++;
