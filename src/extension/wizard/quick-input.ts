@@ -123,8 +123,11 @@ export const quickInput: WizardUi = {
     list.placeholder = request.placeholder;
     list.value = request.value;
     let problem: string | undefined;
+    /** The errors of the rows that Enter has refused. The editor may report a row as highlighted only after Enter. */
+    const refusals = new Map<string | undefined, string>();
     const explain = (): void => {
-      if (problem !== undefined) showPickError(list, request.title, rewordEngineError(problem));
+      const error = problem ?? refusals.get(chosen()?.value);
+      if (error !== undefined) showPickError(list, request.title, rewordEngineError(error));
       else {
         const parts = [plainText(chosen()?.hint ?? request.prompt), list.value && commandLine(command())];
         showPickPrompt(list, request.title, parts.filter(Boolean).join(' — '));
@@ -134,6 +137,7 @@ export const quickInput: WizardUi = {
       const text = list.value;
       const items = await Promise.resolve(request.items(text)).catch(messageOf);
       if (text !== list.value) return;
+      refusals.clear();
       problem = typeof items === 'string' ? items : text === request.value ? request.refusal : undefined;
       // The items already match the text, so the list must not filter them again.
       list.items = typeof items === 'string' ? [] : quickItems(items).map((item) => ({ ...item, alwaysShow: true }));
@@ -155,8 +159,10 @@ export const quickInput: WizardUi = {
         const { value: picked, label, isFix } = chosen(selected) ?? {};
         if (picked === undefined || (isFix && label !== selected[0]?.label)) return;
         const error = request.check(list.value, picked);
-        if (error) showPickError(list, request.title, rewordEngineError(error));
-        else end({ go: 'on', value: { text: list.value, picked } });
+        if (!error) return end({ go: 'on', value: { text: list.value, picked } });
+
+        refusals.set(picked, error);
+        showPickError(list, request.title, rewordEngineError(error));
       });
       onBack(list, () => end({ go: 'back', draft: { text: list.value, picked: '' } }));
       list.onDidHide(() => end({ go: 'away' }));
