@@ -220,12 +220,12 @@ describe('the extension', function () {
     });
     assert.equal(done.Spec.UpdateConfig?.Delay, 5e9);
     assert.match(done.Spec.TaskTemplate.ContainerSpec?.Image ?? '', /^vfarcic\/go-demo:1\.1/);
-    const shown = await until('history', () =>
-      row('services', 'go-demo')?.children.find((child) => child.label === 'History'),
-    );
-    // History has at least one task per slot. It can have more, because a task may fail before its database is up.
-    const slots = new Set(shown.children.map((child) => child.label));
-    assert.equal(slots.size, 5, JSON.stringify(shown.children.map((child) => [child.label, child.description])));
+    // The tree follows the swarm after a delay. A slot can have several old tasks, because a task may fail before its
+    // database is up.
+    await until('an old task of each of the five slots under History', () => {
+      const history = row('services', 'go-demo')?.children.find((child) => child.label === 'History');
+      return new Set(history?.children.map((child) => child.label)).size === 5;
+    });
     await run('rollbackService', { service: 'go-demo' });
     await until('the rollback', async () => (await service('go-demo')).UpdateStatus?.State === 'rollback_completed');
   });
