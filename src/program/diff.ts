@@ -1,11 +1,10 @@
-import path from 'node:path';
 import { english } from '../formats/message';
 import { escapeCiCommands, escapeEachLine, formatJson, oneLine } from '../formats/one-line';
 import { beforeDeploy, readStack } from '../stack';
 import { withFileValues } from '../stack/change/file-values';
 import { compareStack } from '../stack/compare/compare-stack';
 import { diffText } from '../stack/compare/diff-text';
-import { guessStackName } from '../stack/language';
+import { guessName } from '../stack/project/stated-names';
 import { readCluster } from '../stack/snapshot/read-swarm';
 import { shownRefusal } from '../trials/plan/credentials';
 import { variablesCausingRefusal } from '../trials/plan/unset-variables';
@@ -14,6 +13,7 @@ import { openOneStack } from './open';
 import { printHelp } from './options/help';
 import { readCommandLine } from './options/read';
 import { OutsideFiles } from './outside-files';
+import { projectDisk } from './project';
 import { withSwarm } from './real-swarm';
 import { stackFiles, variablesOf, withProjectVariables } from './stack-files';
 import { isUsageError, printError } from './usage';
@@ -37,7 +37,7 @@ export async function diff(args: readonly string[]): Promise<number> {
       throw new Error(shown + (cause ? `\n${english(cause)}` : ''));
     }
     const cluster = (await clusterOf(values)) ?? (await withSwarm({}, readCluster));
-    const name = stack ?? guessStackName(path.resolve(files[0]!));
+    const name = stack ?? (await guessName(loaded, own, projectDisk));
     const compared = compareStack(cluster, loaded.config, name, values['show-values']);
     const changes = await outside.hiddenIn(compared, { ...read, known: cluster });
     const notChecked = [...withFileValues(cluster, { loaded, stack: name }).hidden].map(

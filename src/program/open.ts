@@ -1,15 +1,14 @@
 // Turns a command's arguments into an opened project, and gives the analysis this machine's files.
 import path from 'node:path';
 import type { OpenedProject, OpenedStack, OpenRequest } from '../stack/project/open';
-import { openProject } from '../stack/project/open';
+import { isUnsure, openProject } from '../stack/project/open';
 import type { AnalysisFiles, Variables } from '../trials/analysis/analysis';
 import { stackArguments } from './arguments';
 import { isFolder, projectDisk, requireStacks, shownPath } from './project';
 import { stackFiles, withProjectVariables } from './stack-files';
 import { printError, UsageError } from './usage';
 
-type StackValues = Parameters<typeof stackArguments>[0] &
-  Partial<Record<'base' | 'cluster' | 'context' | 'host', string>>;
+type StackValues = Parameters<typeof stackArguments>[0] & { readonly base?: string | undefined };
 
 export interface OpenedArguments extends OpenedProject {
   /** Returns a path as the user has typed it, or would. */
@@ -28,7 +27,7 @@ export function readPaths(values: StackValues, positionals: readonly string[]) {
     exactFiles: absolute.slice(0, exactCount),
     files: others.filter((given) => !isFolder(given)),
     folders: others.filter(isFolder),
-    sparesOthers: (values.base ?? values.cluster ?? values.context ?? values.host) === undefined,
+    includesNamesakes: values.base !== undefined,
   } satisfies OpenRequest;
   return { request, shownPath: (file: string) => typed[absolute.indexOf(file)] ?? shownPath(file) };
 }
@@ -36,9 +35,8 @@ export function readPaths(values: StackValues, positionals: readonly string[]) {
 /** Opens stacks that are deployed together. Throws if there is none, or if the arguments don't say which. */
 export async function openForTrial(values: StackValues, positionals: readonly string[]): Promise<OpenedArguments> {
   const { request, shownPath } = readPaths(values, positionals);
-  const { exactFiles, files, folders, name, sparesOthers } = request;
-  const paths =
-    exactFiles.length > 0 ? { name, sparesOthers, exactFiles: [...exactFiles, ...files, ...folders] } : request;
+  const { exactFiles, files, folders, name } = request;
+  const paths = exactFiles.length > 0 ? { name, exactFiles: [...exactFiles, ...files, ...folders] } : request;
   const opened = await openProject({ ...paths, mergesFiles: true }, projectDisk);
 
   // A change may remove the last stack.
@@ -84,7 +82,7 @@ export function openAsDocker(name: string | undefined, typed: readonly string[])
 }
 
 export function requireNamedStack({ stacks, folders }: OpenedProject, name: string | undefined): void {
-  const names = folders.flatMap((project) => project.stacks.map((stack) => stack.name));
+  const names = [...new Set(folders.flatMap((project) => project.stacks.map((stack) => stack.name)))];
   if (name !== undefined && stacks.length === 0 && names.length > 0)
     throw new UsageError(`--stack must be one of ${names.join(', ')}`);
 }
@@ -109,7 +107,7 @@ function chooseOne(owners: readonly OpenedStack[], given: readonly string[], sho
 }
 
 function requireDistinctNames(stacks: readonly OpenedStack[]): void {
-  const searched = stacks.filter(({ isNamed }) => !isNamed);
+  const searched = stacks.filter((stack) => !stack.isNamed && stack.swarm === undefined && !isUnsure(stack));
   for (const stack of searched) {
     const twin = searched.find((other) => other !== stack && other.name === stack.name);
     if (!twin) continue;

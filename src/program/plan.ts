@@ -10,7 +10,7 @@ import { isUnchecked } from '../trials/compare/account';
 import type { UnreadStack } from '../trials/complete/repository/complete-stacks';
 import type { JudgedPlan } from '../trials/plan/plan';
 import { emptyPlan } from '../trials/plan/plan';
-import { hasChanges } from '../trials/plan/verdict';
+import { hasChanges, planSucceeds } from '../trials/plan/verdict';
 import { reportMarkdown } from '../trials/report/markdown';
 import { reportOfChange } from '../trials/report/of-change';
 import { assumedIn, reportOfFolder } from '../trials/report/of-folder';
@@ -19,6 +19,7 @@ import { jsonVerdict, planReport } from '../trials/report/plan-json';
 import { touchedMap } from '../trials/report/plan-map';
 import type { Report } from '../trials/report/report';
 import { reportText } from '../trials/report/text';
+import type { UnsurePlan } from '../trials/report/unsure';
 import { annotateReport } from './annotations';
 import { refuseSecondBase } from './arguments';
 import { readGate } from './gate';
@@ -91,30 +92,35 @@ function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly Judge
 }
 
 function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outcome {
-  const { values, gate, plans, unread, basis, cluster, base, difference, isOneNode } = call;
+  const { values, gate, plans, unread, basis, cluster, base, difference, isOneNode, unsure, correction } = call;
   const filesAt = (index: number) => basis.stacks[index]?.files ?? [];
   const all = [...plans, ...unread.map((stack, index) => refusedPlan(stack, filesAt(plans.length + index)[0]))];
-  const stacks = all.map((plan, index) => ({ plan, files: filesAt(index) }));
+  const stacks = all.map((plan, index) => ({ plan, files: filesAt(index), swarm: basis.stacks[index]?.swarm }));
+  const toJson = ({ plan, ...place }: UnsurePlan) => ({
+    ...planReport({ ...plan, assumed: undefined }, gate),
+    ...place,
+  });
 
   const withFile = new Set([...all.map(({ stack }) => stack), ...neighbours.map(({ name }) => name)]);
   const running = new Set(cluster?.services?.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []));
   const runningWithoutFile = [...running].filter((name) => !withFile.has(name)).sort();
-  const options = { gate, basis, isOneNode, skipped: skippedFiles(folders), runningWithoutFile };
+  const options = { gate, basis, isOneNode, unsure, correction };
   const reportWith = (isVerbose: boolean) =>
     base && difference
-      ? reportOfChange(all, { gate, basis, isOneNode, difference, isVerbose })
-      : reportOfFolder(all, { ...options, isVerbose });
+      ? reportOfChange(all, { ...options, difference, isVerbose })
+      : reportOfFolder(all, { ...options, skipped: skippedFiles(folders), runningWithoutFile, isVerbose });
 
   const repaired = difference?.repaired.map(({ code, message }) => ({ code, message: english(message) }));
   const changed = difference?.files.map((file) =>
     isUnchecked(file) ? { ...file, reason: english(file.reason), step: english(file.step) } : file,
   );
-  const verdict = jsonVerdict(all);
-  const status = passGate(plans, call);
+  const verdict = all.length === 0 && unsure.some(({ plan }) => !planSucceeds(plan)) ? 'not checked' : jsonVerdict(all);
+  const status = passGate([...plans, ...unsure.map(({ plan }) => plan)], call);
   return {
     report: {
       verdict: verdict === 'works' && difference?.files.some(isUnchecked) ? 'not checked' : verdict,
-      stacks: stacks.map(({ plan, files }) => ({ ...planReport({ ...plan, assumed: undefined }, gate), files })),
+      stacks: stacks.map(toJson),
+      unsure: unsure.length > 0 ? unsure.map(toJson) : undefined,
       leftOut: folders
         .flatMap(({ leftOut }) => leftOut)
         .map(({ path, kind, reason }) => ({

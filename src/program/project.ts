@@ -11,8 +11,10 @@ import { findComposeFile } from '../from-compose/compose-file';
 import { shortList } from '../observation/finding';
 import type { FolderEntry, ProjectDisk } from '../stack/project/disk';
 import type { OpenedStack } from '../stack/project/open';
+import { isUnsure } from '../stack/project/open';
 import { leftOutLines } from '../stack/project/text';
 import type { LeftOut, Project } from '../stack/project/types';
+import { unknownSwarm } from '../stack/project/types';
 import { stackFiles } from './stack-files';
 
 function kindOf(entry: Dirent | Stats): FolderEntry['kind'] {
@@ -89,13 +91,26 @@ export function withProjectCluster<Values extends Partial<Record<'cluster' | 'co
 export const leftOutText = (project: Project): string[] => oneLineIn(leftOutLines(project, process.cwd()).map(english));
 
 /** Says which stacks a project has, and what it leaves out. */
-export function foundText(project: Project, stacks: readonly OpenedStack[] = project.stacks): string {
+export function foundText(project: Project, all: readonly OpenedStack[] = project.stacks): string {
   const { file } = project;
+  const stacks = all.filter((stack) => !isUnsure(stack));
   const count = stacks.length === 1 ? '1 stack' : `${stacks.length} stacks`;
   const source = file === undefined ? '' : ` with ${shownPath(file)}`;
-  const list = stacks.map(({ name, files }) => `${name} (${files.map(shownPath).join(' + ')})`).join(', ');
+  const list = stacks.map(describeStack).join(', ');
   const sentence = (items: string) => oneLineIn(`Found ${count}${source}${items && ': '}${items}.`);
   const found =
     sentence(list).length > maxLineLength ? sentence(shortList(stacks.map(({ name = '' }) => name))) : sentence(list);
-  return breakLongLines(`${[found, ...leftOutText(project), ...convertAdvice(project)].join('\n')}\n`);
+
+  const unsure = all.filter(isUnsure).map(({ files }) => files.map(shownPath).join(' + '));
+  const doubt = unsure.length > 0 ? [oneLineIn(`Unsure, so never an error: ${shortList(unsure, 3)}.`)] : [];
+  return breakLongLines(`${[found, ...doubt, ...leftOutText(project), ...convertAdvice(project)].join('\n')}\n`);
+}
+
+function describeStack({ name, files, swarm }: OpenedStack): string {
+  const details = [files.map(shownPath).join(' + '), swarmNote(swarm)];
+  return `${name} (${details.filter(Boolean).join(', ')})`;
+}
+
+export function swarmNote(swarm: string | undefined): string | undefined {
+  return swarm === unknownSwarm ? 'in another swarm' : swarm && `in the swarm ${swarm}`;
 }

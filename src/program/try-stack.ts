@@ -3,16 +3,22 @@
 import { breakLongLines } from '../formats/long-lines';
 import { english } from '../formats/message';
 import { escapeCiCommands, formatJson } from '../formats/one-line';
+import { defaultGate } from '../problems/gate';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
+import { isUnsure } from '../stack/project/open';
 import { analyse } from '../trials/analysis/analyse';
-import type { TrialRequest } from '../trials/analysis/analysis';
+import type { AnalysedStack, TrialRequest } from '../trials/analysis/analysis';
 import type { RequestWithTrial } from '../trials/analysis/complete';
 import { profileOf } from '../trials/analysis/trial';
 import type { CompleteStack } from '../trials/complete/fitting/complete-stack';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
 import { readClusterForTrial } from '../trials/connections/manager/read';
 import { reachesProxyFiles } from '../trials/connections/manager/stand-ins';
+import { planFails } from '../trials/plan/verdict';
+import type { GuessedStack } from '../trials/report/correction';
+import { adviseCorrection } from '../trials/report/correction';
+import { isTroubled } from '../trials/report/unsure';
 import { engineOf, engineVersionOf } from './arguments';
 import { clusterOf } from './chosen-cluster';
 import { readIgnoredCodes } from './explain/codes';
@@ -23,7 +29,7 @@ import type { trial } from './options/shared';
 import { OutsideFiles } from './outside-files';
 import { swarmSentences } from './plans/basis';
 import { Progress } from './plans/progress';
-import { withProjectCluster } from './project';
+import { shownPath, swarmNote, withProjectCluster } from './project';
 import { readImagesFile, variablesOf } from './stack-files';
 import { isUsageError, printError } from './usage';
 
@@ -78,15 +84,33 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
   const [unreadable] = analysis.unread;
   if (unreadable && !isSeveral(opened, values)) throw new Error(unreadable.error);
 
+  const sure = analysis.stacks.filter((stack) => !stack.isUnsure);
+  const unread = analysis.unread.filter((one) => !isUnsure(one.opened));
+  for (const one of analysis.unread) if (!unread.includes(one)) printError(one.error);
+
+  const filesOf = ({ written }: AnalysedStack) => written.sources.map(({ name }) => name);
   const result = {
-    plans: analysis.stacks.flatMap(({ plan }) => plan ?? []),
-    unread: analysis.unread.map(({ stack, error }) => ({ stack, error })),
+    plans: sure.flatMap(({ plan }) => plan ?? []),
+    unsure: analysis.stacks.flatMap((stack) =>
+      stack.isUnsure && stack.plan ? { plan: stack.plan, files: filesOf(stack) } : [],
+    ),
+    unread: unread.map(({ stack, error }) => ({ stack, error })),
     connections: analysis.trial?.connections,
+    unsureConnections: analysis.trial?.unsureConnections,
     difference: change?.difference,
   };
   const stacks = [
-    ...analysis.stacks.map(({ stack, written }) => ({ stack, files: written.sources.map(({ name }) => name) })),
-    ...analysis.unread.map((one) => ({ stack: one.stack, files: one.opened.files.map(opened.shownPath) })),
+    ...sure.map((one) => ({
+      stack: one.stack,
+      files: filesOf(one),
+      swarm: one.swarm,
+      note: one.opened.isNamed ? undefined : swarmNote(one.swarm),
+    })),
+    ...unread.map((one) => ({
+      stack: one.stack,
+      files: one.opened.files.map(opened.shownPath),
+      swarm: one.opened.swarm,
+    })),
   ];
   const { completed = [], nodeCount } = analysis.trial ?? {};
   const copy = { cluster, nodeCount, profile: profileOf(request), comparison: change?.base.title };
@@ -96,10 +120,20 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
     cluster,
     isOneNode: analysis.isOneNode,
     base: change?.base,
+    // An edit shows that the owner cares for a stack, so a comparison asks only about the unsure ones.
+    correction: adviseCorrection(
+      analysis.stacks.filter((stack) => stack.isUnsure || !change).map(withTrouble),
+      shownPath,
+    ),
     tried: completed,
     /** Lists the stacks of `plans` in their order, and then those of `unread`. */
     basis: { swarm: await swarmSentences(withProjectCluster(values, project), copy), stacks },
   };
+}
+
+function withTrouble(stack: AnalysedStack): GuessedStack {
+  const { plan, isUnsure } = stack;
+  return { ...stack, hasProblem: plan !== undefined && (isUnsure ? isTroubled(plan, defaultGate) : planFails(plan)) };
 }
 
 /** True if the report has the form for a folder, even if that has only one stack. */

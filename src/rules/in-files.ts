@@ -16,8 +16,6 @@ export interface FileFacts {
   readonly view: StackView;
   readonly names: StackNames;
   readonly neighbours: Neighbours;
-  /** The names of the neighbouring stacks that are assumed never to run together with this one. */
-  readonly rivals: readonly string[];
   /** The Traefiks of this stack, of the stacks beside it, and of the swarm. */
   readonly traefiks: readonly TraefikSetup[];
   /** The objects of all stacks that are deployed with this one, by their full names. */

@@ -21,7 +21,8 @@ export function sourceOf(
   { stack, files, project, declared, isNeighbour }: StackAround,
   { env, variableFiles }: Pick<EditorStack, 'env' | 'variableFiles'>,
 ): EditorStack {
-  return { stack, files: files.map(pathOfUri), env, variableFiles, project, evidence: declared?.evidence, isNeighbour };
+  const { evidence, swarm } = declared ?? {};
+  return { stack, files: files.map(pathOfUri), env, variableFiles, project, evidence, swarm, isNeighbour };
 }
 
 /** `near` is any file or folder on the stacks' file system. */

@@ -1,7 +1,9 @@
 // Opens the workspace's projects, and applies the names and choices that the editor remembers.
 import * as vscode from 'vscode';
 import { formatMessage } from '../../formats/message';
+import { shortList } from '../../observation/finding';
 import type { OpenedStack } from '../../stack/project/open';
+import { isUnsure } from '../../stack/project/open';
 import { leftOutLines } from '../../stack/project/text';
 import { t } from '../../views/model/l10n';
 import type { StackDocuments } from '../stack-files/documents';
@@ -36,14 +38,30 @@ export async function openAroundFile(
 
 const isInWorkspace = (file: vscode.Uri): boolean => vscode.workspace.getWorkspaceFolder(placeOf(file)) !== undefined;
 
-/** Finds the stacks in all folders of the workspace, with a sentence for whatever it leaves out. */
-export async function workspaceStacks(documents: StackDocuments, signal: AbortSignal) {
+/**
+ * Finds the stacks in all folders of the workspace, with a sentence for whatever it leaves out. With `isOneSwarm`, it
+ * leaves out those that may not run with the first one.
+ */
+export async function workspaceStacks(documents: StackDocuments, signal: AbortSignal, isOneSwarm = false) {
   const uris = vscode.workspace.workspaceFolders?.map(({ uri }) => uri) ?? [];
   const [near] = uris;
   if (!near) return { chosen: [], leftOut: [] };
 
   const { stacks, folders } = await openInWorkspace(near, { folders: uris.map(pathOfUri) }, signal);
-  const { chosen, leftOut } = chooseAmong(documents, stacks, near);
+  const [first] = stacks;
+  const apart = stacks.filter(
+    (stack) => isOneSwarm && first && (stack.swarm !== first.swarm || isUnsure(stack) !== isUnsure(first)),
+  );
+  const { chosen, leftOut } = chooseAmong(
+    documents,
+    stacks.filter((stack) => !apart.includes(stack)),
+    near,
+  );
+  if (apart.length > 0) {
+    const files = apart.map(({ files }) => vscode.workspace.asRelativePath(fileBeside(near, files.at(-1) ?? files[0])));
+    leftOut.push(t('Left out {0}: {1}.', shortList(files), t('nothing shows that it runs with the other stacks')));
+  }
+
   const skipped = folders.flatMap((project) => leftOutLines(project, project.folder));
   return { chosen, leftOut: [...skipped.map((line) => formatMessage(line, t)), ...leftOut] };
 }

@@ -56,7 +56,7 @@ export async function openInWorkspace(
 
 /** Reads the project file in or above a file's folder. Throws if it has a mistake. */
 export const projectAbove = (file: vscode.Uri): Promise<Project | undefined> =>
-  projectOfFile(pathOfUri(file), projectDiskOf(file));
+  projectOfFile(pathOfUri(file), projectDiskOf(file), true);
 
 /** Reads the project files of the workspace, except those with mistakes. */
 export async function workspaceProjects(): Promise<{ readonly uri: vscode.Uri; readonly project: Project }[]> {

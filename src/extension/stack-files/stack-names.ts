@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { guessStackName } from '../../stack/language';
+import { nameFromPath } from '../../stack/project/names';
 import type { StackSource } from '../stacks/files';
 import { originOf } from '../stacks/files';
 import type { SwarmIdentity } from './variables';
@@ -42,9 +42,9 @@ export class StackNames implements vscode.Disposable {
     return this.#all().findLast(([uri]) => uri === file.toString())?.[1];
   }
 
-  /** Returns a file's most likely stack name. */
-  of(file: vscode.Uri): string {
-    return this.known(file) ?? this.suggested(file) ?? guessStackName(file.path);
+  /** Returns a file's most likely stack name. `guess` is that of the search. */
+  of(file: vscode.Uri, guess = nameFromPath(file.path)): string {
+    return this.known(file) ?? this.suggested(file) ?? guess;
   }
 
   /** Returns the file that a stack of the current swarm was last deployed from. Of several, it is the last override. */

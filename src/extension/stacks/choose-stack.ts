@@ -44,8 +44,9 @@ export async function chooseStack(
   let stack = call.stack;
   if (declared.length > 0) stack ??= await chooseDeclared(declared, file, call);
 
-  const deployed = declared.length > 0 ? undefined : await deployedStackOf(file);
-  const suggested = documents.names.known(file) ?? deployed?.name ?? documents.names.of(file);
+  const searched = declared.length > 0 ? undefined : await searchedStackOf(file);
+  const deployed = searched?.isNameGuessed ? undefined : searched;
+  const suggested = documents.names.known(file) ?? deployed?.name ?? documents.names.of(file, searched?.name);
   if (declared.length === 0) stack ??= asksName ? await nameStack(documents, file, suggested) : suggested;
   if (stack === undefined) return undefined;
 
@@ -62,10 +63,10 @@ export async function chooseStack(
   return { ...origin, stack, files };
 }
 
-/** Returns a file's stack if the repository says what it is called, as a deploy command does. */
-async function deployedStackOf(file: vscode.Uri): Promise<OpenedStack | undefined> {
-  const opened = await openInWorkspace(file, { files: [pathOfUri(file)] }).catch(() => undefined);
-  return opened?.stacks.find(({ isNameGuessed }) => !isNameGuessed);
+/** Returns a file's stack as the search finds it. One that a deploy command names comes first. */
+async function searchedStackOf(file: vscode.Uri): Promise<OpenedStack | undefined> {
+  const { stacks = [] } = (await openInWorkspace(file, { files: [pathOfUri(file)] }).catch(() => undefined)) ?? {};
+  return stacks.find(({ isNameGuessed }) => !isNameGuessed) ?? stacks[0];
 }
 
 async function chooseDeclared(names: string[], file: vscode.Uri, call: StackCall): Promise<string | undefined> {

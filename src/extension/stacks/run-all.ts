@@ -26,7 +26,6 @@ import { throwUnlessComplete } from '../commands/change-texts';
 import { undoWrite } from '../commands/confirm-write';
 import { asRehearsed, assumeFolders, assumeServices } from '../preview/model/assumed-swarm';
 import type { Rehearsal } from '../preview/model/rehearse';
-import { rivalNote } from '../preview/model/rival-note';
 import type { StackDocuments } from '../stack-files/documents';
 import { simulationIdentity } from '../stack-files/variables';
 import { converge, showProgress } from '../ui/convergence';
@@ -61,7 +60,7 @@ export async function runAll(app: App, documents: StackDocuments, call: StackCal
   // Bind the client now, because the editor may connect to a real swarm while the form is open.
   const client = app.session.clientForCommand();
   const found = await notifyProgress({ title: t('Looking for stacks'), cancellable: true }, async (_, signal) => {
-    const { chosen, leftOut } = await workspaceStacks(documents, signal);
+    const { chosen, leftOut } = await workspaceStacks(documents, signal, true);
     const read = await readStacks(documents, chosen);
     return signal.aborted ? undefined : { chosen, leftOut, ...read };
   });
@@ -136,7 +135,7 @@ async function readStacks(documents: StackDocuments, chosen: readonly ChosenStac
       (error) => fail(complete.stack, error),
     );
   }
-  return { stacks, unread, rivalries: completed.rivalries, disk: trial.disk };
+  return { stacks, unread, disk: trial.disk };
 }
 
 const additionsFor = (client: EngineClient, stacks: readonly ReadStack[]) =>
@@ -162,7 +161,7 @@ async function deployAll(
   app: App,
   { names }: StackDocuments,
   plain: EngineClient,
-  { stacks, unread, rivalries, disk }: ReadStacks,
+  { stacks, unread, disk }: ReadStacks,
   rehearsal: Rehearsal,
   call: StackCall,
 ): Promise<RunAllResult> {
@@ -231,7 +230,6 @@ async function deployAll(
   const standing = [...services.map(({ Name }) => Name), ...standIns.keys()];
   const notes =
     standing.length > 0 ? [t('As in a plan, these services are only assumed to run: {0}.', shortList(standing))] : [];
-  notes.push(...rivalries.slice(0, 2).map(rivalNote));
   if (deployed.length === total) {
     const text = [t('All stacks are deployed, and their services are ready.'), ...notes].join(' ');
     showProgress(app, ids, title, { undo: { text, run: undo } });

@@ -1,14 +1,16 @@
 import { messageOf } from '../../api/errors';
 import { breakLongLines } from '../../formats/long-lines';
 import { english } from '../../formats/message';
-import { escapeCiCommands } from '../../formats/one-line';
+import { escapeCiCommands, oneLineIn } from '../../formats/one-line';
 import { isBlocking } from '../../problems/gate';
 import { distinctFindings } from '../../rules/check/check';
 import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedProject, OpenRequest } from '../../stack/project/open';
-import { openProject } from '../../stack/project/open';
+import { isUnsure, openProject } from '../../stack/project/open';
 import { analyse } from '../../trials/analysis/analyse';
+import type { AnalysedStack } from '../../trials/analysis/analysis';
 import { findFixable, fixFiles } from '../../trials/repair/fix-files';
+import { adviseCorrection } from '../../trials/report/correction';
 import { fileEntryOf } from '../../trials/report/of-files';
 import { annotateReport } from '../annotations';
 import { engineOf, engineVersionOf, refuseSecondBase } from '../arguments';
@@ -22,7 +24,7 @@ import { readCommandLine } from '../options/read';
 import { OutsideFiles } from '../outside-files';
 import { paletteOf } from '../palette';
 import { skipOtherFiles } from '../patterns';
-import { foundText, noStackText, projectDisk } from '../project';
+import { foundText, noStackText, projectDisk, shownPath } from '../project';
 import { variablesOf } from '../stack-files';
 import { isUsageError, printError, UsageError } from '../usage';
 import { checkFormats, countFixes } from './formats';
@@ -73,7 +75,7 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
   for (const line of new Set([...notices.map(english), ...unread.map(({ error }) => error)])) printError(line);
 
   // An unreadable file gives the status 2, but doesn't hide the findings in the others.
-  const hasFailed = errors.length + unread.length > 0 || !isWritten;
+  const hasFailed = errors.length > 0 || unread.some((one) => !isUnsure(one.opened)) || !isWritten;
   if (values.diff) {
     const { formatDiff } = await import('./fix');
     for (const file of fixed) process.stdout.write(formatDiff(file, values['show-values'] ?? false));
@@ -102,19 +104,34 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
   // In a pipe, each entry keeps its one line.
   process.stdout.write(isTTY && values.format === 'text' ? breakLongLines(printed) : printed);
   // Scripts may read the last line in a pipe.
-  if (values.format === 'text')
-    (isTTY ? process.stdout : process.stderr).write(countFixes(await findFixable(analysis, files)));
+  if (values.format === 'text') {
+    const closing = countFixes(await findFixable(analysis, files)) + correctionText(stacks, change !== undefined);
+    (isTTY ? process.stdout : process.stderr).write(closing);
+  }
   if (hasFailed) return 2;
 
   const gate = readGate(values);
   return Number(stacks.some(({ problems }) => problems.some((problem) => isBlocking(problem, gate))));
 }
 
+/** A comparison is only about the stacks with a new problem. */
+function correctionText(stacks: readonly AnalysedStack[], isComparison: boolean): string {
+  const guessed = stacks.map((stack) => ({
+    ...stack,
+    hasProblem: stack.problems.some(({ level }) => level !== undefined),
+  }));
+  const relevant = guessed.filter(({ hasProblem, isUnsure }) => !isComparison || (hasProblem && isUnsure));
+
+  return adviseCorrection(relevant, shownPath)
+    .map((line) => `${escapeCiCommands(breakLongLines(oneLineIn(line)))}\n`)
+    .join('');
+}
+
 /** Opens what it can. A folder without a stack, or a project file with a mistake, gives an error. */
 async function openEach(request: OpenRequest, { base }: Values) {
   const errors = new Set<string>();
   const onError = (error: unknown) => void errors.add(messageOf(error));
-  const opened = await openProject({ ...request, includesVariants: true, onError }, projectDisk);
+  const opened = await openProject({ ...request, includesNamesakes: true, onError }, projectDisk);
   requireNamedStack(opened, request.name);
 
   // A change may remove the last stack.
@@ -129,9 +146,10 @@ function searchSummary({ folders, stacks }: OpenedProject): string {
   const summaries = folders.map((project) => {
     if (noStackText(project, project.folder)) return '';
 
-    const own = stacks.filter((stack) => stack.project === project);
-    const main = own.filter(({ replaces }) => replaces === undefined);
-    return foundText(project, main) + (main.length < own.length ? 'Each variant is checked separately.\n' : '');
+    return foundText(
+      project,
+      stacks.filter((stack) => stack.project === project),
+    );
   });
   return summaries.join('');
 }

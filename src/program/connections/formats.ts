@@ -1,4 +1,4 @@
-import type { DeclaredConnection } from '../../trials/analysis/connections';
+import type { DeclaredConnection, StackConnections } from '../../trials/analysis/connections';
 import type { ConnectionMap } from '../../trials/connections/map/connection-map';
 import { connectionMap, statusOf } from '../../trials/connections/map/connection-map';
 import { connectionData } from '../../trials/connections/words';
@@ -22,30 +22,46 @@ const placeOf = ({ declaration }: DeclaredConnection): string | undefined =>
 
 /** Returns the JSON form. An arrow names its connections by their positions in `connections`. */
 export function connectionsData(found: FoundConnections): object {
-  const { source, connections, refused, failures, assumed, leftOut } = found;
+  const { source, assumed, leftOut, unsure } = found;
+  const { connections, refused, failures } = listResults(found);
   const { boxes, arrows } = mapOf(found);
-  const positions = new Map(connections.map((connection, index) => [connection, index]));
+  const positions = new Map(found.connections.map((connection, index) => [connection, index]));
 
   return {
     source,
-    connections: connections.map((connection) => ({
-      ...connectionData(connection),
-      declaration: undefined,
-      status: statusOf(connection),
-      place: placeOf(connection),
-    })),
+    connections,
     boxes,
     arrows: arrows.map((arrow) => ({ ...arrow, connections: arrow.connections.map((one) => positions.get(one)) })),
     refused,
-    failures: failures.map((failure) => ({ ...failureData(failure), place: failure.places?.[0] })),
+    failures,
     assumed,
     leftOut,
+    unsure: unsure && listResults(unsure.found),
   };
 }
 
+const listResults = ({ connections, refused, failures }: StackConnections) => ({
+  connections: connections.map((connection) => ({
+    ...connectionData(connection),
+    declaration: undefined,
+    status: statusOf(connection),
+    place: placeOf(connection),
+  })),
+  refused,
+  failures: failures.map((failure) => ({ ...failureData(failure), place: failure.places?.[0] })),
+});
+
 export function connectionsText(found: FoundConnections, isVerbose: boolean): string {
-  const { basis, skipped } = found;
-  const report = reportOfConnections(found, { title: headlineOf(found), basis, skipped, isVerbose, shownPath });
+  const { basis, skipped, unsure, correction } = found;
+  const report = reportOfConnections(found, {
+    title: headlineOf(found),
+    basis,
+    skipped,
+    unsure,
+    correction,
+    isVerbose,
+    shownPath,
+  });
   return reportText(report, paletteOf());
 }
 

@@ -12,6 +12,7 @@ import { withdrawSilenced } from '../../trials/analysis/project-silences';
 import type { ReadLogs } from '../../trials/connections/logs/read';
 import { logReader } from '../../trials/connections/logs/read';
 import { connectionsIn, readForReport } from '../../trials/doctor/examine';
+import type { ConnectionsReportOptions } from '../../trials/report/of-connections';
 import type { SkippedFiles } from '../../trials/report/of-folder';
 import type { Basis } from '../../trials/report/report';
 import { engineOf } from '../arguments';
@@ -28,7 +29,10 @@ import { isSeveral, tryOpened } from '../try-stack';
 
 export type Values = OptionValues<'connections'>;
 
-export interface FoundConnections extends StackConnections, Pick<Outcome, 'tried'> {
+export interface FoundConnections
+  extends StackConnections,
+    Pick<Outcome, 'tried'>,
+    Pick<ConnectionsReportOptions, 'unsure' | 'correction'> {
   readonly source: 'files' | 'swarm';
   /** The stacks that the user asked for. Undefined for a whole swarm. */
   readonly stacks: readonly string[] | undefined;
@@ -47,7 +51,16 @@ export async function connectionsOfFiles(values: Values, positionals: readonly s
   const opened = await openForTrial(values, positionals);
   // Without a swarm, examples fill all gaps, as they do in the editor's preview.
   const depth = { listsConnections: true, assumesAll: values.assume || !namesSwarm(values) };
-  const { connections: found = joinConnections([]), unread, basis, tried } = await tryOpened(opened, values, depth);
+  const result = await tryOpened(opened, values, depth);
+  const {
+    connections: found = joinConnections([]),
+    unsureConnections,
+    unsure,
+    unread,
+    basis,
+    tried,
+    correction,
+  } = result;
 
   const folders = isSeveral(opened, values) ? opened.folders : [];
   const starts = basis.stacks.map(({ stack, files: [file = ''] }) => [stack, { file, line: 1 }] as const);
@@ -61,6 +74,8 @@ export async function connectionsOfFiles(values: Values, positionals: readonly s
     skipped: skippedFiles(folders),
     basis,
     tried,
+    unsure: unsureConnections && unsure.length > 0 ? { found: unsureConnections, count: unsure.length } : undefined,
+    correction,
   };
 }
 

@@ -19,7 +19,6 @@ it.each(examples)('%s passes, and its report names no unrelated stack', async (f
   const mayBeTied = fs.readFileSync(file, 'utf8').includes('external') || file.includes('repository');
 
   expect(status, out + err).toBe(0);
-  expect(out).not.toContain('never run together');
   // That one example joins the network of another.
   if (!mayBeTied) expect(out).not.toMatch(/docker stack deploy -c (?!\S*neighbour-stack)/);
 });

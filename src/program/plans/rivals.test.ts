@@ -32,7 +32,7 @@ const deployBoth = () =>
   write('go.sh', 'docker stack deploy -c one-stack.yml one\ndocker stack deploy -c two-stack.yml two\n');
 
 it('doubts a clash of ports until the repository deploys both stacks', async () => {
-  expect(await run(plan)).toEqual({ status: 0, out: expect.stringContaining('never run together') });
+  expect(await run(plan)).toEqual({ status: 0, out: expect.stringContaining('doesn’t know whether you deploy both') });
   expect((await run(plan, '--strict')).status).toBe(1);
 
   deployBoth();

@@ -11,12 +11,12 @@ import { StackView } from '../../stack/checks/stack-view';
 import type { DotEnv } from '../../stack/compose/dotenv';
 import type { LoadedStack } from '../../stack/compose/load';
 import { shareFixes } from '../../stack/fixes/anchors';
+import { hasOneNode } from '../../stack/project/one-node';
 import { combinedConfig } from '../../stack/project/together';
 import { traefikSetupOf } from '../../stack/proxies/traefik-setup';
 import type { Cause } from '../cause';
 import { codeIn } from '../cause';
 import { causeOf } from '../codes';
-import { seemsOneNode } from '../data/one-node';
 import type { FileFacts, FileRule } from '../in-files';
 import { causes } from '../list';
 import { isReadable } from '../syntax/refusals';
@@ -35,8 +35,6 @@ export interface StackToCheck {
   readonly isBaseAssumed?: boolean;
   /** True for a stack that isn't checked itself, and only tells the others what runs beside them. */
   readonly isNeighbour?: boolean;
-  /** The names of the stacks that are assumed never to run together with this one. */
-  readonly rivals?: readonly string[];
 }
 
 export interface CheckOptions {
@@ -52,6 +50,8 @@ export interface CheckOptions {
   readonly showsNote?: (code: string) => boolean;
   /** True if all the stacks will be deployed, so that one may create an external object of another. */
   readonly isProject?: boolean;
+  /** True if the project has a single node. Without a project, the stacks themselves decide. */
+  readonly isOneNode?: boolean | undefined;
   /** The absolute paths of the missing files that `.gitignore` covers. */
   readonly gitIgnored?: ReadonlySet<string>;
 }
@@ -89,6 +89,7 @@ export function* checkEachStack(
     ignore = [],
     showsNote,
     isProject,
+    isOneNode: ofProject,
     gitIgnored,
   }: CheckOptions = {},
 ): Generator<void, StackFindings[]> {
@@ -104,21 +105,21 @@ export function* checkEachStack(
   const named = stacks.map(({ stack, name = '' }) => ({ stack: name, loaded: stack }));
   const project = isProject && stacks.length > 1 ? combinedConfig(named) : undefined;
   yield;
-  const isOneNode = seemsOneNode(
+  const isOneNode = hasOneNode(
     views.map(({ config }) => config),
     cluster,
+    ofProject,
   );
   const ignored = new Set(ignore.flatMap(silencedCodes));
   const results: StackFindings[] = [];
   for (const [index, view] of views.entries()) {
-    const { shownName = view.name ?? '', dotEnv, isBaseAssumed = false, isNeighbour, rivals = [] } = stacks[index]!;
+    const { shownName = view.name ?? '', dotEnv, isBaseAssumed = false, isNeighbour } = stacks[index]!;
     if (view.loaded.sources.length === 0 || isNeighbour) continue;
 
     const facts: FileFacts = {
       view,
       names: new StackNames(view),
       neighbours,
-      rivals,
       traefiks: isReadable(view) ? traefiksOf(view, neighbours).map((one) => traefikSetupOf(one, contents)) : [],
       project,
       contents,

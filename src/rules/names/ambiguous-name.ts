@@ -107,7 +107,7 @@ function sharedInStack(view: StackView, name: string, network: string, alias: st
 }
 
 function sharedWithNeighbours(
-  { view, neighbours, rivals }: FileFacts,
+  { view, neighbours }: FileFacts,
   name: string,
   network: string,
   aliases: readonly string[],
@@ -119,7 +119,7 @@ function sharedWithNeighbours(
   // Each stack may be deployed with another value.
   if (hasUnknownPart(real)) return [];
 
-  const others = neighbours.on(real, view).filter(({ from }) => !rivals.includes(from));
+  const others = neighbours.on(real, view);
   return [name, ...aliases].flatMap((dnsName) => {
     const host = dnsName.toLowerCase();
     const other = others.find(({ names }) => names.includes(host));

@@ -1,6 +1,8 @@
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { say } from '../../stack/checks/diagnostic';
 import { ownServices } from '../../stack/checks/discovery/neighbours';
+import { portsClash, toComposePort } from '../../stack/compose/port-clash';
+import type { ComposePort } from '../../stack/compose/types';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
@@ -21,18 +23,22 @@ export const portConflict: Cause = {
   },
 };
 
-/** Reports ports that are published twice for one protocol. Only host-mode ports may share a number (ALLOC-53). */
 function checkPortConflicts({ view, cluster }: FileFacts, report: Report): void {
-  const taken = new Map<string, PublishedPort[]>();
+  const taken = new Map<number, PublishedPort[]>();
   for (const port of publishedPorts(view)) {
-    const key = `${port.number}/${port.protocol}`;
-    const others = taken.get(key) ?? [];
-    const other = others.find((earlier) => !(earlier.isHost && port.isHost) || isSame(earlier, port));
+    const others = taken.get(port.number) ?? [];
+    const other = others.find((earlier) => portsClash(asWritten(earlier), asWritten(port), isSame(earlier, port)));
     if (other) reportTwice(port, other, report);
     else reportRunning(port, report, cluster);
-    taken.set(key, [...others, port]);
+    taken.set(port.number, [...others, port]);
   }
 }
+
+const asWritten = ({ number, protocol, isHost }: PublishedPort): ComposePort => ({
+  published: number,
+  protocol,
+  mode: isHost ? 'host' : 'ingress',
+});
 
 const isSame = (port: PublishedPort, other: PublishedPort) => port.service === other.service;
 
@@ -50,11 +56,7 @@ function reportRunning(port: PublishedPort, report: Report, cluster: ClusterView
   const user = cluster?.services?.find((service) => {
     if (own.has(service)) return false;
     const ports = [...(service.Spec.EndpointSpec?.Ports ?? []), ...(service.Endpoint?.Ports ?? [])];
-    return ports.some((config) => {
-      const isIngress = config.PublishMode !== 'host';
-      const same = config.PublishedPort === port.number && (config.Protocol ?? 'tcp') === port.protocol;
-      return same && (isIngress || !port.isHost);
-    });
+    return ports.some((held) => portsClash(toComposePort(held), asWritten(port)));
   });
   if (!user) return;
   const message = say(

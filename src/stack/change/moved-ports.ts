@@ -1,7 +1,7 @@
 // A published port that moves between services. That is risky, because Docker deploys services in random order.
-import type { PortConfig } from '../../api';
 import type { ClusterView } from '../checks/cluster/cluster-view';
 import type { LoadedStack } from '../compose/load';
+import { portsClash, toComposePort } from '../compose/port-clash';
 import { scopedName } from '../convert/namespace';
 
 export interface MovedPort {
@@ -23,18 +23,11 @@ export function movedPorts({ stack, loaded: { config }, cluster }: Deployment): 
     ports.map((port) => ({ key, ...port })),
   );
   return Object.keys(config.services).flatMap((from) =>
-    (present.get(scopedName(stack, from)) ?? []).flatMap(
-      ({ PublishedPort: port, Protocol, PublishMode }: PortConfig) => {
-        // ALLOC-53: only ports in host mode may share a number.
-        const users = wanted.filter(
-          ({ published, protocol, mode }) =>
-            published === port &&
-            (protocol || 'tcp') === (Protocol || 'tcp') &&
-            (mode !== 'host' || PublishMode !== 'host'),
-        );
-        return port && !users.some(({ key }) => key === from) ? users.map(({ key }) => ({ port, from, to: key })) : [];
-      },
-    ),
+    (present.get(scopedName(stack, from)) ?? []).map(toComposePort).flatMap((held) => {
+      const users = wanted.filter((port) => portsClash(port, held));
+      const isKept = users.some(({ key }) => key === from);
+      return isKept ? [] : users.map(({ key, published = 0 }) => ({ port: published, from, to: key }));
+    }),
   );
 }
 

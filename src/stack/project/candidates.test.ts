@@ -18,7 +18,11 @@ const override = services('web: {deploy: {replicas: 3}}');
 const deploys = (...commands: string[]) => commands.map((words) => `docker stack deploy ${words}\n`).join('');
 const short = (path: string) => relativePath('/repo', path);
 
-const stacksIn = async (files: Files) => (await projectOfFolder('/repo', memoryDisk(files))).stacks;
+/** Returns the stacks of the main swarm. */
+async function stacksIn(files: Files) {
+  const { stacks } = await projectOfFolder('/repo', memoryDisk(files));
+  return stacks.filter(({ swarm, evidence }) => swarm === undefined && evidence.level !== 'guessed');
+}
 const filesIn = async (files: Files) => (await stacksIn(files)).map((found) => found.files.map(short).join('+')).sort();
 
 describe('a file that calls a service of the stack beside it', () => {
@@ -133,10 +137,10 @@ describe('the search', () => {
     expect(found.map(({ name }) => name).sort()).toEqual(names);
   });
 
-  it('gives a name that two different stacks are deployed under to the more credible one', async () => {
+  it('takes the more credible of two stacks that are deployed under one name', async () => {
     const commands = { 'go.sh': deploys('-c b.yml shop'), 'README.md': deploys('-c a.yml shop') };
     const found = await stacksIn({ 'a.yml': stackOf('db'), 'b.yml': stack, ...commands });
-    expect(found.map(({ name }) => name)).toEqual(['a', 'shop']);
+    expect(found).toMatchObject([{ name: 'shop', files: ['/repo/b.yml'] }]);
   });
 });
 

@@ -18,7 +18,6 @@ import { yamlEnding } from './search';
 import { hasServices, hasSwarmOnlySettings, isStackFile } from './stack-file';
 import { sharedObjects } from './together';
 import type { LeftOut, ProjectStack } from './types';
-import type { Unloaded } from './vicinity';
 
 /** Files that would make a stack. */
 export interface Candidate {
@@ -47,8 +46,9 @@ const declarationKey = /^(?:networks|volumes|secrets|configs)[ \t]*:/m;
 
 const leaveOtherOut = (path: string): LeftOut => ({ path, kind: 'other', reason: say('YAML that isn’t a stack file') });
 
-/** The YAML files of a search. Each is loaded only when a step needs it. */
-export interface YamlFiles extends Unloaded, FileUses {
+export interface YamlFiles extends FileUses {
+  /** The files that may be stacks or their parts. */
+  readonly byPath: ReadonlyMap<string, Candidate>;
   /** The files that only declare objects. */
   readonly declarations: ReadonlySet<string>;
   readonly skipped: readonly LeftOut[];
@@ -84,30 +84,21 @@ export async function readYamlFiles(
     }
   }
 
-  const loaded = new Map<string, Candidate>();
-  function load(path: string): Candidate {
-    const text = texts.get(path) ?? damaged;
-    const candidate = loaded.get(path) ?? {
-      ...single(path, text, disk),
-      ...(text === damaged && { isForSwarm: true }),
-    };
-    loaded.set(path, candidate);
-    return candidate;
-  }
-  return { texts, declarations, skipped, load, ...(await findUses([...texts.keys()])) };
+  const byPath = new Map<string, Candidate>();
+  for (const [path, text] of texts)
+    byPath.set(path, { ...single(path, text, disk), ...(text === damaged && { isForSwarm: true }) });
+  return { byPath, declarations, skipped, ...(await findUses([...texts.keys()])) };
 }
 
 /** Stands for the text of a damaged stack file. It stays a stack, so that the command reports its error and fails. */
 const damaged = '';
 
-/** Decides which of the files at `paths` are stacks. */
+/** Decides which of the files are stacks. */
 export async function findCandidates(
   folder: string,
-  paths: readonly string[],
   uses: YamlFiles,
 ): Promise<{ readonly candidates: Candidate[]; readonly unjudged: Candidate[]; readonly leftOut: LeftOut[] }> {
-  const { declarations, skipped } = uses;
-  const byPath = new Map(paths.map((path) => [path, uses.load(path)]));
+  const { byPath, declarations, skipped } = uses;
   const singles = new Map([...byPath].filter(([path]) => !declarations.has(path)));
   const ofServices = uses.deployments.filter(({ files }) => files.some((file) => singles.has(file)));
   const commanded = commandedCandidates(byPath, ofServices);
@@ -115,7 +106,7 @@ export async function findCandidates(
   const leftOut = skipped.filter(({ path }) => !isCovered([path], commanded));
 
   const all = [...commanded, ...(await pairOverrides(singles)).filter(({ files }) => !isCovered(files, commanded))];
-  const order = new Map(paths.map((path, at) => [path, at]));
+  const order = new Map([...byPath.keys()].map((path, at) => [path, at]));
   all.sort((a, b) => (order.get(a.path) ?? 0) - (order.get(b.path) ?? 0));
 
   const isHidden = ({ path }: Candidate) => hiddenFolder.test(relativePath(folder, path));
@@ -195,7 +186,9 @@ function isComposeBeside(candidate: Candidate, deployed: readonly Candidate[]): 
 function objectsOf(candidate: Candidate, role: 'needs' | 'creates'): string[] {
   const { loaded } = candidate;
   const hasBridge = Object.values(loaded.config.networks).some(({ driver }) => driver === 'bridge');
-  return hasBridge && role === 'creates' ? [] : sharedObjects({ stack: nameFromPath(candidate), loaded }, role);
+  return hasBridge && role === 'creates'
+    ? []
+    : sharedObjects({ stack: nameFromPath(candidate.files[0], loaded), loaded }, role);
 }
 
 const imageKey = /\bimage["']?[ \t]*:/;

@@ -49,7 +49,7 @@ it.each<[string, Files, string[]]>([
       'a/prod.yml': override,
       'go.sh': deploys('-c a/stack.yml -c a/big.yml shop'),
     },
-    ['shop=a/stack.yml+a/big.yml', 'variant a/prod.yml'],
+    ['shop=a/stack.yml+a/big.yml', 'shop=a/stack.yml+a/prod.yml'],
   ],
   [
     'a path starts at the last cd, or is that of a server',

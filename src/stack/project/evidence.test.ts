@@ -122,12 +122,12 @@ it.each<[string, Files, string]>([
   [
     'the version for a swarm wins',
     { 'compose.yml': file(placed), 'compose-swarm.yml': file() },
-    'repo=compose-swarm.yml',
+    'repo=compose-swarm.yml repo=compose.yml@unknown',
   ],
   [
     'production wins among the files that a variable fits',
     { 'c.prod.yml': file(), 'c.qa.yml': file(), ...script('GO c.$1.yml a') },
-    'a=c.prod.yml',
+    'a=c.prod.yml a=c.qa.yml@qa',
   ],
   [
     'production wins over a manual’s command for staging',
@@ -136,7 +136,7 @@ it.each<[string, Files, string]>([
       'c.staging.yml': file(placed),
       'README.md': 'docker stack deploy -c c.staging.yml a',
     },
-    'c-prod=c.prod.yml',
+    'c-prod=c.prod.yml a=c.staging.yml@staging',
   ],
   ['one file may be two stacks', { 'c.yml': file(), ...script('GO c.yml a; GO c.yml b') }, 'a=c.yml b=c.yml'],
   ['a template has the name of its result', { 'blog-stack.yml.j2': file(placed) }, 'blog=blog-stack.yml.j2'],
@@ -153,7 +153,7 @@ it.each<[string, Files, string]>([
   [
     'a variable may choose the override',
     { 'c.yml': file(), 'c.prod.yml': override, 'c.qa.yml': override, ...script('GO c.yml -c c.$1.yml a') },
-    'a=c.yml+c.prod.yml',
+    'a=c.yml+c.prod.yml a=c.yml+c.qa.yml@qa',
   ],
   [
     'a command may add a file without services',
@@ -168,7 +168,7 @@ it.each<[string, Files, string]>([
   [
     'stages with one router are for two swarms',
     { 'a.yml': routed('x'), 'a-qa.yml': routed('y'), ...script('GO a.yml a; GO a-qa.yml b') },
-    'a=a.yml',
+    'a=a.yml b=a-qa.yml@qa',
   ],
   [
     'a joined network gives a name',
@@ -189,7 +189,8 @@ it.each<[string, Files, string]>([
 ])('%s', async (_, files, expected) => {
   const { stacks } = await open(files);
   const shown = stacks.map(
-    ({ name, files }) => `${name}=${files.map((path) => relativePath('/repo', path)).join('+')}`,
+    ({ name, files, swarm }) =>
+      `${name}=${files.map((path) => relativePath('/repo', path)).join('+')}${swarm ? `@${swarm}` : ''}`,
   );
   expect(shown.join(' ')).toBe(expected);
 });

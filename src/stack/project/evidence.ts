@@ -24,6 +24,8 @@ const hasServiceKey = ({ loaded }: Candidate, keys: readonly string[]): boolean 
     .flatMap(({ raw }) => (isMap(raw.services) ? Object.values(raw.services) : []))
     .some((service) => isMap(service) && keys.some((key) => key in service));
 
+export const hasComposeKey = (candidate: Candidate): boolean => hasServiceKey(candidate, composeKeys);
+
 function isAcceptedByCompose({ kind, schema, path }: LoadProblem): boolean {
   if (!schema) return kind === 'forbidden' || kind === 'version';
   return schema.kind === 'unknown' ? isComposeOnlyEntry(schema.path, schema.entry ?? '') : isComposeOnlyForm(path);
@@ -42,13 +44,12 @@ function looksLikeCompose(candidate: Candidate, { ofCompose }: FileUses): boolea
   if (ofCompose.has(path)) return needsCompose(candidate) || !isPlainStack(candidate);
   if (isPlainStack(candidate)) return false;
 
-  const hasComposeKey = hasServiceKey(candidate, composeKeys);
   const hasDeploy = hasServiceKey(candidate, ['deploy']);
-  if (needsCompose(candidate)) return hasComposeKey || !(isForSwarm || (matched && hasDeploy));
+  if (needsCompose(candidate)) return hasComposeKey(candidate) || !(isForSwarm || (matched && hasDeploy));
   if (isForSwarm || hasDeploy) return false;
 
   const isForProduction = wordsOf(baseName(path)).some((word) => productionWord.test(word));
-  return matched ? hasServiceKey(candidate, ['build']) && !isForProduction : hasComposeKey;
+  return matched ? hasServiceKey(candidate, ['build']) && !isForProduction : hasComposeKey(candidate);
 }
 
 const showsSwarm = (candidate: Candidate): boolean => candidate.isForSwarm || hasServiceKey(candidate, ['deploy']);
@@ -62,8 +63,7 @@ function isAmongComposeFiles(candidate: Candidate, all: readonly Candidate[]): b
   );
   for (const folder of foldersUpFrom(folderOf(candidate.path))) {
     const nearest = others.filter(({ path }) => isInFolder(folder, path));
-    if (nearest.length > 0)
-      return !nearest.some(showsSwarm) && nearest.every((other) => hasServiceKey(other, composeKeys));
+    if (nearest.length > 0) return !nearest.some(showsSwarm) && nearest.every(hasComposeKey);
   }
   return false;
 }
@@ -123,15 +123,14 @@ export function findUnjudged(
   return unjudged;
 }
 
-function weighEvidence(candidate: Candidate): StackEvidence {
-  const { deployed, matched, isForSwarm, loaded } = candidate;
+function weighEvidence(candidate: Candidate, isUnsure: boolean): StackEvidence {
+  const { deployed, matched, loaded } = candidate;
   const command = deployed ?? matched;
   const isVerbatim = (deployed?.isVerbatim ?? false) && !isNamedTemplate(candidate);
   const isTemplate = isNamedTemplate(candidate) || (!isVerbatim && findTemplates(loaded).length > 0);
-  const isRead = deployed ? !deployed.isRepeat : isForSwarm || !hasServiceKey(candidate, composeKeys);
 
   return {
-    level: isRead ? 'read' : 'guessed',
+    level: isUnsure ? 'guessed' : 'read',
     source: command ? 'command' : 'contents',
     file: command?.script,
     isVerbatim,
@@ -139,10 +138,10 @@ function weighEvidence(candidate: Candidate): StackEvidence {
   };
 }
 
-export const toProjectStack = (candidate: Candidate, name: string): ProjectStack => ({
+export const toProjectStack = (candidate: Candidate, name: string, isUnsure: boolean): ProjectStack => ({
   name,
   isNameGuessed: name !== (candidate.deployed ?? candidate.matched)?.name,
-  evidence: weighEvidence(candidate),
+  evidence: weighEvidence(candidate, isUnsure),
   prunes: (candidate.deployed ?? candidate.matched)?.prunes,
   files: candidate.files,
   variables: [],

@@ -15,7 +15,7 @@ export function onlyRunsOnce({ loaded }: Candidate): boolean {
 
 /**
  * Returns the files of jobs in or below the folder of a stack with servers. Their owner runs them at a chosen moment,
- * so they aren't deployed with the stacks. A deploy command, or a name such as `backup/stack.yml`, makes a stack.
+ * so they are unsure. A deploy command, or a name such as `backup/stack.yml`, makes a stack.
  */
 export function helperJobs(candidates: readonly Candidate[]): Candidate[] {
   const homes = candidates

@@ -1,7 +1,8 @@
 // Reads a stack's name, and what it is about, from its path.
 import { groupBy } from '../../formats/collections';
+import type { LoadedStack } from '../compose/load';
 import { folderOf } from '../compose/paths';
-import { guessStackName, statedStackName } from '../language/stack-name';
+import { guessStackName } from '../language/stack-name';
 import type { Candidate } from './candidates';
 import { baseName, pathParts } from './disk';
 import { findImpliedNames } from './implied-names';
@@ -10,9 +11,12 @@ import { templateEnding, yamlEnding } from './search';
 /** Words that say what kind of file or folder this is, and nothing about the stack. */
 const usualWord = /^(?:docker|compose|stacks?|swarm|deploy|deployments?|base|ops|envs?|environments?)$/;
 export const productionWord = /^(?:prod|production|live)$/;
+/** Words for a version that rarely runs on any swarm. */
+export const draftWord =
+  /^(?:override|dev|develop|development|local|debug|examples?|sample|template|old|bak|copy|archived?)$/;
+const stageWord = /^(?:stage|staging|test|testing|qa|uat|new|v\d+)$/;
 /** Words that tell the variants of one stack apart. */
-export const variantWord =
-  /^(?:prod|production|live|override|dev|develop|development|stage|staging|test|testing|qa|uat|local|debug|examples?|sample|template|old|new|bak|copy|archived?|v\d+)$/;
+export const variantWord = new RegExp([productionWord, stageWord, draftWord].map(({ source }) => source).join('|'));
 
 /** Returns `stack.yml` for `stack.yml.j2`. */
 const renderedName = (file: string): string => file.replace(templateEnding, '.yml');
@@ -33,6 +37,12 @@ export function isForTests(name: string): boolean {
   );
 }
 
+/** Returns the words such as `staging` that tell the path of one version from that of another. */
+export function findVariantWords(path: string, other: string): string[] {
+  const shared = new Set(wordsOf(other));
+  return wordsOf(path).filter((word) => variantWord.test(word) && !shared.has(word));
+}
+
 const ownWords = (name: string): string[] =>
   wordsOf(name).filter((word) => !usualWord.test(word) && !variantWord.test(word));
 
@@ -49,75 +59,42 @@ const tellingParts = (file: string): string[] =>
 /** Returns `shop` for `shop-dev.yml` and for `shop/deploy/prod/stack.yml`. */
 export const subjectOf = (file: string): string => tellingParts(file)[0] ?? '';
 
-const asStackName = (text: string, { loaded }: Candidate): string =>
-  guessStackName(`${text}/stack.yml`, Object.keys(loaded.config.services));
+const servicesOf = (loaded: LoadedStack | undefined): string[] => Object.keys(loaded?.config.services ?? {});
 
-export function nameFromPath(candidate: Candidate): string {
-  const [file] = candidate.files;
+/** The name leaves room for those of the stack's services. */
+export function nameFromPath(file: string, loaded?: LoadedStack): string {
   const isUsual = startsAsUsual(file) && ownWords(baseName(file)).length === 0;
-  if (isUsual) return asStackName(pathParts(file).at(-2) ?? '', candidate);
-
-  return guessStackName(renderedName(file), Object.keys(candidate.loaded.config.services));
+  return guessStackName(isUsual ? `${pathParts(file).at(-2) ?? ''}/stack.yml` : renderedName(file), servicesOf(loaded));
 }
 
-const maxServiceName = 63;
+/**
+ * Names each stack after its deploy command, or else by what its files state, or else after its path. Two stacks may
+ * get one name, and then never share a swarm.
+ */
+export function nameStacks(
+  candidates: readonly Candidate[],
+  stated: ReadonlyMap<Candidate, string> = new Map(),
+): Map<Candidate, string> {
+  const givenName = ({ deployed, matched }: Candidate) => (deployed ?? matched)?.name;
+  const names = new Map(candidates.map((one) => [one, givenName(one) ?? nameFromPath(one.files[0], one.loaded)]));
+  const guessed = candidates.filter((one) => givenName(one) === undefined);
 
-/** Appends a number, and shortens the name so that a guess never makes a service's full name too long. */
-function numbered(name: string, number: number, { loaded }: Candidate): string {
-  const longest = Math.max(0, ...Object.keys(loaded.config.services).map(({ length }) => length));
-  const room = maxServiceName - longest - `-${number}_`.length;
-  return `${name.slice(0, Math.max(1, room))}-${number}`;
-}
-
-/** Returns the names that the deploy commands give. Of two stacks with one name, the more credible keeps it. */
-function givenNames(candidates: readonly Candidate[]): Map<Candidate, string> {
-  const holders = new Map<string, Candidate>();
-  const commandOf = ({ deployed, matched }: Candidate) => deployed ?? matched;
-  for (const candidate of candidates.toSorted((a, b) => (commandOf(a)?.rank ?? 0) - (commandOf(b)?.rank ?? 0))) {
-    const name = commandOf(candidate)?.name;
-    if (name !== undefined && !holders.has(name)) holders.set(name, candidate);
+  // The folder of `shop/deploy/stack.yml` and `blog/deploy/stack.yml` evidently says nothing about the stack.
+  const byName = groupBy(candidates, (one) => names.get(one)?.toLowerCase());
+  for (const one of guessed) {
+    const same = byName.get(names.get(one)?.toLowerCase()) ?? [];
+    if (same.some(({ path }) => folderOf(path) !== folderOf(one.path)))
+      names.set(one, guessStackName(`${subjectOf(one.files[0])}/stack.yml`, servicesOf(one.loaded)));
   }
-  return new Map([...holders].map(([name, candidate]) => [candidate, name]));
-}
 
-/** Gives each stack a name of its own. */
-export function nameStacks(candidates: readonly Candidate[]): Map<Candidate, string> {
-  const given = givenNames(candidates);
-  const names = new Map(candidates.map((candidate) => [candidate, given.get(candidate) ?? nameFromPath(candidate)]));
-  const clashes = () =>
-    [...groupBy(names, ([, name]) => name.toLowerCase()).values()].filter(({ length }) => length > 1);
-
-  // Stacks with the same name take more of their paths, and a number as the last resort.
-  for (const depth of [1, 2]) {
-    for (const same of clashes()) {
-      if (new Set(same.map(([{ path }]) => folderOf(path))).size === 1) continue;
-
-      for (const [candidate] of same.filter(([one]) => !given.has(one))) {
-        const parts = [...new Set(tellingParts(candidate.files[0]))].slice(0, depth);
-        names.set(candidate, asStackName(parts.reverse().join('-'), candidate));
-      }
-    }
-  }
   const taken = new Set(names.values());
-  const rename = (candidate: Candidate, name: string) => {
-    names.set(candidate, name);
-    taken.add(name);
-  };
-  const claimOf = (candidate: Candidate) => Number(given.has(candidate)) + Number(candidate.isForSwarm);
-  const lesser = clashes().flatMap((same) => same.sort(([a], [b]) => claimOf(b) - claimOf(a)).slice(1));
-  for (const [candidate, name] of lesser) {
-    let number = 2;
-    while (taken.has(numbered(name, number, candidate))) number++;
-    rename(candidate, numbered(name, number, candidate));
-  }
-
-  // A file that calls its own service `shop_api` works only as `shop`.
   const implied = findImpliedNames(names);
-  for (const candidate of candidates.filter((one) => !given.has(one))) {
-    const { sources, config } = candidate.loaded;
-    const texts = sources.map(({ document }) => document.text);
-    const stated = statedStackName(texts, config) ?? implied.get(candidate);
-    if (stated !== undefined && !taken.has(stated)) rename(candidate, stated);
+  for (const one of guessed) {
+    const name = stated.get(one) ?? implied.get(one);
+    if (name === undefined || taken.has(name)) continue;
+
+    names.set(one, name);
+    taken.add(name);
   }
   return names;
 }

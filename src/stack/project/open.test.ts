@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { OpenedStack, OpenRequest } from './open';
-import { isGuess, openProject } from './open';
+import { isUnsure, openProject } from './open';
 import { memoryDisk } from './testing/memory-disk';
 
 const stack = (name: string) =>
@@ -53,7 +53,7 @@ it('complete files with one name are apart, and other stacks are together', asyn
   const files = ['prod', 'staging', 'edge'].map((folder) => `/repo/${folder}/stack.yml`);
   const { stacks } = await openProject({ files, mergesFiles: true }, disk);
 
-  expect(stacks.map(({ replaces }) => replaces)).toEqual([undefined, files[0], undefined]);
+  expect(stacks.map(({ swarm }) => swarm)).toEqual([undefined, 'staging', undefined]);
 });
 
 it('a wrong project file stops only its own paths if the caller takes the errors', async () => {
@@ -90,7 +90,7 @@ it('a base is assumed only if no project file states it', async () => {
   expect(a?.project).toBe(b?.project);
 });
 
-it('variants and jobs are reported only for a whole folder', async () => {
+it('a name chooses the likeliest stack, and its other versions only on request', async () => {
   const files = {
     'shop/stack.prod.yml': stack('web'),
     'shop/stack.staging.yml': stack('web'),
@@ -100,15 +100,16 @@ it('variants and jobs are reported only for a whole folder', async () => {
   };
   const count = async (more: OpenRequest) => (await open({ folders: ['/repo'], ...more }, files))[0]?.length;
 
-  expect(await count({})).toBe(2);
-  expect(await count({ includesVariants: true })).toBe(4);
-  expect(await count({ includesVariants: true, name: 'db' })).toBe(1);
+  expect(await count({})).toBe(4);
+  expect((await open({ folders: ['/repo'], name: 'shop' }, files))[0]).toEqual(['shop shop/stack.prod.yml']);
+  expect(await count({ includesNamesakes: true, name: 'shop' })).toBe(2);
+  expect(await count({ includesNamesakes: true, name: 'db' })).toBe(1);
 });
 
 it('a stack that the user names is no guess', async () => {
   const text = 'services: {a: {image: x, container_name: a, deploy: {}}}\nnetworks: {default: {external: true}}';
   const disk = memoryDisk({ ...repository, 'a/compose.yml': text });
-  const guesses = async (request: OpenRequest) => (await openProject(request, disk)).stacks.map(isGuess);
+  const guesses = async (request: OpenRequest) => (await openProject(request, disk)).stacks.map(isUnsure);
 
   expect(await guesses({ folders: ['/repo/a'] })).toEqual([true]);
   expect(await guesses({ files: ['/repo/a/compose.yml'] })).toEqual([false]);

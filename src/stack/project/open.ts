@@ -21,12 +21,10 @@ export interface OpenRequest {
   readonly exactFiles?: readonly string[];
   /** Chooses among a folder's stacks, or names the stack of the files. */
   readonly name?: string | undefined;
-  /** If true, the variants and jobs of a folder are reported too. */
-  readonly includesVariants?: boolean;
+  /** If true, `name` also chooses the stacks with that name in other swarms. */
+  readonly includesNamesakes?: boolean;
   /** The folders of an editor's workspace. Their stacks exist beside the reported ones, also without a repository. */
   readonly workspace?: readonly string[];
-  /** If true, the search may leave out the stacks that can't matter to the named files. A swarm or a base needs all. */
-  readonly sparesOthers?: boolean;
   /** If this is set, it gets the error of a path that can't be opened, and the other paths go on. */
   readonly onError?: (error: unknown) => void;
 }
@@ -35,11 +33,9 @@ export interface OpenedStack extends Partial<ProjectStack> {
   readonly files: ProjectStack['files'];
   readonly variables: readonly string[];
   readonly project?: Project | undefined;
-  /** The first file of the stack whose place this one takes. The two never run together. */
-  readonly replaces?: string | undefined;
   /** True if the project doesn't know these files. They may be an override alone, or a rendered copy of a stack. */
   readonly isUnlisted?: boolean;
-  /** True if the request names the stack's files, and not only its folder. */
+  /** True if the request names the stack or its files, and not only its folder. */
   readonly isNamed?: boolean;
   /** True if the request names only the override, and the search has found its base. */
   readonly isBaseAssumed?: boolean;
@@ -60,14 +56,13 @@ export interface FolderProject extends Project {
   readonly folder: string;
 }
 
-/** True if only the search suspects a stack. Its problems are then at most doubts. */
-export const isGuess = ({ evidence, isNamed }: OpenedStack): boolean => evidence?.level === 'guessed' && !isNamed;
+/** True if nothing shows that a stack is deployed. Its problems are then at most doubts. */
+export const isUnsure = ({ evidence, isNamed }: OpenedStack): boolean => evidence?.level === 'guessed' && !isNamed;
 
 /** Throws for a mistake in a project file, and if a folder is above the search's limit. */
 export async function openProject(request: OpenRequest, disk: ProjectDisk): Promise<OpenedProject> {
   const { exactFiles = [], files = [], name, workspace = [] } = request;
-  const isNarrow = request.sparesOthers && name === undefined && !request.folders?.length;
-  const finder = new ProjectFinder(disk, workspace, isNarrow ? [...exactFiles, ...files] : []);
+  const finder = new ProjectFinder(disk, workspace);
   const skip = (error: unknown) => {
     if (!request.onError) throw error;
     request.onError(error);
@@ -111,7 +106,8 @@ interface FileGroup {
   readonly isExact?: boolean;
   /** A name that tells the stack from the other named ones. */
   readonly guessedName?: string;
-  readonly replaces?: string | undefined;
+  /** Set for a version of another named stack, such as the one for staging. */
+  readonly swarm?: string | undefined;
 }
 
 const keyOf = ({ name, files }: OpenedStack): string => JSON.stringify([name, files]);
@@ -132,13 +128,13 @@ async function groupFiles(request: OpenRequest, finder: ProjectFinder, disk: Pro
   if (guessed.length < 2) return [{ files }];
 
   return guessed.map((stack, index) => {
-    const twin = guessed.slice(0, index).find((other) => subjectOf(other.files[0]) === subjectOf(stack.files[0]));
-    return { files: stack.files, guessedName: stack.name, replaces: twin?.files[0] };
+    const hasTwin = guessed.slice(0, index).some((other) => subjectOf(other.files[0]) === subjectOf(stack.files[0]));
+    return { files: stack.files, guessedName: stack.name, swarm: hasTwin ? stack.name : undefined };
   });
 }
 
 async function chooseByFiles(group: FileGroup, name: string | undefined, finder: ProjectFinder): Promise<Choice[]> {
-  const { isExact, guessedName, replaces } = group;
+  const { isExact, guessedName, swarm } = group;
   const [first, ...overrides] = group.files;
   if (first === undefined) return [];
 
@@ -146,12 +142,13 @@ async function chooseByFiles(group: FileGroup, name: string | undefined, finder:
   const project = await finder.around(first);
   const listed = project?.stacks ?? [];
   const named = listed.filter((stack) => stack.name === name);
-  const owners = named.length > 0 || !project ? named : stacksWithFiles(project, files);
+  const withFiles = project ? stacksWithFiles({ ...project, stacks: named.length > 0 ? named : listed }, files) : [];
+  const owners = withFiles.length > 0 ? withFiles : named.slice(0, 1);
 
   if (owners.length === 0) {
     const variables = project?.variables ?? [];
     const naming = { name: name ?? guessedName, isNameGuessed: name === undefined };
-    const stack = { ...naming, files, variables, project, replaces, isExact, isNamed: true, isUnlisted: true };
+    const stack = { ...naming, files, variables, project, swarm, isExact, isNamed: true, isUnlisted: true };
     return [{ stack, inPlaceOf: listed.filter((other) => subjectOf(other.files[0]) === subjectOf(first)) }];
   }
 
@@ -164,12 +161,12 @@ async function chooseByFiles(group: FileGroup, name: string | undefined, finder:
         ...renamed(owner, name),
         files: isPart ? owner.files : files,
         project,
-        replaces,
+        swarm: owner.swarm ?? (project?.listsStacks ? undefined : swarm),
         isExact,
         isNamed: true,
         ...(isOverride && isSearched && { isBaseAssumed: true }),
       },
-      inPlaceOf: listed.filter((other) => other.name === owner.name),
+      inPlaceOf: [owner],
     };
   });
 }
@@ -178,48 +175,40 @@ const renamed = (stack: ProjectStack, name: string | undefined): OpenedStack =>
   name === undefined ? stack : { ...stack, name, isNameGuessed: false };
 
 /** With a name, only that stack is chosen. The only stack of a folder takes the name. */
-function chooseInFolders(folders: readonly Project[], { name, includesVariants }: OpenRequest): Choice[] {
-  const isNamed = folders.some(({ stacks }) => stacks.some((stack) => stack.name === name));
+function chooseInFolders(folders: readonly Project[], { name, includesNamesakes }: OpenRequest): Choice[] {
+  const isKnown = folders.some(({ stacks }) => stacks.some((stack) => stack.name === name));
 
   return folders.flatMap((project) => {
-    const takesAll = name === undefined || (!isNamed && project.stacks.length === 1);
-    const chosen = project.stacks
-      .filter((stack) => takesAll || stack.name === name)
-      .map((stack) => ({ stack: { ...renamed(stack, name), project }, inPlaceOf: [stack] }));
-    if (!includesVariants || name !== undefined) return chosen;
+    const choose = (stack: ProjectStack, isNamed?: boolean): Choice => ({
+      stack: { ...renamed(stack, name), project, isNamed },
+      inPlaceOf: [stack],
+    });
+    if (name === undefined) return project.stacks.map((stack) => choose(stack));
 
-    return [...chosen, ...listVariants(project).map((stack) => ({ stack, inPlaceOf: [] }))];
-  });
-}
-
-/** Returns the variants and jobs that a project leaves out. Each is judged on its own. */
-export function listVariants(project: Project): OpenedStack[] {
-  const variants = project.leftOut.flatMap(
-    ({ kind, stack }) => ((kind === 'variant' || kind === 'job') && stack) || [],
-  );
-
-  return variants.map((variant) => {
-    const [replaces] = (project.stacks.find((stack) => stack.name === variant.name) ?? variant).files;
-    return { ...variant, project, replaces };
+    const sure = project.stacks.filter((stack) => !isUnsure(stack));
+    const names = new Set((sure.length > 0 ? sure : project.stacks).map((stack) => stack.name));
+    const [wanted] = !isKnown && names.size === 1 ? names : [name];
+    const [first, ...namesakes] = project.stacks.filter((stack) => stack.name === wanted);
+    return first ? [choose(first, true), ...(includesNamesakes ? namesakes : []).map((stack) => choose(stack))] : [];
   });
 }
 
 /** Finds the project of a file or folder, and searches each repository once. */
 class ProjectFinder {
   readonly #searches = new Map<string, Promise<Project>>();
-  readonly #byProjectFile = new Map<string | undefined, Project>();
+  readonly #byProjectFile = new Map<string | undefined, Project | undefined>();
 
   constructor(
     private readonly disk: ProjectDisk,
     private readonly workspace: readonly string[],
-    private readonly named: readonly string[],
   ) {}
 
   /** Without a project file, a file has a project only in a repository or in the workspace. */
   async around(file: string): Promise<Project | undefined> {
-    const stated = await projectOfFile(file, this.disk);
+    const stated = await projectOfFile(file, this.disk, true);
     if (stated) {
-      if (!this.#byProjectFile.has(stated.file)) this.#byProjectFile.set(stated.file, stated);
+      if (!this.#byProjectFile.has(stated.file))
+        this.#byProjectFile.set(stated.file, stated.files ? stated : await projectOfFile(file, this.disk));
       return this.#byProjectFile.get(stated.file);
     }
 
@@ -237,7 +226,7 @@ class ProjectFinder {
     const whole = own.file === undefined ? await this.#searchAbove(own.root) : undefined;
     if (!whole || whole === own) return own;
 
-    // The whole repository may take a stack of this folder for a variant, or skip the folder.
+    // The whole repository may take a stack of this folder for something else, or skip the folder.
     const isInside = ({ files }: ProjectStack) => files.some((file) => isInFolder(folder, file));
     const found = whole.stacks.filter(isInside);
     const known = own.stacks.map((stack) => stacksWithFiles(whole, stack.files)[0] ?? stack);
@@ -245,14 +234,14 @@ class ProjectFinder {
     return {
       ...whole,
       stacks,
-      neighbours: whole.stacks.filter((other) => !stacks.some(({ name }) => name === other.name)),
+      neighbours: whole.stacks.filter((other) => !stacks.includes(other)),
       leftOut: found.length > 0 ? whole.leftOut.filter(({ path }) => isInFolder(folder, path)) : own.leftOut,
       files: [...new Set([...(own.files ?? []), ...(whole.files ?? [])])],
     };
   }
 
   #search(folder: string): Promise<Project> {
-    const search = this.#searches.get(folder) ?? projectOfFolder(folder, this.disk, this.named);
+    const search = this.#searches.get(folder) ?? projectOfFolder(folder, this.disk);
     this.#searches.set(folder, search);
     return search;
   }

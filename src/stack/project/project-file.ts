@@ -1,4 +1,5 @@
 // Reads `swarmscope.yml`. It may come from a stranger, so it can't name an engine or a file outside its repository.
+import { groupBy } from '../../formats/collections';
 import { closestSpelling } from '../../formats/spelling';
 import { strayProblem } from '../checks/stray-characters';
 import { folderOf, toAbsolutePath } from '../compose/paths';
@@ -8,9 +9,12 @@ import { SourceDocument } from '../yaml/source';
 import type { ProjectDisk } from './disk';
 import { staysInRepository } from './disk';
 import { isIgnoredByGit } from './git-ignore';
+import { unknownSwarm } from './types';
 
 export interface ListedStack {
-  readonly name: string;
+  /** Only an unsure file may have none. */
+  readonly name: string | undefined;
+  readonly swarm: string | undefined;
   readonly place: Place;
   /** Empty if the search has to find the files. */
   readonly files: readonly string[];
@@ -20,7 +24,10 @@ export interface ListedStack {
 export interface ProjectFile {
   readonly path: string;
   readonly document: SourceDocument;
+  readonly version: number;
   readonly stacks: readonly ListedStack[];
+  readonly unsure: readonly ListedStack[];
+  readonly isOneNode: boolean | undefined;
   readonly variables: readonly string[];
   readonly cluster?: string;
   readonly images?: string;
@@ -33,8 +40,20 @@ export interface ProjectFile {
   readonly problems: readonly ReadProblem[];
 }
 
-export const projectKeys = ['stacks', 'variables', 'cluster', 'images', 'copies', 'exclude', 'ignore'];
-export const stackKeys = ['files', 'variables'];
+export const projectVersion = 2;
+export const projectKeys = [
+  'version',
+  'stacks',
+  'unsure',
+  'nodes',
+  'variables',
+  'cluster',
+  'images',
+  'copies',
+  'exclude',
+  'ignore',
+];
+export const stackKeys = ['files', 'variables', 'name', 'swarm'];
 const engineKeys = ['host', 'context', 'engine'];
 
 const stackName = /^[a-z0-9][\w-]*$/i;
@@ -67,21 +86,32 @@ export async function readProjectFile(
     return file;
   };
 
-  checkKeys(top, projectKeys);
-  const stacks = (optional(top.at('stacks'), (value) => value.entries()) ?? []).map(([name, value]): ListedStack => {
+  const readText = (value: ValueReader) => optional(value, () => value.text().trim());
+  const readStack = (value: ValueReader, key?: string): ListedStack => {
     const { place } = value;
-    if (!stackName.test(name))
+    const name = readText(value.at('name')) ?? key;
+    if (name !== undefined && !stackName.test(name))
       problems.push({ place, message: `"${name}" can't be a stack's name: use letters, digits, "-" and "_"` });
     if (value.isMap) checkKeys(value, stackKeys);
 
     const files = list(value.isMap ? value.at('files') : value, readPath);
-    return { name, place, files, variables: list(value.at('variables'), readPath) };
-  });
+    if (name === undefined && files.length === 0) problems.push({ place, message: 'an unsure stack needs "files"' });
+    return { name, swarm: readText(value.at('swarm')), place, files, variables: list(value.at('variables'), readPath) };
+  };
+
+  checkKeys(top, projectKeys);
+  const stacks = (optional(top.at('stacks'), (value) => value.entries()) ?? []).map(([key, value]) =>
+    readStack(value, key),
+  );
+  problems.push(...findNamesakes(stacks));
   const copies = (optional(top.at('copies'), (value) => value.entries()) ?? []).flatMap(([source, value]) => {
     const file = readOrReport(document, problems, () => readPath(value, true));
     return file === undefined ? [] : [[source, file] as const];
   });
   const settings = {
+    version: optional(top.at('version'), readVersion) ?? 1,
+    unsure: list(top.at('unsure'), (value) => readStack(value)),
+    isOneNode: optional(top.at('nodes'), readIsOneNode),
     copies: Object.fromEntries(copies),
     variables: list(top.at('variables'), readPath),
     cluster: optional(top.at('cluster'), readPath),
@@ -106,6 +136,34 @@ export async function readProjectFile(
 
   problems.sort((a, b) => a.place.start - b.place.start);
   return { path, document, stacks, ...settings, absent, problems };
+}
+
+function readVersion(value: ValueReader): number {
+  const version = Number(value.text());
+  if (version !== 1 && version !== projectVersion)
+    value.fail(`must be ${projectVersion}. A higher one needs a newer Swarmscope`);
+  return version;
+}
+
+const nodeCount = /^(?:[1-9]\d*|several)$/;
+
+function readIsOneNode(value: ValueReader): boolean {
+  const text = value.text().trim();
+  if (!nodeCount.test(text)) value.fail('must be a number of nodes, or "several"');
+  return text === '1';
+}
+
+/** A swarm has one stack of each name. */
+function findNamesakes(stacks: readonly ListedStack[]): ReadProblem[] {
+  const placed = stacks.filter(({ swarm }) => swarm !== unknownSwarm);
+  const repeated = [...groupBy(placed, ({ name, swarm }) => `${name} ${swarm ?? ''}`).values()].flatMap((same) =>
+    same.slice(1),
+  );
+
+  return repeated.map(({ name, place }) => ({
+    place,
+    message: `another stack of this swarm is called "${name}" too: change its "name" or its "swarm"`,
+  }));
 }
 
 function syntaxProblems(document: SourceDocument): ReadProblem[] {

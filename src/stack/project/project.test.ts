@@ -21,7 +21,11 @@ const short = (path: string) => relativePath('/repo', path);
 async function found(files: Files, folder = '/repo'): Promise<string[]> {
   const { stacks, leftOut } = await projectOfFolder(folder, memoryDisk(files));
   return [
-    ...stacks.map(({ name, files }) => `${name}=${files.map(short).join('+')}`),
+    ...stacks.map(({ name, files, swarm, evidence }) =>
+      [`${name}=${files.map(short).join('+')}`, swarm, evidence.level === 'guessed' && 'unsure']
+        .filter(Boolean)
+        .join(' '),
+    ),
     ...leftOut.map(({ kind, path }) => `${kind} ${short(path)}`),
   ];
 }
@@ -67,12 +71,12 @@ describe('the search for stacks', () => {
     [
       'pairs a base with its override for production',
       { 'a/stack.yml': stack(), 'a/dev.yml': override, 'a/prod.yml': override },
-      ['a=a/stack.yml+a/prod.yml', 'variant a/dev.yml'],
+      ['a=a/stack.yml+a/prod.yml', 'a=a/stack.yml+a/dev.yml unsure'],
     ],
     [
       'deploys a base without its override for development',
       { 'a/stack.yml': stack(), 'a/stack.dev.yml': override },
-      ['a=a/stack.yml', 'variant a/stack.dev.yml'],
+      ['a=a/stack.yml', 'a=a/stack.yml+a/stack.dev.yml unsure'],
     ],
     [
       'finds a base whose name lacks a word in the middle',
@@ -89,19 +93,19 @@ describe('the search for stacks', () => {
       ['apart=a/stack.apart.yml', 'a=a/stack.yml+a/stack.probe.yml'],
     ],
     [
-      'uses one of two whole variants',
+      'prefers one of two whole variants',
       { 'shop-dev.yml': stack(), 'shop.yml': stack() },
-      ['shop=shop.yml', 'variant shop-dev.yml'],
+      ['shop=shop.yml', 'shop=shop-dev.yml unsure'],
     ],
     [
       'finds variants in the folders of environments',
       { 'prod/shop.yml': stack(), 'dev/shop.yml': stack() },
-      ['shop=prod/shop.yml', 'variant dev/shop.yml'],
+      ['shop=prod/shop.yml', 'shop=dev/shop.yml unsure'],
     ],
     [
       'takes related names with one port for variants',
       { 'a.yml': stack('web', 'ports: ["80:80"]'), 'a-tls.yml': stack('web', 'ports: ["80:80"]') },
-      ['a=a.yml', 'variant a-tls.yml'],
+      ['a=a.yml', 'a=a-tls.yml unknown'],
     ],
     [
       'takes related names with their own ports for two stacks',
@@ -182,6 +186,11 @@ describe('the project file', () => {
     ['stacks: {"a b": a.yml}', "can't be a stack's name"],
     ['stacks: {b: {}}', 'needs "files"'],
     ['stacks: [a.yml]', 'must be a mapping'],
+    ['stacks: {a: a.yml, b: {name: a, files: a.yml}}', 'another stack of this swarm is called "a" too'],
+    ['unsure: [{variables: a.yml}]', 'needs "files"'],
+    ['unsure: [../a.yml]', 'outside the repository'],
+    ['nodes: 0', 'must be a number of nodes'],
+    ['version: 3', 'needs a newer Swarmscope'],
   ])('refuses %s with its line', async (text, message) => {
     await expect(open(`# Ours\n${text}\n`)).rejects.toThrow(new RegExp(`^/repo/swarmscope.yml:2:\\d+: .*${message}`));
   });

@@ -1,42 +1,25 @@
 // Opens a project: from the nearest project file, or by looking at the files.
-import { say } from '../../formats/message';
 import { decodeStrictText } from '../../formats/text';
 import { folderOf, toAbsolutePath } from '../compose/paths';
-import { withAddOns } from './add-ons';
-import type { YamlFiles } from './candidates';
-import { findCandidates, readYamlFiles } from './candidates';
-import { findFileUses } from './deployments';
 import type { ProjectDisk } from './disk';
-import { foldersUpFrom, isInFolder, isSubmodule, relativePath, repositoryOf, staysInRepository } from './disk';
-import { toProjectStack } from './evidence';
+import { foldersUpFrom, isInFolder, isSubmodule, repositoryOf, staysInRepository } from './disk';
+import type { FoundStacks } from './find-stacks';
+import { findStacks } from './find-stacks';
 import { findOwningRepository, isIgnoredFolder } from './git-ignore';
-import { helperJobs } from './helper-jobs';
-import { nameFromPath, nameStacks } from './names';
 import type { ProjectFile } from './project-file';
-import { ProjectFileError, placeInProjectFile, readProjectFile } from './project-file';
-import { RepositoryScripts } from './scripts/repository-scripts';
-import type { SearchScope } from './search';
-import { filesAbove, SearchLimitError, searchFiles } from './search';
-import type { LeftOut, Project, ProjectStack, StackEvidence } from './types';
+import { ProjectFileError, readProjectFile } from './project-file';
+import { SearchLimitError, searchFiles } from './search';
+import { applyProjectFile } from './stated-project';
+import type { Project, ProjectStack } from './types';
 import { projectFileNames } from './types';
-import { findVariants } from './variants';
-import { findRelatedFiles, standsAlone } from './vicinity';
-
-type Found = Pick<Project, 'stacks' | 'leftOut' | 'files' | 'undeployed'> & {
-  /** The stacks that are left out, unless a project file lists their names. */
-  readonly listable?: readonly ProjectStack[];
-};
 
 const maxFileMegabytes = 1;
 
-/**
- * Returns a folder's stacks, which may be none. With `named` files, it may leave out the stacks that can't matter to
- * those. Throws for a mistake in the project file, and above a limit.
- */
-export async function projectOfFolder(folder: string, disk: ProjectDisk, named?: readonly string[]): Promise<Project> {
+/** Returns a folder's stacks, which may be none. Throws for a mistake in the project file, and above a limit. */
+export async function projectOfFolder(folder: string, disk: ProjectDisk): Promise<Project> {
   const nearest = await nearestProjectFile(folder, disk);
   if (!nearest) {
-    const project = await searchProject(folder, disk, named);
+    const project = await searchProject(folder, disk);
     const [inner, ...more] = project.leftOut.filter(({ kind }) => kind === 'project');
     const isOnlyInner = inner && more.length === 0 && project.stacks.length === 0;
     return isOnlyInner ? projectOfFolder(inner.path, disk) : project;
@@ -44,7 +27,7 @@ export async function projectOfFolder(folder: string, disk: ProjectDisk, named?:
 
   const { root, file } = nearest;
   const home = folderOf(file.path);
-  const project = withSettings(root, file, await findWithin(root, file, folder, disk));
+  const project = applyProjectFile(root, file, await findWithin(root, file, folder, disk));
   if (isInFolder(folder, home)) return project;
 
   const isAsked = ({ files }: ProjectStack) => files.some((path) => isInFolder(folder, path));
@@ -58,14 +41,21 @@ export async function projectOfFolder(folder: string, disk: ProjectDisk, named?:
   };
 }
 
-/** Returns the whole project of the nearest project file above a stack file, if there is one. Throws likewise. */
-export async function projectOfFile(stackFile: string, disk: ProjectDisk): Promise<Project | undefined> {
+/**
+ * Returns the whole project of the nearest project file above a stack file, if there is one. Throws likewise. With
+ * `isQuick`, a file that lists all its stacks spares the search, and so their deploy commands stay unread.
+ */
+export async function projectOfFile(
+  stackFile: string,
+  disk: ProjectDisk,
+  isQuick = false,
+): Promise<Project | undefined> {
   const nearest = await nearestProjectFile(folderOf(stackFile), disk);
   if (!nearest) return undefined;
 
   const { root, file } = nearest;
-  const found = listsAllFiles(file) ? nothingFound : await findWithin(root, file, folderOf(stackFile), disk);
-  return withSettings(root, file, found);
+  const found = isQuick && listsAllFiles(file) ? nothingFound : await findWithin(root, file, folderOf(stackFile), disk);
+  return applyProjectFile(root, file, found);
 }
 
 /** Returns a project's files, and searches for them if its stacks needed no search. A huge folder gives none. */
@@ -77,40 +67,42 @@ export async function filesOfProject({ root, file, files }: Project, disk: Proje
   return searched?.files ?? [];
 }
 
-const nothingFound: Found = { stacks: [], leftOut: [] };
+const nothingFound: FoundStacks = { stacks: [], leftOut: [], listable: [] };
 
 const listsAllFiles = ({ stacks }: ProjectFile): boolean =>
   stacks.length > 0 && stacks.every(({ files }) => files.length > 0);
 
 /** Searches a project file's folder. If that is too large, its list of stacks or the folder `asked` is enough. */
-async function findWithin(root: string, file: ProjectFile, asked: string, disk: ProjectDisk): Promise<Found> {
+async function findWithin(root: string, file: ProjectFile, asked: string, disk: ProjectDisk): Promise<FoundStacks> {
   const scope = { root, folder: folderOf(file.path), exclude: file.exclude };
+  const unsure = file.unsure.flatMap(({ name, files }) => (name === undefined ? files.slice(-1) : []));
   try {
-    return await findStacks(scope, disk);
+    return await findStacks(scope, disk, unsure);
   } catch (error) {
     if (!(error instanceof SearchLimitError)) throw error;
     if (listsAllFiles(file)) return { ...nothingFound, files: [] };
     if (isInFolder(asked, scope.folder)) throw error;
 
-    return findStacks({ ...scope, folder: asked, excludeFrom: scope.folder }, disk);
+    return findStacks({ ...scope, folder: asked, excludeFrom: scope.folder }, disk, unsure);
   }
 }
 
 /** Finds a folder's stacks without regard to a project file in or above it. */
-export async function searchProject(folder: string, disk: ProjectDisk, named?: readonly string[]): Promise<Project> {
+export async function searchProject(folder: string, disk: ProjectDisk): Promise<Project> {
   const root = (await findOwningRepository(folder, disk)) ?? folder;
-  const { listable: _, ...found } = await findStacks({ root, folder, exclude: [] }, disk, named);
+  const { listable: _, ...found } = await findStacks({ root, folder, exclude: [] }, disk);
   return { root, ...found, neighbours: [], variables: [], ignore: [] };
 }
 
-/** Returns the stacks that have all the given files. If some have no other files, it returns only those. */
-export function stacksWithFiles({ stacks, leftOut }: Project, files: readonly string[]): ProjectStack[] {
-  const hasAll = (stack: ProjectStack) => files.every((file) => stack.files.includes(file));
-  const found = stacks.filter(hasAll);
-  if (found.length === 0) return leftOut.flatMap(({ stack }) => stack ?? []).filter(hasAll);
+/** Returns the likeliest stacks that have all the given files: those of the main swarm, and those without other files. */
+export function stacksWithFiles({ stacks }: Project, files: readonly string[]): ProjectStack[] {
+  const prefer = (all: ProjectStack[], isBetter: (stack: ProjectStack) => boolean) =>
+    all.some(isBetter) ? all.filter(isBetter) : all;
 
-  const exact = found.filter((stack) => stack.files.length === files.length);
-  return exact.length > 0 ? exact : found;
+  const found = stacks.filter((stack) => files.every((file) => stack.files.includes(file)));
+  const sure = prefer(found, ({ evidence }) => evidence.level !== 'guessed');
+  const main = prefer(sure, ({ swarm }) => swarm === undefined);
+  return prefer(main, (stack) => stack.files.length === files.length);
 }
 
 async function nearestProjectFile(start: string, disk: ProjectDisk) {
@@ -142,136 +134,4 @@ async function readText(path: string, disk: ProjectDisk): Promise<string> {
   } catch (error) {
     throw new Error(`${path}: ${(error as Error).message}`);
   }
-}
-
-async function findStacks(scope: SearchScope, disk: ProjectDisk, named: readonly string[] = []): Promise<Found> {
-  const searched = await searchFiles(scope, disk);
-  const above = await filesAbove(scope, disk);
-  const files = above.length === 0 ? searched.files : [...new Set([...searched.files, ...above])];
-  const scripts = new RepositoryScripts(scope.root, files, disk);
-  const findUses = (paths: readonly string[]) => findFileUses(scripts, paths, disk);
-  const yaml = await readYamlFiles(searched.yamlFiles, disk, findUses);
-  const { variants, whole, jobs, names, unjudged, leftOut } =
-    (await judgeVicinity(scope.folder, named, yaml)) ?? (await judgeFiles(scope.folder, [...yaml.texts.keys()], yaml));
-
-  const unused = [...variants].map(
-    ([variant, used]): LeftOut => ({
-      path: variant.path,
-      kind: 'variant',
-      reason: say(
-        'the file looks like another version of {0}; choose which one to use in swarmscope.yml',
-        relativePath(scope.folder, used.path),
-      ),
-      stack: toProjectStack(variant, names.get(whole.get(used) ?? used) ?? nameFromPath(used)),
-    }),
-  );
-  const unrun = [...nameStacks([...whole.values()])]
-    .filter(([candidate]) => jobs.includes(candidate))
-    .map(
-      ([job, name]): LeftOut => ({
-        path: job.path,
-        kind: 'job',
-        reason: say('the file only runs a job, and no deploy command names it; list it in swarmscope.yml to plan it'),
-        stack: toProjectStack(job, name),
-      }),
-    );
-
-  return {
-    stacks: [...names].map(([candidate, name]) => toProjectStack(candidate, name)),
-    leftOut: [...unused, ...unrun, ...leftOut, ...searched.leftOut, ...scripts.unread],
-    listable: [
-      ...unrun.flatMap(({ stack }) => stack ?? []),
-      ...[...nameStacks(unjudged)].map((named) => toProjectStack(...named)),
-    ],
-    // A stack whose command gives it another stack's name replaces that one, and never runs beside it.
-    undeployed: [...names].flatMap(([{ deployed }, name]) =>
-      deployed && !deployed.isRepeat && (deployed.name ?? name) === name ? [] : name,
-    ),
-    files,
-  };
-}
-
-async function judgeFiles(folder: string, paths: readonly string[], yaml: YamlFiles) {
-  const { candidates, unjudged, leftOut } = await findCandidates(folder, paths, yaml);
-  const variants = findVariants(folder, candidates);
-  const whole = withAddOns(candidates.filter((candidate) => !variants.has(candidate)));
-  const jobs = helperJobs([...whole.values()]);
-  const names = nameStacks([...whole.values()].filter((candidate) => !jobs.includes(candidate)));
-
-  return { variants, whole, jobs, names, unjudged, leftOut };
-}
-
-/** Judges only the files around the named ones. Returns undefined if the others may matter too. */
-async function judgeVicinity(folder: string, named: readonly string[], yaml: YamlFiles) {
-  if (named.length === 0) return undefined;
-
-  const related = findRelatedFiles(named, yaml);
-  const paths = [...yaml.texts.keys()].filter((path) => related.has(path));
-  const judged = await judgeFiles(folder, paths, yaml);
-
-  const isAlone = (file: string) => {
-    const owners = [...judged.names].filter(([{ files }]) => files.includes(file));
-    return owners.length > 0 && owners.every(([stack, name]) => standsAlone(stack, name, related, yaml));
-  };
-  return named.every(isAlone) ? judged : undefined;
-}
-
-/** Applies a project file to the result of a search. */
-function withSettings(root: string, file: ProjectFile, searched: Found): Project {
-  const { path, cluster, images, ignore, absent, copies } = file;
-  const present = (paths: readonly string[]) => paths.filter((named) => !absent.has(named));
-  const withVariables = (stack: ProjectStack) => ({
-    ...stack,
-    variables: present([...file.variables, ...stack.variables]),
-  });
-
-  const found = file.stacks.length > 0 ? listedStacks(file, searched) : searched;
-  const stacks = found.stacks.map(withVariables);
-  const used = new Set([cluster, images, ...stacks.flatMap(({ files }) => files)]);
-  const reason = say('swarmscope.yml lists the file, but the file doesn’t exist here and is covered by .gitignore');
-  const leftOut = [...[...absent].map((path): LeftOut => ({ path, kind: 'unread', reason })), ...found.leftOut]
-    .filter((entry) => !used.has(entry.path))
-    .map((entry) => ({ ...entry, stack: entry.stack && withVariables(entry.stack) }));
-  const variables = present(file.variables);
-  const { files } = searched;
-  return {
-    root,
-    file: path,
-    stacks,
-    neighbours: [],
-    leftOut,
-    undeployed: found.undeployed,
-    files,
-    copies,
-    variables,
-    cluster,
-    images,
-    ignore: ignore.map(({ code, place }) => ({ code, place: placeInProjectFile(file, place) })),
-  };
-}
-
-/** A project file that lists stacks has only those. */
-function listedStacks(file: ProjectFile, searched: Found): Found {
-  const evidence: StackEvidence = { level: 'stated', source: 'project-file', file: file.path };
-  const stacks = file.stacks.map(({ name, place, files: [first, ...overrides], variables }): ProjectStack => {
-    const known = [...searched.stacks, ...(searched.listable ?? [])];
-    if (first !== undefined) {
-      const { prunes } = known.find(({ files }) => files[0] === first) ?? {};
-      return { name, isNameGuessed: false, evidence, prunes, files: [first, ...overrides], variables };
-    }
-
-    const found = known.find((stack) => stack.name === name);
-    if (found) return { ...found, isNameGuessed: false, evidence, variables };
-
-    const message = `"${name}" needs "files", because the search found no stack of that name`;
-    throw new ProjectFileError({ ...file, problems: [{ place, message }] });
-  });
-
-  const reason = say('not listed in swarmscope.yml');
-  const unlisted = (path: string): LeftOut => ({ path, kind: 'unlisted', reason });
-  const leftOut = [
-    ...searched.stacks.flatMap(({ files }) => files.map(unlisted)),
-    ...searched.leftOut.map((entry) => (entry.stack ? unlisted(entry.path) : entry)),
-  ];
-  return { stacks, leftOut };
 }

@@ -66,7 +66,7 @@ describe('a file that lacks a declaration', () => {
     ['that its script edits', 'template', { 'go.sh': 'sed s/a/b/ shop/web.yml | docker stack deploy -c - shop' }],
   ])('%s is left out as %s', async (_, kind, more) => {
     const { leftOut } = await open({ 'shop/web.yml': lacking, ...more });
-    expect(leftOut.find((one) => one.path === '/repo/shop/web.yml' && one.kind !== 'variant')?.kind).toBe(kind);
+    expect(leftOut.find((one) => one.path === '/repo/shop/web.yml')?.kind).toBe(kind);
   });
 });
 

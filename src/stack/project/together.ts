@@ -17,14 +17,35 @@ function fullName({ stack, loaded }: NamedStack, section: Section, key: string):
   return object?.name ?? (object?.external ? key : scopedName(stack, key));
 }
 
-/** Returns the objects that a stack needs or creates, as `networks edge`. Docker creates no unused network. */
-export function sharedObjects(named: NamedStack, role: 'needs' | 'creates'): string[] {
+/** Returns the objects that a stack needs or creates. Docker creates no unused network. */
+function listSharedObjects(named: NamedStack, role: 'needs' | 'creates') {
   const { config } = named.loaded;
   return (['networks', 'secrets', 'configs'] as const).flatMap((section) =>
     (section === 'networks' ? joinedNetworks(config) : Object.keys(config[section]))
       .filter((key) => Boolean(config[section][key]?.external) === (role === 'needs'))
-      .map((key) => `${section} ${fullName(named, section, key)}`),
+      .map((key) => ({ section, key, name: fullName(named, section, key) })),
   );
+}
+
+/** Returns the same objects, each as `networks edge`. */
+export const sharedObjects = (named: NamedStack, role: 'needs' | 'creates'): string[] =>
+  listSharedObjects(named, role).map(({ section, name }) => `${section} ${name}`);
+
+/** Returns the objects that stacks need of each other in a circle, each with the stack that creates it. */
+export function findObjectsOfCircles<Stack extends NamedStack>(stacks: readonly Stack[]) {
+  const created = stacks.flatMap((owner) =>
+    listSharedObjects(owner, 'creates').map((object) => ({ ...object, owner })),
+  );
+  const byName = new Map(created.map((object) => [`${object.section} ${object.name}`, object]));
+  const needed = new Map(
+    stacks.map((user) => [user, sharedObjects(user, 'needs').flatMap((id) => byName.get(id) ?? [])]),
+  );
+
+  return [...new Set([...needed.values()].flat())].filter((object) => {
+    const reached = new Set(needed.get(object.owner));
+    for (const { owner } of reached) for (const further of needed.get(owner) ?? []) reached.add(further);
+    return reached.has(object);
+  });
 }
 
 /**

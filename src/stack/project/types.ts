@@ -7,7 +7,7 @@ export const projectFileNames = ['swarmscope.yml', 'swarmscope.yaml'] as const;
 export interface StackEvidence {
   /**
    * The user has `stated` it, or we have `read` it in a deploy command or in a file that is plainly a whole stack. A
-   * stack that is only `guessed` never fails a command.
+   * stack that is only `guessed` is unsure: it never fails a command, and never changes the result of another.
    */
   readonly level: 'stated' | 'read' | 'guessed';
   readonly source: 'argument' | 'project-file' | 'command' | 'contents';
@@ -30,7 +30,24 @@ export interface ProjectStack {
   readonly files: readonly [string, ...string[]];
   /** The files with its variables: the project's, then its own, which wins. */
   readonly variables: readonly string[];
+  /** The name of its swarm. The stacks of the main swarm, and the unsure ones, have none. */
+  readonly swarm?: string | undefined;
 }
+
+/** Marks a stack that can't run beside one of the main swarm, although nothing shows where it runs instead. */
+export const unknownSwarm = 'unknown';
+
+/** Sorts the main swarm's stacks first and the unsure ones last, so that a name or a file means the likeliest one. */
+export function inProjectOrder(stacks: readonly ProjectStack[]): ProjectStack[] {
+  const rankOf = ({ evidence, swarm }: ProjectStack) =>
+    evidence.level === 'guessed' ? 2 : Number(swarm !== undefined);
+  return stacks.toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+type WithFiles = { readonly files: readonly string[] };
+
+export const haveSameFiles = (one: WithFiles, other: WithFiles): boolean =>
+  one.files.join('\n') === other.files.join('\n');
 
 /** A file or folder that the project doesn't use. */
 export interface LeftOut {
@@ -44,16 +61,12 @@ export interface LeftOut {
     | 'ignored'
     | 'excluded'
     | 'compose'
-    | 'variant'
-    | 'job'
     | 'unlisted'
     | 'project'
     | 'unread';
   readonly reason: Message;
   /** True for a template that a command deploys. */
   readonly isDeployed?: boolean;
-  /** The stack that a variant or a job would make. */
-  readonly stack?: ProjectStack;
 }
 
 export interface Project {
@@ -61,13 +74,15 @@ export interface Project {
   readonly root: string;
   /** The project file, if there is one. */
   readonly file?: string;
-  /** The stacks in the folder that was asked for. */
+  /** True if the project file lists the stacks, so that it states their names and swarms. */
+  readonly listsStacks?: boolean;
+  /** The stacks in the folder that was asked for, also the unsure ones. */
   readonly stacks: readonly ProjectStack[];
   /** The project file's stacks outside that folder. */
   readonly neighbours: readonly ProjectStack[];
   readonly leftOut: readonly LeftOut[];
-  /** The stacks that only a search has found: no project file, deploy command or argument says that they are deployed. */
-  readonly undeployed?: readonly string[] | undefined;
+  /** True if the swarm has a single node, as the project file says or the stacks suggest. */
+  readonly isOneNode?: boolean | undefined;
   /** All files that the search has seen. Undefined if there was no search. */
   readonly files?: readonly string[] | undefined;
   /** The repository's file or folder for a path on the nodes or for an external config, as the project file says. */
@@ -76,7 +91,6 @@ export interface Project {
   readonly variables: readonly string[];
   readonly cluster?: string;
   readonly images?: string;
-  /** The codes to leave out, as they are written. */
   /** The codes to silence, each with its place as `FILE:LINE:COLUMN`. */
   readonly ignore: readonly { readonly code: string; readonly place: string }[];
 }

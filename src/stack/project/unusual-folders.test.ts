@@ -61,7 +61,7 @@ describe('a project file', () => {
 
   it('that lists its stacks’ files needs no search, until all files are asked for', async () => {
     const disk = diskWith('stacks: {shop: in/a.yml}');
-    const project = await projectOfFile('/repo/in/a.yml', disk);
+    const project = await projectOfFile('/repo/in/a.yml', disk, true);
 
     expect(project?.files).toBeUndefined();
     expect(project && (await filesOfProject(project, disk))).toEqual(['/repo/big/x', '/repo/in/a.yml']);

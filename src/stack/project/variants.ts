@@ -20,14 +20,14 @@ interface Traits {
   readonly images: ReadonlyMap<string, string>;
   /** The published ports and the rules of routes, which two stacks of one swarm can't share. */
   readonly entrances: readonly string[];
-  /** Among variants, the lowest rank is used. */
+  /** Among variants, the lowest rank is preferred. */
   readonly rank: number;
 }
 
 const tagOrDigest = /[:@][^/]*$/;
 const caddyLabel = /^caddy(?:_\d+)?$/;
 
-/** Maps each variant that is left out to the candidate that is used instead. */
+/** Maps each variant to the version that is preferred to it. */
 export function findVariants(folder: string, candidates: readonly Candidate[]): Map<Candidate, Candidate> {
   const ranked = candidates
     .map((candidate) => traitsOf(folder, candidate))

@@ -9,11 +9,11 @@ import type { OpenedStack } from '../../stack/project/open';
 import type { SourceDocument } from '../../stack/yaml/source';
 import type { CompleteStack } from '../complete/fitting/complete-stack';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
-import type { Rivalry } from '../complete/repository/rival-stacks';
 import type { JudgedPlan, PlanOptions } from '../plan/plan';
 import type { StackConnections } from './connections';
 import type { CopyContents } from './deploy';
 import type { TrialMemory } from './memory';
+import type { ReadStack } from './read-stacks';
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -68,9 +68,7 @@ export interface TrialRequest extends Omit<PlanOptions, keyof CompletedStack | '
   readonly onProgress?: (stack: string, position: number, count: number) => void;
 }
 
-export interface AnalysedStack {
-  readonly opened: OpenedStack;
-  readonly stack: string;
+export interface AnalysedStack extends Pick<ReadStack, 'opened' | 'stack' | 'isUnsure' | 'swarm'> {
   /** The files as they are written, with unset variables left open. */
   readonly written: LoadedStack;
   /** The findings of the rules, without the silenced ones. */
@@ -103,9 +101,10 @@ export interface TrialResult {
   readonly profile: NonNullable<PlanOptions['profile']>;
   /** Undefined if no stack got as far as the copy. */
   readonly nodeCount: number | undefined;
-  readonly rivalries: readonly Rivalry[];
   /** Empty unless the request has `listsConnections`. */
   readonly copy?: CopyContents | undefined;
   /** Set if the request has `listsConnections`. */
   readonly connections?: StackConnections | undefined;
+  /** The same for the unsure stacks. */
+  readonly unsureConnections?: StackConnections | undefined;
 }

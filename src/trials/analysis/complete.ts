@@ -2,6 +2,7 @@
 
 import { isUtf16, utf16WithoutBomError } from '../../formats/text';
 import { quoteIfNeeded } from '../../formats/words';
+import { stackOf } from '../../observation/observation';
 import { beforeDeploy } from '../../stack/deploy/read';
 import { OwnImages } from '../../stack/images/own-images';
 import type { OpenedProject } from '../../stack/project/open';
@@ -15,24 +16,22 @@ import { completeStack } from '../complete/fitting/complete-stack';
 import { translateDesktopPaths } from '../complete/fitting/desktop-paths';
 import { completeInRepository } from '../complete/repository/complete-in-repository';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
-import type { StackPair } from '../complete/repository/rival-stacks';
-import { rivalAssumption } from '../complete/repository/rival-stacks';
 import type { AnalysisRequest, CompletedStack, TrialRequest } from './analysis';
 import { readFootprints } from './footprint';
 import { findSurroundings } from './influence';
 import type { ReadStack } from './read-stacks';
 import { readStacks } from './read-stacks';
-import type { Round } from './rules';
+import type { Round } from './rounds';
 import { isIgnoredFile } from './rules';
 import { readSettings } from './settings';
-import { findNeighboursOnNodes, findTiedNeighbours } from './ties';
+import { findTiedNeighbours } from './ties';
 
 export type RequestWithTrial = AnalysisRequest & { readonly trial: TrialRequest };
 
 export type Completion = Awaited<ReturnType<typeof completeRound>>;
 
 /** Returns the stacks in the order of deployment, and the assumptions about those that aren't reported. */
-export async function completeRound(round: Round, request: RequestWithTrial, together?: readonly StackPair[]) {
+export async function completeRound(round: Round, request: RequestWithTrial) {
   const { files, cluster, imagesFile, trial } = request;
   const project = await joinProjects(round, request);
   const ownImages = new OwnImages({ disk: files.disk, project, imagesFile, workspace: files.folder });
@@ -54,9 +53,8 @@ export async function completeRound(round: Round, request: RequestWithTrial, tog
     disk: files.disk,
     exists,
     images: imagesFile?.text,
-    together,
   };
-  const { stacks, unread, rivalries } = await completeInRepository(sources, inputs, async (one, examples) => {
+  const { stacks, unread } = await completeInRepository(sources, inputs, async (one, examples) => {
     const filling = one.isNeighbour ? { fillsGaps: true, fillsAll: true } : {};
     const complete = await completeOne(one.source, request, { ...filling, ...examples, isIgnored });
     const imageRecords = await ownImages.recordsOf(complete.loaded);
@@ -67,7 +65,6 @@ export async function completeRound(round: Round, request: RequestWithTrial, tog
 
   const reported = new Map(round.stacks.map(({ stack, opened }) => [stack, opened]));
   const assumptions = [
-    ...rivalries.map(rivalAssumption),
     ...stacks.filter(({ isNeighbour }) => isNeighbour).map(neighbourAssumption),
     ...unread.filter(({ stack }) => !reported.has(stack)).map(absentStack),
   ];
@@ -75,16 +72,16 @@ export async function completeRound(round: Round, request: RequestWithTrial, tog
     const opened = reported.get(one.stack);
     return opened ? { ...one, opened } : [];
   });
-  return { stacks, unread: ownUnread, rivalries, assumptions };
+  return { stacks, unread: ownUnread, assumptions };
 }
 
 /** Runs the analysis only until the stacks are complete, for a caller that deploys them itself. */
 export async function completeProject(opened: OpenedProject, request: RequestWithTrial) {
   const settings = { ...(await readSettings(opened.stacks[0]?.project, request)), trial: request.trial };
   const read = await readStacks(opened, settings);
-  const { stacks, unread, rivalries } = await completeRound({ stacks: read.stacks, neighbours: [] }, settings);
+  const { stacks, unread } = await completeRound({ stacks: read.stacks, neighbours: [] }, settings);
 
-  return { stacks, unread: [...read.unread, ...unread], rivalries, settings };
+  return { stacks, unread: [...read.unread, ...unread], settings };
 }
 
 export function completeOne(read: ReadStack, { cluster, trial }: RequestWithTrial, more: Partial<CompletionOptions>) {
@@ -110,18 +107,17 @@ async function joinProjects({ stacks, neighbours }: Round, request: AnalysisRequ
   if (!first) return undefined;
 
   const lists = await Promise.all(projects.map((project) => filesOfProject(project, request.files.disk)));
-  const named = new Set(stacks.filter(({ opened }) => opened.isNamed).map(({ stack }) => stack));
-  return {
-    ...first,
-    files: lists.length === 1 ? lists[0] : [...new Set(lists.flat())],
-    undeployed: projects.flatMap(({ undeployed = [] }) => undeployed).filter((stack) => !named.has(stack)),
-  };
+  return { ...first, files: lists.length === 1 ? lists[0] : [...new Set(lists.flat())] };
 }
 
-/** A swarm that lists its services has its own neighbours. */
+/** Described nodes have limited room, so all neighbours count there. A running swarm has its own neighbours. */
 function neighboursToDeploy({ stacks, neighbours }: Round, { cluster }: AnalysisRequest): readonly ReadStack[] {
   if (!cluster) return findTiedNeighbours(stacks, neighbours);
-  return cluster.services ? [] : findNeighboursOnNodes(stacks, neighbours);
+  if (!cluster.services) return neighbours;
+
+  // An unsure file has a round of its own, which lacks the real stacks that are new.
+  const running = new Set(cluster.services.map(stackOf));
+  return stacks.every(({ isUnsure }) => isUnsure) ? neighbours.filter(({ stack }) => !running.has(stack)) : [];
 }
 
 /** Returns the stacks that the touched ones can affect, and all that those depend on. Described nodes tie all stacks. */

@@ -1,6 +1,7 @@
 // Deploys stacks to a copy of the swarm, and takes from the copy what the analysis needs after it is gone.
 import type { Labels, Service } from '../../api';
 import { isTerminal } from '../../api';
+import { groupBy } from '../../formats/collections';
 import type { TriedConnection } from '../connections/connection';
 import type { ServiceState } from '../connections/map/connection-map';
 import type { TrialCluster } from '../copy/trial-cluster';
@@ -44,6 +45,23 @@ export async function deployStacks(stacks: readonly PlanOptions[], listsConnecti
 
   const plans = await planStacks(stacks.map((stack) => ({ ...stack, afterTrial })));
   return { ...contents, plans, ofCrashed, nodeCount };
+}
+
+/** Joins the copies of several swarms. Of two objects with one name, the first counts. */
+export function joinCopies(copies: readonly CopyContents[]): CopyContents {
+  const firstOfEach = <Item>(items: readonly Item[], nameOf: (item: Item) => string) =>
+    [...groupBy(items, nameOf).values()].flatMap((same) => same.slice(0, 1));
+
+  return {
+    services: firstOfEach(
+      copies.flatMap(({ services }) => services),
+      ({ service }) => service.Spec.Name,
+    ),
+    networks: firstOfEach(
+      copies.flatMap(({ networks }) => networks),
+      ({ Name }) => Name,
+    ),
+  };
 }
 
 function readContents(copy: TrialCluster): CopyContents {

@@ -7,7 +7,9 @@ import { decodeTextFile } from '../../formats/text';
 import { imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
 import { holdsNoHost } from '../../stack/checks/discovery/references';
 import { emptyConfig } from '../../stack/compose/load';
-import type { ComposeService } from '../../stack/compose/types';
+import type { StackPort } from '../../stack/compose/port-clash';
+import { listStackPorts } from '../../stack/compose/port-clash';
+import type { ComposeConfig, ComposeService } from '../../stack/compose/types';
 import { shortName } from '../../stack/convert/namespace';
 import type { NamedStack } from '../../stack/project/together';
 import { combinedConfig, sharedObjects } from '../../stack/project/together';
@@ -22,24 +24,26 @@ export interface Outline {
   /** The networks, secrets and configs that it creates, and the external ones that it needs. */
   readonly creates: readonly string[];
   readonly needs: readonly string[];
-  /** The published ports and the part of the address space that the other stacks on its swarm can't use. */
-  readonly takes: readonly string[];
+  readonly ports: readonly StackPort[];
+  readonly subnets: readonly string[];
   readonly isTraefik: boolean;
   readonly hasTraefikLabels: boolean;
+  /** True if it has a proxy that finds its servers in a file. */
+  readonly hasFileProxy: boolean;
+  /** The words in its settings that may be hosts, each with its callers' networks. A footprint also has its files' words. */
+  readonly words: ReadonlyMap<string, ReadonlySet<string>>;
+  /** The names of its services, each with the service's networks. */
+  readonly names: readonly { readonly name: string; readonly networks: readonly string[] }[];
+  /** The names of its volumes, and the names and rules that it defines in Traefik. */
+  readonly claims: readonly string[];
 }
 
 export interface Footprint extends Outline {
   readonly stack: string;
   /** Everything that a trial reads of the stack. */
   readonly text: string;
-  /** The words in its settings and files that may be hosts, each with its callers' networks. */
-  readonly words: ReadonlyMap<string, ReadonlySet<string>>;
-  /** The names of its services, each with the service's networks. */
-  readonly names: readonly { readonly name: string; readonly networks: readonly string[] }[];
   /** The other texts by which a stack may refer to it: hosts, ports, and names in Traefik. */
   readonly handles: readonly string[];
-  /** The names of its volumes, and those that it defines in Traefik. */
-  readonly claims: readonly string[];
   readonly folders: readonly string[];
   readonly hasRoutes: boolean;
   /** True if its routes depend on its callers, which may use a port that it doesn't publish. */
@@ -57,23 +61,41 @@ const roomOfNetwork = 200;
 const webPorts = [':80', ':443'];
 const smallSubnet = /\/(?:2[5-9]|3\d)$/;
 
-export function readOutline(named: NamedStack, images?: string): Outline {
-  const { services, networks } = named.loaded.config;
-  const hasSubnet = Object.values(networks).some(({ ipam }) => ipam?.config?.length);
+/** Only a combination of stacks has full names. */
+const withFullNames = (named: NamedStack): ComposeConfig =>
+  combinedConfig([named, { stack: named.stack, loaded: { ...named.loaded, config: emptyConfig } }]);
+
+const labelsOf = (services: readonly ComposeService[]) =>
+  services.flatMap(({ labels, deploy }) => readTraefikLabels({ ...labels, ...deploy?.labels }));
+
+/** `inFiles` is the text of the files that the stack's services may read. */
+export function readOutline(named: NamedStack, images?: string, inFiles = ''): Outline {
+  const config = withFullNames(named);
+  const services = Object.values(config.services);
+  const labels = labelsOf(services);
+  const software = services.map(({ image }) => likelySoftware(imageFacts(image, images)));
 
   return {
     creates: sharedObjects(named, 'creates'),
     needs: sharedObjects(named, 'needs'),
-    takes: [...listPorts(Object.values(services)), ...(hasSubnet ? ['subnets'] : [])],
+    ports: listStackPorts(config),
+    subnets: Object.values(config.networks).flatMap(
+      ({ ipam }) => ipam?.config?.flatMap(({ subnet }) => subnet ?? []) ?? [],
+    ),
     isTraefik: traefikServicesOf(named.loaded, images).length > 0,
-    hasTraefikLabels: Object.values(services).some(({ labels, deploy }) =>
+    hasTraefikLabels: services.some(({ labels, deploy }) =>
       Object.keys({ ...labels, ...deploy?.labels }).some(isTraefikKey),
     ),
+    hasFileProxy: software.some(({ role, traits }) => role === 'proxy' && !traits?.includes('reads-labels')),
+    words: indexWords(services, inFiles),
+    names: Object.entries(config.services).flatMap(([name, service]) => listNames(named.stack, name, service)),
+    claims: [
+      ...labels.flatMap(({ kind, name }) => (name === '' ? [] : `${kind} ${name}`)),
+      ...labels.filter(isRuleLabel).map(({ value }) => `rule ${value}`),
+      ...Object.keys(config.volumes).map((name) => `volumes ${name}`),
+    ],
   };
 }
-
-const listPorts = (services: readonly ComposeService[]): string[] =>
-  services.flatMap(({ ports = [] }) => ports.flatMap(({ published }) => (published ? `:${published}` : [])));
 
 export async function readFootprints(stacks: readonly PlanOptions[]): Promise<Footprint[]> {
   const services = stacks.flatMap(({ loaded }) => Object.values(loaded.config.services));
@@ -89,17 +111,16 @@ export async function readFootprints(stacks: readonly PlanOptions[]): Promise<Fo
 }
 
 async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): Promise<Footprint> {
-  const { stack, loaded, images } = options;
+  const { stack, images } = options;
   const { text, inFiles } = await readInputs(options);
-  // Only a combination of stacks has full names.
-  const config = combinedConfig([options, { stack, loaded: { ...loaded, config: emptyConfig } }]);
+  const outline = readOutline(options, images, inFiles);
+  const config = withFullNames(options);
   const services = Object.values(config.services);
 
-  const labels = services.flatMap(({ labels, deploy }) => readTraefikLabels({ ...labels, ...deploy?.labels }));
+  const labels = labelsOf(services);
   const rules = labels.filter(isRuleLabel).map(({ value }) => value);
-  const ports = listPorts(services);
+  const ports = outline.ports.map(({ published }) => `:${published}`);
   const named = labels.filter(({ name }) => name !== '');
-  const outline = readOutline(options, images);
   const software = services.map(({ image }) => likelySoftware(imageFacts(image, images)));
   const isOtherProxy = software.some(({ family, traits }) => family !== 'traefik' && traits?.includes('reads-labels'));
   const isEntrance = software.some(({ role }) => role === 'tunnel') || ports.some((port) => webPorts.includes(port));
@@ -108,18 +129,12 @@ async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): P
     ...outline,
     stack,
     text,
-    words: indexWords(services, inFiles),
-    names: Object.entries(config.services).flatMap(([name, service]) => listNames(stack, name, service)),
     handles: [
       ...new Set([
         ...rules.flatMap(callsIn).flatMap(findHosts),
         ...ports,
         ...named.filter(({ kind }) => kind !== 'routers').map(({ name }) => name),
       ]),
-    ],
-    claims: [
-      ...named.map(({ kind, name }) => `${kind} ${name}`),
-      ...Object.keys(config.volumes).map((name) => `volumes ${name}`),
     ],
     folders: findOwnMounts(config),
     hasRoutes: rules.length > 0,

@@ -24,40 +24,67 @@ const resultsPerStack = 4;
 
 const hashOf = (text: string): string => fingerprint(new TextEncoder().encode(text));
 
+/** The swarms whose results are kept. */
+const maxSwarms = 100;
+
 export class TrialMemory {
+  /** The least recently used swarm comes first. */
+  readonly #swarms = new Map<string | undefined, SwarmMemory>();
+
+  /** The parsed stack files of each swarm's last trial, by their texts. */
+  get documents(): ReadonlyMap<string, SourceDocument> {
+    return new Map([...this.#swarms.values()].flatMap(({ documents }) => documents));
+  }
+
+  get size(): number {
+    return [...this.#swarms.values()].reduce((sum, { size }) => sum + size, 0);
+  }
+
+  /** Works as `deployStacks` does when it lists connections. `swarm` is the key of the stacks' round. */
+  deploy(stacks: readonly PlanOptions[], swarm?: string): Promise<Deployment> {
+    const memory = this.#swarms.get(swarm) ?? new SwarmMemory();
+    this.#swarms.delete(swarm);
+    this.#swarms.set(swarm, memory);
+    for (const old of [...this.#swarms.keys()].slice(0, -maxSwarms)) this.#swarms.delete(old);
+
+    return memory.deploy(stacks);
+  }
+}
+
+class SwarmMemory {
   /** The least recently used result comes first. */
   readonly #results = new Map<string, Remembered>();
   #last: { readonly key: string; readonly deployment: Deployment } | undefined;
-
-  /** The parsed stack files of the last trial, by their texts. */
-  documents: ReadonlyMap<string, SourceDocument> = new Map();
+  documents: (readonly [text: string, SourceDocument])[] = [];
 
   get size(): number {
     return this.#results.size;
   }
 
-  /** Works as `deployStacks` does when it lists connections. */
   async deploy(stacks: readonly PlanOptions[]): Promise<Deployment> {
-    this.documents = new Map(
-      stacks.flatMap(({ loaded }) => loaded.sources.map(({ document }) => [document.text, document])),
+    this.documents = stacks.flatMap(({ loaded }) =>
+      loaded.sources.map(({ document }) => [document.text, document] as const),
     );
 
     const [shared] = stacks;
     const needsWholeCopy = shared?.cluster || shared?.earlier || shared?.afterTrial || shared?.onOutput;
-    if (!shared || needsWholeCopy || stacks.some(({ isNeighbour }) => isNeighbour)) return deployStacks(stacks, true);
+    if (!shared || needsWholeCopy) return deployStacks(stacks, true);
 
     const footprints = await readFootprints(stacks);
     const influences = findInfluences(footprints);
     const keys = makeKeys(stacks, influences);
-    const key = JSON.stringify([keys, stacks.map(({ assumptions }) => assumptions)]);
+    const key = JSON.stringify([keys, stacks.map(({ assumptions, isNeighbour }) => [assumptions, isNeighbour])]);
     if (this.#last?.key === key) return this.#last.deployment;
 
+    // A neighbour has no plan, so such a trial can only be remembered as a whole.
+    const isDivisible = stacks.every(({ isNeighbour }) => !isNeighbour);
     const known = keys.map((own) => this.#results.get(own));
-    const deployment = (await deployChanged(stacks, influences, known)) ?? (await deployStacks(stacks, true));
-    if (!shared.signal?.aborted) {
-      this.#last = { key, deployment };
-      this.#remember(keys, deployment);
-    }
+    const inParts = isDivisible ? await deployChanged(stacks, influences, known) : undefined;
+    const deployment = inParts ?? (await deployStacks(stacks, true));
+    if (shared.signal?.aborted) return deployment;
+
+    this.#last = { key, deployment };
+    if (isDivisible) this.#remember(keys, deployment);
     return deployment;
   }
 

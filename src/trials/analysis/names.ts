@@ -1,36 +1,15 @@
-// Names the stacks that neither the user nor the repository names: by the running swarm, their contents, or their paths.
+// Recognizes a stack by its services. A running swarm knows its stacks' names better than the search does.
 
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { isImageReference, parseReference } from '../../formats/reference';
 import { stackOf } from '../../observation/observation';
-import type { Files } from '../../simulation/unix/files';
 import type { ClusterView } from '../../stack/checks';
-import type { LoadedStack } from '../../stack/compose/load';
-import { toAbsolutePath } from '../../stack/compose/paths';
 import { shortName } from '../../stack/convert/namespace';
-import type { StackFiles } from '../../stack/deploy/read';
-import { guessStackName, statedStackName } from '../../stack/language/stack-name';
 import { baseName } from '../../stack/project/disk';
 import type { AnalysisRequest } from './analysis';
 import type { ReadStack, ReadStacks } from './read-stacks';
-
-/** Returns the name that a stack's files mention, or else guesses one from the path. */
-export async function guessName({ config, sources }: LoadedStack, from: StackFiles, disk?: Files): Promise<string> {
-  const { mountedFiles } = await import('../copy/mounted-files');
-  const configs = Object.values(config.configs).flatMap(({ file }) => file ?? []);
-  const contents = await Promise.all(configs.map((file) => from.read(file).catch(() => new Uint8Array())));
-  const mounted = [...mountedFiles(config, disk).values()].flatMap((files) => Object.values(files));
-
-  const texts = [
-    ...sources.map(({ document }) => document.text),
-    ...contents.map((bytes) => new TextDecoder().decode(bytes)),
-    ...mounted.filter((file) => typeof file === 'string'),
-  ];
-  const path = toAbsolutePath(from.folder, sources[0]?.name ?? '');
-  return statedStackName(texts, config) ?? guessStackName(path, Object.keys(config.services));
-}
 
 /** Maps the short name of each service to the last part of its image's name, if that is known. */
 type Services = ReadonlyMap<string, string | undefined>;
@@ -88,9 +67,10 @@ export function takeRunningNames(
   const pairs = nameless
     .flatMap((read) => withoutFile.map(([name, own]) => ({ read, name, share: likeness(servicesOf(read), own) })))
     .filter(({ share }) => share >= leastLikeness);
+  const claimOf = ({ read, share }: (typeof pairs)[number]) => share + Number(!read.isUnsure);
   const best = pairs.filter(
-    ({ read, name, share }) =>
-      !pairs.some((other) => other.share > share && (other.read === read || other.name === name)),
+    (pair) =>
+      !pairs.some((other) => claimOf(other) > claimOf(pair) && (other.read === pair.read || other.name === pair.name)),
   );
 
   const stacks: ReadStack[] = [];
@@ -105,7 +85,7 @@ export function takeRunningNames(
     if (name !== undefined && isClear) {
       stacks.push({ ...read, stack: name, knownName: name });
       notices.push(say('{0} counts as the running stack {1}, which has the same services.', file, name));
-    } else if (name !== undefined && trial) {
+    } else if (name !== undefined && trial && !read.isUnsure) {
       const error = `${file} may be the running stack ${names.join(' or ')}. Give its name with --stack NAME or in swarmscope.yml.`;
       unread.push({ opened: read.opened, stack: read.stack, error });
     } else stacks.push(read);

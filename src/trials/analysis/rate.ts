@@ -30,7 +30,7 @@ export function ratePlan(plan: JudgedPlan, showsNotes = false): JudgedPlan {
   ];
   return {
     ...plan,
-    problems: all.map((problem) => (plan.isGuess && problem.level ? { ...problem, level: 'doubt' } : problem)),
+    problems: all,
     silenced: plan.silenced?.map((problem) => (isFileProblem(problem) ? leaveFile(problem) : problem)),
   };
 }

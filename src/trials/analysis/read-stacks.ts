@@ -14,13 +14,16 @@ import { lookupIn } from '../../stack/compose/template';
 import { readProblem } from '../../stack/deploy/errors';
 import type { StackFiles } from '../../stack/deploy/read';
 import { readStack } from '../../stack/deploy/read';
-import { guessStackName } from '../../stack/language/stack-name';
 import { baseName } from '../../stack/project/disk';
 import { leaveTemplateOut } from '../../stack/project/evidence';
+import { nameFromPath } from '../../stack/project/names';
 import type { OpenedProject, OpenedStack } from '../../stack/project/open';
+import { isUnsure } from '../../stack/project/open';
+import { guessName } from '../../stack/project/stated-names';
 import { leftOutLines } from '../../stack/project/text';
 import type { Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
-import { guessName, isSameStack, takeRunningNames } from './names';
+import { isSameStack, takeRunningNames } from './names';
+import { placeInRunningSwarm } from './running-swarm';
 
 export interface ReadStack {
   readonly opened: OpenedStack;
@@ -32,8 +35,9 @@ export interface ReadStack {
   readonly isBaseAssumed: boolean;
   /** True if a search has found the stack, so that the user hasn't said where its uncommitted inputs are. */
   readonly isSearched: boolean;
-  /** True if the base of a comparison has the stack too, and so runs it beside its other stacks. */
-  readonly isInBase?: boolean;
+  /** The project says these two, unless a running swarm or the base of a comparison shows otherwise. */
+  readonly isUnsure: boolean;
+  readonly swarm: string | undefined;
   /** If true, examples replace all of this stack's missing variables and files. */
   readonly assumesAll?: boolean;
   /** The example values that a trial must use, by variable. */
@@ -70,7 +74,7 @@ export async function readStacks(project: OpenedProject, request: AnalysisReques
         const from = { ...shared, fillsPlaceholders, env: await files.variablesOf(opened) };
         stacks.push({ ...(await readOne(opened, from, request)), isSearched });
       } catch (error) {
-        unread.push({ opened, stack: opened.name ?? guessStackName(opened.files[0]), error: messageOf(error) });
+        unread.push({ opened, stack: opened.name ?? nameFromPath(opened.files[0]), error: messageOf(error) });
       }
     }
     const templates = stacks.filter(({ written }) => isUnreadTemplate(written));
@@ -83,10 +87,12 @@ export async function readStacks(project: OpenedProject, request: AnalysisReques
   const neighbours = others.stacks.filter((other) => !unlisted.some((own) => isSameStack(own, other)));
   const named = takeRunningNames(reported.stacks, neighbours, request);
 
+  const placed = placeInRunningSwarm(named.stacks, request);
+
   const leftOut = reported.templates.map(({ opened }) => leaveTemplateOut(opened.files[0]));
-  const notices = [...leftOutLines({ leftOut }, folder), ...named.notices];
+  const notices = [...leftOutLines({ leftOut }, folder), ...named.notices, ...placed.notices];
   const stacks: ReadStack[] = [];
-  for (const read of named.stacks) stacks.push({ ...read, dotEnv: await dotEnvBeside(read, files, notices) });
+  for (const read of placed.stacks) stacks.push({ ...read, dotEnv: await dotEnvBeside(read, files, notices) });
 
   const unread = [...reported.unread, ...named.unread];
   return { stacks, neighbours, notices, unread, templates: reported.templates, absent: others.unread };
@@ -115,9 +121,17 @@ async function readOne(opened: OpenedStack, from: StackFiles, { files, trial }: 
     ? await readStack([shownPath(toAbsolutePath(alone.folder, base.name)), ...names], from, { keepUnset: true })
     : alone;
 
-  const knownName = opened.name ?? (trial && (await guessName(written, from, trial.disk)));
-  const stack = knownName ?? guessStackName(opened.files[0]);
-  return { opened, stack, knownName, from, written, isBaseAssumed: opened.isBaseAssumed ?? base !== undefined };
+  const stack = opened.name ?? (await guessName(written, opened, { ...files.disk, read: from.read }));
+  return {
+    opened,
+    stack,
+    knownName: opened.name ?? (trial && stack),
+    from,
+    written,
+    isBaseAssumed: opened.isBaseAssumed ?? base !== undefined,
+    isUnsure: isUnsure(opened),
+    swarm: opened.swarm,
+  };
 }
 
 /** Docker doesn't need a `.env`, so an unreadable one only gets a notice. */

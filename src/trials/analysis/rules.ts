@@ -12,19 +12,11 @@ import { readContents } from '../../stack/checks';
 import { folderOf } from '../../stack/compose/paths';
 import { repositoryOf } from '../../stack/project/disk';
 import { isIgnoredByGit } from '../../stack/project/git-ignore';
-import { isGuess } from '../../stack/project/open';
 import type { Project } from '../../stack/project/types';
-import type { StackPair } from '../complete/repository/rival-stacks';
-import { rivalsOf, separateRivals } from '../complete/repository/rival-stacks';
 import type { Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
 import type { ReadStack } from './read-stacks';
+import type { Round } from './rounds';
 import { readSettings } from './settings';
-
-/** Stacks that share a swarm. The neighbours only tell which names and networks exist. */
-export interface Round {
-  readonly stacks: readonly ReadStack[];
-  readonly neighbours: readonly ReadStack[];
-}
 
 export type Checked = Pick<Analysis, 'stacks' | 'unread'>;
 
@@ -44,9 +36,8 @@ export async function applyRules(rounds: readonly Round[], request: AnalysisRequ
       const { cluster, engine, ignore, imagesFile } = await readSettings(project, request);
       const images = withImageRecords(imagesFile?.text, cluster?.images);
       const isProject = project !== undefined || request.trial !== undefined;
-      parts.push(
-        await checkSafely(focusOn(stacks, round), { ...shared, cluster, engine, ignore, images, isProject }, request),
-      );
+      const options = { ...shared, cluster, engine, ignore, images, isProject, isOneNode: project?.isOneNode };
+      parts.push(await checkSafely(focusOn(stacks, round), options, request));
     }
   }
   return joinResults(parts);
@@ -62,17 +53,13 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   const { stacks, neighbours } = round;
   const { runSteps = runToCompletion } = request;
 
-  const pairs = options.cluster ? [] : findRivals(round);
-  const all = [...stacks, ...neighbours].map((read, index) => ({
-    ...toCheck(read, index >= stacks.length),
-    rivals: rivalsOf(read.stack, pairs),
-  }));
+  const all = [...stacks, ...neighbours].map((read, index) => toCheck(read, index >= stacks.length));
   const found = await runSteps(catching(checkEachStack(all, options)));
   if (typeof found !== 'string') {
-    const results = stacks.map(({ opened, stack, written }, index) => {
+    const results = stacks.map(({ opened, stack, written, isUnsure, swarm }, index) => {
       const { diagnostics = [], silenced = [] } = found[index] ?? {};
-      const problems = diagnostics.map(isGuess(opened) ? asDoubt : withLevel);
-      return { opened, stack, written, diagnostics: problems, problems, silenced };
+      const problems = diagnostics.map(isUnsure ? asDoubt : withLevel);
+      return { opened, stack, isUnsure, swarm, written, diagnostics: problems, problems, silenced };
     });
     return { stacks: results, unread: [] };
   }
@@ -91,18 +78,7 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   return { stacks: [], unread };
 }
 
-/** Returns the pairs of stacks that a trial takes for alternatives. */
-function findRivals({ stacks, neighbours }: Round): StackPair[] {
-  const all = [...stacks, ...neighbours];
-  const undeployed = all.filter(({ stack, opened }) => !opened.isNamed && opened.project?.undeployed?.includes(stack));
-  const named = all.map(({ stack, written }) => ({ stack, loaded: written }));
-  return separateRivals(
-    named,
-    undeployed.map(({ stack }) => stack),
-  ).rivalries;
-}
-
-/** The problems of a file that may be no stack are at most doubts. */
+/** The problems of an unsure file are at most doubts. */
 const asDoubt = (finding: FileProblem): FileProblem =>
   levelOf(finding) ? { ...finding, severity: 'warning', level: 'doubt' } : finding;
 

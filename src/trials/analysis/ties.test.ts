@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readStacks } from './read-stacks';
-import { findNeighboursOnNodes, findTiedNeighbours } from './ties';
+import { divideIntoRounds } from './rounds';
+import { findTiedNeighbours } from './ties';
 
 type Files = Record<string, string>;
 
@@ -15,7 +16,7 @@ const traefik = 'image: "traefik:v3.6"';
 const deploy = (name: string) => `docker stack deploy -c ${name}/stack.yml ${name}\n`;
 const manual = (...names: string[]) => `\`\`\`sh\n${names.map(deploy).join('')}\`\`\`\n`;
 
-async function findNames(texts: Files, find = findTiedNeighbours): Promise<string[]> {
+async function findNames(texts: Files): Promise<string[]> {
   const disk = memoryDisk({ '.git/HEAD': '', ...texts });
   const opened = await openProject({ files: ['/repo/own/stack.yml'] }, disk);
   const { stacks, neighbours } = await readStacks(opened, {
@@ -23,7 +24,8 @@ async function findNames(texts: Files, find = findTiedNeighbours): Promise<strin
   });
 
   expect(neighbours).not.toEqual([]);
-  return find(stacks, neighbours).map(({ stack }) => stack);
+  const [round] = divideIntoRounds(stacks, neighbours);
+  return findTiedNeighbours(stacks, round!.neighbours).map(({ stack }) => stack);
 }
 
 const samePort = { 'own/stack.yml': file(published), 'other/stack.yml': file(published) };
@@ -52,17 +54,8 @@ it('a shared network ties a stack, and the stacks that it needs', async () => {
 it.each([
   ['no labels', file('image: nginx'), []],
   ['labels, and no network of a proxy', file(routed), ['far', 'near']],
-  ['labels, and the network of one proxy', file(routed, joins('edge')), ['near']],
+  ['labels, and the network of one proxy', file(routed, joins('edge')), ['far', 'near']],
 ])('the tied proxies of a stack with %s', async (_, own, expected) => {
   const proxies = { 'near/stack.yml': file(traefik, joins('edge')), 'far/stack.yml': file(traefik, joins('other')) };
   expect(await findNames({ 'own/stack.yml': own, ...proxies })).toEqual(expected);
-});
-
-it('described nodes run every neighbour but an unrelated one that would clash', async () => {
-  const texts = { ...samePort, 'idle/stack.yml': file('image: nginx') };
-
-  expect(await findNames(texts, findNeighboursOnNodes)).toEqual(['idle']);
-  expect(await findNames({ ...texts, 'go.sh': deploy('own') + deploy('other') }, findNeighboursOnNodes)).toHaveLength(
-    2,
-  );
 });

@@ -1,6 +1,5 @@
-// Decides which other stacks a trial deploys beside the reported ones. A repository may hold unrelated stacks.
+// Decides which other stacks a trial deploys beside the reported ones. A swarm may run many that don't matter to them.
 import { memoizeByObject } from '../../simulation/runtime/once';
-import { deployToOneSwarm } from '../../stack/project/scripts/repository-scripts';
 import { readOutline } from './footprint';
 import type { ReadStack } from './read-stacks';
 import type { Touch } from './touches';
@@ -8,41 +7,29 @@ import { touches } from './touches';
 
 const outlineOf = memoizeByObject(({ stack, written }: ReadStack) => readOutline({ stack, loaded: written }));
 
-const isTouched = (own: ReadStack, other: ReadStack, ...ways: Touch[]): boolean =>
-  touches(outlineOf(other), outlineOf(own), ways);
+const touchesAny = (other: ReadStack, stacks: readonly ReadStack[], ways: readonly Touch[]): boolean =>
+  stacks.some((own) => touches(outlineOf(other), outlineOf(own), ways));
 
-/** Returns the project file or the script that deploys a stack. */
-function findDeployer({ opened: { name = '', evidence, project } }: ReadStack): string | undefined {
-  return project?.undeployed?.includes(name) ? undefined : evidence?.file;
+/** Returns those of `others` that touch one of the stacks in one of these ways, and those that these need. */
+function findTouching(stacks: readonly ReadStack[], others: readonly ReadStack[], ways: readonly Touch[]): ReadStack[] {
+  const found = new Set(others.filter((other) => touchesAny(other, stacks, ways)));
+
+  for (const user of found) for (const other of others) if (touchesAny(other, [user], ['provides'])) found.add(other);
+  return others.filter((other) => found.has(other));
 }
 
-/** True if the repository shows that two stacks share a swarm. */
-function runTogether(one: ReadStack, other: ReadStack): boolean {
-  if (one.isInBase && other.isInBase) return true;
+/** Returns the neighbours that something ties to one of the stacks. */
+export const findTiedNeighbours = (stacks: readonly ReadStack[], neighbours: readonly ReadStack[]): ReadStack[] =>
+  findTouching(stacks, neighbours, ['provides', 'uses', 'clashes', 'routes', 'duplicates']);
 
-  const first = findDeployer(one);
-  const second = findDeployer(other);
-  return first !== undefined && second !== undefined && deployToOneSwarm(first, second);
-}
+/** Returns the main swarm's stacks that a guest needs, or that it would disturb. */
+export const findHostsOfGuest = (guest: ReadStack, hosts: readonly ReadStack[]): ReadStack[] =>
+  findTouching([guest], hosts, ['provides', 'clashes', 'routes', 'answers', 'duplicates']);
 
-/** Returns the neighbours that something ties to one of the stacks, and those that these need. */
-export function findTiedNeighbours(stacks: readonly ReadStack[], neighbours: readonly ReadStack[]): ReadStack[] {
-  const isTied = (other: ReadStack, own: ReadStack) =>
-    isTouched(own, other, 'provides', 'duplicates', 'uses') ||
-    (runTogether(own, other) && isTouched(own, other, 'clashes'));
-  const tied = new Set(neighbours.filter((other) => stacks.some((own) => isTied(other, own))));
+/** Returns the main swarm's stacks that another swarm needs. It can't have those that it has a version of. */
+export function findHostsOfSwarm(members: readonly ReadStack[], hosts: readonly ReadStack[]): ReadStack[] {
+  const hasTraefik = members.some((read) => outlineOf(read).isTraefik);
+  const fitting = hosts.filter((host) => !touchesAny(host, members, ['duplicates']));
 
-  // Labels ask for a Traefik, also if their service has forgotten its network.
-  const hasOwn = [...stacks, ...tied].some((read) => outlineOf(read).isTraefik);
-  const proxies = neighbours.filter((other) => stacks.some((own) => isTouched(own, other, 'routes')));
-  for (const proxy of proxies) if (!hasOwn || stacks.some((own) => runTogether(own, proxy))) tied.add(proxy);
-
-  for (const user of tied) for (const other of neighbours) if (isTouched(user, other, 'provides')) tied.add(other);
-  return neighbours.filter((other) => tied.has(other));
-}
-
-/** Described nodes have limited room, so all neighbours count there, except for unrelated ones that would clash. */
-export function findNeighboursOnNodes(stacks: readonly ReadStack[], neighbours: readonly ReadStack[]): ReadStack[] {
-  const tied = findTiedNeighbours(stacks, neighbours);
-  return neighbours.filter((other) => tied.includes(other) || !stacks.some((own) => isTouched(own, other, 'clashes')));
+  return findTouching(members, fitting, hasTraefik ? ['provides', 'answers'] : ['provides', 'routes', 'answers']);
 }

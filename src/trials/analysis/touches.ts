@@ -1,46 +1,51 @@
 // The one answer to how a stack touches another. It errs towards too many ways.
 
 import { isAtOrBelow } from '../../formats/paths';
+import { cidrsOverlap } from '../../simulation/network/ipam';
+import { findClashingPorts } from '../../stack/compose/port-clash';
 import type { Footprint, Outline } from './footprint';
-
-export type Touch =
-  /** The other stack creates an object that this one needs. */
-  | 'provides'
-  /** Both create one object. */
-  | 'duplicates'
-  /** The other stack needs an object that this one creates or needs too. */
-  | 'uses'
-  /** Both take the same port, or both choose subnets. */
-  | 'clashes'
-  /** The other stack's Traefik may read this one's labels. */
-  | 'routes'
-  /** The other stack may answer this one's calls, change its routes, or share its data. */
-  | 'affects'
-  /** This stack calls a name that the other one has on another network. That only explains a failure. */
-  | 'explains';
 
 const overlap = (some: readonly string[], others: readonly string[]): boolean =>
   some.some((one) => others.includes(one));
 
-/** Yields the ways in which `other` touches `own`, the cheapest to find first. Only footprints show the last two. */
-function* findTouches(other: Outline | Footprint, own: Outline | Footprint): Generator<Touch> {
-  if (overlap(other.creates, own.needs)) yield 'provides';
-  if (overlap(other.creates, own.creates)) yield 'duplicates';
-  if (overlap(other.needs, own.needs) || overlap(other.needs, own.creates)) yield 'uses';
-  if (overlap(other.takes, own.takes)) yield 'clashes';
-  if (other.isTraefik && own.hasTraefikLabels) yield 'routes';
-  if (!('words' in other && 'words' in own)) return;
+const calls = ({ words }: Outline, { name, networks }: Outline['names'][number]): boolean =>
+  networks.some((network) => words.get(name)?.has(network));
 
-  if (mayAffect(other, own)) yield 'affects';
-  // A stack that has a name itself means its own service.
-  if (other.names.some(({ name }) => own.words.has(name) && own.names.every((named) => named.name !== name)))
-    yield 'explains';
-}
+const hasName = ({ names }: Outline, wanted: string): boolean => names.some(({ name }) => name === wanted);
 
-export function touches(other: Outline, own: Outline, ways: readonly Touch[]): boolean {
-  for (const way of findTouches(other, own)) if (ways.includes(way)) return true;
-  return false;
-}
+const isFootprint = (outline: Outline): outline is Footprint => 'text' in outline;
+
+/** Each function is true if `other` touches `own` in that way. */
+const ways = {
+  /** The other stack creates an object that this one needs. */
+  provides: (other, own) => overlap(other.creates, own.needs),
+  /** The other stack needs an object that this one creates or needs too. */
+  uses: (other, own) => overlap(other.needs, own.needs) || overlap(other.needs, own.creates),
+  /** Both take the same port, or subnets that overlap. */
+  clashes: (other, own) =>
+    findClashingPorts(own.ports, other.ports).length > 0 ||
+    own.subnets.some((subnet) => other.subnets.some((theirs) => cidrsOverlap(subnet, theirs))),
+  /** The other stack's Traefik may read this one's labels. */
+  routes: (other, own) => other.isTraefik && own.hasTraefikLabels,
+  /** The other stack has a name that this one lacks and calls, or may call from a proxy's file. */
+  answers: (other, own) =>
+    other.names.some((named) => calls(own, named) && !hasName(own, named.name)) ||
+    (own.hasFileProxy && overlap(other.needs, [...own.needs, ...own.creates])),
+  /** Both create one object, define one thing in Traefik, or have a name that this one calls. */
+  duplicates: (other, own) =>
+    overlap(other.creates, own.creates) ||
+    overlap(other.claims, own.claims) ||
+    other.names.some((named) => calls(own, named) && hasName(own, named.name)),
+  /** The other stack may answer this one's calls, change its routes, or share its data. Only footprints show that. */
+  affects: (other, own) => isFootprint(other) && isFootprint(own) && mayAffect(other, own),
+  /** This stack calls a name that the other one has on another network. That only explains a failure. */
+  explains: (other, own) => other.names.some(({ name }) => own.words.has(name) && !hasName(own, name)),
+} satisfies Record<string, (other: Outline, own: Outline) => boolean>;
+
+export type Touch = keyof typeof ways;
+
+export const touches = (other: Outline, own: Outline, asked: readonly Touch[]): boolean =>
+  asked.some((way) => ways[way](other, own));
 
 const startsWithinWord = /^\w/;
 
@@ -52,14 +57,10 @@ const hasWhole = (text: string, part: string): boolean =>
     .slice(1)
     .some((rest) => !startsWithinWord.test(rest));
 
-const calls = ({ words }: Footprint, { name, networks }: Footprint['names'][number]): boolean =>
-  networks.some((network) => words.get(name)?.has(network));
-
 const mayAffect = (other: Footprint, own: Footprint): boolean =>
   other.affectsAll ||
   own.dependsOnAll ||
   other.names.some((named) => calls(own, named)) ||
   (own.isProxy && own.names.some((named) => calls(other, named))) ||
   other.handles.some((handle) => hasWhole(own.text, handle)) ||
-  overlap(other.claims, own.claims) ||
   other.folders.some((a) => own.folders.some((b) => isAtOrBelow(a, b) || isAtOrBelow(b, a)));

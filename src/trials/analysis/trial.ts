@@ -2,27 +2,25 @@
 
 import type { ProfileName } from '../../api';
 import { defaultProfile, profileFor } from '../../api';
-import { stackOf } from '../../observation/observation';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
-import { isGuess } from '../../stack/project/open';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
-import type { StackPair } from '../complete/repository/rival-stacks';
-import { rivalProblem, rivalsOf } from '../complete/repository/rival-stacks';
 import type { JudgedPlan, PlanOptions } from '../plan/plan';
 import type { AnalysedStack, AnalysisRequest, CompletedStack, TrialResult } from './analysis';
 import { assumedHosts } from './assumed-hosts';
 import type { Completion, RequestWithTrial } from './complete';
 import { absentStack, completeOne, completeRound, dropDistantNeighbours } from './complete';
 import { joinConnections, listConnections } from './connections';
-import { deployStacks } from './deploy';
+import { deployStacks, joinCopies } from './deploy';
 import { compareSides, readRunningSide } from './earlier';
 import { planStack } from './judge';
 import { decideConnections, mergeMistakes } from './merge';
 import { PlaceFinder } from './places';
 import { ratePlan } from './rate';
 import type { ReadStack } from './read-stacks';
-import type { Checked, Round } from './rules';
+import type { Round } from './rounds';
+import { doubtRivals } from './rounds';
+import type { Checked } from './rules';
 import { applyRules, joinResults } from './rules';
 import { Silencer } from './silence';
 
@@ -36,19 +34,34 @@ export async function tryRounds(
   absent: readonly UnreadStack[],
   request: RequestWithTrial,
 ): Promise<Checked & { readonly trial: TrialResult }> {
-  const parts = [];
+  const parts: Awaited<ReturnType<typeof tryRound>>[] = [];
   for (const round of rounds) parts.push(await tryRound(round, request.cluster?.services ? [] : absent, request));
 
-  const lists = parts.flatMap(({ connections }) => connections ?? []);
+  const joinAll = (areUnsure: boolean) => {
+    const lists = parts.filter((_, index) => rounds[index]?.stacks[0]?.isUnsure === areUnsure);
+    return request.trial.listsConnections
+      ? joinConnections(lists.flatMap(({ connections }) => connections ?? []))
+      : undefined;
+  };
   const trial = {
     profile: profileOf(request),
     nodeCount: parts[0]?.nodeCount,
-    copy: parts[0]?.copy,
+    copy: joinCopies(parts.map(({ copy }) => copy)),
     completed: parts.flatMap(({ completed }) => completed),
-    rivalries: parts.flatMap(({ rivalries }) => rivalries),
-    connections: request.trial.listsConnections ? joinConnections(lists) : undefined,
+    connections: joinAll(false),
+    unsureConnections: joinAll(true),
   };
-  return { ...joinResults(parts), trial };
+  const { stacks, unread } = joinResults(parts);
+  return { stacks: stacks.map(doubtIfUnsure), unread, trial };
+}
+
+/** The problems of an unsure file are at most doubts. */
+export function doubtIfUnsure<Stack extends AnalysedStack>(stack: Stack): Stack {
+  const { plan, isUnsure } = stack;
+  if (!plan || !isUnsure) return stack;
+
+  const problems = plan.problems.map((problem) => (problem.level ? { ...problem, level: 'doubt' as const } : problem));
+  return { ...stack, plan: { ...plan, problems } };
 }
 
 async function tryRound(round: Round, absent: readonly UnreadStack[], request: RequestWithTrial) {
@@ -73,12 +86,12 @@ function compareWithSwarm(cluster: ClusterView | undefined): Comparer {
 
 export async function tryCompleted(
   round: Round,
-  { stacks: completed, unread, rivalries, assumptions: ofNeighbours }: Completion,
+  { stacks: completed, unread, assumptions: ofNeighbours }: Completion,
   request: RequestWithTrial,
   compare = compareWithSwarm(request.cluster),
 ) {
   const { cluster, files, trial } = request;
-  const { plans, options, ofCrashed, nodeCount, ...copy } = await deploy(completed, rivalries, request);
+  const { plans, options, ofCrashed, nodeCount, ...copy } = await deploy(completed, round, request);
 
   const reported = completed.filter(({ isNeighbour }) => !isNeighbour);
   const forRules = reported.map((stack) => withAssumedInputs(stack.source, stack, request));
@@ -96,14 +109,12 @@ export async function tryCompleted(
     if (!tried || !result) continue;
 
     const { written, diagnostics } = result;
-    const clashes = rivalries.filter((rivalry) => rivalry.stack === stack.stack).map(rivalProblem);
+    const clashes = cluster?.services ? [] : doubtRivals(stack.source, round);
     const hosts = isAlone && !cluster ? assumedHosts(written, tried) : [];
     const examples = reported.length === 1 && tried.missing && (await completeOne(stack.source, request, allExamples));
-    const isRunning = cluster?.services?.some((service) => stackOf(service) === stack.stack);
     const whole: JudgedPlan = {
       ...tried,
-      problems: [...clashes.map((clash) => ({ ...clash, stack: stack.stack })), ...tried.problems],
-      ...(isGuess(result.opened) && !isRunning && { isGuess: true }),
+      problems: [...clashes, ...tried.problems],
       ...(examples && { withExamples: await planStack({ ...options, ...stack, ...examples }) }),
       assumed: [...(tried.assumed ?? []), ...hosts, ...assumedLines(ofNeighbours)],
       assumptions: [...(tried.assumptions ?? []), ...ofNeighbours],
@@ -117,12 +128,12 @@ export async function tryCompleted(
 
   const inputs = completed.map((stack) => ({ ...options, ...stack }));
   const connections = trial.listsConnections ? await listConnections(stacks, ofCrashed, inputs, silencer) : undefined;
-  return { stacks, unread: [...unread, ...checked.unread], completed, rivalries, nodeCount, copy, connections };
+  return { stacks, unread: [...unread, ...checked.unread], completed, nodeCount, copy, connections };
 }
 
 const allExamples = { fillsAll: true };
 
-async function deploy(stacks: readonly CompletedStack[], rivalries: readonly StackPair[], request: RequestWithTrial) {
+async function deploy(stacks: readonly CompletedStack[], { key }: Round, request: RequestWithTrial) {
   const { askRegistries, onProgress, afterTrial, memory, ...settings } = request.trial;
   const options = {
     ...settings,
@@ -135,12 +146,11 @@ async function deploy(stacks: readonly CompletedStack[], rivalries: readonly Sta
   const all: PlanOptions[] = stacks.map((stack, index) => ({
     ...options,
     ...stack,
-    rivals: rivalsOf(stack.stack, rivalries),
     afterTrial,
     onDeploy: () => onProgress?.(stack.stack, index + 1, stacks.length),
   }));
 
-  return { options, ...(await (memory?.deploy(all) ?? deployStacks(all, settings.listsConnections))) };
+  return { options, ...(await (memory?.deploy(all, key) ?? deployStacks(all, settings.listsConnections))) };
 }
 
 /** A missing file is no mistake if the user has asked for an example, or if a checkout is meant to lack it. */

@@ -7,7 +7,6 @@ import { mayBeStackFile } from '../../stack/project/candidates';
 import type { ProjectDisk } from '../../stack/project/disk';
 import { baseName, isInFolder, relativePath } from '../../stack/project/disk';
 import type { FolderProject, OpenedStack } from '../../stack/project/open';
-import { isGuess } from '../../stack/project/open';
 import type { LeftOut } from '../../stack/project/types';
 import type { Inputs } from './inputs';
 import { readsPath } from './inputs';
@@ -32,15 +31,21 @@ export type ChangedFile = CheckedFile | UncheckedFile;
 
 export const isUnchecked = (file: ChangedFile): file is UncheckedFile => file.outcome === 'not-checked';
 
+/** Why a change of a stack can't be judged. */
+export interface Gap extends UnreadChange {
+  /** True if the obstacle may be only our own guess, so that it stops nothing. */
+  readonly isGuess?: boolean;
+}
+
 /** What a comparison has done with a stack. */
 export interface StackAccount {
   readonly opened: OpenedStack;
   readonly stack: string;
+  readonly isUnsure: boolean;
   readonly inputs: Inputs;
   /** True if it would be deployed differently, or if nothing shows that it wouldn't. */
   readonly isAffected: boolean;
-  /** Why a change of the stack can't be judged. */
-  readonly gap?: UnreadChange | undefined;
+  readonly gap?: Gap | undefined;
   /** The mounts that are above a trial's limit. */
   readonly oversized?: readonly string[] | undefined;
 }
@@ -74,12 +79,16 @@ export async function accountForChanges(given: AccountInputs): Promise<ChangedFi
   return files.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-function leaveUnchecked(path: string, { reason, step }: UnreadChange, { stack, opened }: StackAccount): UncheckedFile {
-  return { path, outcome: 'not-checked', stack, reason, step, isDeployed: !isGuess(opened) };
+function leaveUnchecked(
+  path: string,
+  { reason, step, isGuess }: Gap,
+  { stack, isUnsure }: StackAccount,
+): UncheckedFile {
+  return { path, outcome: 'not-checked', stack, reason, step, isDeployed: !isUnsure && !isGuess };
 }
 
 function judgeInput(path: string, unread: UnreadChange | undefined, readers: readonly StackAccount[]): ChangedFile {
-  const surestFirst = readers.toSorted((a, b) => Number(isGuess(a.opened)) - Number(isGuess(b.opened)));
+  const surestFirst = readers.toSorted((a, b) => Number(a.isUnsure) - Number(b.isUnsure));
   for (const reader of surestFirst) {
     const gap = unread ?? reader.gap;
     if (gap) return leaveUnchecked(path, gap, reader);
@@ -124,8 +133,6 @@ async function judgeOtherFile(
   const left = entries.find(({ kind }) => kind !== 'other') ?? entries[0];
   if (left?.kind === 'other' || left?.kind === 'ignored' || left?.kind === 'excluded') return undefined;
 
-  // A variant that still exists and has no account belongs to a stack that isn't reported.
-  if (left?.stack) return (await disks[0].stat(path)) ? undefined : { path, outcome: 'no-effect' };
   if (!unread && !(await mayBeStackOnEitherSide(path, disks))) return undefined;
 
   const { reason, step } = unread ?? explainLeftOut(left);

@@ -185,6 +185,6 @@ it('a variant is compared with its own override', async () => {
     'shop/stack.staging.yml': override('cpus: 1'),
   });
 
-  const result = await compare(before, {}, { folders: ['/repo'], includesVariants: true });
+  const result = await compare(before, {});
   expect(result).toMatchObject({ planned: [], olderCount: 1 });
 });

@@ -2,10 +2,11 @@
 
 import { isFileProblem } from '../../stack/checks/diagnostic';
 import type { OpenedProject } from '../../stack/project/open';
-import { describeInputs, roundsOf } from '../analysis/analyse';
+import { describeInputs } from '../analysis/analyse';
 import type { AnalysisRequest } from '../analysis/analysis';
 import { compareSides } from '../analysis/earlier';
 import { confineToRepository } from '../analysis/node-paths';
+import { divideIntoRounds } from '../analysis/rounds';
 import { applyRules } from '../analysis/rules';
 import { readSettings } from '../analysis/settings';
 import { accountForChanges } from './account';
@@ -25,7 +26,7 @@ export async function compareWithBase(
   const past = { ...settings, files: { documents, ...base.files } };
 
   const sides = await readSides(opened, now, past, base.history);
-  const rounds = roundsOf(sides.stacks, sides.neighbours);
+  const rounds = divideIntoRounds(sides.stacks, sides.neighbours, ({ opened }) => sides.earlier.get(opened));
   const after = await applyRules(rounds, now);
   const before = await applyRules(
     rounds.map((round) => findEarlierRound(round, sides)),
@@ -53,7 +54,10 @@ export async function compareWithBase(
   const { trial } = request;
   const requests = trial && {
     now: { ...now, trial: await confineToRepository(trial, opened, settings) },
-    past: { ...past, trial: await confineToRepository({ ...trial, disk: base.mounts }, opened, settings) },
+    past: {
+      ...past,
+      trial: await confineToRepository({ ...trial, disk: base.mounts, isBase: true }, opened, settings),
+    },
   };
   const { olderCount, repaired, assumptions, removedServices, tried, ...result } = requests
     ? await (await import('./trial')).tryChangedStacks(rounds, { sides, checked, ...requests })
@@ -75,7 +79,8 @@ export async function compareWithBase(
     unread,
     ...describeInputs(sides, settings.cluster),
     difference: {
-      stackCount: sides.stacks.length + sides.unread.length + sides.stillUnread.length,
+      stackCount:
+        sides.stacks.filter(({ isUnsure }) => !isUnsure).length + sides.unread.length + sides.stillUnread.length,
       olderCount: olderCount + sides.stillUnread.length,
       repaired: repaired.map(({ code, severity, message }) => ({ code, severity, message })),
       removed: sides.removed.map(({ stack }) => stack),

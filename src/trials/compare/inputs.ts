@@ -15,16 +15,16 @@ export interface Inputs {
 /** `forms` are the stack's readings on both sides of a change. One that can't be read has only its own files. */
 export function listInputs(opened: readonly OpenedStack[], forms: readonly LoadedStack[]): Inputs {
   const declared = opened.flatMap(({ files, variables }) => [...files, ...variables]);
-  return { files: [...declared, ...forms.flatMap(listNamedFiles)], mounts: forms.flatMap(listMounts) };
+  const dotEnvs = forms.map(({ folder }) => toAbsolutePath(folder, '.env'));
+  return { files: [...declared, ...dotEnvs, ...forms.flatMap(listNamedFiles)], mounts: forms.flatMap(listMounts) };
 }
 
-function listNamedFiles({ config, folder }: LoadedStack): string[] {
+/** Returns a stack's env files, and the files of its configs and secrets. */
+export function listNamedFiles({ config, folder }: LoadedStack): string[] {
   const envFiles = Object.values(config.services).flatMap(({ env_file = [] }) => env_file);
   const objects = [...Object.values(config.configs), ...Object.values(config.secrets)];
 
-  return ['.env', ...envFiles, ...objects.flatMap(({ file }) => file ?? [])].map((name) =>
-    toAbsolutePath(folder, name),
-  );
+  return [...envFiles, ...objects.flatMap(({ file }) => file ?? [])].map((name) => toAbsolutePath(folder, name));
 }
 
 function listMounts({ config }: LoadedStack): string[] {

@@ -143,12 +143,9 @@ function keepRefusal(plan: JudgedPlan, { problems }: JudgedPlan): JudgedPlan {
   return { ...plan, problems: [...problems.filter(isRefusal), ...plan.problems.filter((one) => !isRefusal(one))] };
 }
 
-function markUntried(plan: JudgedPlan): JudgedPlan {
+export function markUntried(plan: JudgedPlan): JudgedPlan {
   const { refusal: _, refusalNotes: __, missing: ___, withExamples: ____, ...rest } = plan;
-  const message = say(
-    'Docker refuses the stack {0} before and after the change, so only its files were checked.',
-    plan.stack,
-  );
+  const message = say('Only the files of the stack {0} were checked.', plan.stack);
   const problems = plan.problems.filter(({ kind }) => kind !== 'refusal' && kind !== 'doubt');
   return { ...rest, isUntried: true, problems, limits: [limitOf(incompleteCopy, [], message)] };
 }

@@ -4,14 +4,16 @@ import { say } from '../../formats/message';
 import { folderOf } from '../../stack/compose/paths';
 import type { ProjectDisk } from '../../stack/project/disk';
 import type { FolderProject, OpenedProject, OpenedStack } from '../../stack/project/open';
-import { isGuess, listVariants, openProject } from '../../stack/project/open';
+import { openProject } from '../../stack/project/open';
+import { haveSameFiles, inProjectOrder, unknownSwarm } from '../../stack/project/types';
 import type { AnalysisRequest } from '../analysis/analysis';
 import { isSameStack } from '../analysis/names';
 import type { ReadStack, ReadStacks } from '../analysis/read-stacks';
 import { readStacks } from '../analysis/read-stacks';
-import type { Round } from '../analysis/rules';
-import { listInputs, readsPath, resolveInputs } from './inputs';
-import { keepFormerStacks, listOtherVariants } from './kept-stacks';
+import type { Round } from '../analysis/rounds';
+import { clash } from '../analysis/rounds';
+import { listNamedFiles } from './inputs';
+import { keepFormerStacks } from './kept-stacks';
 
 export interface Sides extends ReadStacks {
   /** The earlier form of each stack that has one. Both forms have the same name. */
@@ -50,8 +52,7 @@ export async function readSides(
   history: History,
 ): Promise<Sides> {
   const former = await openBase(given, past.files.disk);
-  const kept = keepFormerStacks(given, former);
-  const opened = { ...kept, stacks: [...kept.stacks, ...(await findChangedVariants(kept, now, history))] };
+  const opened = keepFormerStacks(given, former);
   const later = await readStacks(opened, now);
 
   const listed = [...former.stacks, ...former.neighbours];
@@ -95,16 +96,18 @@ export async function readSides(
 
     const keepsName = read.opened.isNameGuessed && !all.some(({ stack }) => stack === same.stack);
     const { stack, knownName } = keepsName ? same : read;
-    const isInBase = read.opened.replaces === undefined && !isGuess(same.opened);
-    const shared = { stack, knownName, isSearched: true, isInBase };
+    const shared = { stack, knownName, isSearched: true, ...findPlace(read, same) };
     unpaired.delete(same);
-    earlier.set(read.opened, { ...same, ...shared });
+    earlier.set(read.opened, { ...same, ...shared, from: withUncommittedFiles(same, read) });
     return { ...read, ...shared };
   };
-  const stacks = later.stacks.map(pair);
-  const neighbours = later.neighbours.map(pair);
+  const paired = all.map(pair);
+  const placed = paired.map((read) => (earlier.has(read.opened) ? read : placeNewcomer(read, paired)));
+  const stacks = placed.slice(0, later.stacks.length);
+  const neighbours = placed.slice(later.stacks.length);
 
-  const isGone = (old: ReadStack) => !all.some(({ stack }) => stack === old.stack);
+  const isGone = ({ stack, swarm }: ReadStack) =>
+    !placed.some((read) => read.stack === stack && (read.swarm === swarm || swarm === unknownSwarm));
   const renamed = new Map([...predecessors].filter(([stack, old]) => opened.stacks.includes(stack) && isGone(old)));
   const isAsked = (old: ReadStack) =>
     [...renamed.values()].includes(old) ||
@@ -127,24 +130,44 @@ export async function readSides(
   };
 }
 
-/** A plain plan prefers one variant of a stack, but a change is judged in each one that it touches. */
-async function findChangedVariants(opened: OpenedProject, now: AnalysisRequest, { root, changes }: History) {
-  const variants = listOtherVariants(opened);
-  const { stacks } = await readStacks({ ...opened, stacks: variants, neighbours: [] }, now);
+/** The base shows which stacks run together, and that a file is deployed. Only the project file overrules it. */
+function findPlace(now: ReadStack, before: ReadStack): Pick<ReadStack, 'swarm' | 'isUnsure'> {
+  const { project, evidence } = now.opened;
+  const isStated = project?.listsStacks || evidence?.source === 'project-file';
+  const { swarm, isUnsure } = isStated || before.isUnsure ? now : before;
 
-  const changed: OpenedStack[] = [];
-  for (const variant of variants) {
-    const forms = stacks.flatMap((read) => (read.opened === variant ? read.written : []));
-    const inputs = await resolveInputs(listInputs([variant], forms), root, [now.files.disk]);
-    if ([...changes.keys()].some((path) => readsPath(inputs, path))) changed.push(variant);
-  }
-  return changed;
+  return { swarm, isUnsure };
+}
+
+/** The search may have given a new stack the place of one that already runs. */
+function placeNewcomer(read: ReadStack, all: readonly ReadStack[]): ReadStack {
+  const isDisplaced = (other: ReadStack) =>
+    other.swarm === read.swarm && other.opened.swarm !== other.swarm && clash(read, other);
+
+  return all.some(isDisplaced) ? { ...read, swarm: unknownSwarm } : read;
+}
+
+/** The base ran, so it had the files that it names. If the commit lacks one, the work tree's stands for it. */
+function withUncommittedFiles({ from, written }: ReadStack, now: ReadStack): ReadStack['from'] {
+  const named = listNamedFiles(written);
+
+  return {
+    ...from,
+    read: (path) =>
+      from.read(path).catch((error) => (named.includes(path) ? now.from.read(path) : Promise.reject(error))),
+  };
 }
 
 /** Returns a round as it was before the change. */
-export function findEarlierRound({ stacks, neighbours }: Round, { earlier, removed }: Sides): Round {
+export function findEarlierRound({ stacks, neighbours, rivals = [], key }: Round, { earlier, removed }: Sides): Round {
   const before = (read: ReadStack) => earlier.get(read.opened) ?? [];
-  return { stacks: stacks.flatMap(before), neighbours: [...neighbours.flatMap(before), ...removed] };
+  const gone = removed.filter(({ swarm, isUnsure }) => swarm === key && !isUnsure);
+
+  return {
+    stacks: stacks.flatMap(before),
+    neighbours: [...neighbours.flatMap(before), ...gone],
+    rivals: rivals.flatMap(before),
+  };
 }
 
 /** A named file may have moved, so the search covers its project. A mistake in the base's project file is no error. */
@@ -156,14 +179,23 @@ function openBase({ folders, stacks }: OpenedProject, disk: ProjectDisk): Promis
   return openProject({ folders: searched, onError() {} }, disk);
 }
 
-/** Returns the base's stack with the same first file. The base's search may have missed it, or chosen another variant. */
+/** True if a project prefers another stack of this name, such as the version for production. */
+const isVariant = (stack: OpenedStack): boolean => {
+  const all = [...(stack.project?.stacks ?? []), ...(stack.project?.neighbours ?? [])];
+  const preferred = inProjectOrder(all).find(({ name }) => name === stack.name);
+  return preferred !== undefined && !haveSameFiles(preferred, stack);
+};
+
+/** Returns the base's stack with the same first file. The base's search may have missed it, or preferred another variant. */
 async function findInPlace(stack: OpenedStack, listed: readonly OpenedStack[], disk: ProjectDisk) {
-  const isAsGiven = stack.isExact || stack.isUnlisted || stack.replaces !== undefined;
-  const candidates = isAsGiven ? [] : listed.filter(({ files }) => files[0] === stack.files[0]);
+  const isAsGiven = stack.isExact || stack.isUnlisted;
+  const preferred = isAsGiven || isVariant(stack) ? [] : listed.filter((other) => !isVariant(other));
+  const candidates = preferred.filter(({ files }) => files[0] === stack.files[0]);
   const found =
     candidates.find(({ name }) => name === stack.name) ??
     candidates[0] ??
-    (isAsGiven ? undefined : findNamesake(stack, listed));
+    findNamesake(stack, preferred) ??
+    (isAsGiven ? undefined : listed.find((other) => haveSameFiles(other, stack)));
   if (found) return { ...found };
 
   const kinds = await Promise.all(stack.files.map(async (file) => (await disk.stat(file))?.kind));
@@ -176,8 +208,8 @@ function findNamesake({ name, files, isNameGuessed, project }: OpenedStack, list
   const old = listed.find((other) => other.name === name);
   if (!old || !project?.stacks.some((own) => own.files[0] === files[0])) return undefined;
 
-  const isStillDeployed = listVariants(project).some(
-    (variant) => variant.files[0] === old.files[0] && variant.evidence?.source === 'command',
+  const isStillDeployed = project.stacks.some(
+    (variant) => variant.files[0] === old.files[0] && variant.evidence.source === 'command',
   );
   return old.files.includes(files[0]) || !(isNameGuessed || isStillDeployed) ? old : undefined;
 }

@@ -5,6 +5,7 @@ import type { LoadedStack } from '../../stack/compose/load';
 import { toAbsolutePath } from '../../stack/compose/paths';
 import type { ProjectDisk } from '../../stack/project/disk';
 import type { OpenedStack } from '../../stack/project/open';
+import { isUnsure } from '../../stack/project/open';
 import type { Analysis } from '../analysis/analysis';
 import type { StackAccount } from './account';
 import { unrendered } from './account';
@@ -32,6 +33,8 @@ const unreadable = (error: string): UnreadChange => ({
   step: say('Fix that, and plan again.'),
 });
 
+const withEvidence = ({ opened, stack }: Analysis['unread'][number]) => ({ opened, stack, isUnsure: isUnsure(opened) });
+
 export async function listStackAccounts(
   { sides, tried, unread }: Compared,
   { root }: History,
@@ -53,7 +56,7 @@ export async function listStackAccounts(
   }
 
   const accounts: StackAccount[] = [];
-  for (const { opened, stack } of [...read, ...onlyNamed]) {
+  for (const { opened, stack, isUnsure } of [...read, ...onlyNamed.map(withEvidence)]) {
     const trial: TriedInputs = tried?.get(opened) ?? {
       isAffected: !mayBeUnchanged.includes(opened),
       forms: [],
@@ -69,7 +72,7 @@ export async function listStackAccounts(
     const deployers = gap ? [] : declared.flatMap(({ evidence }) => evidence?.file ?? []);
     const inputs = await resolveInputs({ files: [...files, ...dockerfiles, ...deployers], mounts }, root, disks);
 
-    accounts.push({ opened, stack, inputs, gap, isAffected: trial.isAffected, oversized: trial.oversized });
+    accounts.push({ opened, stack, isUnsure, inputs, gap, isAffected: trial.isAffected, oversized: trial.oversized });
   }
   return accounts;
 }

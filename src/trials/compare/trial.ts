@@ -1,27 +1,27 @@
 // Plans the stacks that a change affects, on a copy that runs the base.
 
-import type { UnreadChange } from '../../client/revision';
 import { say } from '../../formats/message';
 import type { Matched } from '../../problems/compare';
 import type { Problem } from '../../problems/problem';
 import { beforeDeploy } from '../../stack/deploy/read';
+import { findObjectsOfCircles } from '../../stack/project/together';
 import type { AnalysedStack, CompletedStack, TrialResult } from '../analysis/analysis';
 import type { Completion, RequestWithTrial } from '../analysis/complete';
 import { completeRound, findNear } from '../analysis/complete';
 import type { ReadStack } from '../analysis/read-stacks';
-import type { Round } from '../analysis/rules';
+import type { Round } from '../analysis/rounds';
 import { joinResults } from '../analysis/rules';
-import { profileOf, tryCompleted } from '../analysis/trial';
+import { doubtIfUnsure, profileOf, tryCompleted } from '../analysis/trial';
 import type { Assumption } from '../complete/fitting/assumption';
 import { distinctAssumptions } from '../complete/fitting/assumption';
 import { hasMissingInputs } from '../complete/fitting/complete-stack';
 import { ordinaryTraefik } from '../complete/repository/ordinary-traefik';
-import { findNewRivalries } from '../complete/repository/rival-stacks';
 import { oversizedMounts } from '../copy/mounted-files';
 import type { Plan } from '../plan/plan';
+import type { Gap } from './account';
 import { describeInputs, renameVersionedObjects, retagRebuiltImages } from './changes';
 import type { ComparedPlan } from './plans';
-import { compareWithBasePlan, discountInventedNodes, isError } from './plans';
+import { compareWithBasePlan, discountInventedNodes, isError, markUntried } from './plans';
 import { excuseLeftoverNames, listRemovedServices } from './removed-services';
 import type { Sides } from './sides';
 import { findEarlierRound } from './sides';
@@ -46,11 +46,10 @@ export async function tryChangedStacks(rounds: readonly Round[], change: Change)
     profile: profileOf(change.now),
     nodeCount: parts.find(({ nodeCount }) => nodeCount)?.nodeCount,
     completed: parts.flatMap(({ completed }) => completed),
-    rivalries: parts.flatMap(({ rivalries }) => rivalries),
   };
 
   return {
-    stacks,
+    stacks: stacks.map(doubtIfUnsure),
     unread,
     trial,
     olderCount: compared.reduce((sum, { olderCount }) => sum + olderCount, errors('kept').length),
@@ -72,6 +71,7 @@ async function tryRound(round: Round, change: Change) {
     );
   const affected = new Set(round.stacks.filter((read) => changed.has(read.stack) || hasNews(read)).map(nameOf));
   const focus = (whole: Round): Round => ({
+    ...whole,
     stacks: whole.stacks.filter(({ stack }) => affected.has(stack)),
     neighbours: [...whole.stacks.filter(({ stack }) => !affected.has(stack)), ...whole.neighbours],
   });
@@ -99,11 +99,15 @@ async function tryRound(round: Round, change: Change) {
   const earlier = { stacks: running, changed, renamed, proxyNetworks, disk: past.trial.disk };
   const trial = { ...now.trial, earlier, isPresumedWorking: true };
   const counts = new Map<string, Omit<ComparedPlan, 'plan'>>();
+  const doubts = new Map<string, Gap>();
   const tried = await tryCompleted(focus(round), narrow(after), { ...now, trial }, (stack, whole) => {
     const discounted = now.cluster ? whole : discountInventedNodes(whole);
     const { plan, ...older } = compareWithBasePlan(oldFormOf(stack), stack.written, excuseLeftoverNames(discounted));
     counts.set(stack.stack, older);
-    return plan;
+
+    const doubt = doubtOwnerOfNetwork(plan, before.stacks);
+    if (doubt) doubts.set(stack.stack, doubt);
+    return doubt ? markUntried(plan) : plan;
   });
 
   const stacks = tried.stacks.map((stack) => ({ olderCount: 0, repaired: [], ...stack, ...counts.get(stack.stack) }));
@@ -112,7 +116,7 @@ async function tryRound(round: Round, change: Change) {
     const forms = [...after.stacks, ...before.stacks].filter(isOwn);
     const found: TriedInputs = {
       isAffected: affected.has(name),
-      gap: findGap(old.stacks.find(isOwn)?.plan, stacks.find(isOwn)?.plan),
+      gap: doubts.get(name) ?? findGap(old.stacks.find(isOwn)?.plan, stacks.find(isOwn)?.plan),
       oversized: now.trial.disk && forms.flatMap(({ loaded }) => oversizedMounts(loaded.config, now.trial.disk)),
       forms: forms.map(({ loaded }) => loaded),
       dockerfiles: forms.flatMap(({ imageRecords = [] }) =>
@@ -124,51 +128,47 @@ async function tryRound(round: Round, change: Change) {
   return { ...tried, stacks, inputs, assumptions: findNewAssumptions(old.stacks, stacks) };
 }
 
-/** The base was deployed somehow, so a stack gets examples on both sides for the inputs that both lack. */
+/** The base was deployed somehow, so it gets examples for all that it lacks. The change gets those that both lack. */
 async function completeSides(round: Round, change: Change) {
-  const asWritten = await completeTogether(round, findEarlierRound(round, change.sides), change);
+  const base = findEarlierRound(round, change.sides);
+  const earlier = { ...base, stacks: base.stacks.map((read) => ({ ...read, assumesAll: true })) };
+  const asWritten = await completeTogether(round, earlier, change);
   const lacking = asWritten.after.stacks.filter((later) => asWritten.before.stacks.some((old) => lacksToo(old, later)));
   if (lacking.length === 0 || change.now.cluster) return asWritten;
 
-  const fill = ({ stacks, neighbours }: Round): Round => ({
-    stacks: stacks.map((read) => ({ ...read, assumesAll: lacking.some(({ stack }) => stack === read.stack) })),
-    neighbours,
-  });
-  return completeTogether(fill(round), fill(asWritten.oldRound), change);
+  const stacks = round.stacks.map((read) => ({
+    ...read,
+    assumesAll: lacking.some(({ stack }) => stack === read.stack),
+  }));
+  return completeTogether({ ...round, stacks }, earlier, change);
 }
 
 function lacksToo(old: CompletedStack, { stack, missing }: CompletedStack): boolean {
-  const before = [...old.missing.variables, ...old.missing.files];
+  const before = [...old.gaps.variables.map(({ name }) => name), ...old.gaps.files];
   const isOld = (input: string) => before.includes(input);
   return old.stack === stack && hasMissingInputs(missing) && [...missing.variables, ...missing.files].every(isOld);
 }
 
-/** The base says what runs together: a renamed stack stays, and stacks that didn't clash are no alternatives. */
+/** A renamed stack goes on running under its old name. */
 async function completeTogether(round: Round, earlier: Round, { sides, now, past }: Change) {
-  const found = await completeRound(round, now);
-  const oldRound = shareExamples(earlier, found);
+  const after = await completeRound(round, now);
+  const oldRound = shareExamples(earlier, after);
 
   const predecessors = round.stacks.flatMap(({ opened }) => sides.renamed.get(opened) ?? []);
   const others = oldRound.neighbours.filter((other) => !predecessors.some(({ opened }) => opened === other.opened));
   const before = await completeRound({ stacks: [...oldRound.stacks, ...predecessors], neighbours: others }, past);
-
-  const inBase = new Set([...round.stacks, ...round.neighbours].filter(({ isInBase }) => isInBase).map(nameOf));
-  const together = findNewRivalries(before.rivalries, found.rivalries).filter(
-    ({ stack, rival }) => inBase.has(stack) && inBase.has(rival),
-  );
-  return { oldRound, before, after: together.length > 0 ? await completeRound(round, now, together) : found };
+  return { oldRound, before, after };
 }
 
 /** Says why the trials of a stack's two sides show nothing about its change. */
-function findGap(before: Plan | undefined, after: Plan | undefined): UnreadChange | undefined {
-  if (after?.isUntried && before?.missing)
-    return {
-      reason: say('variables or files of the stack {0} are missing before and after the change', after.stack),
-      step: say('Supply them, or add --assume.'),
-    };
+function findGap(before: Plan | undefined, after: Plan | undefined): Gap | undefined {
   if (after?.isUntried && before?.refusal !== undefined)
     return {
-      reason: say('Docker refuses the stack {0} before and after the change', after.stack),
+      reason: say(
+        'Docker refuses the stack {0} before and after the change: {1}',
+        after.stack,
+        firstLine(before.refusal),
+      ),
       step: say('Plan it without --base, and fix what Docker refuses.'),
     };
   if (after?.isUntried || (after && before?.isUntried))
@@ -179,18 +179,38 @@ function findGap(before: Plan | undefined, after: Plan | undefined): UnreadChang
   return undefined;
 }
 
+/** No order can deploy a circle, so the files don't show that the swarm has its networks as the base declares them. */
+function doubtOwnerOfNetwork({ refusal = '' }: Plan, base: readonly CompletedStack[]): Gap | undefined {
+  const network =
+    refusal && findObjectsOfCircles(base).find(({ name }) => refusal.includes(`with name ${name} already exists`));
+  if (!network) return undefined;
+
+  return {
+    reason: say(
+      'if the network {0} belongs to the stack {1}, Docker answers: {2}',
+      network.name,
+      network.owner.stack,
+      firstLine(refusal),
+    ),
+    step: say('Plan it against your swarm or a snapshot.'),
+    isGuess: true,
+  };
+}
+
+const firstLine = (text: string): string => text.trim().split('\n', 1)[0]?.replace(/\.$/, '') ?? '';
+
 const nameOf = ({ stack }: { readonly stack: string }): string => stack;
 
 const isDeployable = ({ loaded, missing }: CompletedStack): boolean =>
   !hasMissingInputs(missing) && beforeDeploy(loaded).refusal === undefined;
 
 /** Gives the base the example values of the later side, because another example would look like a change. */
-function shareExamples({ stacks, neighbours }: Round, after: Completion): Round {
+function shareExamples(round: Round, after: Completion): Round {
   const share = (read: ReadStack): ReadStack => {
     const open = after.stacks.find(({ stack }) => stack === read.stack)?.gaps.variables ?? [];
     return { ...read, exampleValues: new Map(open.map(({ name, example }) => [name, example])) };
   };
-  return { stacks: stacks.map(share), neighbours: neighbours.map(share) };
+  return { ...round, stacks: round.stacks.map(share), neighbours: round.neighbours.map(share) };
 }
 
 /** Returns the names of the new, edited and removed stacks. */

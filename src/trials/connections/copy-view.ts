@@ -32,8 +32,6 @@ export interface ListedRoute {
 export type FileHints = (service: string) => {
   /** The entries of `expose`, which Docker drops. */
   readonly expose?: readonly string[] | undefined;
-  /** The stacks that run in the copy, but are assumed never to run together with the service's own. */
-  readonly rivals?: readonly string[] | undefined;
 };
 
 /** An index of a copy's services, running tasks and addresses at one moment. */

@@ -66,7 +66,7 @@ export function tryName(copy: CopyView, task: RunningTask, destination: Destinat
   // Clients on the same node and networks take the same path, so one success is cached for all of them.
   const { DnsSearch, ExtraHosts } = task.container.hostConfig;
   const networks = task.container.task?.endpoints.map(({ networkID }) => networkID);
-  const way = JSON.stringify([destination, task.engine.name, networks, copy.hintsOf(task.service).rivals]);
+  const way = JSON.stringify([destination, task.engine.name, networks]);
   if (DnsSearch?.length || ExtraHosts?.length) return followName(copy, task, destination);
   const outcome = copy.successes.get(way) ?? followName(copy, task, destination);
   if (outcome.result === 'works' && outcome.leadsTo) copy.successes.set(way, outcome);
@@ -78,7 +78,7 @@ function followName(copy: CopyView, task: RunningTask, { host, port = 0, protoco
   const reached = groupBy(addresses, (address) => copy.ownerOf(address));
   reached.delete(undefined);
   if (reached.size === 0) return withoutOwner(copy, task, host);
-  const leadsTo = withoutRivals(copy, task.service, [...reached.keys()] as string[]).sort();
+  const leadsTo = ([...reached.keys()] as string[]).sort();
   const shared = sharedName(copy, copy.service(task.service), host, leadsTo);
   if (shared?.result === 'fails') return { ...shared, leadsTo };
   const outcomes = leadsTo.map((service) => {
@@ -95,13 +95,6 @@ function followName(copy: CopyView, task: RunningTask, { host, port = 0, protoco
     return outcome && (rankOf(outcome) === 0 || outcome.code === loopbackOnly.code) ? outcome : tryPort(0);
   });
   return { ...shared, ...worstOf(outcomes), leadsTo };
-}
-
-/** Leaves out the services that share a name with another only because the copy runs two alternative stacks at once. */
-function withoutRivals(copy: CopyView, client: string, owners: readonly string[]): string[] {
-  const { rivals = [] } = copy.hintsOf(client);
-  const beside = owners.filter((owner) => !rivals.includes(stackOf(copy.service(owner)) ?? ''));
-  return beside.length > 0 ? beside : [...owners];
 }
 
 /** Returns the main port of a known server. */

@@ -10,11 +10,11 @@ export const pathsIn = (text: string): string[] => text.match(absolutePath) ?? [
 
 /** Matches the folders whose contents never come from an image. */
 const runtimeFolder = /^\/(?:dev|proc|run|sys|tmp|var\/run)\//;
-const ownerError = /permission denied|operation not permitted/i;
+export const ownerError = /permission denied|operation not permitted/i;
 
 /** `error` is the line that the container ended with. */
 export function findUnseenFile(container: Container, error: string): string | undefined {
-  const { definition, files, mounts, task, user, usedFiles = [] } = container;
+  const { definition, files, mounts, task, user, usedFiles = [], deniedFile } = container;
   if (!files || !hasUnlistedFiles(definition) || mainProcessOf(container).kind !== 'program') return undefined;
 
   const isOfImage = (path: string) =>
@@ -23,7 +23,7 @@ export function findUnseenFile(container: Container, error: string): string | un
 
   if (ownerError.test(error)) {
     const mayOwn = unknownOwners(user.split(':')[0] ?? '', files, definition, definition);
-    return named.find((path) => isOfImage(path) && mayOwn?.(path));
+    return [...named, ...(deniedFile ? [deniedFile] : [])].find((path) => isOfImage(path) && mayOwn?.(path));
   }
 
   // An error that names only other files has its cause there.

@@ -140,6 +140,8 @@ export interface TaskEnd {
   readonly message: string;
   /** The files that the container's script has run, read or looked for. */
   readonly usedFiles?: readonly string[];
+  /** The last file that the script wasn't allowed to change. Not every program names it in its error. */
+  readonly deniedFile?: string | undefined;
   /** A file of the image on which the end may rest, and whose contents or owner we haven't seen. */
   readonly unseenFile?: string | undefined;
   /** The program or option that an imitation lacked, so that the real task may not end this way. */
@@ -198,6 +200,7 @@ async function readContainerExit(
   const message = `exits with ${ExitCode}${output ? `: ${output}` : ' and writes nothing'}`;
   const files = container && {
     usedFiles: [...(container.usedFiles ?? [])],
+    deniedFile: container.deniedFile,
     unseenFile: findUnseenFile(container, output),
     gap: gapBehind(container.scriptGap, output),
   };

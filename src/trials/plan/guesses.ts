@@ -24,6 +24,7 @@ import { unlistedProgram, unseenFileBehind } from '../copy/blame/task';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { ChangeContext } from './context';
 import { inventionsOf } from './inventions/inventions';
+import { findNodeBehind } from './inventions/node-name';
 import { unknownRefuser } from './inventions/refused-peer';
 import type { Failure } from './outcome';
 
@@ -54,7 +55,10 @@ export function findNewGuess(
   context: ChangeContext,
   evidence: Evidence,
 ): Guess | undefined {
-  const guess = guessFor(service, end, context, evidence) ?? guessForPeer(trial, service.name, end);
+  const guess =
+    guessFor(service, end, context, evidence) ??
+    guessForPeer(trial, service.name, end) ??
+    guessForNode(trial, service, end);
   return guess && context.guesses?.some((known) => isSameGuess(known, guess)) ? undefined : guess;
 }
 
@@ -91,6 +95,22 @@ export function guessForPeer(trial: TrialCluster, service: string, end: End): Gu
     service,
     kind: isUnhealthy ? 'healthy' : 'runs',
     doubt: doubtOf(isUnhealthy ? untriedHealthCheck : unsimulatedProgram, [service], doubt),
+  };
+}
+
+/** Handles a task that calls a node by its name. A service with that name is meant rather than the node. */
+function guessForNode(trial: TrialCluster, { name, wanted }: FailedService, end: End): Guess | undefined {
+  const services = trial.all('service').map(({ Spec }) => Spec.Name);
+  const nodes = trial.all('node').flatMap(({ Description }) => Description?.Hostname ?? []);
+  const names = nodes.filter((node) => !services.some((service) => service === node || service.endsWith(`_${node}`)));
+  const node = end.isProven ? undefined : findNodeBehind(wanted.TaskTemplate.ContainerSpec ?? {}, end, names);
+  if (node === undefined) return undefined;
+
+  const doubt = say('Swarmscope doesn’t know whether {0} can resolve {1}.', name, node);
+  return {
+    service: name,
+    kind: end.reason === 'unhealthy' ? 'healthy' : 'runs',
+    doubt: doubtOf(neededName, [name], doubt),
   };
 }
 

@@ -36,8 +36,6 @@ export interface Plan {
   readonly refusalNotes?: readonly string[];
   /** True if Docker refuses one of the plan's example values, so that the plan knows nothing about the deployment. */
   readonly isUntried?: boolean;
-  /** True if only the search suspects that these files are a stack, so that its problems are at most doubts. */
-  readonly isGuess?: boolean;
   /** The managers' quorum before and after the change, if the change affects it. */
   readonly quorum?: { readonly before: Quorum; readonly after: Quorum };
   /** True if the node that the client is connected to stops being a manager, and so can no longer show the swarm. */
@@ -122,6 +120,8 @@ export interface PlanOptions {
   readonly isNeighbour?: boolean;
   /** True if `cluster` only simulates an earlier version, whose services are presumed to work even if they fail there. */
   readonly isPresumedWorking?: boolean;
+  /** True if the stacks are the base of a comparison, so that the objects that they need of each other exist. */
+  readonly isBase?: boolean;
   /** True if the invented swarm fits the stack, but the trial leaves it out. Its plan has only the assumptions. */
   readonly isSkipped?: boolean;
   readonly prune?: boolean;
@@ -148,8 +148,6 @@ export interface PlanOptions {
   readonly imageRecords?: readonly ImageRecord[] | undefined;
   /** The ends of the paths that the repository's scripts make executable. A `*` stands for any part of a name. */
   readonly madeExecutable?: readonly string[];
-  /** The stacks that are assumed never to run together with this one. */
-  readonly rivals?: readonly string[];
   /** The images whose Dockerfiles are too large to read. */
   readonly oversizedBuilds?: readonly string[];
   /** The keys of the services whose mounted paths of Windows were translated. */

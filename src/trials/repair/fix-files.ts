@@ -5,7 +5,6 @@ import type { Checked, ChosenFix, FixedFile } from '../../stack/fixes/fix-all';
 import { fixAll } from '../../stack/fixes/fix-all';
 import { isInFolder, repositoryOf, staysInRepository } from '../../stack/project/disk';
 import type { OpenedProject } from '../../stack/project/open';
-import { isGuess } from '../../stack/project/open';
 import { templateEnding } from '../../stack/project/search';
 import type { SourceDocument } from '../../stack/yaml/source';
 import { analyse } from '../analysis/analyse';
@@ -32,9 +31,7 @@ export function fixFiles(
 
 /** Templates, suspected stacks and files outside their project are never edited. */
 export async function findFixable({ stacks }: Analysis, files: AnalysisFiles): Promise<Checked> {
-  const sure = stacks.filter(
-    ({ opened, diagnostics }) => !isGuess(opened) && diagnostics.some(({ fixes }) => fixes[0]),
-  );
+  const sure = stacks.filter(({ isUnsure, diagnostics }) => !isUnsure && diagnostics.some(({ fixes }) => fixes[0]));
   const editable = new Map<string, SourceDocument>();
 
   for (const stack of sure) {

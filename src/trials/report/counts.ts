@@ -55,7 +55,7 @@ const assumptionNouns: Readonly<Partial<Record<AssumptionKind, readonly [one: st
 const named: readonly AssumptionKind[] = ['network', 'plugin'];
 
 /** These kinds decide results, so each gets its own sentence. */
-const spelledOut: readonly AssumptionKind[] = ['ordinary-proxy', 'proxy', 'rival'];
+const spelledOut: readonly AssumptionKind[] = ['ordinary-proxy', 'proxy'];
 
 /** Counts assumptions by kind, in one line. */
 export function assumptionSentences(assumptions: readonly Assumption[]): string[] {

@@ -15,15 +15,16 @@ import { countSilenced, hasChanges, planFails } from '../plan/verdict';
 import { changesOf } from './changes';
 import { assumptionSentences, counted, olderSentence, silencedSentence } from './counts';
 import { briefOutages } from './effects';
-import type { ReportOptions } from './of-plan';
+import type { ProjectReportOptions } from './of-plan';
 import { acceptAdvice, adviceSections, assumedSection, effectSections, maxAffectedFor } from './of-plan';
 import { openQuestions, specificDoubts } from './open-questions';
 import { problemsOf } from './problems';
 import type { Report, ReportedProblem, Verdict } from './report';
 import { entriesOf, entryOf, noBasis, withEntries } from './report';
 import { serviceLines } from './service-lines';
+import { addUnsure, unsureSection } from './unsure';
 
-export interface ChangeReportOptions extends ReportOptions {
+export interface ChangeReportOptions extends ProjectReportOptions {
   readonly difference: Difference;
 }
 
@@ -31,7 +32,8 @@ export interface ChangeReportOptions extends ReportOptions {
 const maxAssumptions = 5;
 
 export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeReportOptions): Report {
-  const { gate = defaultGate, basis = noBasis, isVerbose, difference } = options;
+  const { gate = defaultGate, basis = noBasis, isVerbose, difference, unsure = [], correction = [] } = options;
+  const all = [...plans, ...unsure.map(({ plan }) => plan)];
   const { stackCount, removed, removedServices, repaired, assumptions } = difference;
   const unchecked = difference.files.filter(isUnchecked).map((file) => describeUnchecked(file, gate));
   const found = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
@@ -54,7 +56,8 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
   const listsAssumptions = isVerbose || assumptions.length <= maxAssumptions;
   const sections = [
     { title: 'Removed', entries: entriesOf(removals) },
-    { title: 'What changes', entries: isVerbose ? [] : plans.flatMap((plan) => serviceLines(plan, outages)) },
+    { title: 'What changes', entries: isVerbose ? [] : all.flatMap((plan) => serviceLines(plan, outages)) },
+    unsureSection(unsure, gate, isVerbose),
     ...effectSections(plans, english, (service) => !outages.has(service)),
     ...adviceSections(plans, options),
     { title: 'Not checked', entries: [...unchecked, ...newMoves, ...doubts] },
@@ -62,18 +65,20 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
     { title: 'Fixed', entries: repaired.map((problem) => entryOf(problem, english)) },
   ];
 
-  const isUnchanged = plans.length + removed.length + repaired.length + unchecked.length === 0;
+  const isRealUnchanged = plans.length + removed.length + repaired.length + unchecked.length === 0;
+  const isUnchanged = isRealUnchanged && unsure.length === 0;
+  const real = isRealUnchanged ? undefined : changeVerdict(plans, problems, difference);
   const counts = [
-    serviceSentence(plans),
+    serviceSentence(all),
     olderSentence(difference),
     oldAdviceSentence(oldAdvice),
     silencedSentence(countSilenced(plans)),
   ];
-  const rows = isVerbose ? plans.flatMap((plan) => changesOf(plan, english)?.rows ?? []) : [];
+  const rows = isVerbose ? all.flatMap((plan) => changesOf(plan, english)?.rows ?? []) : [];
   const share = plans.length > 0 && plans.length < stackCount ? `${plans.length} of ` : '';
   return {
-    title: `Plan for ${share}${counted(stackCount, 'stack')}`,
-    verdict: isUnchanged ? unchangedVerdict(difference) : changeVerdict(plans, problems, difference),
+    title: `Plan for ${isRealUnchanged && !isUnchanged ? counted(unsure.length, 'unsure file') : share + counted(stackCount, 'stack')}`,
+    verdict: isUnchanged ? unchangedVerdict(difference) : addUnsure(real, unsure, gate, 'the change would work'),
     basis: { swarm: basis.swarm, stacks: isVerbose ? basis.stacks : [] },
     problems,
     counts: isUnchanged ? [] : [counts.filter(Boolean).join(' ')].filter(Boolean),
@@ -82,6 +87,7 @@ export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeRepo
     advice: [
       ...(listsAssumptions ? [] : assumptionSentences(assumptions)),
       ...acceptAdvice([...problems, ...unchecked]),
+      ...correction,
     ],
   };
 }
@@ -145,19 +151,25 @@ function unchangedVerdict({ olderCount }: Difference): Verdict {
   return { mood: 'good', headline: `nothing changes${older}` };
 }
 
-/** No headline promises anything while a changed file isn't checked. */
+/** No headline promises anything while a stack isn't checked. Any other file only gets a clause. */
 function changeVerdict(
   plans: readonly JudgedPlan[],
   problems: readonly ReportedProblem[],
   difference: Difference,
 ): Verdict {
-  const count = difference.files.filter(isUnchecked).length;
-  const unchecked = `${counted(count, 'changed file wasn’t', 'changed files weren’t')} checked`;
+  const files = difference.files.filter(isUnchecked);
+  const unchecked = `${counted(files.length, 'changed file wasn’t', 'changed files weren’t')} checked`;
 
   const trouble = findTrouble(plans, problems, difference);
-  if (trouble) return count > 0 ? { ...trouble, headline: `${trouble.headline}, and ${unchecked}` } : trouble;
-  if (count > 0) return { mood: 'warn', headline: unchecked };
+  const isUntried = plans.some((plan) => plan.isUntried);
+  if (!trouble && files.some(({ isDeployed }) => isDeployed || isUntried)) return { mood: 'warn', headline: unchecked };
 
+  const { mood, headline } = trouble ?? soundVerdict(plans, difference);
+  if (files.length === 0) return { mood, headline };
+  return { mood: mood === 'good' ? 'warn' : mood, headline: `${headline}, and ${unchecked}` };
+}
+
+function soundVerdict(plans: readonly JudgedPlan[], difference: Difference): Verdict {
   if (plans.some(hasChanges)) return { mood: 'good', headline: 'the change would work, as far as it was checked' };
 
   const left = difference.removedServices.length;

@@ -13,14 +13,19 @@ import { assumptionSentences, connectionCount, silencedSentence, withFirstStacks
 import type { SkippedFiles } from './of-folder';
 import { foldedSentence, skippedSection } from './of-folder';
 import { assumedSection } from './of-plan';
-import type { Basis, Entry, Rank, Report, ReportedProblem } from './report';
+import type { Basis, Entry, Rank, Report, ReportedProblem, Section } from './report';
 import { entriesOf, entryOf, withEntries } from './report';
+import { foldUnsure } from './unsure';
 
 export interface ConnectionsReportOptions {
   readonly title: string;
   readonly basis: Basis;
   readonly skipped: SkippedFiles;
   readonly isVerbose: boolean;
+  /** The connections of the unsure files, and the number of these files. */
+  readonly unsure?: { readonly found: StackConnections; readonly count: number } | undefined;
+  /** The line that corrects the search's guess, if the report rests on one. */
+  readonly correction?: readonly string[] | undefined;
   /** Returns a path as the user would type it. */
   readonly shownPath: (file: string) => string;
 }
@@ -29,7 +34,7 @@ export const refusalText = ({ stack, isUntried }: UnreadStack): string =>
   `The stack ${stack} ${isUntried ? 'needs the real value of a variable' : "can't be deployed"}, so its connections aren't checked`;
 
 export function reportOfConnections(found: StackConnections, options: ConnectionsReportOptions): Report {
-  const { title, basis, skipped, isVerbose, shownPath } = options;
+  const { title, basis, skipped, isVerbose, shownPath, correction = [] } = options;
   const { refused, failures, serviceLines, stackLines } = found;
   const connections = foldPortRanges(found.connections).sort((a, b) => a.service.localeCompare(b.service, 'en'));
 
@@ -74,6 +79,7 @@ export function reportOfConnections(found: StackConnections, options: Connection
     { title: 'Not checked', entries: [...unread, ...groupByCause(having('not checked')).map(causeEntry)] },
     { title: 'Partly checked', entries: groupByCause(having('partly checked')).map(causeEntry) },
     { title: 'Working', entries: [...working.map(lineOf), ...groupByCause(remarked).map(causeEntry)] },
+    ...unsureSections(options, found.connections.length > 0),
     ...(isVerbose ? [assumedSection(found.assumed), skippedSection(skipped)] : []),
   ];
 
@@ -87,10 +93,20 @@ export function reportOfConnections(found: StackConnections, options: Connection
     title,
     basis: isVerbose ? basis : withFirstStacks(basis),
     problems,
-    counts: countsOf(found),
+    counts: options.unsure?.found.connections.length && connections.length === 0 ? [] : countsOf(found),
     sections: withEntries(sections),
-    advice: [...steps, ...(isVerbose ? [] : folded)],
+    advice: [...steps, ...(isVerbose ? [] : folded), ...correction],
   };
+}
+
+/** Beside the connections of real stacks, only the failures of the unsure files are worth their lines. */
+function unsureSections({ unsure, ...options }: ConnectionsReportOptions, hasOthers: boolean): Section[] {
+  if (!unsure) return [];
+
+  const { problems, sections } = reportOfConnections(unsure.found, { ...options, isVerbose: false });
+  const listsAll = options.isVerbose || !hasOthers;
+  const entries = [...problems, ...(listsAll ? sections.flatMap((section) => section.entries) : [])];
+  return [foldUnsure(entries, unsure.count, listsAll)];
 }
 
 const asProblem = (rank: Rank, entry: Entry): ReportedProblem => ({

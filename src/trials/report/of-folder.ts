@@ -10,12 +10,13 @@ import { countSilenced, failingServices, planFails, triedConnections } from '../
 import { rolloutLines } from './changes';
 import { assumptionSentences, connectionCount, counted, silencedSentence, withFirstStacks } from './counts';
 import { briefOutages } from './effects';
-import type { ReportOptions } from './of-plan';
+import type { ProjectReportOptions } from './of-plan';
 import { acceptAdvice, adviceSections, assumedSection, effectSections, maxAffectedFor } from './of-plan';
 import { openQuestionSummary, openQuestions } from './open-questions';
 import { problemsOf } from './problems';
 import type { Report, ReportedProblem, Section, Verdict } from './report';
 import { entriesOf, noBasis, withEntries } from './report';
+import { addUnsure, unsureSection } from './unsure';
 
 /** What a search has found beside the stacks. */
 export interface SkippedFiles {
@@ -27,7 +28,7 @@ export interface SkippedFiles {
   readonly stacks: number;
 }
 
-export interface FolderReportOptions extends ReportOptions {
+export interface FolderReportOptions extends ProjectReportOptions {
   readonly skipped: SkippedFiles;
   readonly runningWithoutFile: readonly string[];
 }
@@ -38,15 +39,24 @@ export const assumedIn = (plans: readonly JudgedPlan[]): string[] => [
 
 /** The basis lists the stacks in the order of the plans. */
 export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderReportOptions): Report {
-  const { gate = defaultGate, basis = noBasis, isVerbose, skipped, runningWithoutFile } = options;
+  const {
+    gate = defaultGate,
+    basis = noBasis,
+    isVerbose,
+    skipped,
+    runningWithoutFile,
+    unsure = [],
+    correction = [],
+  } = options;
   const problems = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
   const troubled = plans.filter((plan) => needsAttention(plan, gate));
 
   const rows = new Map(plans.map((plan, index) => [plan, basis.stacks[index]]));
   const stacks = [...new Set([...plans.filter(planFails), ...troubled, ...plans])].flatMap((plan) => {
     const row = rows.get(plan);
-    return row ? { ...row, note: noteOn(plan, troubled.includes(plan)) } : [];
+    return row ? { ...row, note: [noteOn(plan, troubled.includes(plan)), row.note].filter(Boolean).join(', ') } : [];
   });
+  stacks.push(...unsure.map(({ plan, files }) => ({ stack: plan.stack, files, note: 'unsure' })));
 
   const counts = [
     [serviceCount(plans), connectionCount(plans.flatMap(triedConnections)), silencedSentence(countSilenced(plans))]
@@ -55,13 +65,15 @@ export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderRepo
   ];
   if (runningWithoutFile.length > 0) counts.push(`Running, but without a file here: ${runningWithoutFile.join(', ')}.`);
 
+  const isOnlyUnsure = plans.length === 0 && unsure.length > 0;
+  const verdict = isOnlyUnsure ? undefined : folderVerdict(plans, troubled.length, problems);
   const report = {
-    title: `Plan for ${counted(plans.length, 'stack')}`,
-    verdict: folderVerdict(plans, troubled.length, problems),
+    title: `Plan for ${isOnlyUnsure ? counted(unsure.length, 'unsure file') : counted(plans.length, 'stack')}`,
+    verdict: addUnsure(verdict, unsure, gate, 'the deployment would work'),
     problems,
     counts: counts.filter(Boolean),
   };
-  const effects = effectSections(plans, english);
+  const effects = [...effectSections(plans, english), unsureSection(unsure, gate, isVerbose)];
 
   if (isVerbose) {
     const sections = [
@@ -77,7 +89,7 @@ export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderRepo
       basis: { ...basis, stacks },
       sections: withEntries(sections),
       steps,
-      advice: acceptAdvice(problems),
+      advice: [...acceptAdvice(problems), ...correction],
     };
   }
 
@@ -96,6 +108,7 @@ export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderRepo
       ...assumptionSentences(assumptions),
       more.join(' '),
       ...acceptAdvice(problems),
+      ...correction,
     ],
   };
 }
@@ -116,7 +129,7 @@ function needsAttention(plan: JudgedPlan, gate: Gate): boolean {
 function folderVerdict(plans: readonly JudgedPlan[], troubled: number, problems: readonly ReportedProblem[]): Verdict {
   if (plans.length === 0) return { mood: 'warn', headline: 'nothing was checked' };
 
-  const failing = plans.filter((plan) => planFails(plan) && !plan.isGuess).length;
+  const failing = plans.filter(planFails).length;
   const others = troubled - failing;
   const attention = `${others === 1 ? 'needs' : 'need'} attention`;
   if (failing > 0) {
@@ -124,7 +137,7 @@ function folderVerdict(plans: readonly JudgedPlan[], troubled: number, problems:
     return { mood: 'bad', headline: `${failing} would fail${more}` };
   }
 
-  const untried = plans.filter(isUndecided).length;
+  const untried = plans.filter(({ isUntried }) => isUntried).length;
   if (untried > 0) return { mood: 'warn', headline: `${counted(untried, 'stack')} couldn’t be checked` };
   if (others === 0) return { mood: 'good', headline: 'the deployment would work, as far as it was checked' };
 
@@ -134,13 +147,10 @@ function folderVerdict(plans: readonly JudgedPlan[], troubled: number, problems:
   };
 }
 
-const isUndecided = (plan: JudgedPlan): boolean =>
-  plan.isUntried === true || (plan.isGuess === true && planFails(plan));
-
 const changeWords = { create: 'new', replace: 'replaced', update: 'updated', remove: 'removed', leave: 'obsolete' };
 
 function noteOn(plan: JudgedPlan, isTroubled: boolean): string {
-  if (isUndecided(plan)) return 'not checked';
+  if (plan.isUntried) return 'not checked';
   if (planFails(plan)) return 'would fail';
 
   const services = groupBy(plan.services ?? [], ({ change }): string => change);

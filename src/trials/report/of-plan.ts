@@ -26,6 +26,7 @@ import { openQuestions } from './open-questions';
 import { problemsOf, rankOf, worstFirst } from './problems';
 import type { Basis, Entry, Report, ReportedProblem, Section, Words } from './report';
 import { entriesOf, entryOf, noBasis, remarkOf, withEntries } from './report';
+import type { UnsurePlan } from './unsure';
 import type { PlanVerdict } from './verdict';
 import { verdictOf } from './verdict';
 import { foldWarnings, joinPlaces } from './warnings';
@@ -38,6 +39,12 @@ export interface ReportOptions {
   readonly isVerbose?: boolean | undefined;
   /** True if nothing suggests that the swarm has several nodes. */
   readonly isOneNode?: boolean | undefined;
+}
+
+export interface ProjectReportOptions extends ReportOptions {
+  readonly unsure?: readonly UnsurePlan[];
+  /** The line that corrects the search's guess, if the report rests on one. */
+  readonly correction?: readonly string[];
 }
 
 export interface PlanReportOptions extends ReportOptions {

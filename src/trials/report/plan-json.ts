@@ -131,7 +131,7 @@ export function objectionsTo({ problems }: JudgedPlan, gate: Gate = defaultGate)
 
 /** Returns the `verdict` of one plan's JSON, or of a folder's. */
 export function jsonVerdict(plans: readonly JudgedPlan[]): 'works' | 'fails' | 'not checked' {
-  if (plans.some((plan) => planFails(plan) && !plan.isGuess)) return 'fails';
+  if (plans.some(planFails)) return 'fails';
 
   return plans.every(planSucceeds) ? 'works' : 'not checked';
 }

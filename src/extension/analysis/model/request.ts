@@ -9,7 +9,7 @@ import type { AnalysisRequest, TrialRequest, Variables } from '../../../trials/a
 import type { RequestWithTrial } from '../../../trials/analysis/complete';
 
 /** A stack with the name and the variables that the user has chosen in the editor. */
-export interface EditorStack extends Pick<OpenedStack, 'evidence'> {
+export interface EditorStack extends Pick<OpenedStack, 'evidence' | 'swarm'> {
   readonly stack: string;
   readonly files: readonly string[];
   readonly env: Variables;
@@ -37,9 +37,18 @@ export function requestFor(inputs: EditorInputs, mounted = new Set<string>()): [
   const variables = new Map<OpenedStack, Variables>();
   const stacks: OpenedStack[] = [];
   const neighbours: OpenedStack[] = [];
-  for (const { stack, files, env, project, evidence, isNeighbour } of sources) {
+  const isAlone = sources.filter(({ isNeighbour }) => !isNeighbour).length === 1;
+  for (const { stack, files, env, project, evidence, swarm, isNeighbour } of sources) {
     const [first = '', ...overrides] = files;
-    const opened: OpenedStack = { name: stack, files: [first, ...overrides], variables: [], project, evidence };
+    const opened: OpenedStack = {
+      name: stack,
+      files: [first, ...overrides],
+      variables: [],
+      project,
+      evidence,
+      swarm,
+      isNamed: isAlone && !isNeighbour,
+    };
     variables.set(opened, env);
     (isNeighbour ? neighbours : stacks).push(opened);
   }

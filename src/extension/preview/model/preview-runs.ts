@@ -6,7 +6,6 @@ import { shortList } from '../../../observation/finding';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
 import { previewMap } from './preview-map';
-import { rivalNote } from './rival-note';
 import type { Preview } from './try-preview';
 
 /** In milliseconds: the pause after a keystroke before a trial starts, and the time after which its map counts as old. */
@@ -95,7 +94,7 @@ const actionsOf = (preview: Preview): MapContent['actions'] =>
 
 /** The first sentence is the map's one line, and the others are its details. */
 function noteOf(preview: Preview): Pick<MapContent, 'note' | 'details'> {
-  const { connections, failures, refused, examples, rivalries, assumptions = [] } = preview;
+  const { connections, failures, refused, examples, apart, assumptions = [] } = preview;
   const lines = [t('This preview deploys nothing.')];
 
   const hasProblem = failures.length + refused.length > 0 || connections.some(({ result }) => result === 'fails');
@@ -106,7 +105,8 @@ function noteOf(preview: Preview): Pick<MapContent, 'note' | 'details'> {
     lines.push(t('It assumes an ordinary Traefik for the routes.'));
   if (unread.length > 0) lines.push(t('It assumes that the files in {0} override no labels.', shortList(unread)));
 
-  lines.push(...rivalries.slice(0, 2).map(rivalNote));
+  if (apart.length > 0)
+    lines.push(t('These stacks may not run with the others, so they are tested apart: {0}.', shortList(apart)));
   if (examples.length > 0)
     lines.push(t('These variables aren’t set, so the preview uses example values: {0}.', shortList(examples)));
   if (needsImages(preview))

@@ -9,7 +9,6 @@ import { memoryDisk } from '../../../stack/project/testing/memory-disk';
 import type { MapContent } from '../../../views/topology/map/map-host';
 import { previewMap } from './preview-map';
 import { PreviewRuns } from './preview-runs';
-import { rivalNote } from './rival-note';
 import type { Preview, PreviewInputs } from './try-preview';
 import { tryPreview } from './try-preview';
 
@@ -88,16 +87,16 @@ configs: {site: {file: site.conf}}`,
     expect(edited.connections).toMatchObject([{ result: 'fails' }]);
   });
 
-  it('tries stacks that may be alternatives on separate ports, as a plan does', async () => {
+  it('tries a stack of another swarm apart, with its own port', async () => {
     const published = 'services: {web: {image: nginx, ports: ["80:80"]}}';
-    const lists = { stacks: [], neighbours: [], leftOut: [], variables: [], ignore: [] };
-    const project = { ...lists, root: '/p', undeployed: ['a', 'shop'] };
-    const preview = await previewOf({ 'a.yml': published, 'shop.yml': published }, { project });
+    const sources = [
+      { stack: 'shop', files: ['/p/shop.yml'], env: {} },
+      { stack: 'a', files: ['/p/a.yml'], env: {}, swarm: 'unknown' },
+    ];
+    const preview = await previewOf({ 'a.yml': published, 'shop.yml': published }, { sources });
 
-    expect(preview.refused).toEqual([]);
-    expect(preview.rivalries.map(rivalNote)).toEqual([
-      'The stacks shop and a can’t run together, because both publish 80. Here, a publishes 20000.',
-    ]);
+    expect(preview).toMatchObject({ refused: [], apart: ['a'], connections: [{ port: 80 }, { port: 80 }] });
+    expect(preview.services.map(({ state }) => state?.running)).toEqual([1, 1]);
   });
 
   it("throws for the stack's own error, and goes on without other stacks that are broken or clash", async () => {

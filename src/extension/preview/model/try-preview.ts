@@ -7,7 +7,6 @@ import type { StackConnections } from '../../../trials/analysis/connections';
 import { joinConnections } from '../../../trials/analysis/connections';
 import { TrialMemory } from '../../../trials/analysis/memory';
 import type { CompleteStack } from '../../../trials/complete/fitting/complete-stack';
-import type { Rivalry } from '../../../trials/complete/repository/rival-stacks';
 import { withRepairHints } from '../../../trials/repair/hints';
 import { SwarmSpecs } from '../../../trials/repair/swarm-specs';
 import type { EditorInputs } from '../../analysis/model/request';
@@ -30,8 +29,8 @@ export interface Preview extends StackConnections {
   readonly missingFiles: readonly MissingFile[];
   /** The paths of the bind-mounted files that the trial has read. */
   readonly mounted: readonly string[];
-  /** The stacks that got other ports, because they may be alternatives. */
-  readonly rivalries: readonly Rivalry[];
+  /** The stacks that were tried apart from the main swarm, because they are unsure or run elsewhere. */
+  readonly apart: readonly string[];
 }
 
 type ReadStack = CompleteStack & { readonly stack: string };
@@ -56,7 +55,8 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
   const depth = { memory, assumesAll: true, listsConnections: true };
   const analysis = await analyse(...requestFor({ ...inputs, sources, ...depth }, mounted));
   const { cluster, trial } = analysis;
-  const { completed: stacks = [], connections: found = joinConnections([]), rivalries = [] } = trial ?? {};
+  const { completed: stacks = [], connections, unsureConnections } = trial ?? {};
+  const found = joinConnections([connections, unsureConnections].flatMap((list) => list ?? []));
   const profile = trial?.profile ?? defaultProfile;
 
   const unread = analysis.unread.map(({ stack, error }) => ({ stack, error }));
@@ -90,7 +90,7 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
     examples: [...examples],
     missingFiles: stacks.flatMap(listMissingFiles),
     mounted: [...mounted],
-    rivalries,
+    apart: analysis.stacks.flatMap(({ stack, swarm, isUnsure }) => (isUnsure || swarm !== undefined ? stack : [])),
   };
   return { preview, stacks, swarm };
 }

@@ -150,6 +150,8 @@ export class Container {
   oomKilled = false;
   /** The files that the main script has run, read or looked for. They aren't part of the stored state. */
   declare usedFiles?: Set<string>;
+  /** The last file that the main script wasn't allowed to change. It isn't stored either. */
+  declare deniedFile?: string;
   /** What an imitation lacked for the main script, and for the latest health check. They aren't stored either. */
   declare scriptGap?: Gap;
   declare checkGap?: Gap | undefined;

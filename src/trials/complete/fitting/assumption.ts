@@ -19,8 +19,6 @@ export type AssumptionKind =
   | 'ordinary-proxy'
   /** The harmlessness of a Traefik's unread folder. Every report has its text. */
   | 'proxy'
-  /** Two stacks that publish one port are taken for alternatives. Its text belongs in every report too. */
-  | 'rival'
   | 'setting';
 
 export interface Assumption {

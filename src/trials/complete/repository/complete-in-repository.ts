@@ -2,19 +2,16 @@
 import type { StackHost } from '../../../stack/deploy/deploy';
 import type { ProjectDisk } from '../../../stack/project/disk';
 import { RepositoryScripts } from '../../../stack/project/scripts/repository-scripts';
-import type { Project } from '../../../stack/project/types';
 import type { CompleteStack, CompletionOptions } from '../fitting/complete-stack';
 import { isSampleFile } from '../fitting/sample-variables';
 import { completeStacks } from './complete-stacks';
 import { findMadeExecutable } from './executables';
 import type { Repository } from './repository-files';
 import { repositoryFitter } from './repository-fitter';
-import type { StackPair } from './rival-stacks';
-import { separateRivals } from './rival-stacks';
 
 export interface RepositoryInputs {
   /** Absent if a swarm says what there is, or if the stacks have no repository. */
-  readonly repository: (Repository & Pick<Project, 'undeployed'>) | undefined;
+  readonly repository: Repository | undefined;
   readonly read: StackHost['read'];
   /** Without it, the repository's scripts aren't read. */
   readonly disk?: ProjectDisk;
@@ -22,32 +19,26 @@ export interface RepositoryInputs {
   readonly exists: (path: string) => boolean;
   /** The user's entries for the catalogue. */
   readonly images?: string | undefined;
-  /** The stacks that are known to share a swarm, although no command deploys both. */
-  readonly together?: readonly StackPair[] | undefined;
 }
 
 export type RepositoryExamples = Pick<CompletionOptions, 'exampleValues' | 'samples'>;
 
-/**
- * Works as `completeStacks` does, and fills each stack's gaps from the repository's samples and files. Stacks that may
- * be alternatives get separate ports.
- */
+/** Works as `completeStacks` does, and fills each stack's gaps from the repository's samples and files. */
 export async function completeInRepository<
   Source extends { readonly stack: string; readonly isNeighbour?: boolean },
   Complete extends CompleteStack,
 >(
   sources: readonly Source[],
-  { repository, read, disk, exists, images, together }: RepositoryInputs,
+  { repository, read, disk, exists, images }: RepositoryInputs,
   complete: (source: Source, examples: RepositoryExamples) => Promise<Complete>,
 ) {
   const samples = repository?.files?.filter(isSampleFile) ?? [];
   const fitted = repository && (await repositoryFitter(repository, read, exists, images));
   const scripts = repository && disk && new RepositoryScripts(repository.root, repository.files ?? [], disk);
 
-  const { stacks, unread } = await completeStacks(sources, async (source, exampleValues): Promise<Complete> => {
+  return completeStacks(sources, async (source, exampleValues): Promise<Complete> => {
     const given = await complete(source, { exampleValues, samples });
     const stack = (await fitted?.(given)) ?? given;
     return scripts ? { ...stack, madeExecutable: await findMadeExecutable(stack.loaded.config, scripts) } : stack;
   });
-  return { ...separateRivals(stacks, repository?.undeployed ?? [], together), unread };
 }

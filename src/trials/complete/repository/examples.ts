@@ -16,7 +16,7 @@ interface Claim {
 
 const startOfHost = /\bHost\w*\(`$|^caddy(?:_\d+)?=$|=Host:$/;
 const startOfSource = /^(?:source=)?$/;
-const firstSparePort = 8_200;
+const firstExamplePort = 8_200;
 
 /** Returns other example values for the stacks whose examples give them a port, host, router or folder that is taken. */
 export function distinctExamples<Stack extends CompleteStack & { readonly stack: string }>(
@@ -25,7 +25,7 @@ export function distinctExamples<Stack extends CompleteStack & { readonly stack:
   const ports = stacks.flatMap(({ loaded }) => publishedPorts(loaded));
   const holders = new Map<string, string>();
   const changed = new Map<Stack, Map<string, string>>();
-  let port = firstSparePort;
+  let port = firstExamplePort;
 
   for (const named of stacks) {
     const { stack, env } = named;

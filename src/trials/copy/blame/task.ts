@@ -7,7 +7,7 @@ import { closestSpelling } from '../../../formats/spelling';
 import { commandLineOf } from '../../../observation/data/servers';
 import type { ImageDefinition } from '../../../simulation/daemon/images/definition';
 import { unknownHost } from '../../complete/fitting/neighbours';
-import { pathsIn } from '../unseen-files';
+import { ownerError, pathsIn } from '../unseen-files';
 import type { TaskEnd } from '../waiting-tasks';
 import type { Invention } from './invention';
 import { quotesValue } from './quotes';
@@ -68,9 +68,16 @@ const namesPath = (text: string, target: string): boolean => pathsIn(text).some(
 /** Matches the errors that the spec's own modes and mounts cause, whatever the file contains. */
 const accessError = /permission denied|read-only file system|invalid mount/i;
 
-function isNamedInError(invention: Invention, { end: { output }, image }: FailedTask): boolean {
+function isNamedInError(invention: Invention, { end, image }: FailedTask): boolean {
+  const { output, deniedFile } = end;
   if (invention.kind === 'variables' || invention.kind === 'nodes') return false;
   if (invention.kind === 'value') return quotesValue(output, invention.value);
+
+  // The copy gives a node's folder to root, but the real one may have any owner and mode.
+  if (invention.kind === 'folder' && invention.isOnNodes && ownerError.test(output))
+    return (
+      namesPath(output, invention.target) || (deniedFile !== undefined && isAtOrBelow(deniedFile, invention.target))
+    );
 
   const isRefusedMount = image?.refuses?.some(({ mounts }) => mounts?.includes(invention.target));
   return namesPath(output, invention.target) && !isRefusedMount && !accessError.test(output);

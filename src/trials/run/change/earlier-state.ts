@@ -13,6 +13,7 @@ import { deploy } from '../../plan/deployment';
 import type { Guess } from '../../plan/guesses';
 import type { EarlierStacks, PlanOptions } from '../../plan/plan';
 import type { MadeChange } from '../../plan/services';
+import { createObjectsOfCircles } from './circles';
 import { runToEnd } from './end';
 import { addPrecedents } from './precedents';
 import type { NewStack } from './retries';
@@ -50,6 +51,7 @@ export class EarlierState {
     const recorder = new RolloutRecorder(trial);
     recorder.begin();
 
+    await createObjectsOfCircles(trial, this.#stacks);
     const deployed: NewStack[] = [];
     for (const options of this.#stacks) {
       const context = { ...options, guesses };

@@ -56,8 +56,8 @@ export async function tryChange(
   const scope = ({ Spec }: Service) => inScope.has(Spec.Name);
   const contextOf = (service: string) => parts.find(({ services }) => services.has(service))?.context;
   const hintsOf = (service: string) => {
-    const { loaded, stack = '', rivals } = contextOf(service) ?? {};
-    return { expose: loaded?.config.services[shortName(stack, service)]?.expose, rivals };
+    const { loaded, stack = '' } = contextOf(service) ?? {};
+    return { expose: loaded?.config.services[shortName(stack, service)]?.expose };
   };
   const examplesOf = (service: string) => {
     const own = contextOf(service);

@@ -36,6 +36,7 @@ import { neighbourhood, networksNear } from '../../plan/neighbourhood';
 import type { Plan, PlanOptions } from '../../plan/plan';
 import { emptyFacts } from '../../plan/plan';
 import type { RequestedChange } from '../../plan/services';
+import { createObjectsOfCircles } from '../change/circles';
 import { EarlierState } from '../change/earlier-state';
 import { runToEnd } from '../change/end';
 import type { TriedChange } from '../change/result';
@@ -139,6 +140,7 @@ async function deployTogether(
       await runToEnd(trial, new RolloutRecorder(trial), own, shared);
     }
 
+    if (shared.isBase) await createObjectsOfCircles(trial, stacks);
     const running = await earlier?.start(trial, guesses, shared);
     const changes = running
       ? stacks.map((options) => ({ options: { ...options, cluster: running }, ...requestedChanges(running, options) }))

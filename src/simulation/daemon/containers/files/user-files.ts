@@ -2,8 +2,6 @@ import type { FileFacts, FileStat } from '../../../unix/files/file-facts';
 import { FileSystem } from '../../../unix/files/file-system';
 import { parentOf } from '../../../unix/files/path-tree';
 
-const denied = 'Permission denied';
-
 /** A container's files as a non-root user sees them, with permission bits enforced. */
 export class UserFiles extends FileSystem {
   constructor(
@@ -13,6 +11,7 @@ export class UserFiles extends FileSystem {
     private readonly moreGroups: readonly number[] = [],
     /** Returns true if a path's owner is unknown and may be this user. */
     private readonly mayOwn?: (path: string) => boolean,
+    private readonly onDenied?: (path: string) => void,
   ) {
     super();
     this.writer = files.writer;
@@ -25,6 +24,11 @@ export class UserFiles extends FileSystem {
   #stat(path: string): FileStat | undefined {
     const stat = this.files.stat(path);
     return stat?.uid === 0 && this.mayOwn?.(path) ? { ...stat, uid: this.uid } : stat;
+  }
+
+  #deny(path: string): never {
+    this.onDenied?.(path);
+    throw new Error('Permission denied');
   }
 
   #may(stat: FileStat | undefined, bit: 1 | 2 | 4): boolean {
@@ -51,9 +55,9 @@ export class UserFiles extends FileSystem {
     if (this.files.isReadOnly(path)) throw new Error('Read-only file system');
     const folder = this.#stat(parentOf(path));
     if (!folder && this.mayOwn?.(parentOf(path))) return;
-    if (!this.#reaches(path) || !this.#may(folder, 2)) throw new Error(denied);
+    if (!this.#reaches(path) || !this.#may(folder, 2)) this.#deny(path);
     // In a sticky folder, only a file's owner may remove it.
-    if (existing && folder && (folder.mode & 0o1000) !== 0 && existing.uid !== this.uid) throw new Error(denied);
+    if (existing && folder && (folder.mode & 0o1000) !== 0 && existing.uid !== this.uid) this.#deny(path);
   }
 
   override read(path: string): string | undefined {
@@ -63,7 +67,7 @@ export class UserFiles extends FileSystem {
   override write(path: string, content: string): void {
     const existing = this.#stat(path);
     if (existing?.kind === 'file') {
-      if (!this.#reaches(path) || !this.#may(existing, 2)) throw new Error(denied);
+      if (!this.#reaches(path) || !this.#may(existing, 2)) this.#deny(path);
       this.files.write(path, content);
       return;
     }

@@ -155,6 +155,9 @@ export class ContainerProcess implements Process {
       groupID(files, name, group),
       [...this.groups.map((extraGroup) => groupID(files, name, extraGroup)), ...(group ? [] : groupsOf(files, name))],
       unknownOwners(name, files, this.container.definition, this.container.builds?.origin),
+      (path) => {
+        if (this.extra?.first) this.container.deniedFile = path;
+      },
     );
     return this.ownFiles;
   }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { readCluster } from '../../stack/checks';
-import { loadStack } from '../../stack/compose/load';
-import { seemsOneNode } from './one-node';
+import { readCluster } from '../checks';
+import { loadStack } from '../compose/load';
+import { hasOneNode } from './one-node';
 
 function judge(service: string, volume = '', nodes?: string) {
   const text = `services: {db: {image: x, ${service}}}\nvolumes: {rows: {${volume}}}`;
   const loaded = loadStack({ files: [{ name: 's.yml', text }], folder: '/', env: {} });
-  return seemsOneNode([loaded.config], nodes ? readCluster(`nodes: [${nodes}]`) : undefined);
+  return hasOneNode([loaded.config], nodes ? readCluster(`nodes: [${nodes}]`) : undefined);
 }
 
 const placed = (text: string) => `deploy: {placement: {${text}}}`;

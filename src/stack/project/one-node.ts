@@ -1,6 +1,6 @@
 // Many swarms have a single node, where no task can move away from its data.
-import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
-import type { ComposeConfig, ComposeService } from '../../stack/compose/types';
+import type { ClusterView } from '../checks/cluster/cluster-view';
+import type { ComposeConfig, ComposeService } from '../compose/types';
 
 /** Every single node is a manager, and most run Linux, so people write these constraints without a second node. */
 const holdsOnOneNode = /^\s*node\.(?:role\s*==\s*manager|platform\.os\s*==\s*linux)\s*$/i;
@@ -12,9 +12,10 @@ function isPlaced({ deploy }: ComposeService): boolean {
   );
 }
 
-/** True if neither the known swarm nor any placement or shared storage suggests a second node. */
-export function seemsOneNode(configs: readonly ComposeConfig[], cluster: ClusterView | undefined): boolean {
+/** The known swarm decides, and then the project. Otherwise only a placement or shared storage shows a second node. */
+export function hasOneNode(configs: readonly ComposeConfig[], cluster?: ClusterView, ofProject?: boolean): boolean {
   if (cluster?.nodes) return cluster.nodes.length === 1;
+  if (ofProject !== undefined) return ofProject;
 
   return configs.every((config) => {
     const hasSharedStorage = Object.values(config.volumes).some(

@@ -1,0 +1,47 @@
+// Finds the files that look like stacks, although the repository suggests that they aren't deployed.
+import { groupBy } from '../../formats/collections';
+import type { Candidate } from './candidates';
+import { hasComposeKey } from './evidence';
+import { helperJobs } from './helper-jobs';
+import { draftWord, findVariantWords } from './names';
+import { isManual } from './scripts/repository-scripts';
+
+/** `twins` maps each variant to the version that is preferred to it. */
+export function findUnsure(stacks: readonly Candidate[], twins: ReadonlyMap<Candidate, Candidate>): Candidate[] {
+  const doubtful = new Set([
+    ...stacks.filter(mayBeForOtherUse),
+    ...helperJobs(stacks),
+    ...[...twins].flatMap(([variant, twin]) => (isDraft(variant, twin) ? variant : [])),
+  ]);
+  const others = stacks.filter((stack) => !doubtful.has(stack));
+
+  return [...doubtful, ...(commandsNameAll(others) ? others.filter((stack) => !hasCommand(stack)) : [])];
+}
+
+const hasCommand = ({ deployed, matched }: Candidate): boolean => (deployed ?? matched) !== undefined;
+
+/** A script that deploys a file under a second name may do so elsewhere, and a file with Compose's keys may be for it. */
+const mayBeForOtherUse = (stack: Candidate): boolean =>
+  stack.deployed ? stack.deployed.isRepeat === true : !stack.isForSwarm && hasComposeKey(stack);
+
+/** True for a variant without a command, if its path has a word such as `dev`, or if only its twin shows a deployment. */
+function isDraft(variant: Candidate, twin: Candidate): boolean {
+  if (hasCommand(variant)) return false;
+
+  const words = findVariantWords(variant.path, twin.path);
+  const isStage = words.length > 0 && !words.some((word) => draftWord.test(word));
+  if (twin.isForSwarm && !variant.isForSwarm) return true;
+
+  return !isStage && (words.length > 0 || twin.deployed !== undefined);
+}
+
+/**
+ * True if a script deploys a whole folder, or if scripts list at least half of the stacks. A shorter list is often only
+ * the start of a swarm, whose other stacks Portainer or a person deploys.
+ */
+function commandsNameAll(stacks: readonly Candidate[]): boolean {
+  const byScript = groupBy(stacks, ({ deployed, matched }) => (deployed ?? matched)?.script);
+  const listed = [...byScript].flatMap(([script, own]) => (script && !isManual(script) && own.length > 1 ? own : []));
+
+  return listed.filter(({ matched }) => matched).length > 1 || 2 * listed.length >= stacks.length;
+}
