@@ -15,7 +15,6 @@ import type { CompleteStack } from '../trials/complete/fitting/complete-stack';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
 import { readClusterForTrial } from '../trials/connections/manager/read';
 import { reachesProxyFiles } from '../trials/connections/manager/stand-ins';
-import { planFails } from '../trials/plan/verdict';
 import type { GuessedStack } from '../trials/report/correction';
 import { adviseCorrection } from '../trials/report/correction';
 import { isTroubled } from '../trials/report/unsure';
@@ -131,10 +130,10 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
   };
 }
 
-function withTrouble(stack: AnalysedStack): GuessedStack {
-  const { plan, isUnsure } = stack;
-  return { ...stack, hasProblem: plan !== undefined && (isUnsure ? isTroubled(plan, defaultGate) : planFails(plan)) };
-}
+const withTrouble = (stack: AnalysedStack): GuessedStack => ({
+  ...stack,
+  hasProblem: stack.isUnsure && stack.plan !== undefined && isTroubled(stack.plan, defaultGate),
+});
 
 /** True if the report has the form for a folder, even if that has only one stack. */
 export const isSeveral = ({ stacks, folders }: OpenedArguments, values: TrialValues): boolean =>

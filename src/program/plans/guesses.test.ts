@@ -272,3 +272,14 @@ it.each<[string, object, number]>([
   const { status } = await makeChange({ 'stack.yml': file({ job: service }) }).run(plan, []);
   expect(status).toBe(expected);
 });
+
+it.each([
+  ['\0GITCRYPT\0 sealed;', 0],
+  ['plainly wrong;', 1],
+])('a mounted file with the text %j fails the plan only if it is the real one', async (text, expected) => {
+  const files = {
+    'stack.yml': app('gate', { image: 'nginx:1.27', volumes: ['./a.conf:/etc/nginx/nginx.conf'] }),
+    'a.conf': text,
+  };
+  expect((await makeChange(files).run(plan, [])).status).toBe(expected);
+});

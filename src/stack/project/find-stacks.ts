@@ -7,7 +7,7 @@ import type { ProjectDisk } from './disk';
 import { toProjectStack } from './evidence';
 import { nameStacks } from './names';
 import { hasOneNode } from './one-node';
-import { RepositoryScripts } from './scripts/repository-scripts';
+import { scriptsAmong } from './scripts/repository-scripts';
 import type { SearchScope } from './search';
 import { filesAbove, searchFiles } from './search';
 import { readStatedNames } from './stated-names';
@@ -33,7 +33,7 @@ export async function findStacks(
   const above = await filesAbove(scope, disk);
   const files = above.length === 0 ? searched.files : [...new Set([...searched.files, ...above])];
 
-  const scripts = new RepositoryScripts(root, files, disk);
+  const scripts = scriptsAmong(root, files, disk);
   const yaml = await readYamlFiles(searched.yamlFiles, disk, (paths) => findFileUses(scripts, paths, disk));
   const { candidates, unjudged, leftOut } = await findCandidates(folder, yaml);
 

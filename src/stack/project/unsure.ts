@@ -3,7 +3,7 @@ import { groupBy } from '../../formats/collections';
 import type { Candidate } from './candidates';
 import { hasComposeKey } from './evidence';
 import { helperJobs } from './helper-jobs';
-import { draftWord, findVariantWords } from './names';
+import { draftWord, findVariantWords, isForTests } from './names';
 import { isManual } from './scripts/repository-scripts';
 
 /** `twins` maps each variant to the version that is preferred to it. */
@@ -27,12 +27,13 @@ const mayBeForOtherUse = (stack: Candidate): boolean =>
 /** True for a variant without a command, if its path has a word such as `dev`, or if only its twin shows a deployment. */
 function isDraft(variant: Candidate, twin: Candidate): boolean {
   if (hasCommand(variant)) return false;
-
-  const words = findVariantWords(variant.path, twin.path);
-  const isStage = words.length > 0 && !words.some((word) => draftWord.test(word));
   if (twin.isForSwarm && !variant.isForSwarm) return true;
 
-  return !isStage && (words.length > 0 || twin.deployed !== undefined);
+  const words = findVariantWords(variant.path, twin.path);
+  if (words.length > 0) return words.some((word) => draftWord.test(word));
+
+  // A command for a test doesn't say that the plain version is less deployed.
+  return twin.deployed !== undefined && !isForTests(findVariantWords(twin.path, variant.path).join('/'));
 }
 
 /**

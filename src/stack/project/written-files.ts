@@ -2,12 +2,12 @@
 import type { ProjectDisk } from './disk';
 import { baseName, pathParts } from './disk';
 import { findOutputs } from './scripts/arguments';
-import { RepositoryScripts } from './scripts/repository-scripts';
+import { scriptsAmong } from './scripts/repository-scripts';
 import { anyText } from './scripts/variables';
 
 /** Returns a test for absolute paths. It reads the scripts among `files` when it is first asked. */
 export function writtenByScripts(root: string, files: readonly string[], disk: ProjectDisk) {
-  const scripts = new RepositoryScripts(root, files, disk);
+  const scripts = scriptsAmong(root, files, disk);
 
   return async (path: string): Promise<boolean> => {
     const whole = `/${pathParts(path).join('/')}`;

@@ -231,9 +231,9 @@ it('a named stack is tried beside those that can affect it, and those that these
         file(`f${at}: {image: nginx, secrets: [key]}`, key),
       ]),
     ),
-    'port/stack.yml': file('b: {image: nginx, ports: ["90:80/udp"]}', joins('shared')),
+    'port/stack.yml': file('b: {image: nginx, ports: ["90:80"]}', joins('shared')),
     'needed/stack.yml': file('c: {image: nginx}', 'networks: {default: {name: shared}}'),
-    'subnet/stack.yml': file('d: {image: nginx, cpus: 1}', subnet(9)),
+    'subnet/stack.yml': file('d: {image: nginx, cpus: 1}', subnet(8)),
     'apart/stack.yml': file('e: {image: nginx, ports: ["81"]}'),
     'deploy.sh': ['own', 'port', 'subnet'].map((name) => `docker stack deploy -c ${name}/stack.yml ${name}`).join('\n'),
   };

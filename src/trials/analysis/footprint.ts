@@ -28,9 +28,9 @@ export interface Outline {
   readonly subnets: readonly string[];
   readonly isTraefik: boolean;
   readonly hasTraefikLabels: boolean;
-  /** True if it has a proxy that finds its servers in a file. */
-  readonly hasFileProxy: boolean;
-  /** The words in its settings that may be hosts, each with its callers' networks. A footprint also has its files' words. */
+  /** The middlewares and services that its labels or its Traefik's flags may refer to. */
+  readonly references: ReadonlySet<string>;
+  /** The words in its settings and files that may be hosts, each with its callers' networks. */
   readonly words: ReadonlyMap<string, ReadonlySet<string>>;
   /** The names of its services, each with the service's networks. */
   readonly names: readonly { readonly name: string; readonly networks: readonly string[] }[];
@@ -61,6 +61,8 @@ const roomOfNetwork = 200;
 const webPorts = [':80', ':443'];
 const smallSubnet = /\/(?:2[5-9]|3\d)$/;
 
+const referenceSeparator = /[^\w.-]+/;
+
 /** Only a combination of stacks has full names. */
 const withFullNames = (named: NamedStack): ComposeConfig =>
   combinedConfig([named, { stack: named.stack, loaded: { ...named.loaded, config: emptyConfig } }]);
@@ -68,12 +70,15 @@ const withFullNames = (named: NamedStack): ComposeConfig =>
 const labelsOf = (services: readonly ComposeService[]) =>
   services.flatMap(({ labels, deploy }) => readTraefikLabels({ ...labels, ...deploy?.labels }));
 
-/** `inFiles` is the text of the files that the stack's services may read. */
-export function readOutline(named: NamedStack, images?: string, inFiles = ''): Outline {
+/** `files` has the contents of the files that the stack's services may read. */
+export function readOutline(named: NamedStack, images?: string, files: unknown = []): Outline {
   const config = withFullNames(named);
   const services = Object.values(config.services);
   const labels = labelsOf(services);
-  const software = services.map(({ image }) => likelySoftware(imageFacts(image, images)));
+  const referring = [
+    ...labels.filter((label) => !isRuleLabel(label)).map(({ value }) => value),
+    ...services.flatMap(({ command = [] }) => command.filter((word) => word.includes('middlewares'))),
+  ];
 
   return {
     creates: sharedObjects(named, 'creates'),
@@ -86,8 +91,8 @@ export function readOutline(named: NamedStack, images?: string, inFiles = ''): O
     hasTraefikLabels: services.some(({ labels, deploy }) =>
       Object.keys({ ...labels, ...deploy?.labels }).some(isTraefikKey),
     ),
-    hasFileProxy: software.some(({ role, traits }) => role === 'proxy' && !traits?.includes('reads-labels')),
-    words: indexWords(services, inFiles),
+    references: new Set(referring.join(',').split(referenceSeparator)),
+    words: indexWords(services, withoutComments(files)),
     names: Object.entries(config.services).flatMap(([name, service]) => listNames(named.stack, name, service)),
     claims: [
       ...labels.flatMap(({ kind, name }) => (name === '' ? [] : `${kind} ${name}`)),
@@ -112,8 +117,8 @@ export async function readFootprints(stacks: readonly PlanOptions[]): Promise<Fo
 
 async function readFootprint(options: PlanOptions, mayLackAddresses: boolean): Promise<Footprint> {
   const { stack, images } = options;
-  const { text, inFiles } = await readInputs(options);
-  const outline = readOutline(options, images, inFiles);
+  const { text, files } = await readInputs(options);
+  const outline = readOutline(options, images, files);
   const config = withFullNames(options);
   const services = Object.values(config.services);
 
@@ -179,7 +184,7 @@ async function readInputs(options: PlanOptions) {
 
   const named = [contents, mounted, imageRecords];
   return {
-    inFiles: withoutComments(named),
+    files: named,
     text: JSON.stringify(
       [named, stack, config, refusal, templates, examples, values, missing, desktopServices],
       withBigints,
@@ -200,8 +205,10 @@ function indexWords(services: readonly ComposeService[], inFiles: string): Footp
   const index = new Map<string, Set<string>>();
   function add(text: string, callers: readonly ComposeService[]): void {
     const networks = new Set(callers.flatMap(({ networks = {} }) => Object.keys(networks)));
-    for (const word of new Set(text.toLowerCase().split(wordSeparator)))
-      index.set(word, new Set([...(index.get(word) ?? []), ...networks]));
+    for (const word of new Set(text.toLowerCase().split(wordSeparator))) {
+      const known = index.get(word);
+      index.set(word, known && known !== networks ? new Set([...known, ...networks]) : networks);
+    }
   }
 
   add(inFiles, services);

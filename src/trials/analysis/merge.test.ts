@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { english, say } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
 import type { FileProblem } from '../../stack/checks/diagnostic';
+import type { JudgedPlan as Plan } from '../plan/plan';
+import type { AnalysedStack } from './analysis';
 import { mergeMistakes } from './merge';
 import { ratePlan } from './rate';
-
-type Plan = Parameters<typeof ratePlan>[0];
+import { doubtIfUnsure } from './trial';
 
 const message = say('{0}', 'It is wrong.');
 const places = [{ file: 's.yml', line: 3 }];
@@ -37,12 +38,13 @@ describe('an error that stops only real tasks', () => {
   });
 });
 
-it('a plan that is a guess has only doubts', () => {
+it('the plan of an unsure file has only doubts', () => {
   const problems = [
     { kind: 'effect', level: 'harm', message },
     { kind: 'limit', message },
   ];
-  const levelsOf = (isGuess: boolean) => ratePlan(planOf({ problems, isGuess })).problems.map(({ level }) => level);
+  const levelsOf = (isUnsure: boolean) =>
+    doubtIfUnsure({ plan: planOf({ problems }), isUnsure } as AnalysedStack).plan?.problems.map(({ level }) => level);
 
   expect(levelsOf(true)).toEqual(['doubt', undefined]);
   expect(levelsOf(false)).toEqual(['harm', undefined]);

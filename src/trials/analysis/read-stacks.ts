@@ -21,6 +21,7 @@ import type { OpenedProject, OpenedStack } from '../../stack/project/open';
 import { isUnsure } from '../../stack/project/open';
 import { guessName } from '../../stack/project/stated-names';
 import { leftOutLines } from '../../stack/project/text';
+import { readUsedTexts } from '../../stack/project/used-texts';
 import type { Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
 import { isSameStack, takeRunningNames } from './names';
 import { placeInRunningSwarm } from './running-swarm';
@@ -38,6 +39,8 @@ export interface ReadStack {
   /** The project says these two, unless a running swarm or the base of a comparison shows otherwise. */
   readonly isUnsure: boolean;
   readonly swarm: string | undefined;
+  /** The texts of its configs and mounted files. Only a stack outside the main swarm has them, to find the stacks that it needs. */
+  readonly usedTexts?: readonly string[] | undefined;
   /** If true, examples replace all of this stack's missing variables and files. */
   readonly assumesAll?: boolean;
   /** The example values that a trial must use, by variable. */
@@ -121,7 +124,13 @@ async function readOne(opened: OpenedStack, from: StackFiles, { files, trial }: 
     ? await readStack([shownPath(toAbsolutePath(alone.folder, base.name)), ...names], from, { keepUnset: true })
     : alone;
 
-  const stack = opened.name ?? (await guessName(written, opened, { ...files.disk, read: from.read }));
+  const disk = { ...files.disk, read: from.read };
+  const stack = opened.name ?? (await guessName(written, opened, disk));
+  const isApart = opened.swarm !== undefined || isUnsure(opened);
+  const usedTexts = isApart
+    ? await readUsedTexts(written.config, opened.project?.root ?? written.folder, disk)
+    : undefined;
+
   return {
     opened,
     stack,
@@ -131,6 +140,7 @@ async function readOne(opened: OpenedStack, from: StackFiles, { files, trial }: 
     isBaseAssumed: opened.isBaseAssumed ?? base !== undefined,
     isUnsure: isUnsure(opened),
     swarm: opened.swarm,
+    usedTexts,
   };
 }
 

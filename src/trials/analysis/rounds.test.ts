@@ -16,9 +16,11 @@ const stack = (service: string, more: object = {}, network: object = { name: 'ed
 const routed = (router: string) => ({
   deploy: { labels: { [`traefik.http.routers.${router}.rule`]: `Host(\`${router}\`)` } },
 });
+const labelled = (key: string, value: string) => ({ deploy: { labels: { [`traefik.http.${key}`]: value } } });
 const main = {
+  'x.conf': 'upstream db:5432',
   'proxy.yml': stack('traefik', { image: 'traefik:v3.6', ports: ['80:80'] }, { name: 'edge' }),
-  'db.yml': stack('db'),
+  'db.yml': stack('db', labelled('middlewares.login.basicauth.users', 'a:b')),
   'blog.yml': stack('site', { ...routed('blog'), ports: ['90:80'] }),
 };
 const listed = 'stacks:\n  proxy: proxy.yml\n  db: db.yml\n  blog: blog.yml\n';
@@ -49,7 +51,8 @@ it.each<[string, string, string]>([
   ['no stack with its router', stack('x', routed('blog')), 'x | proxy'],
   ['no proxy with its port', stack('x', { ports: ['80:80'] }), 'x |'],
   ['the proxy for its labels', stack('x', routed('x'), {}), 'x | proxy'],
-  ['all on its network, if it is a proxy with a file', stack('x', { image: 'nginx' }), 'x | proxy db blog'],
+  ['the stack that its mounted file names', stack('x', { volumes: ['./x.conf:/etc/x.conf'] }), 'x | proxy db'],
+  ['the stack with its middleware', stack('x', labelled('routers.x.middlewares', 'slow,login@swarm')), 'x | proxy db'],
 ])('another swarm gets %s', async (_, text, expected) => {
   const project = `${listed}  x: {files: [x.yml], swarm: lab}\n`;
   const { rounds, doubts } = await divide({ ...main, 'x.yml': text, 'swarmscope.yml': project });

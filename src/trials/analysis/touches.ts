@@ -13,6 +13,8 @@ const calls = ({ words }: Outline, { name, networks }: Outline['names'][number])
 
 const hasName = ({ names }: Outline, wanted: string): boolean => names.some(({ name }) => name === wanted);
 
+const definedName = /^(?:middlewares|services) (.+)/;
+
 const isFootprint = (outline: Outline): outline is Footprint => 'text' in outline;
 
 /** Each function is true if `other` touches `own` in that way. */
@@ -27,10 +29,12 @@ const ways = {
     own.subnets.some((subnet) => other.subnets.some((theirs) => cidrsOverlap(subnet, theirs))),
   /** The other stack's Traefik may read this one's labels. */
   routes: (other, own) => other.isTraefik && own.hasTraefikLabels,
-  /** The other stack has a name that this one lacks and calls, or may call from a proxy's file. */
+  /** The other stack has a name that this one calls, or a middleware that this one uses, and this one lacks it. */
   answers: (other, own) =>
     other.names.some((named) => calls(own, named) && !hasName(own, named.name)) ||
-    (own.hasFileProxy && overlap(other.needs, [...own.needs, ...own.creates])),
+    other.claims.some(
+      (claim) => own.references.has(definedName.exec(claim)?.[1] ?? ' ') && !own.claims.includes(claim),
+    ),
   /** Both create one object, define one thing in Traefik, or have a name that this one calls. */
   duplicates: (other, own) =>
     overlap(other.creates, own.creates) ||

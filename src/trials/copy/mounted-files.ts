@@ -54,3 +54,9 @@ export async function copyMountedFiles(trial: TrialCluster, files: MountedFiles)
   const { nodes, lab } = trial.client;
   for (const { ID } of await nodes.list()) for (const contents of files.values()) await lab.storeFiles(ID, contents);
 }
+
+export function textOfLabFile(file: LabFiles[string]): string {
+  if (typeof file === 'string') return file;
+
+  return (file && file !== true && 'text' in file && file.text) || '';
+}

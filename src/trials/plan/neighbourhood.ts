@@ -1,5 +1,5 @@
 // Speeds up trials on large swarms, by leaving out the services that neither affect a change nor are affected by it.
-import type { LabFiles, Service, ServiceSpec } from '../../api';
+import type { Service, ServiceSpec } from '../../api';
 import { isTerminal } from '../../api';
 import { decodeUtf8File } from '../../formats/text';
 import { attachmentsOf } from '../../observation/observation';
@@ -12,6 +12,7 @@ import type { NamedStack } from '../../stack/project/together';
 import { Relations } from '../connections/relations';
 import { isFileProxy } from '../connections/roles';
 import type { MountedFiles } from '../copy/mounted-files';
+import { textOfLabFile } from '../copy/mounted-files';
 
 /** A swarm with up to this many services is copied whole, so that tasks get the same nodes as in the original. */
 const fewServices = 100;
@@ -87,12 +88,6 @@ export function networksNear(
 
 const hasFiles = ({ configs, secrets, volumes }: ComposeService): boolean =>
   Boolean(configs?.length || secrets?.length || volumes?.some(({ type }) => type === 'bind'));
-
-function textOfLabFile(file: LabFiles[string]): string {
-  if (typeof file === 'string') return file;
-
-  return (file && file !== true && 'text' in file && file.text) || '';
-}
 
 interface Surroundings {
   readonly idOf: (network: string) => string;

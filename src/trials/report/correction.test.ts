@@ -43,15 +43,12 @@ it('names the guess behind a problem first', async () => {
   const rivals = { 'a.yml': stack('a', 90), 'b.yml': stack('b', 90), 'c.yml': stack('c'), 'c.dev.yml': stack('c') };
 
   expect((await advise({ ...live, 'c.yml': stack('c'), 'd.yml': stack('d') }, 'd')).line).toContain('[/d.yml]');
-  expect((await advise(rivals, 'a')).line).toBe(
-    'If you don’t deploy a.yml, add "exclude: [/a.yml]" to swarmscope.yml.',
-  );
   expect((await advise(rivals)).line).toMatch(/^b.yml is tried in another swarm.* init" and delete "swarm: unknown"/);
 });
 
 it.each<[string, Files, string[]]>([
   ['a deployed stack', live, ['a']],
-  ['the only stack', { 'a.yml': stack('a') }, ['a']],
+  ['a plain stack', { 'a.yml': stack('a'), 'b.yml': stack('b') }, ['a']],
   [
     'a stated swarm',
     { ...live, 'swarmscope.yml': 'stacks: {a: live/a.yml, b: {files: [live/b.yml], swarm: lab}}' },

@@ -14,7 +14,7 @@ export interface GuessedStack {
   readonly stack: string;
   readonly isUnsure: boolean;
   readonly swarm: string | undefined;
-  /** True if the report has a problem of this stack. */
+  /** True if the report has a problem of this stack. It matters only for an unsure one. */
   readonly hasProblem: boolean;
 }
 
@@ -26,7 +26,6 @@ export function adviseCorrection(all: readonly GuessedStack[], shownPath: (path:
   const stacks = all.filter(({ opened }) => opened.project === project && !opened.isNamed);
   const unsure = stacks.filter(({ isUnsure }) => isUnsure);
   const troubled = unsure.filter(({ hasProblem }) => hasProblem);
-  const uncommanded = stacks.filter(({ hasProblem, opened }) => hasProblem && opened.evidence?.source === 'contents');
   const apart = stacks.filter(({ swarm }) => swarm === unknownSwarm || (swarm !== undefined && !project.listsStacks));
 
   const place = {
@@ -35,8 +34,6 @@ export function adviseCorrection(all: readonly GuessedStack[], shownPath: (path:
     file: shownPath(project.file ?? toAbsolutePath(project.root, projectFileNames[0])),
   };
   if (troubled.length > 0) return [adviseOnUnsure(troubled, place)];
-  if (uncommanded.length > 0 && project.stacks.length > uncommanded.length)
-    return [adviseExclusion(uncommanded, place)];
   if (apart.length > 0) return [adviseOnSwarms(apart, place)];
   return unsure.length > 0 ? [adviseOnUnsure(unsure, place)] : [];
 }
@@ -69,9 +66,6 @@ function adviseOnUnsure(stacks: readonly GuessedStack[], place: Place): string {
   return `If you don’t deploy ${files}, add "${line}" to ${place.file}. If you do, ${confirm}.`;
 }
 
-const adviseExclusion = (stacks: readonly GuessedStack[], place: Place): string =>
-  `If you don’t deploy ${listFiles(stacks.slice(0, 1), place)}, add "${writeExclusion(stacks.slice(0, 1), place.project)}" to ${place.file}.`;
-
 function adviseOnSwarms(stacks: readonly GuessedStack[], place: Place): string {
   const swarm = stacks[0]?.swarm;
   const members = stacks.filter((one) => one.swarm === swarm);
@@ -89,8 +83,7 @@ function writeExclusion(stacks: readonly GuessedStack[], project: Project): stri
   const home = project.file === undefined ? project.root : folderOf(project.file);
   const meant = stacks.map(lastFileOf);
   const all = [...project.stacks, ...project.neighbours];
-  const isMeant = (files: readonly string[]) => stacks.some(({ opened }) => opened.files === files);
-  const kept = all.flatMap(({ files, evidence }) => (evidence.level === 'guessed' || isMeant(files) ? [] : files));
+  const kept = all.flatMap(({ files, evidence }) => (evidence.level === 'guessed' ? [] : files));
 
   const toPattern = (file: string) => {
     const isRetired = (folder: string) =>

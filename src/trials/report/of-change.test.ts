@@ -38,7 +38,12 @@ it.each<[string, Sketch[], Partial<Difference>?]>([
   ['1 of 2 stacks: the deployment would fail', [failing(failure('web'))]],
   ['1 of 2 stacks: the tasks would start, but data stays behind', [{ leftData: [leftData()] }]],
   ['2 stacks: 1 changed file wasn’t checked', [], { files: [unchecked] }],
-  ['1 of 2 stacks: 2 changed files weren’t checked', [{}], { files: [unchecked, unchecked] }],
+  ['1 of 2 stacks: 2 changed files weren’t checked', [{}], { files: [unchecked, { ...unchecked, isDeployed: true }] }],
+  [
+    '1 of 2 stacks: the change would work, as far as it was checked, and 1 changed file wasn’t checked',
+    [{}],
+    { files: [unchecked] },
+  ],
   ['2 stacks: 1 stack is removed, and 1 changed file wasn’t checked', [], { removed: ['old'], files: [unchecked] }],
 ])('Plan for %s', (wanted, plans, more) => {
   const { title, verdict } = report(plans, more);

@@ -161,8 +161,9 @@ function changeVerdict(
   const unchecked = `${counted(files.length, 'changed file wasn’t', 'changed files weren’t')} checked`;
 
   const trouble = findTrouble(plans, problems, difference);
-  const isUntried = plans.some((plan) => plan.isUntried);
-  if (!trouble && files.some(({ isDeployed }) => isDeployed || isUntried)) return { mood: 'warn', headline: unchecked };
+  const hasNoVerdict = plans.length === 0 || plans.some(({ isUntried }) => isUntried);
+  if (!trouble && files.some(({ isDeployed }) => isDeployed || hasNoVerdict))
+    return { mood: 'warn', headline: unchecked };
 
   const { mood, headline } = trouble ?? soundVerdict(plans, difference);
   if (files.length === 0) return { mood, headline };

@@ -39,18 +39,13 @@ export async function planAgainstCommit(
 
   // The user has chosen the commit in place of the project's snapshot.
   const hasSnapshot = (await readSettings(own.project, requestFor(inputs)[1])).cluster?.tasks;
-  const [all, request] = requestFor(hasSnapshot ? withoutDescribedSwarm(inputs) : inputs);
-  const stacks = all.stacks.slice(0, 1).map((stack) => ({ ...stack, isNamed: true }));
-  const opened = { ...all, stacks, neighbours: [...all.stacks.slice(1), ...all.neighbours] };
+  const focused = { ...inputs, sources: sources.map((source) => ({ ...source, isNeighbour: source !== own })) };
+  const [opened, request] = requestFor(hasSnapshot ? withoutDescribedSwarm(focused) : focused);
 
   const variablesOf = ({ files }: OpenedStack) =>
     readEarlierVariables(sources.find((source) => source.files[0] === files[0]) ?? own, read, disk.read);
   const files = { ...request.files, disk, variablesOf };
-  const {
-    stacks: planned,
-    unread,
-    difference,
-  } = await compareWithBase(opened, request, {
+  const { stacks, unread, difference } = await compareWithBase(opened, request, {
     files,
     mounts: disk.mounts,
     history: disk.history,
@@ -60,7 +55,7 @@ export async function planAgainstCommit(
   const unchanged = { ...emptyPlan(own.stack), settledAt: 0 };
   const { assumptions } = difference;
   return {
-    plan: { ...(planned[0]?.plan ?? unchanged), assumptions, assumed: assumedLines(assumptions) },
+    plan: { ...(stacks[0]?.plan ?? unchanged), assumptions, assumed: assumedLines(assumptions) },
     compared: { ...difference, commit },
   };
 }

@@ -149,3 +149,13 @@ export class RepositoryScripts {
     return (remoteName.exec(settings)?.[1] ?? `${anyText}/${baseName(this.root)}`).toLowerCase();
   }
 }
+
+const known = new WeakMap<readonly string[], { readonly disk: ProjectDisk; readonly scripts: RepositoryScripts }>();
+
+/** The search and each trial of a project share one reader, as they share the list of its files. */
+export function scriptsAmong(root: string, paths: readonly string[], disk: ProjectDisk): RepositoryScripts {
+  const earlier = known.get(paths);
+  const scripts = earlier?.disk === disk ? earlier.scripts : new RepositoryScripts(root, paths, disk);
+  known.set(paths, { disk, scripts });
+  return scripts;
+}

@@ -1,7 +1,7 @@
 // Reads the stacks of a repository with the same assumptions for the program, the preview and *Run All Stacks*.
 import type { StackHost } from '../../../stack/deploy/deploy';
 import type { ProjectDisk } from '../../../stack/project/disk';
-import { RepositoryScripts } from '../../../stack/project/scripts/repository-scripts';
+import { scriptsAmong } from '../../../stack/project/scripts/repository-scripts';
 import type { CompleteStack, CompletionOptions } from '../fitting/complete-stack';
 import { isSampleFile } from '../fitting/sample-variables';
 import { completeStacks } from './complete-stacks';
@@ -34,7 +34,7 @@ export async function completeInRepository<
 ) {
   const samples = repository?.files?.filter(isSampleFile) ?? [];
   const fitted = repository && (await repositoryFitter(repository, read, exists, images));
-  const scripts = repository && disk && new RepositoryScripts(repository.root, repository.files ?? [], disk);
+  const scripts = repository && disk && scriptsAmong(repository.root, repository.files ?? [], disk);
 
   return completeStacks(sources, async (source, exampleValues): Promise<Complete> => {
     const given = await complete(source, { exampleValues, samples });

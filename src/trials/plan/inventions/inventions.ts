@@ -1,5 +1,5 @@
 // Lists the things that a copy has invented for a service, because the real ones can't be read.
-import type { ContainerSpec } from '../../../api';
+import type { ContainerSpec, LabFiles } from '../../../api';
 import { say } from '../../../formats/message';
 import { isAtOrBelow } from '../../../formats/paths';
 import { universalPath } from '../../../stack/change/fields';
@@ -9,7 +9,7 @@ import { scopedName, shortName } from '../../../stack/convert/namespace';
 import type { YamlValue } from '../../../stack/yaml/values';
 import { isList, isMap } from '../../../stack/yaml/values';
 import type { Invention } from '../../copy/blame/invention';
-import { mountedFiles } from '../../copy/mounted-files';
+import { mountedFiles, textOfLabFile } from '../../copy/mounted-files';
 import type { ChangeContext } from '../context';
 
 export const inventionsOf = (service: string, container: ContainerSpec, context: ChangeContext): Invention[] => [
@@ -38,7 +38,10 @@ function* standInFiles({ Secrets, Configs }: ContainerSpec, context: ChangeConte
   }
 }
 
-/** Yields the mounts that are empty in the copy, although someone may have filled the real ones. */
+/** A checkout without its key has the files of git-crypt in another form than the nodes. */
+const isEncrypted = (file: LabFiles[string]): boolean => textOfLabFile(file).startsWith('\0GITCRYPT');
+
+/** Yields the mounts that are empty or encrypted in the copy, although someone may have filled the real ones. */
 function* assumedFolders({ Mounts }: ContainerSpec, { loaded, disk, cluster }: ChangeContext): Generator<Invention> {
   if (!Mounts?.length) return;
   const copied = loaded && mountedFiles(loaded.config, disk);
@@ -46,7 +49,8 @@ function* assumedFolders({ Mounts }: ContainerSpec, { loaded, disk, cluster }: C
   const external = new Set(volumes.flatMap(([key, volume]) => (volume.external ? (volume.name ?? key) : [])));
 
   for (const { Type, Source, Target = '', VolumeOptions } of Mounts) {
-    if (!Source || copied?.has(VolumeOptions?.DriverConfig?.Options?.device ?? Source)) continue;
+    const files = Source && copied?.get(VolumeOptions?.DriverConfig?.Options?.device ?? Source);
+    if (!Source || (files && !Object.values(files).some(isEncrypted))) continue;
 
     const mayBeFilled = cluster || external.has(Source) || VolumeOptions?.DriverConfig;
     const isOnNodes = Type === 'bind' && !isAtOrBelow(Source, loaded?.folder ?? '/');
