@@ -32,6 +32,7 @@ const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
   EACCES: 'permission denied',
   EISDIR: 'is a directory',
+  ENOTDIR: 'not a directory',
 };
 
 /** Formats a file read error like Go. */

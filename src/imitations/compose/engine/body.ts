@@ -1,5 +1,5 @@
 import { sha256 } from '../../../simulation/swarm/ca/sha256';
-import type { Project, Service } from '../model/project';
+import type { Project, Service } from '../../../stack/compose-files/model/project';
 import type { Own } from './containers';
 import { mountsOf } from './mounts';
 

@@ -1,7 +1,7 @@
 import { toAbsolutePath } from '../../../stack/compose/paths';
+import type { Project, Service } from '../../../stack/compose-files/model/project';
 import { CliError } from '../../../terminal/docker/errors';
 import type { HostInput } from '../../../terminal/host-process';
-import type { Project, Service } from '../model/project';
 
 export interface BuildOptions {
   readonly noCache?: boolean;

@@ -1,7 +1,7 @@
 import type { ContainerConfig } from '../../../api';
+import type { Service } from '../../../stack/compose-files/model/project';
 import type { Api } from '../../../terminal/docker/api';
 import { encodePathSegment } from '../../../terminal/docker/api';
-import type { Service } from '../model/project';
 import type { ContainerPlan } from './body';
 import { attachments, containerBody } from './body';
 import type { Own } from './containers';

@@ -1,5 +1,5 @@
 import { toAbsolutePath } from '../../../stack/compose/paths';
-import type { Project, Service } from '../model/project';
+import type { Project, Service } from '../../../stack/compose-files/model/project';
 
 type Mount = NonNullable<Service['volumes']>[number];
 

@@ -1,12 +1,12 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Compose's own variables
 import { describe, expect, it } from 'vitest';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
+import { openProject, withEnvFiles } from '../../../stack/compose-files/model/open';
+import type { Project } from '../../../stack/compose-files/model/project';
+import { specification } from '../../../stack/compose-files/model/read';
+import { withEnabled, withoutUnused, withSelected } from '../../../stack/compose-files/model/select';
 import type { HostFiles } from '../../../terminal/host-process';
-import { openProject, withEnvFiles } from './open';
 import { projectJson, projectYaml } from './print';
-import type { Project } from './project';
-import { specification } from './read';
-import { withEnabled, withoutUnused, withSelected } from './select';
 
 const usual = ['compose.yaml', 'docker-compose.yml'];
 const overrides = ['compose.override.yaml'];

@@ -1,9 +1,9 @@
 import { sha256 } from '../../../simulation/swarm/ca/sha256';
 import { printExtras, printObjects } from '../../../stack/compose/print';
 import type { Printed, Shape } from '../../../stack/compose/shape';
+import type { Network, Objects, Project, Service, Volume } from '../../../stack/compose-files/model/project';
+import * as shapes from '../../../stack/compose-files/model/shapes';
 import { printYaml } from '../../../stack/yaml/print';
-import type { Network, Objects, Project, Service, Volume } from './project';
-import * as shapes from './shapes';
 
 type Entry = [string, Printed];
 

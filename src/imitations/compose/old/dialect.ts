@@ -1,12 +1,12 @@
 import { BadTemplate, MissingVariable } from '../../../stack/compose/substitute';
+import { canonical } from '../../../stack/compose-files/model/canonical';
+import type { Project } from '../../../stack/compose-files/model/project';
+import type { Dialect } from '../../../stack/compose-files/model/read';
+import { composeFile } from '../../../stack/compose-files/model/schema';
 import type { Schema } from '../../../stack/schema/schema';
 import type { SchemaError } from '../../../stack/schema/validate';
 import type { Path, YamlMap, YamlValue } from '../../../stack/yaml/values';
 import { isMap } from '../../../stack/yaml/values';
-import { canonical } from '../model/canonical';
-import type { Project } from '../model/project';
-import type { Dialect } from '../model/read';
-import { composeFile } from '../model/schema';
 
 /** The keys that were added to Compose files after Compose 1.29. */
 const newer = {

@@ -1,9 +1,9 @@
 import { NoMapping } from '../../../stack/compose-files/documents';
+import type { ProjectOptions } from '../../../stack/compose-files/model/open';
+import { openProject, withEnvFiles } from '../../../stack/compose-files/model/open';
+import type { Project, Service } from '../../../stack/compose-files/model/project';
+import { withEnabled } from '../../../stack/compose-files/model/select';
 import type { HostProcess } from '../../../terminal/host-process';
-import type { ProjectOptions } from '../model/open';
-import { openProject, withEnvFiles } from '../model/open';
-import type { Project, Service } from '../model/project';
-import { withEnabled } from '../model/select';
 import type { Arguments } from './arguments';
 import type { ComposeCommand } from './command-data';
 import { oldDialect } from './dialect';

@@ -1,4 +1,5 @@
 import type { NetworkResource, SystemInfo } from '../../../api';
+import { scaleOf } from '../../../stack/compose-files/model/project';
 import { encodePathSegment } from '../../../terminal/docker/api';
 import { CliError } from '../../../terminal/docker/errors';
 import type { ContainerPlan } from '../engine/body';
@@ -7,7 +8,6 @@ import type { Own } from '../engine/containers';
 import { createPlannedContainer, inheritedVolumes } from '../engine/create';
 import { label } from '../engine/labels';
 import { unlessNotFound } from '../engine/requests';
-import { scaleOf } from '../model/project';
 import type { Compose } from './compose';
 import { version } from './compose';
 import { whenReady } from './conditions';

@@ -1,11 +1,11 @@
 import type { ContainerInspect } from '../../../api';
+import type { Project } from '../../../stack/compose-files/model/project';
 import { encodePathSegment } from '../../../terminal/docker/api';
 import { CliError, interruptedExitCode } from '../../../terminal/docker/errors';
 import type { FlagValues } from '../../../terminal/docker/flags/flag-values';
 import type { Own } from '../engine/containers';
 import { byName, isRunning } from '../engine/containers';
 import { settleAll, unlessNotFound } from '../engine/requests';
-import type { Project } from '../model/project';
 import { LogPrinter, logLines } from './log-lines';
 import { stopAll, timeoutOf } from './remove';
 import type { Session } from './session';

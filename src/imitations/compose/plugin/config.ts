@@ -1,12 +1,12 @@
 import { fullName, parseReference } from '../../../formats/reference';
+import { checkContainerNames } from '../../../stack/compose-files/model/check';
+import type { Project } from '../../../stack/compose-files/model/project';
+import { withEnabled, withoutUnused, withSelected } from '../../../stack/compose-files/model/select';
 import type { Handler } from '../../../terminal/docker/cli';
 import { CliError } from '../../../terminal/docker/errors';
 import type { FlagValues } from '../../../terminal/docker/flags/flag-values';
 import { resolvePath } from '../../../terminal/docker/paths';
-import { checkContainerNames } from '../model/check';
 import { projectJson, projectYaml, serviceHash } from '../model/print';
-import type { Project } from '../model/project';
-import { withEnabled, withoutUnused, withSelected } from '../model/select';
 import { imageOf } from './images';
 import type { Session } from './session';
 import { requireServices, withCliErrors } from './session';

@@ -1,4 +1,5 @@
 import { writeTar } from '../../../simulation/unix/archive/tar';
+import type { Project, Service } from '../../../stack/compose-files/model/project';
 import { encodePathSegment } from '../../../terminal/docker/api';
 import { CliError } from '../../../terminal/docker/errors';
 import type { ContainerPlan } from '../engine/body';
@@ -8,7 +9,6 @@ import { createPlannedContainer } from '../engine/create';
 import { label } from '../engine/labels';
 import { secretOrConfigPath } from '../engine/mounts';
 import { serviceHash } from '../model/print';
-import type { Project, Service } from '../model/project';
 import { version } from './command';
 import { imageOf } from './images';
 import type { Session } from './session';

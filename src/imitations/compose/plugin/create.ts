@@ -1,3 +1,6 @@
+import { checkContainerNames } from '../../../stack/compose-files/model/check';
+import type { Project, Service } from '../../../stack/compose-files/model/project';
+import { scaleOf } from '../../../stack/compose-files/model/project';
 import { encodePathSegment } from '../../../terminal/docker/api';
 import { CliError } from '../../../terminal/docker/errors';
 import { attachments, configHash, withSharedContainers } from '../engine/body';
@@ -6,10 +9,7 @@ import { isRunning } from '../engine/containers';
 import { inheritedVolumes } from '../engine/create';
 import { label } from '../engine/labels';
 import { settleAll } from '../engine/requests';
-import { checkContainerNames } from '../model/check';
 import { serviceHash } from '../model/print';
-import type { Project, Service } from '../model/project';
-import { scaleOf } from '../model/project';
 import { createContainer } from './container';
 import type { ImageOptions } from './images';
 import { ensureImages, imageOf } from './images';

@@ -1,12 +1,12 @@
 import type { NetworkResource } from '../../../api';
 import { familiarName, parseReference } from '../../../formats/reference';
+import type { Objects, Project } from '../../../stack/compose-files/model/project';
 import type { Api } from '../../../terminal/docker/api';
 import { DaemonError, encodePathSegment } from '../../../terminal/docker/api';
 import type { Handler } from '../../../terminal/docker/cli';
 import { CliError } from '../../../terminal/docker/errors';
 import { label } from '../engine/labels';
 import { settleAll, unlessNotFound } from '../engine/requests';
-import type { Objects, Project } from '../model/project';
 import { imageOf } from './images';
 import type { Progress } from './progress';
 import type { StopOptions } from './remove';

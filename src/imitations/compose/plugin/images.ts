@@ -1,6 +1,7 @@
 import { jsonLines } from '../../../client/json-lines';
 import { familiarName, parseReference } from '../../../formats/reference';
 import { digestFromName } from '../../../simulation/daemon/images/registry';
+import type { Project, Service } from '../../../stack/compose-files/model/project';
 import { dockerWith } from '../../../terminal/docker';
 import { DaemonError, encodePathSegment } from '../../../terminal/docker/api';
 import { CliError } from '../../../terminal/docker/errors';
@@ -14,7 +15,6 @@ import type { BuildOptions } from '../engine/build';
 import { buildCommand, buildSecrets } from '../engine/build';
 import { label } from '../engine/labels';
 import { settleAll, unlessNotFound } from '../engine/requests';
-import type { Project, Service } from '../model/project';
 import { version } from './command';
 import type { Progress } from './progress';
 import type { Session } from './session';

@@ -1,5 +1,8 @@
 import { sha256 } from '../../../simulation/swarm/ca/sha256';
 import { parseDotEnv } from '../../../stack/compose/dotenv';
+import { canonical } from '../../../stack/compose-files/model/canonical';
+import { commandWords } from '../../../stack/compose-files/model/commands';
+import type { Project, Service } from '../../../stack/compose-files/model/project';
 import { docker } from '../../../terminal/docker';
 import { encodePathSegment } from '../../../terminal/docker/api';
 import type { Handler } from '../../../terminal/docker/cli';
@@ -7,9 +10,6 @@ import { CliError } from '../../../terminal/docker/errors';
 import type { FlagValues } from '../../../terminal/docker/flags/flag-values';
 import type { Own } from '../engine/containers';
 import { label } from '../engine/labels';
-import { canonical } from '../model/canonical';
-import { commandWords } from '../model/commands';
-import type { Project, Service } from '../model/project';
 import { createContainer } from './container';
 import { createProject, usualCreation } from './create';
 import { ensureImages } from './images';

@@ -1,9 +1,9 @@
+import { withEnabled, withSelected } from '../../../stack/compose-files/model/select';
 import { encodePathSegment } from '../../../terminal/docker/api';
 import type { Handler } from '../../../terminal/docker/cli';
 import { CliError } from '../../../terminal/docker/errors';
 import { containersOfServices, isRunning } from '../engine/containers';
 import { settleAll } from '../engine/requests';
-import { withEnabled, withSelected } from '../model/select';
 import { createProject, usualCreation } from './create';
 import { takeDown } from './down';
 import type { Progress } from './progress';

@@ -1,8 +1,8 @@
+import type { Project } from '../../../stack/compose-files/model/project';
 import { DaemonError, encodePathSegment } from '../../../terminal/docker/api';
 import type { FlagValues } from '../../../terminal/docker/flags/flag-values';
 import type { Own } from '../engine/containers';
 import { settleAll } from '../engine/requests';
-import type { Project } from '../model/project';
 import type { Progress } from './progress';
 import type { Session } from './session';
 import { runHook } from './start';

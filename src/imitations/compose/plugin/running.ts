@@ -1,7 +1,7 @@
 import type { NetworkResource } from '../../../api';
+import type { Objects, Project, Service } from '../../../stack/compose-files/model/project';
 import type { Own } from '../engine/containers';
 import { label } from '../engine/labels';
-import type { Objects, Project, Service } from '../model/project';
 import type { Session } from './session';
 
 /** Returns the orphans: containers of services that are no longer in the project, and exited containers of `run`. */

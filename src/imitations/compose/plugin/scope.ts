@@ -1,5 +1,6 @@
 import type { NetworkResource } from '../../../api';
 import { sha256 } from '../../../simulation/swarm/ca/sha256';
+import type { Network, Project, Service, Volume } from '../../../stack/compose-files/model/project';
 import type { Api } from '../../../terminal/docker/api';
 import { encodePathSegment } from '../../../terminal/docker/api';
 import { CliError } from '../../../terminal/docker/errors';
@@ -7,7 +8,6 @@ import type { Own } from '../engine/containers';
 import { label } from '../engine/labels';
 import { unlessNotFound } from '../engine/requests';
 import { networkHash, volumeHash } from '../model/print';
-import type { Network, Project, Service, Volume } from '../model/project';
 import { version } from './command';
 import type { Progress } from './progress';
 import { stopAndRemove, stopContainers } from './remove';

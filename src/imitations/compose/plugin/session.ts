@@ -1,3 +1,8 @@
+import type { ProjectOptions } from '../../../stack/compose-files/model/open';
+import { openProject, withEnvFiles } from '../../../stack/compose-files/model/open';
+import type { Project } from '../../../stack/compose-files/model/project';
+import { specification } from '../../../stack/compose-files/model/read';
+import { withEnabled, withoutUnused, withSelected } from '../../../stack/compose-files/model/select';
 import type { Api } from '../../../terminal/docker/api';
 import { Cli } from '../../../terminal/docker/cli';
 import { CliError } from '../../../terminal/docker/errors';
@@ -6,12 +11,7 @@ import { confirmed, readLine } from '../../../terminal/docker/prompt';
 import type { HostFiles } from '../../../terminal/host-process';
 import type { Own } from '../engine/containers';
 import { containersOf } from '../engine/containers';
-import type { ProjectOptions } from '../model/open';
-import { openProject, withEnvFiles } from '../model/open';
 import { withPipedFile } from '../model/piped';
-import type { Project } from '../model/project';
-import { specification } from '../model/read';
-import { withEnabled, withoutUnused, withSelected } from '../model/select';
 import type { Mode } from './progress';
 import { Progress } from './progress';
 

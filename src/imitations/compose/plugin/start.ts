@@ -1,10 +1,10 @@
 import type { ContainerInspect } from '../../../api';
+import type { Project } from '../../../stack/compose-files/model/project';
+import { scaleOf } from '../../../stack/compose-files/model/project';
 import { encodePathSegment } from '../../../terminal/docker/api';
 import { CliError } from '../../../terminal/docker/errors';
 import type { Own } from '../engine/containers';
 import { settleAll } from '../engine/requests';
-import type { Project } from '../model/project';
-import { scaleOf } from '../model/project';
 import type { Progress } from './progress';
 import type { Session } from './session';
 import { inDependencyOrder } from './traverse';

@@ -1,5 +1,5 @@
+import type { Objects, Project, Service } from '../../../stack/compose-files/model/project';
 import { settleAll } from '../engine/requests';
-import type { Objects, Project, Service } from '../model/project';
 
 /**
  * Runs an action for each service once it has finished for the service's dependencies, or with `reverse` for its

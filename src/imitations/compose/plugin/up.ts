@@ -1,8 +1,8 @@
 import { strconvError } from '../../../formats/template/literals';
+import type { Project, Service } from '../../../stack/compose-files/model/project';
 import type { Handler } from '../../../terminal/docker/cli';
 import { CliError } from '../../../terminal/docker/errors';
 import type { FlagValues } from '../../../terminal/docker/flags/flag-values';
-import type { Project, Service } from '../model/project';
 import { Attached } from './attached';
 import type { CreateOptions } from './create';
 import { createProject, usualCreation } from './create';

@@ -1,20 +1,19 @@
 import { decodeTextFile } from '../../../formats/text';
-import type { OnUnset } from '../../../stack/compose/dotenv';
-import { parseDotEnv } from '../../../stack/compose/dotenv';
-import { folderOf, toAbsolutePath } from '../../../stack/compose/paths';
-import type { Lookup } from '../../../stack/compose/template';
-import { lookupIn } from '../../../stack/compose/template';
-import type { ComposeDocument } from '../../../stack/compose-files/documents';
-import { readDocuments, withoutYamlPath } from '../../../stack/compose-files/documents';
-import { mergeFiles, mergeServices, withoutRepeats } from '../../../stack/compose-files/merge';
-import type { Schema } from '../../../stack/schema/schema';
-import type { SchemaError } from '../../../stack/schema/validate';
-import { firstError, validate } from '../../../stack/schema/validate';
-import { goText } from '../../../stack/yaml/scalars';
-import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
-import { isList, isMap, newMap } from '../../../stack/yaml/values';
-import { fileError } from '../../../terminal/docker/paths';
-import type { HostFiles } from '../../../terminal/host-process';
+import type { OnUnset } from '../../compose/dotenv';
+import { parseDotEnv } from '../../compose/dotenv';
+import { folderOf, toAbsolutePath } from '../../compose/paths';
+import type { Lookup } from '../../compose/template';
+import { lookupIn } from '../../compose/template';
+import { readProblem } from '../../deploy/errors';
+import type { Schema } from '../../schema/schema';
+import type { SchemaError } from '../../schema/validate';
+import { firstError, validate } from '../../schema/validate';
+import { goText } from '../../yaml/scalars';
+import type { YamlMap, YamlValue } from '../../yaml/values';
+import { isList, isMap, newMap } from '../../yaml/values';
+import type { ComposeDocument } from '../documents';
+import { readDocuments, withoutYamlPath } from '../documents';
+import { mergeFiles, mergeServices, withoutRepeats } from '../merge';
 import type { Place } from './canonical';
 import { canonical, fullPath } from './canonical';
 import { checkConsistency, checkLayout, deprecationWarnings } from './check';
@@ -59,8 +58,15 @@ export const specification: Dialect = {
   check: checkConsistency,
 };
 
+/** The files that Compose reads. Paths are absolute, and errors have Node's `code`. */
+export interface ComposeDisk {
+  read(path: string): Promise<Uint8Array>;
+  list(path: string): Promise<readonly string[]>;
+  kind(path: string): Promise<'file' | 'directory' | undefined>;
+}
+
 export interface Surroundings {
-  readonly files: HostFiles;
+  readonly files: ComposeDisk;
   readonly home: string;
   readonly dialect: Dialect;
   /** True if variables are left uninterpolated. */
@@ -125,7 +131,7 @@ export class ComposeReader {
     try {
       bytes = await this.around.files.read(path);
     } catch (error) {
-      throw new Error(`open ${path}: ${fileError(error)}`);
+      throw new Error(readProblem(path, error));
     }
     return readDocuments(decodeTextFile(bytes), this.around.dialect.takesDuplicates);
   }

@@ -1,16 +1,15 @@
 import { decodeTextFile } from '../../../formats/text';
-import type { OnUnset } from '../../../stack/compose/dotenv';
-import { parseDotEnv } from '../../../stack/compose/dotenv';
-import { folderOf, toAbsolutePath } from '../../../stack/compose/paths';
-import type { Lookup } from '../../../stack/compose/template';
-import { lookupIn } from '../../../stack/compose/template';
-import type { YamlMap } from '../../../stack/yaml/values';
-import { baseName } from '../../../terminal/docker/paths';
-import type { HostFiles } from '../../../terminal/host-process';
+import type { OnUnset } from '../../compose/dotenv';
+import { parseDotEnv } from '../../compose/dotenv';
+import { folderOf, toAbsolutePath } from '../../compose/paths';
+import type { Lookup } from '../../compose/template';
+import { lookupIn } from '../../compose/template';
+import { baseName } from '../../project/disk';
+import type { YamlMap } from '../../yaml/values';
 import { normalize } from './normalize';
 import type { Objects, Project, Service } from './project';
 import { projectOf } from './project';
-import type { Dialect } from './read';
+import type { ComposeDisk, Dialect } from './read';
 import { ComposeReader } from './read';
 import { withProfiles } from './select';
 
@@ -24,7 +23,7 @@ export interface ProjectOptions {
 }
 
 export interface Surroundings {
-  readonly files: HostFiles;
+  readonly files: ComposeDisk;
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
   readonly dialect: Dialect;
@@ -138,7 +137,7 @@ export async function openProject(around: Surroundings, options: ProjectOptions)
   return withLabelFiles(around.files, project);
 }
 
-async function readProjectText(files: HostFiles, path: string, kind: string): Promise<string> {
+async function readProjectText(files: ComposeDisk, path: string, kind: string): Promise<string> {
   const found = await files.kind(path);
   if (found === undefined) throw new Error(`${kind} file ${path} not found: stat ${path}: no such file or directory`);
   return decodeTextFile(await files.read(path));
@@ -154,7 +153,7 @@ async function eachService(
   return Object.fromEntries(changed);
 }
 
-async function withLabelFiles(files: HostFiles, project: Project): Promise<Project> {
+async function withLabelFiles(files: ComposeDisk, project: Project): Promise<Project> {
   const services = await eachService(project.services, async (service) => {
     if (!service.label_file?.length) return service;
     const labels: Record<string, string> = {};
@@ -169,7 +168,7 @@ async function withLabelFiles(files: HostFiles, project: Project): Promise<Proje
 }
 
 /** Adds the variables from `env_file` to each service's `environment`, whose own values take precedence. */
-export async function withEnvFiles(files: HostFiles, project: Project, unset?: OnUnset): Promise<Project> {
+export async function withEnvFiles(files: ComposeDisk, project: Project, unset?: OnUnset): Promise<Project> {
   const services = await eachService(project.services, async ({ env_file: list, ...service }) => {
     const own = service.environment ?? {};
     const variables: Record<string, string> = {};

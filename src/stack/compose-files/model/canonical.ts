@@ -1,9 +1,9 @@
 import { parsePorts } from '../../../formats/ports';
-import { parseMount } from '../../../stack/compose/mounts';
-import { toAbsolutePath } from '../../../stack/compose/paths';
-import { goText } from '../../../stack/yaml/scalars';
-import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
-import { isList, isMap, newMap } from '../../../stack/yaml/values';
+import { parseMount } from '../../compose/mounts';
+import { toAbsolutePath } from '../../compose/paths';
+import { goText } from '../../yaml/scalars';
+import type { YamlMap, YamlValue } from '../../yaml/values';
+import { isList, isMap, newMap } from '../../yaml/values';
 
 /** The folders against which a Compose file's paths are resolved. */
 export interface Place {

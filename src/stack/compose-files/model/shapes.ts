@@ -1,15 +1,5 @@
-import type { Shape } from '../../../stack/compose/shape';
-import {
-  dictionary,
-  flag,
-  integer,
-  list,
-  optionalCount,
-  optionalFlag,
-  ratio,
-  struct,
-  text,
-} from '../../../stack/compose/shape';
+import type { Shape } from '../../compose/shape';
+import { dictionary, flag, integer, list, optionalCount, optionalFlag, ratio, struct, text } from '../../compose/shape';
 import {
   credentialSpec,
   healthcheck,
@@ -23,9 +13,9 @@ import {
   update,
   variables,
   command as words,
-} from '../../../stack/compose/shapes';
-import { goText } from '../../../stack/yaml/scalars';
-import { isMap } from '../../../stack/yaml/values';
+} from '../../compose/shapes';
+import { goText } from '../../yaml/scalars';
+import { isMap } from '../../yaml/values';
 
 /** Makes every property of a type optional, recursively. */
 type Loose<T> = T extends readonly (infer Item)[]

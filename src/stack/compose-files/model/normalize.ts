@@ -1,8 +1,8 @@
-import type { Lookup } from '../../../stack/compose/template';
-import { mapYamlValues } from '../../../stack/compose-files/merge';
-import { goText } from '../../../stack/yaml/scalars';
-import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
-import { isList, isMap, newMap } from '../../../stack/yaml/values';
+import type { Lookup } from '../../compose/template';
+import { goText } from '../../yaml/scalars';
+import type { YamlMap, YamlValue } from '../../yaml/values';
+import { isList, isMap, newMap } from '../../yaml/values';
+import { mapYamlValues } from '../merge';
 
 /**
  * Returns a service's implicit dependencies, from links, shared namespaces and `volumes_from`, each with its `restart`

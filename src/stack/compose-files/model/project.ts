@@ -1,8 +1,8 @@
-import type { DecodeError, Shape } from '../../../stack/compose/shape';
-import { Place } from '../../../stack/compose/shape';
-import { goText } from '../../../stack/yaml/scalars';
-import type { YamlMap, YamlValue } from '../../../stack/yaml/values';
-import { isMap, newMap } from '../../../stack/yaml/values';
+import type { DecodeError, Shape } from '../../compose/shape';
+import { Place } from '../../compose/shape';
+import { goText } from '../../yaml/scalars';
+import type { YamlMap, YamlValue } from '../../yaml/values';
+import { isMap, newMap } from '../../yaml/values';
 import type { Of } from './shapes';
 import * as shapes from './shapes';
 

@@ -1,5 +1,5 @@
-import type { Schema } from '../../../stack/schema/schema';
-import { anyOf, anything, closed, dictionary, list, oneOf, open, set, string } from '../../../stack/schema/schema';
+import type { Schema } from '../../schema/schema';
+import { anyOf, anything, closed, dictionary, list, oneOf, open, set, string } from '../../schema/schema';
 
 /** The schema of the Compose Specification, as compose-go 2.6 checks it. Numbers and booleans may also be strings. */
 

@@ -1,6 +1,6 @@
-import { mapYamlValues } from '../../../stack/compose-files/merge';
-import type { YamlMap } from '../../../stack/yaml/values';
-import { isMap } from '../../../stack/yaml/values';
+import type { YamlMap } from '../../yaml/values';
+import { isMap } from '../../yaml/values';
+import { mapYamlValues } from '../merge';
 
 /**
  * Matches one piece of an argument: a quoted string, an escaped character, a substitution (kept as is) or a plain

@@ -1,5 +1,5 @@
-import type { YamlMap } from '../../../stack/yaml/values';
-import { isList, isMap } from '../../../stack/yaml/values';
+import type { YamlMap } from '../../yaml/values';
+import { isList, isMap } from '../../yaml/values';
 import type { Project, Service } from './project';
 import { scaleOf } from './project';
 

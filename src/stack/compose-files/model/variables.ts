@@ -1,17 +1,9 @@
-import type { Casts } from '../../../stack/compose/casts';
-import {
-  castAt,
-  castsUnderPrefix,
-  commonCasts,
-  placeText,
-  toBoolean,
-  toInteger,
-  toNumber,
-} from '../../../stack/compose/casts';
-import { BadTemplate, MissingVariable, substitute } from '../../../stack/compose/substitute';
-import type { Lookup } from '../../../stack/compose/template';
-import { changeTexts } from '../../../stack/yaml/texts';
-import type { Path, YamlMap, YamlValue } from '../../../stack/yaml/values';
+import type { Casts } from '../../compose/casts';
+import { castAt, castsUnderPrefix, commonCasts, placeText, toBoolean, toInteger, toNumber } from '../../compose/casts';
+import { BadTemplate, MissingVariable, substitute } from '../../compose/substitute';
+import type { Lookup } from '../../compose/template';
+import { changeTexts } from '../../yaml/texts';
+import type { Path, YamlMap, YamlValue } from '../../yaml/values';
 
 /** The paths at which a string is converted to a number or boolean, whether or not it contains variables. */
 const casts: Casts = new Map([
