@@ -51,7 +51,7 @@ export async function readEnvFiles(names: readonly string[], { folder, env, disk
     const bytes = await disk.read(toAbsolutePath(folder, name)).catch(() => undefined);
     if (!bytes) throw new Error(`${name}: this file of variables can't be read`);
 
-    const { variables, refusal } = readDotEnv(decodeTextFile(bytes), lookupIn({ ...all, ...env }));
+    const { variables, refusal } = readDotEnv(decodeTextFile(bytes), lookupIn(env), all);
     if (refusal) throw new Error(`${name}: line ${refusal.line}: ${refusal.why}`);
     Object.assign(all, variables);
   }

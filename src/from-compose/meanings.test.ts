@@ -29,6 +29,21 @@ describe('the files', () => {
     });
     expect(services).toEqual(parse(stack({ web: merged }, '', '')).services);
   });
+
+  it.each([
+    ['environment', '{A: dev, B: dev}', '[A]', { A: null, B: 'dev' }],
+    ['environment', '[A=dev]', '{A: null}', { A: null }],
+    ['environment', '{A: dev}', '{A: null}', { A: null }],
+    ['environment', '{A: dev}', 'null', { A: 'dev' }],
+    ['labels', '{a: dev}', '[a]', { a: null }],
+    ['build', '{args: {A: dev}}', '{args: [A]}', { args: { A: null } }],
+    ['logging', '{options: {a: dev}}', '{options: {a: null}}', { options: { a: 'dev' } }],
+  ])('merge %s: %s with %s', async (key, below, above, merged) => {
+    const { services } = await convert(stack({ web: `${key}: ${below}` }), {
+      'compose.override.yml': stack({ web: `${key}: ${above}` }),
+    });
+    expect(services.web[key]).toEqual(merged);
+  });
 });
 
 it.each([

@@ -92,8 +92,10 @@ function merged(lower: YamlValue, upper: YamlValue, rule: string, resolve: Resol
   const others = below.driver !== undefined && above.driver !== undefined && below.driver !== above.driver;
   if (rule === 'logging' && others) return above;
   const result = Object.assign(newMap(), below);
+  // Compose merges pairs as lists, so a name without a value replaces an earlier pair too.
+  const isPairs = keys[rule] === beforeEquals;
   for (const [key, value] of Object.entries(above))
-    result[key] = key in below ? merged(below[key]!, value, ruleWithin(rule, key), resolve) : value;
+    result[key] = key in below && !isPairs ? merged(below[key]!, value, ruleWithin(rule, key), resolve) : value;
   return result;
 }
 

@@ -26,8 +26,10 @@ function endOfQuote(text: string, start: number): number {
   return -1;
 }
 
+type Variables = Readonly<Record<string, string>>;
+
 export interface DotEnv {
-  readonly variables: Readonly<Record<string, string>>;
+  readonly variables: Variables;
   /** The error that stopped parsing, with its 1-based line number. */
   readonly refusal?: { readonly line: number; readonly why: string };
 }
@@ -80,9 +82,16 @@ const blankOrComment = /\s+|#.*/y;
 const head = /(?:export[ \t]+)?([^=:\n]*)([=:]?)[ \t]*/y;
 
 /** Parses the lines into `result`. Throws a Refusal at the first invalid line. */
-function read(text: string, lookup: Lookup, result: Record<string, string>, unset: OnUnset = () => {}): void {
+function read(
+  text: string,
+  lookup: Lookup,
+  result: Record<string, string>,
+  earlier: Variables,
+  unset: OnUnset = () => {},
+): void {
   const own = lookupIn(result);
-  const known: Lookup = (name) => lookup(name) ?? own(name);
+  const inherited = lookupIn(earlier);
+  const known: Lookup = (name) => lookup(name) ?? own(name) ?? inherited(name);
   const source = text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
   let [at, line] = [0, 1];
   const skipTo = (end: number) => {
@@ -133,19 +142,20 @@ function read(text: string, lookup: Lookup, result: Record<string, string>, unse
 
 /**
  * Parses `KEY=value` lines like Compose: quoted values may span lines, `$NAME` is expanded except in single quotes, and
- * a bare key takes its value from `lookup`. Throws at the first invalid line.
+ * a bare key takes its value from `lookup`. `earlier` has the values of earlier files, over which the file's own lines
+ * win. Throws at the first invalid line.
  */
-export function parseDotEnv(text: string, lookup: Lookup, unset?: OnUnset): Readonly<Record<string, string>> {
+export function parseDotEnv(text: string, lookup: Lookup, unset?: OnUnset, earlier: Variables = {}): Variables {
   const result: Record<string, string> = {};
-  read(text, lookup, result, unset);
+  read(text, lookup, result, earlier, unset);
   return result;
 }
 
 /** Like `parseDotEnv`, but on an invalid line returns the error and the earlier variables instead of throwing. */
-export function readDotEnv(text: string, lookup: Lookup): DotEnv {
+export function readDotEnv(text: string, lookup: Lookup, earlier: Variables = {}): DotEnv {
   const variables: Record<string, string> = {};
   try {
-    read(text, lookup, variables);
+    read(text, lookup, variables, earlier);
     return { variables };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;

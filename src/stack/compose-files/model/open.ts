@@ -177,7 +177,10 @@ export async function withEnvFiles(files: ComposeDisk, project: Project, unset?:
       if (!required && (await files.kind(path)) === undefined) continue;
       const text = await readProjectText(files, path, 'env');
       try {
-        Object.assign(variables, format === 'raw' ? rawVariables(text, lookup) : parseDotEnv(text, lookup, unset));
+        Object.assign(
+          variables,
+          format === 'raw' ? rawVariables(text, lookup) : parseDotEnv(text, lookup, unset, variables),
+        );
       } catch (error) {
         throw new Error(`failed to read ${path}: ${(error as Error).message}`);
       }

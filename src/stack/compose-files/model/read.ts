@@ -115,10 +115,7 @@ export class ComposeReader {
       if (kind === 'directory') throw new Error(`${path} is a directory`);
       const text = decodeTextFile(await this.around.files.read(path));
       try {
-        Object.assign(
-          result,
-          parseDotEnv(text, (name) => lookup(name) ?? result[name], unset),
-        );
+        Object.assign(result, parseDotEnv(text, lookup, unset, result));
       } catch (error) {
         throw new Error(`failed to read ${path}: ${(error as Error).message}`);
       }
