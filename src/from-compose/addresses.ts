@@ -1,11 +1,12 @@
 // A swarm gives no task a fixed address. Those who use one get the service's name, if a name can stand there.
 import { say } from '../formats/message';
 import { addAlias } from '../stack/fixes/networks';
-import { isInFolder, relativePath } from '../stack/project/disk';
+import { relativePath } from '../stack/project/disk';
 import { changeTexts } from '../stack/yaml/texts';
 import type { Path } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
 import type { Draft } from './draft';
+import { readSettingFiles } from './setting-files';
 
 interface FixedAddress {
   readonly owner: string;
@@ -77,7 +78,7 @@ function aliasExtraHosts(draft: Draft, user: string, { owner, address }: FixedAd
         owner,
       ),
     );
-    if (host !== owner) draft.changes.add(['services', owner], say('The name "{0}" is an alias.', host));
+    if (host !== owner) draft.routine.add(['services', owner, 'aliases', host], ['aliases', host]);
   }
 }
 
@@ -102,34 +103,27 @@ function replaceAddress(draft: Draft, path: Path, fixed: FixedAddress): void {
   if (after === before) return;
 
   draft.yaml.set(path, after.value);
-  draft.changes.add(path, say('"{0}" has "{1}" in place of "{2}".', key, owner, address));
+  draft.changes.add(path, say('"{0}" has "{1}" in place of "{2}".', key, owner, address), {
+    explains: [[key], ...(key === 'labels' ? [['deploy', key]] : [])],
+  });
 }
 
 async function searchFiles(draft: Draft, addresses: readonly FixedAddress[]): Promise<void> {
-  const { folder, disk } = draft.around;
   draft.commit();
-  const { services, config } = draft.view();
+  const view = draft.view();
 
-  for (const [name, { env_file: envFiles = [], configs = [], volumes = [] }] of services) {
-    const mounted = volumes.flatMap(({ type, source = '' }) =>
-      type === 'bind' && isInFolder(folder, source) ? source : [],
-    );
-    const delivered = configs.flatMap(({ source = '' }) => config.configs[source]?.file ?? []);
-
-    for (const file of [...envFiles, ...delivered, ...mounted].map((one) => draft.pathOf(one))) {
-      const text = (await disk.stat(file))?.kind === 'file' ? await draft.read(file) : undefined;
-      const settings = text?.replace(comment, '') ?? '';
-      for (const fixed of addresses.filter(({ address }) => mentions(settings, address)))
-        reportUse(draft, ['services', name], relativePath(folder, file), fixed);
+  for (const [name, service] of view.services) {
+    for (const [file, text] of await readSettingFiles(draft, view, service, service.env_file)) {
+      for (const fixed of addresses.filter(({ address }) => mentions(text, address)))
+        reportUse(draft, ['services', name], relativePath(draft.around.folder, file), fixed);
     }
   }
 }
-
-const comment = /^\s*#.*/gm;
 
 function reportUse(draft: Draft, path: Path, place: string, { owner, address }: Omit<FixedAddress, 'written'>): void {
   draft.obstacles.add(
     path,
     say('"{0}" has the address {1}, but a swarm gives "{2}" no fixed address.', place, address, owner),
+    { explains: [] },
   );
 }

@@ -4,8 +4,8 @@ import { say } from '../formats/message';
 import { decodeTextFile } from '../formats/text';
 import { folderOf, toAbsolutePath } from '../stack/compose/paths';
 import type { ComposeDocument } from '../stack/compose-files/documents';
-import { readDocuments, withoutYamlPath } from '../stack/compose-files/documents';
-import { mergeFiles, mergeServices } from '../stack/compose-files/merge';
+import { readDocuments, withoutResets, withoutYamlPath } from '../stack/compose-files/documents';
+import { fillBuildContexts, mergeFiles, mergeServices } from '../stack/compose-files/merge';
 import { toItems } from '../stack/fixes/yaml/editor';
 import type { ProjectDisk } from '../stack/project/disk';
 import { baseName, relativePath } from '../stack/project/disk';
@@ -113,7 +113,7 @@ class Assembler {
 
     if (this.#included.has(paths.join())) return {};
     this.#included.add(paths.join());
-    draft.changes.add([], say('The services of the included files are copied into this one.'));
+    draft.routine.add(['include', ...paths]);
 
     const folder = entry.project_directory ? toPath(entry.project_directory) : folderOf(paths[0] ?? file);
     const dotEnv = toAbsolutePath(folder, '.env');
@@ -125,7 +125,8 @@ class Assembler {
 
     // A stack has one set of variables, so those of an included project get names of their own.
     const merged = await this.merge(paths, { folder, env: { ...own, ...outer.env }, above });
-    return renameVariables(merged, (name) => {
+    const context = `./${relativePath(draft.around.folder, folder)}`;
+    return renameVariables(fillBuildContexts(merged, context), (name) => {
       if (!Object.hasOwn(own, name) || Object.hasOwn(outer.env, name)) return undefined;
       return draft.define(`${baseName(folder)}_${name}`, { name, from }, own[name]);
     });
@@ -156,11 +157,8 @@ class Assembler {
       id,
     ]);
 
-    if (heirs.length === 0) this.draft.changes.add(['services', name], say('The settings from "extends" are copied.'));
-    const resets = document.resets
-      .filter(([section, key]) => section === 'services' && key === name)
-      .map((path) => path.slice(2));
-    return mergeServices(toMap(resets.reduce(withoutYamlPath, parent)), own, resolve);
+    if (heirs.length === 0) this.draft.routine.add(['services', name, 'extends']);
+    return mergeServices(withoutResets(parent, document.resets, name), own, resolve);
   }
 }
 

@@ -70,9 +70,9 @@ it.each([
   ['network_mode: none', 'networks: [web-isolated]', ''],
   ['network_mode: bridge', '', '"network_mode"'],
   ['networks: {default: {ipv4_address: 10.0.0.2}}', 'networks: {default: {}}', 'ipv4_address'],
-  ['container_name: unused', '', '"container_name"'],
+  ['container_name: unused', 'networks: {default: {aliases: [unused]}}', ''],
   ['container_name: web', '', ''],
-  ['env_file: [{path: local.env, required: false}]', '', 'local.env'],
+  ['env_file: [{path: local.env, required: false}]', 'env_file: ["${ENV_FILE_LOCAL}"]', ''],
   ['volumes_from: ["container:old"]', '', '"volumes_from"'],
   ['volumes: ["/var/run/docker.sock:/s"]', 'volumes: ["/var/run/docker.sock:/s"]', 'one node'],
   ['user: "$A-b $C $$D 5$ ${E:?no-e}"', 'user: "${A}-b $C $$D 5$$ ${E:?no e}"', ''],
@@ -211,10 +211,7 @@ it('a built image gets a registry and a command that shows no credential', async
 `);
 
   expect([services.worker.image, services.api.image]).toEqual(['${REGISTRY}/site', 'acme/api']);
-  expect(commands[1]).toBe(
-    'docker build --tag "${REGISTRY}"/site --file app/Prod --target run --build-arg V=1 app && docker push "${REGISTRY}"/site',
-  );
-  expect(summary).toContain('--build-arg "$BUILD_OPTION"');
+  expect(commands.slice(1, -1)).toEqual(['docker compose -f stack.yml build --push']);
   expect(summary).not.toContain('Zx81kq7');
 });
 
@@ -247,7 +244,7 @@ describe('other files', () => {
     expect(services.web).toMatchObject({
       command: ['b'],
       environment: { A: '1', B: 2, C: null },
-      env_file: './lib/a.env',
+      env_file: '${ENV_FILE_LIB_A:-lib/a.env}',
       volumes: ['./lib/x:/x', './z:/y'],
       dns: ['1.1.1.1', '8.8.8.8'],
     });
@@ -261,7 +258,7 @@ describe('other files', () => {
       {},
       { output: '/My Shop/deploy/s.yml' },
     );
-    expect(services.web).toMatchObject({ volumes: ['../:/a', '/b:/b'], env_file: '../a.env' });
+    expect(services.web).toMatchObject({ volumes: ['../:/a', '/b:/b'], env_file: '${ENV_FILE_A:-../a.env}' });
   });
 });
 

@@ -8,16 +8,20 @@ import { readContents } from '../stack/checks/contents';
 import type { FileProblem } from '../stack/checks/diagnostic';
 import { redactedTitle } from '../stack/checks/redacted-fix';
 import { folderOf, toAbsolutePath } from '../stack/compose/paths';
+import { fillBuildContexts } from '../stack/compose-files/merge';
 import type { ChosenFix } from '../stack/fixes/fix-all';
 import { fixAll, isSafeFix } from '../stack/fixes/fix-all';
 import { applyEdits } from '../stack/fixes/text-edits';
+import { YamlEditor } from '../stack/fixes/yaml/editor';
 import { baseName, relativePath } from '../stack/project/disk';
 import { SourceDocument } from '../stack/yaml/source';
-import type { YamlMap } from '../stack/yaml/values';
+import type { Path, YamlMap, YamlValue } from '../stack/yaml/values';
+import { isMap } from '../stack/yaml/values';
 import { followAddresses } from './addresses';
 import { assemble, ComposeFiles, selectProfiles } from './assemble';
 import { convertTmpfsOptions, convertVolumesFrom, nameVolumes, pinData } from './data';
 import type { Variables } from './definitions';
+import { reportDifferences } from './differences';
 import type { Step, Surroundings } from './draft';
 import { Draft, fillIn } from './draft';
 import { convertEnvFiles, copyLabelFiles } from './env-files';
@@ -28,8 +32,9 @@ import type { ComposeProject, ProjectChoice } from './locate';
 import { locateProject } from './locate';
 import { checkHealthLocally, clearEntrypoints, escapeBraces, reportRelabelling } from './meanings';
 import { convertNames, convertNetworks, makeAttachable } from './networks';
-import { convertPorts } from './ports';
+import { convertPorts, reportMeshAddress } from './ports';
 import { convertRoutes } from './proxies';
+import { readBothSides } from './readings';
 import { renameObjects, renameServices } from './refused-names';
 import { relocatePaths } from './relocate';
 import { convertRestarts } from './restarts';
@@ -40,6 +45,8 @@ export interface ConvertOptions extends ProjectChoice, Pick<Surroundings, 'acces
   /** The absolute path that the stack file will have. The default is `stack.yml` in the project's folder. */
   readonly output?: string | undefined;
   readonly profiles?: readonly string[] | undefined;
+  /** The services that ended by themselves in a trial, and so aren't servers. */
+  readonly oneOffs?: readonly string[] | undefined;
 }
 
 export interface Conversion {
@@ -54,10 +61,17 @@ export interface Conversion {
   readonly envFiles: readonly string[];
   /** The variables that Docker gets in the steps. They may be credentials. */
   readonly env: Variables;
+  /** The texts that Docker gets in place of env files, by their absolute paths. They may have credentials too. */
+  readonly literalFiles: ReadonlyMap<string, string>;
+  /** The services that another one calls. */
+  readonly called: readonly string[];
+  /** The number of changes that keep the behaviour. `changes` has the others. */
+  readonly routineCount: number;
   readonly changes: readonly Message[];
   readonly losses: readonly Message[];
   /** The settings that worked under Compose, but keep the stack from working. */
   readonly obstacles: readonly Message[];
+  readonly unchecked: readonly Message[];
   /** The errors and warnings of the result that no step settles. */
   readonly problems: readonly Problem[];
   readonly steps: readonly Step[];
@@ -65,6 +79,10 @@ export interface Conversion {
 
 /** Compose removes these from a project's name. With the same name, the stack finds the project's volumes. */
 const foreignCharacters = /^[^a-z\d]+|[^a-z\d_-]/g;
+
+const notCompared = say(
+  'The result isn’t compared with the original, because one of them can’t be resolved yet. Compare "docker compose config" with "docker stack config".',
+);
 
 /** Throws if the project has no Compose file, or if one of its files is unreadable. */
 export async function convertCompose(options: ConvertOptions): Promise<Conversion> {
@@ -82,13 +100,13 @@ export async function convertCompose(options: ConvertOptions): Promise<Conversio
     () => renameHarmfulVariables(draft, project),
     copyLabelFiles,
     convertPorts,
-    convertRestarts,
+    () => convertEnvFiles(draft, output),
+    () => convertRestarts(draft, options.oneOffs ?? []),
     nameVolumes,
     convertVolumesFrom,
     convertTmpfsOptions,
     translateKeys,
     clearEntrypoints,
-    convertEnvFiles,
     keepModes,
     convertMountedFiles,
     reportRelabelling,
@@ -100,11 +118,12 @@ export async function convertCompose(options: ConvertOptions): Promise<Conversio
     convertNetworks,
     followAddresses,
     convertNames,
+    () => convertBuilds(draft, project),
     dropUnsupported,
     renameServices,
     makeAttachable,
     convertRoutes,
-    () => convertBuilds(draft, project),
+    reportMeshAddress,
     pinData,
     declareVariables,
   ];
@@ -114,20 +133,31 @@ export async function convertCompose(options: ConvertOptions): Promise<Conversio
   }
 
   const problems = await fixRest(draft);
-  const steps = listSteps(draft, project, relativePath(folder, output));
+  const moved = new YamlEditor(draft.yaml.document);
+  const whole = moved.get([]) as YamlMap;
+  if (folderOf(output) !== folder)
+    moved.set([], relocatePaths(fillBuildContexts(whole, '.'), folder, folderOf(output), draft.env));
+  const text = moved.text();
 
-  draft.yaml.set([], relocatePaths(draft.yaml.get([]) as YamlMap, folder, folderOf(output), draft.env));
+  const readings = await readBothSides(draft, { project, profiles, output, text });
+  if (readings) reportDifferences(draft, readings);
+  const steps = listSteps(draft, project, relativePath(folder, output), !readings || readings.built !== undefined);
+
   return {
-    text: draft.yaml.text(),
+    text,
     stack,
     output,
     folder,
     composeFiles: files.paths(),
     envFiles: project.envFiles,
     env: draft.env,
+    literalFiles: draft.literalFiles,
+    called: [...draft.called].map((name) => draft.renamed.get(name) ?? name),
+    routineCount: draft.routine.count,
     changes: draft.changes.list(),
     losses: draft.losses.list(),
     obstacles: draft.obstacles.list(),
+    unchecked: readings ? [] : [notCompared],
     problems,
     steps,
   };
@@ -167,8 +197,8 @@ function prepareTop(draft: Draft, file: string): void {
 
 /** Applies the safe fixes of `check`, and returns what it still finds. */
 async function fixRest(draft: Draft): Promise<FileProblem[]> {
-  const { stack: name, disk } = draft.around;
-  const contents = await readContents(draft.view().loaded, disk.read);
+  const { stack: name } = draft.around;
+  const contents = await readContents(draft.view().loaded, draft.readBytes);
 
   let found: FileProblem[] = [];
   const check = async (texts: ReadonlyMap<string, string>) => {
@@ -180,12 +210,23 @@ async function fixRest(draft: Draft): Promise<FileProblem[]> {
   // Under Compose, a proxy ran on the one node that knew all services.
   const isWanted = (one: ChosenFix) =>
     (isSafeFix(one) || one.finding.code === needsManager.code) && keepsNetworks(draft, one);
+  const before = draft.yaml;
   const [fixed] = await fixAll(check, isWanted);
   for (const { finding, fix } of fixed?.applied ?? []) {
     const title = redactedTitle(draft.yaml.document, fix.title);
-    draft.changes.add(finding.entry ? ['services', finding.entry] : [], say('Fixed: {0}.', [title]));
+    const path = finding.entry ? ['services', finding.entry] : [];
+    const explains = listChangedPaths(before.get(path), draft.yaml.get(path));
+    draft.changes.add(path, say('Fixed: {0}.', [title]), { explains });
   }
   return found;
+}
+
+/** Returns the paths at which two values differ. A list counts as one value. */
+function listChangedPaths(before: YamlValue | undefined, after: YamlValue | undefined): Path[] {
+  if (!isMap(before) || !isMap(after)) return JSON.stringify(before) === JSON.stringify(after) ? [] : [[]];
+
+  const keys = Object.keys({ ...before, ...after });
+  return keys.flatMap((key) => listChangedPaths(before[key], after[key]).map((path) => [key, ...path]));
 }
 
 /** Services that Compose kept apart stay apart, whatever their settings mention. */

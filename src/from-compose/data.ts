@@ -11,9 +11,14 @@ import { hasUnknownPart } from '../stack/compose/unknown';
 import { convertMount } from '../stack/convert/mounts';
 import { findTranslation } from '../stack/fixes/translations';
 import { isInFolder, relativePath } from '../stack/project/disk';
-import type { YamlValue } from '../stack/yaml/values';
+import type { Path, YamlValue } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
+import { pathOfMount } from './comparable';
 import type { Draft } from './draft';
+
+/** Returns the path by which a remark explains a mount. */
+export const mountSetting = (draft: Draft, mount: YamlValue): Path =>
+  pathOfMount('volumes', draft.resolve(mountTarget(mount)));
 
 /** Gives each anonymous volume a name. Compose hands it to the next container, but a swarm would start an empty one. */
 export function nameVolumes(draft: Draft): void {
@@ -29,7 +34,10 @@ export function nameVolumes(draft: Draft): void {
       const name = freeVolumeName(draft.names('volumes'), service, target);
       yaml.set([...list, index], isMap(mount) ? { ...mount, source: name } : `${name}:${mount}`);
       yaml.set(['volumes', name], null);
-      draft.changes.add(list, say('The anonymous volume at {0} is called "{1}", and starts empty.', target, name));
+      draft.changes.add(list, say('An anonymous volume has a name now, and starts empty.'), {
+        detail: target,
+        explains: [[...mountSetting(draft, mount), 'source']],
+      });
     }
   }
 }
@@ -54,11 +62,11 @@ export function convertTmpfsOptions(draft: Draft): void {
         o: `noexec,nosuid,nodev,${options}`,
       });
       yaml.append(list.with(-1, 'volumes'), { type: 'volume', source: name, target, volume: { nocopy: true } });
+      draft.routine.add(list, ['tmpfs'], mountSetting(draft, target));
     }
 
     const others = yaml.items(list).filter((entry) => !needsVolume(entry));
     yaml.set(list, others.length > 0 ? others : undefined);
-    draft.changes.add(list, say('A "tmpfs" with options has moved to "volumes", as a volume in memory.'));
   }
 }
 
@@ -80,7 +88,7 @@ export function convertVolumesFrom(draft: Draft): void {
 
     for (const mount of mounts)
       if (!yaml.items(list).map(mountTarget).includes(mountTarget(mount))) yaml.append(list, mount);
-    draft.changes.add(path, say('"{0}" has moved to "{1}".', 'volumes_from', 'volumes'));
+    draft.routine.add(path, ['volumes_from'], ...mounts.map((mount) => mountSetting(draft, mount)));
     return undefined;
   });
 }
@@ -164,7 +172,10 @@ export async function pinData(draft: Draft): Promise<void> {
       if (yaml.items(path).some((one) => choosesNode.test(String(one)))) continue;
 
       yaml.append(path, constraint);
-      draft.changes.add(path, say('The constraint "{0}" keeps the tasks with their data.', String(constraint)));
+      draft.changes.add(
+        path,
+        say('A constraint keeps the tasks with their data, so they are down while that node is.'),
+      );
     }
   }
 

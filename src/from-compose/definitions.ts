@@ -11,11 +11,19 @@ import { isList, isMap } from '../stack/yaml/values';
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** A value in env files. `given` has the service's own variables that those files refer to. */
+/** A value in env files. Only stacks from 0.6.0 have `given`: the service's own variables that those files refer to. */
 export type FileValue = { readonly name: string; readonly from: readonly string[]; readonly given?: Variables };
 
+/** A service's env file, with Compose's options. Its variable holds the path of a file that Docker reads correctly. */
+export type EnvFile = { readonly env_file: string; readonly required?: boolean; readonly format?: string };
+
 /** A text with Compose's variables, a value in env files, or a text whose `{{` a swarm mustn't take for a template. */
-export type Definition = string | FileValue | { readonly escape: string };
+type ValueDefinition = string | FileValue | { readonly escape: string };
+
+export type Definition = ValueDefinition | EnvFile;
+
+export const isEnvFile = (definition: Definition): definition is EnvFile =>
+  typeof definition !== 'string' && 'env_file' in definition;
 
 export interface Place {
   readonly folder: string;
@@ -58,13 +66,13 @@ export async function readEnvFiles(names: readonly string[], { folder, env, disk
   return all;
 }
 
-export function readFileValues({ from, given = {} }: Omit<FileValue, 'name'>, place: Place): Promise<Variables> {
+function readFileValues({ from, given = {} }: Omit<FileValue, 'name'>, place: Place): Promise<Variables> {
   const own = Object.entries(given).map(([name, text]) => [name, evaluate(text, place.env).value ?? '']);
   return readEnvFiles(from, { ...place, env: { ...Object.fromEntries(own), ...place.env } });
 }
 
 /** Throws if a file or a required variable is missing. */
-export async function computeValue(name: string, definition: Definition, place: Place): Promise<string> {
+export async function computeValue(name: string, definition: ValueDefinition, place: Place): Promise<string> {
   if (typeof definition !== 'string' && 'from' in definition)
     return (await readFileValues(definition, place))[definition.name] ?? '';
 
@@ -88,7 +96,7 @@ export function readDefinitions(file: YamlMap): [string, Definition][] {
 
   return Object.entries(changeTexts(section, (text) => text.replaceAll('$$', '$'))).map(([name, entry]) => {
     if (!isDefinition(entry))
-      throw new Error(`${definitionsKey}.${name} must be a text, or have "escape", or "name" and "from"`);
+      throw new Error(`${definitionsKey}.${name} must be a text, or have "env_file", "escape", or "name" and "from"`);
     return [name, entry];
   });
 }
@@ -97,7 +105,8 @@ function isDefinition(entry: YamlValue): entry is Definition {
   const isText = (value: YamlValue | undefined) => typeof value === 'string';
   if (!isMap(entry)) return isText(entry);
 
-  const { name, from, given = {} } = entry;
+  const { name, from, given = {}, env_file: file, required = true, format = 'raw' } = entry;
+  if (file !== undefined) return isText(file) && typeof required === 'boolean' && format === 'raw';
   if (from === undefined) return isText(entry.escape);
   return isText(name) && isList(from) && from.every(isText) && isMap(given) && Object.values(given).every(isText);
 }

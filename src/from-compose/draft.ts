@@ -14,6 +14,8 @@ import type { Path, YamlValue } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
 import type { Definition } from './definitions';
 import { evaluate } from './definitions';
+import type { RemarkOptions } from './remarks';
+import { Intentions, Remarks, RoutineChanges } from './remarks';
 
 /** Something that the user has to do. The commands are for a POSIX shell in the Compose file's folder. */
 export interface Step {
@@ -41,27 +43,6 @@ export interface Surroundings {
   readonly accessOf?: ((path: string) => Promise<FileAccess | undefined>) | undefined;
 }
 
-/** Collects remarks, and joins those that differ only in their subject. */
-export class Remarks {
-  readonly #subjects = new Map<string, { readonly message: Message; readonly names: Set<string> }>();
-
-  /** A remark about an `x-` section is left out, because each service that uses the section gets it too. */
-  add([section, name]: Path, message: Message): void {
-    if (String(section).startsWith('x-')) return;
-
-    const id = JSON.stringify(message);
-    const remark = this.#subjects.get(id) ?? { message, names: new Set<string>() };
-    if (name !== undefined) remark.names.add(String(name));
-    this.#subjects.set(id, remark);
-  }
-
-  list(): Message[] {
-    return [...this.#subjects.values()].map(({ message, names }) =>
-      names.size > 0 ? say('{0}: {1}', [...names].join(', '), [message]) : message,
-    );
-  }
-}
-
 const foreignCharacters = /\W+/g;
 const foreignStart = /^[\d_]+/;
 const variableUse = /(?<=\$\{?)\w+/g;
@@ -74,17 +55,29 @@ export function findFreeName(stem: string, separator: string, isTaken: (name: st
 }
 
 export class Draft {
-  /** The settings that the stack file expresses in another way. */
-  readonly changes = new Remarks();
+  readonly intentions = new Intentions();
+  readonly routine = new RoutineChanges(this.intentions);
+  /** The changes that the author will notice. */
+  readonly changes = new Remarks(this.intentions);
   /** The features that a swarm lacks. */
-  readonly losses = new Remarks();
+  readonly losses = new Remarks(this.intentions);
   /** The settings that break the stack, and that the conversion can't fix by itself. */
-  readonly obstacles = new Remarks();
+  readonly obstacles = new Remarks(this.intentions);
   readonly steps: Step[] = [];
   /** The variables that the conversion has introduced, each after those that it uses. */
   readonly definitions = new Map<string, Definition>();
   /** The variables that a definition needs, and that nobody has set. */
   readonly unset = new Set<string>();
+  /** The variables that a step exports. */
+  readonly exported: Record<string, string> = {};
+  /** The services' new names, by their old ones. */
+  readonly renamed = new Map<string, string>();
+  /** The old names of the services that another one calls. */
+  readonly called = new Set<string>();
+  /** The absolute paths of the env files that a step creates. */
+  readonly awaitedFiles = new Set<string>();
+  /** The texts that Docker gets in place of env files, by their absolute paths. */
+  readonly literalFiles = new Map<string, string>();
   /** Compose's variables, and those that the steps add. */
   readonly env: Record<string, string>;
   yaml: YamlEditor;
@@ -102,6 +95,11 @@ export class Draft {
     const id = JSON.stringify(definition);
     for (const [name, other] of this.definitions) if (JSON.stringify(other) === id) return name;
 
+    return this.defineAnother(stem, definition, value);
+  }
+
+  /** Introduces a variable, even if another one has the same definition. */
+  defineAnother(stem: string, definition: Definition, value: string | undefined): string {
     const base = stem.replace(foreignCharacters, '_').replace(foreignStart, '').toUpperCase() || 'VALUE';
     const words = new Set(this.yaml.document.text.match(variableUse));
     const name = findFreeName(base, '_', (one) => one in this.env || this.definitions.has(one) || words.has(one));
@@ -115,6 +113,12 @@ export class Draft {
     const { value, unset } = evaluate(text, this.env);
     if (!value) for (const name of unset) this.unset.add(name);
     return this.define(stem, text, value || unset.length === 0 ? value : undefined);
+  }
+
+  /** Returns the variables that the user has to set. */
+  listUnset(): string[] {
+    const open = this.view().loaded.unset.map(({ name }) => name);
+    return [...new Set([...open, ...this.unset])].filter((name) => !this.definitions.has(name));
   }
 
   /** Writes the changes into the text, so that the next ones can build on them. */
@@ -155,14 +159,16 @@ export class Draft {
       if (after.every((item, index) => item === before[index])) continue;
 
       const kept = after.filter((item) => item !== undefined);
-      this.yaml.set(path, kept.length > 0 ? kept : undefined);
+      const isSingle = typeof this.yaml.get(path) === 'string' && typeof kept[0] === 'string';
+      if (isSingle) this.yaml.set(path, kept[0]);
+      else this.yaml.set(path, kept.length > 0 ? kept : undefined);
     }
   }
 
   /** Removes a key that a swarm has no use for, and says so. */
-  drop(path: Path): void {
+  drop(path: Path, options?: RemarkOptions): void {
     const keys = path.slice(path.length > 2 ? 2 : 0).filter((part) => typeof part === 'string');
-    this.losses.add(path, say('A stack can’t use "{0}", so it is left out.', keys.join('.')));
+    this.losses.add(path, say('A stack can’t use "{0}", so it is left out.', keys.join('.')), options);
     for (const sharer of this.yaml.findSharers(path)) this.yaml.remove(sharer);
   }
 
@@ -193,8 +199,18 @@ export class Draft {
   }
 
   read(name: YamlValue): Promise<string | undefined> {
-    return this.around.disk.read(this.pathOf(name)).then(decodeTextFile, () => undefined);
+    return this.readBytes(this.pathOf(name)).then(decodeTextFile, () => undefined);
   }
+
+  /** Reads a file as Docker will get it. */
+  readonly readBytes = async (path: string): Promise<Uint8Array> => {
+    const text = this.literalFiles.get(path);
+    return text === undefined ? this.around.disk.read(path) : new TextEncoder().encode(text);
+  };
+
+  /** Reads the owner's file. One that a step creates is empty. */
+  readonly readOriginal = async (path: string): Promise<Uint8Array> =>
+    this.awaitedFiles.has(path) ? new Uint8Array() : this.around.disk.read(path);
 }
 
 export function fillIn(value: YamlValue | undefined, env: Surroundings['env']): string {

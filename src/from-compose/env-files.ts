@@ -1,112 +1,90 @@
 // Docker takes the lines of an `env_file` literally, and knows no `label_file`. The files stay as Compose needs them.
-import { parseEnvFile } from '../formats/env-file';
 import { say } from '../formats/message';
+import { folderOf, isAbsolute } from '../stack/compose/paths';
 import { setPair } from '../stack/fixes/labels';
-import { baseName } from '../stack/project/disk';
+import { relativePath } from '../stack/project/disk';
 import { readPairs } from '../stack/proxies/pairs';
 import type { YamlValue } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
-import type { FileValue, Variables } from './definitions';
-import { projectName, readEnvFiles, readFileValues } from './definitions';
+import type { EnvFile } from './definitions';
+import { evaluate, isEnvFile, readEnvFiles } from './definitions';
 import type { Draft } from './draft';
-import { variablesInText } from './uses';
+import { findFreeName } from './draft';
+import type { LiteralFile } from './literal-files';
+import { locateEnvFile, translateEnvFiles } from './literal-files';
 
 const nameOf = (draft: Draft, entry: YamlValue): string => draft.resolve(isMap(entry) ? entry.path : entry);
 
-export async function convertEnvFiles(draft: Draft): Promise<void> {
-  const texts = new Map<string, string | undefined>();
-  for (const entry of draft.pathsOf('env_file').flatMap((path) => draft.yaml.items(path)))
-    texts.set(nameOf(draft, entry), await draft.read(isMap(entry) ? (entry.path ?? '') : entry));
+const word = /[a-z\d]+/gi;
+/** Matches a path that can't be the default of a variable. */
+const complexPath = /^~|[$}]/;
 
-  const refused = new Set<string>();
-  for (const service of draft.names())
-    for (const name of await passMisreadValues(draft, service, texts)) refused.add(name);
-
+/** Replaces each env file with a variable, which `--run` sets for each deployment. `output` is the stack file's path. */
+export async function convertEnvFiles(draft: Draft, output: string): Promise<void> {
   draft.changeItems('env_file', (entry, path) => {
-    const name = nameOf(draft, entry);
-    if (refused.has(name)) return undefined;
-
-    const isMissing = texts.get(name) === undefined;
-    if (isMissing && isMap(entry) && entry.required === false) {
-      draft.losses.add(path, say('A stack has no optional files, so the missing {0} is left out.', name));
-      return undefined;
-    }
-
-    if (isMissing) draft.addStep(say('Create the file {0}.', name));
-    return isMap(entry) ? entry.path : entry;
+    const file = toDefinition(entry);
+    const words = file.env_file.match(word)?.filter((part) => part !== 'env') ?? [];
+    draft.routine.add(path);
+    return `\${${draft.define(['ENV_FILE', ...words].join('_'), file, undefined)}}`;
   });
-}
+  for (const file of draft.definitions.values()) if (isEnvFile(file)) await askForFile(draft, file);
 
-/** Returns what Docker reads in a file, or undefined if it refuses the file or finds names that Compose doesn't. */
-function readLiterally(text: string, meant: Variables): ReadonlyMap<string, string | undefined> | undefined {
-  try {
-    const pairs = parseEnvFile(text, '');
-    const isKnown = ([name, value]: (typeof pairs)[number]) =>
-      Object.hasOwn(meant, name) || (value === undefined && bareName.test(name));
-    return pairs.every(isKnown) ? new Map(pairs) : undefined;
-  } catch {
-    return undefined;
+  const place = { folder: draft.around.folder, env: draft.env, disk: { read: draft.readOriginal } };
+  const translate = () => translateEnvFiles(draft.yaml.get(['services']), draft.definitions, place);
+  for (const [variable, file] of await translate()) if (file.isAmbiguous) separateUsers(draft, variable, file);
+
+  const files = await translate();
+  const taken = new Set([...files.values()].flatMap(({ path, text }) => (text === undefined ? path : [])));
+  for (const [variable, { path, text }] of files) {
+    draft.env[variable] = text === undefined ? path : findFreeName(path, '.', (name) => taken.has(name));
+    taken.add(draft.env[variable]);
+
+    if (text === undefined) addDefault(draft, variable, path, output);
+    else draft.literalFiles.set(draft.env[variable], text);
   }
 }
 
-const bareName = /^\w+$/;
+function toDefinition(entry: YamlValue): EnvFile {
+  const { path, required, format } = isMap(entry) ? entry : { path: entry, required: true, format: null };
+  return {
+    env_file: String(path ?? ''),
+    ...(String(required) === 'false' && { required: false }),
+    ...(format === 'raw' && { format }),
+  };
+}
 
-/** Passes the values that Docker would misread through variables. Returns the files that it can't read at all. */
-async function passMisreadValues(
-  draft: Draft,
-  service: string,
-  texts: ReadonlyMap<string, string | undefined>,
-): Promise<string[]> {
-  const path = ['services', service, 'environment'];
-  const own = readPairs(draft.yaml.get(path), path);
-  const entries = draft.yaml
-    .items(path.with(-1, 'env_file'))
-    .filter((entry) => texts.get(nameOf(draft, entry)) !== undefined);
+async function askForFile(draft: Draft, file: EnvFile): Promise<void> {
+  for (const name of evaluate(file.env_file, draft.env).unset) draft.unset.add(name);
 
-  const place = { ...draft.around, env: draft.env };
-  const misread = new Map<string, { readonly definition: FileValue; readonly value: string }>();
-  const refused: string[] = [];
-  const earlier: string[] = [];
+  const { path } = locateEnvFile(file, draft.around.folder, draft.env);
+  if (file.required === false || (await draft.around.disk.stat(path))) return;
 
-  for (const entry of entries) {
-    const file = nameOf(draft, entry);
-    const text = texts.get(file) ?? '';
-    if (isMap(entry) && entry.format === 'raw') {
-      for (const [name] of parseEnvFile(text, file)) misread.delete(name);
-      continue;
-    }
+  draft.awaitedFiles.add(path);
+  draft.addStep(say('Create the file {0}.', draft.resolve(file.env_file)));
+}
 
-    const used = variablesInText(text);
-    const given = own
-      .filter(({ key }) => used.includes(key) && !(key in draft.env))
-      .map(({ key, value }) => [key, value]);
-    if (used.includes(projectName)) given.push([projectName, draft.around.stack]);
+/** Gives each further service a variable of its own for the file. */
+function separateUsers(draft: Draft, variable: string, { users }: LiteralFile): void {
+  const definition = draft.definitions.get(variable) ?? '';
 
-    const source = {
-      from: used.length > 0 ? [...earlier, file] : [file],
-      ...(given.length > 0 && { given: Object.fromEntries(given) }),
-    };
-    const values = await readFileValues(source, place);
-    const names = await readEnvFiles([file], { ...place, env: { ...values, ...source.given, ...draft.env } });
-    const literal = readLiterally(text, names);
-    earlier.push(file);
-    if (!literal) refused.push(file);
-
-    for (const name of Object.keys(names)) {
-      const value = values[name] ?? '';
-      if (literal?.get(name) === value && !value.includes('{{')) misread.delete(name);
-      else misread.set(name, { definition: { name, ...source }, value });
-    }
+  for (const service of users.slice(1)) {
+    const own = draft.defineAnother(`${variable}_${service}`, definition, undefined);
+    const path = ['services', service, 'env_file'];
+    draft.yaml.set(
+      path,
+      draft.yaml.items(path).map((entry) => (entry === `\${${variable}}` ? `\${${own}}` : entry)),
+    );
   }
+}
 
-  for (const [name, { definition, value }] of misread) {
-    if (own.some(({ key }) => key === name)) continue;
+/** Without `--run`, as in `check` and `plan`, the stack then reads the owner's file. */
+function addDefault(draft: Draft, variable: string, path: string, output: string): void {
+  const definition = draft.definitions.get(variable);
+  const way = relativePath(folderOf(output), path);
+  if (!definition || !isEnvFile(definition) || [definition.env_file, way].some((one) => complexPath.test(one))) return;
 
-    const file = definition.from.at(-1) ?? '';
-    setPair(draft.yaml, path, name, `\${${draft.define(`${baseName(file)}_${name}`, definition, value)}}`);
-    draft.changes.add(path, say('Docker would misread some values in {0}, so they come from variables.', file));
-  }
-  return refused;
+  const fallback = isAbsolute(definition.env_file) ? path : way;
+  draft.changeItems('env_file', (entry) => (entry === `\${${variable}}` ? `\${${variable}:-${fallback}}` : entry));
 }
 
 /** Throws if a file is missing or invalid. */
@@ -121,6 +99,6 @@ export async function copyLabelFiles(draft: Draft): Promise<void> {
     for (const [key, value] of Object.entries(await readEnvFiles(files, { ...draft.around, env: draft.env })))
       if (!own.includes(key)) setPair(yaml, labels, key, value.replaceAll('$', '$$$$'));
     yaml.remove(path);
-    draft.changes.add(path, say('"{0}" has moved to "{1}".', 'label_file', 'labels'));
+    draft.routine.add(path);
   }
 }

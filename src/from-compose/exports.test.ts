@@ -28,49 +28,62 @@ it.skipIf(process.platform === 'win32')('a shell gets each value as Compose read
 });
 
 it('the step works out what Docker can’t, and the report shows no value', async () => {
-  const web = 'user: "${A:-${DB_PASSWORD:-plum}}${OPEN}", env_file: [old.env, web.env], environment: {OWN: x}';
-  const files = { 'old.env': 'PLAIN="0"', 'web.env': 'KEY="Zx81kq7"\nPLAIN=1\nOWN="y"' };
+  const web = 'user: "${A:-${DB_PASSWORD:-plum}}${OPEN}", env_file: web.env, environment: {OWN: x}';
+  const files = { 'web.env': 'KEY=Zx81kq7' };
   const { services, commands, summary, text, script } = await load(stack({ web }), files);
 
-  expect(services.web.environment).toEqual({ OWN: 'x', KEY: '${WEB_ENV_KEY}' });
-  expect(script).toContain("export WEB_ENV_KEY='Zx81kq7'\nexport A_VALUE='plum'\n");
+  expect(services.web.environment).toEqual({ OWN: 'x' });
+  expect(script).toContain("export A_VALUE='plum'\nexport ENV_FILE_WEB='/My Shop/web.env'\n");
   expect(commands).toEqual([step]);
   expect(summary).toContain('Set these variables in your shell: OPEN.');
   expect(summary).not.toContain('plum');
   expect(summary + text).not.toContain('Zx81kq7');
 });
 
-it('a command gets the variables only if it reads one', async () => {
-  const services = { a: 'build: {args: [TAG]}', b: 'build: b', c: 'build: {target: $OWN}' };
-  const { commands } = await convert(stack(services), { 'prod.env': 'TAG=1' }, { envFiles: ['/My Shop/prod.env'] });
-  const run = 'swarmscope convert --run stack.yml --variables prod.env --';
+it.each([
+  ['{args: [TAG]}', 'stack.yml', false],
+  ['{args: [TAG]}', 'deploy/stack.yml', false],
+  ['{target: "${A:-${TAG}}"}', 'stack.yml', true],
+])('Compose builds %s of %s with the same variables', async (build, file, needsRun) => {
+  const options = { envFiles: ['/My Shop/prod.env'], output: `/My Shop/${file}` };
+  const { commands } = await convert(stack({ a: `build: ${build}` }), { 'prod.env': 'TAG=1' }, options);
+  const run = `swarmscope convert --run ${file} --variables prod.env -- `;
 
   expect(commands).toEqual([
-    `${run} sh -c 'docker build --tag acme/app --build-arg TAG . && docker push acme/app'`,
-    'docker build --tag acme/app b && docker push acme/app',
-    'docker build --tag acme/app --target "$OWN" . && docker push acme/app',
-    `${run} docker stack deploy --with-registry-auth -c stack.yml myshop`,
+    `${needsRun ? run : ''}docker compose --env-file prod.env -f ${file} build --push`,
+    `${run}docker stack deploy --with-registry-auth -c ${file} myshop`,
   ]);
+});
+
+it('a build gets the variables of .env if Compose would look for that file in another folder', async () => {
+  const { commands } = await convert(
+    stack({ a: 'build: {args: [TAG]}' }),
+    { '.env': 'TAG=1' },
+    { output: '/My Shop/d/s.yml' },
+  );
+  expect(commands[0]).toBe('swarmscope convert --run d/s.yml -- docker compose -f d/s.yml build --push');
 });
 
 it('no step hides the registry of .env behind an example', async () => {
   const commandsWith = async (files: Files) => (await convert('services: {web: {build: .}}', files)).commands;
 
   expect((await commandsWith({}))[0]).toMatch(/^export REGISTRY=/);
-  expect((await commandsWith({ '.env': 'REGISTRY=r.test' }))[0]).toContain(`${run} sh -c 'docker build`);
+  expect((await commandsWith({ '.env': 'REGISTRY=r.test' }))[0]).toBe('docker compose -f stack.yml build --push');
 });
 
-it('an env file that Docker refuses is replaced by its values', async () => {
-  const { services, script } = await load(stack({ web: 'env_file: a.env' }), { 'a.env': 'export A=1\nB=2' });
-
-  expect(services.web).toEqual({ image: 'acme/app', environment: ['A=${A_ENV_A}', 'B=${A_ENV_B}'] });
-  expect(script).toContain("A_ENV_B='2'");
+it('a shell gets no copy of an env file', async () => {
+  await expect(load(stack({ web: 'env_file: a.env' }), { 'a.env': 'export A=1' })).rejects.toThrow('convert --run');
 });
 
-it('an env file can use the project’s name and the service’s own variables', async () => {
-  const files = { 'a.env': 'A=${COMPOSE_PROJECT_NAME}-${OWN}' };
-  const { script } = await load(stack({ web: 'env_file: a.env, environment: {OWN: x}' }), files);
-  expect(script).toContain("A_ENV_A='myshop-x'");
+it('a stack from 0.6.0 still gets single values of its env files', async () => {
+  const given = { COMPOSE_PROJECT_NAME: 'myshop', OWN: 'x' };
+  const file = { 'x-variables': { A_ENV_A: { name: 'A', from: ['old.env', 'a.env'], given } } };
+  const { disk } = await convert(stack({ web: '' }), {
+    'old.env': 'B=b',
+    'a.env': 'export A=${COMPOSE_PROJECT_NAME}-${OWN}-$B',
+  });
+
+  expect(await writeExports(file, [], { folder: '/My Shop', env: {}, disk })).toContain("A_ENV_A='myshop-x-b'");
 });
 
 it('an included project keeps its own variables', async () => {
@@ -101,10 +114,13 @@ it('the user’s variable wins over .env, but not one from an earlier run of the
   expect(await exported({ A: 'old', GONE: '1', SWARMSCOPE_LOADED: 'A GONE' })).toContain("unset GONE\nexport A='new'");
 });
 
-it.each<YamlMap>([{ 'A; id': 'x' }, { A: { from: 1 } }, { A: '$${B:?}' }])(
-  'the definitions %j are refused',
-  async (section) => {
-    const place = { folder: '/', env: {}, disk: { read: () => Promise.reject() } };
-    await expect(writeExports({ 'x-variables': section }, [], place)).rejects.toThrow();
-  },
-);
+it.each<YamlMap>([
+  { 'A; id': 'x' },
+  { A: { from: 1 } },
+  { A: '$${B:?}' },
+  { A: { env_file: 1 } },
+  { A: { env_file: 'a', format: 'json' } },
+])('the definitions %j are refused', async (section) => {
+  const place = { folder: '/', env: {}, disk: { read: () => Promise.reject() } };
+  await expect(writeExports({ 'x-variables': section }, [], place)).rejects.toThrow();
+});

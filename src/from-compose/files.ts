@@ -4,8 +4,10 @@ import { splitAtColons } from '../stack/compose/short-forms';
 import { baseName, isInFolder } from '../stack/project/disk';
 import type { YamlMap, YamlValue } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
+import { pathOfMount } from './comparable';
 import type { Draft } from './draft';
 import { findFreeName } from './draft';
+import { anyItem } from './remarks';
 
 /** The engine's limit for a secret, in bytes. */
 const maxSize = 500 * 1024;
@@ -86,10 +88,9 @@ export async function convertMountedFiles(draft: Draft): Promise<void> {
     draft.changes.add(
       path,
       say(
-        'The swarm delivers {0} read-only, as "{1}". Rename that whenever the file changes.',
-        source,
-        `${section}.${name}`,
+        'The swarm delivers these files read-only, as configs or secrets. Rename the entry whenever its file changes.',
       ),
+      { detail: source, explains: ['volumes', section].map((key) => pathOfMount(key, draft.resolve(target))) },
     );
     return undefined;
   });
@@ -111,7 +112,7 @@ export async function keepModes(draft: Draft): Promise<void> {
       const access = modes.get(use.source);
       if (!access || use.mode !== undefined) return item;
 
-      draft.changes.add(path, say('"{0}" has the mode of its file.', `${section}.${use.source}`));
+      draft.routine.add(path, ...Object.keys(access).map((key) => [section, anyItem, key]));
       return { ...use, ...access, ...use };
     });
   }
@@ -141,7 +142,7 @@ export function convertInlineObjects(draft: Draft): void {
       const variable = draft.defineText(`${kind}_${key}`, content);
       draft.yaml.set(path, { external: true, name });
 
-      draft.changes.add(path, say('A stack file can’t hold its text, so a step creates it.'));
+      draft.routine.add(path, ['external'], ['content'], ['environment']);
       draft.addScript(
         say('Create the secrets and configs that the Compose file had inline.'),
         `printf %s "$${variable}" | docker ${kind} create ${quoteIfNeeded(draft.resolve(name))} -`,

@@ -93,11 +93,36 @@ describe('mounts', () => {
 
 describe('images', () => {
   it.each([
-    ['{context: app, dockerfile: Other}', '--file app/Other'],
-    ['{context: app, dockerfile: /srv/Other}', '--file /srv/Other'],
-    ['{context: "https://git.test/app.git", dockerfile: Other}', '--file Other'],
-  ])('builds %s with %s', async (build, option) => {
-    expect((await convert(stack({ web: `build: ${build}` }))).commands.join()).toContain(option);
+    '{context: app, dockerfile: Other, args: {EMPTY: "", OWNER: "${UID:-4321}"}}',
+    '{context: "https://git.test/app.git", dockerfile: /srv/Other, ssh: [default]}',
+  ])('leaves the build %s to Compose', async (build) => {
+    const { services, commands } = await convert(stack({ web: `build: ${build}` }));
+    expect([services.web.build, commands[0]]).toEqual([parse(build), 'docker compose -f stack.yml build --push']);
+  });
+
+  it('keeps the platform of a build, and reports that of a pulled image', async () => {
+    const { services, losses } = await convert(
+      stack({ a: 'build: a, platform: linux/arm64', b: 'platform: linux/arm64' }),
+    );
+
+    expect(services.a).toEqual({ image: 'acme/app', build: { context: 'a', platforms: ['linux/arm64'] } });
+    expect(losses).toBe('b: A stack can’t use "platform", so it is left out.');
+  });
+
+  it('leaves a build to the user if its secret is now the swarm’s', async () => {
+    const text = stack({ a: 'build: {secrets: [token]}', b: 'build: b' }, 'secrets: {token: {environment: TOKEN}}');
+    const { commands, summary } = await convert(text, { '.env': 'TOKEN=1' });
+
+    expect(commands).toContain('swarmscope convert --run stack.yml -- docker compose -f stack.yml build --push b');
+    expect(summary).toContain('Build the image of "a"');
+  });
+
+  it('keeps the default context of a build that moves to another folder', async () => {
+    const files = { 'db/a.yml': stack({ db: 'build: {target: x}' }) };
+    const text = stack({ web: 'build: {target: x}' }, 'include: [db/a.yml]');
+    const { services } = await convert(text, files, { output: '/My Shop/deploy/s.yml' });
+
+    expect([services.web.build.context, services.db.build.context]).toEqual(['../', '../db']);
   });
 
   it('adds no registry to a name that a variable gives', async () => {
@@ -159,7 +184,7 @@ describe('variables', () => {
   it('keeps a required env file that is missing, in the short form', async () => {
     const { services, summary } = await convert(stack({ a: 'env_file: [{path: a.env}]' }));
 
-    expect(services.a.env_file).toEqual(['a.env']);
+    expect(services.a.env_file).toEqual(['${ENV_FILE_A:-a.env}']);
     expect(String(summary)).toContain('Create the file a.env');
   });
 });

@@ -1,12 +1,8 @@
 // A swarm builds nothing, so each built image needs a name in a registry.
 import { say } from '../formats/message';
-import { isAbsolute } from '../stack/compose/paths';
-import { readPairs } from '../stack/proxies/pairs';
-import type { YamlMap, YamlValue } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
 import type { Draft } from './draft';
 import type { ComposeProject } from './locate';
-import { shellWord } from './shell';
 
 const registry = 'REGISTRY';
 const exampleRegistry = 'registry.example.com';
@@ -18,54 +14,41 @@ export function convertBuilds(draft: Draft, project: ComposeProject): void {
     const build = yaml.get(['services', name, 'build']);
     if (!build) continue;
 
-    const image = nameImage(draft, name, project);
-    draft.losses.add(['services', name], say('A swarm ignores "build", so a step builds the image.'));
-    const command = buildCommand(draft, isMap(build) ? build : { context: build }, image);
-    if (command) draft.addScript(say('Build and push the images, unless their registry has them.'), command);
-    else draft.addStep(say('Build the image of "{0}", and push it as {1}.', name, image));
+    nameImage(draft, name, project);
+
+    // A stack file refuses "platform", but passes over the keys of "build".
+    const path = ['services', name, 'platform'];
+    const platform = yaml.get(path);
+    if (!platform) continue;
+
+    const settings = isMap(build) ? build : { context: build };
+    yaml.set(path.with(-1, 'build'), { ...settings, platforms: settings.platforms ?? [platform] });
+    yaml.remove(path);
+    draft.routine.add(path, ['platform'], ['build', 'platforms']);
   }
 }
 
 /** Puts an image without a registry or an account into the user's registry, for all services that run it. */
-function nameImage(draft: Draft, service: string, { fromFiles }: ComposeProject): string {
+function nameImage(draft: Draft, service: string, { fromFiles }: ComposeProject): void {
   const { yaml } = draft;
   const own = ['services', service, 'image'];
   const old = String(yaml.get(own) ?? `${draft.around.stack}-${service}`.toLowerCase());
   const resolved = draft.resolve(old);
-  if (resolved.includes('/') || resolved.startsWith('$')) return old;
+  if (resolved.includes('/') || resolved.startsWith('$')) return;
 
   const image = `\${${registry}}/${old}`;
   for (const path of [own, ...draft.pathsOf('image').filter((other) => yaml.get(other) === old)]) {
     yaml.set(path, image);
-    draft.changes.add(path, say('The image comes from your registry, because a swarm builds none.'));
+    draft.routine.add(path, ['image']);
   }
 
   // An exported example would win over the value in `.env`.
-  if (fromFiles[registry]) return image;
+  if (fromFiles[registry]) return;
 
   draft.env[registry] ??= exampleRegistry;
+  draft.exported[registry] = draft.env[registry];
   draft.addStep(
     say('Name a registry that all nodes can reach.'),
     `export ${registry}="\${${registry}:-${exampleRegistry}}"`,
   );
-  return image;
-}
-
-/** Returns undefined for a build with other settings. */
-function buildCommand(
-  draft: Draft,
-  { context = '.', dockerfile, target, args, ...others }: YamlMap,
-  image: string,
-): string | undefined {
-  if (Object.keys(others).length > 0) return undefined;
-
-  const isWhole = isAbsolute(String(dockerfile)) || String(context).includes('://');
-  const options = [
-    ...(dockerfile ? ['--file', isWhole ? dockerfile : `${context}/${dockerfile}`] : []),
-    ...(target ? ['--target', target] : []),
-    ...readPairs(args, []).flatMap(({ key, value }) => ['--build-arg', value ? `${key}=${value}` : key]),
-  ];
-
-  const toWord = (text: YamlValue) => shellWord(String(text)) ?? `"$${draft.defineText('BUILD_OPTION', String(text))}"`;
-  return `docker build ${['--tag', image, ...options, context].map(toWord).join(' ')} && docker push ${toWord(image)}`;
 }

@@ -3,10 +3,12 @@ import { say } from '../formats/message';
 import { forbidden, unsupported } from '../stack/compose/properties';
 import { retypeValue } from '../stack/fixes/retype';
 import { contradicts, findTranslation, translatedKeys, translateKey } from '../stack/fixes/translations';
+import { toItems } from '../stack/fixes/yaml/editor';
 import { writtenText } from '../stack/fixes/yaml/outline';
 import type { SchemaError } from '../stack/schema/validate';
 import type { Path } from '../stack/yaml/values';
 import { isList, isSameYaml } from '../stack/yaml/values';
+import { mountSetting } from './data';
 import type { Draft } from './draft';
 
 export function translateKeys(draft: Draft): void {
@@ -26,17 +28,21 @@ export function translateKeys(draft: Draft): void {
       const { to, value, lost = [] } = translation;
       if (!asWritten) reportFixedValue(draft, path);
       if (isSameYaml(value, { condition: 'any' })) {
-        draft.changes.add(path, say('"restart" isn’t needed, because a swarm always restarts tasks.'));
+        draft.routine.add(path);
         yaml.remove(path);
         continue;
       }
 
       if (contradicts(translation, yaml.get([...path.slice(0, -1), ...to])))
         draft.losses.add(path, say('"{0}" is left out, because "{1}" says something else.', key, to.join('.')));
-      else draft.changes.add(path, say('"{0}" has moved to "{1}".', key, to.join('.')));
+      else if (to[0] === 'volumes')
+        draft.routine.add(path, [key], ...toItems(value).map((mount) => mountSetting(draft, mount)));
+      else draft.routine.add(path);
 
       for (const option of lost)
-        draft.losses.add(path, say('A stack can’t use "{0}", so it is left out.', `${key}: ${option}`));
+        draft.losses.add(path, say('A stack can’t use "{0}", so it is left out.', `${key}: ${option}`), {
+          explains: [],
+        });
       translateKey(yaml, path, translation);
     }
   }
@@ -46,6 +52,7 @@ function reportFixedValue(draft: Draft, path: Path): void {
   draft.losses.add(
     path,
     say('A stack can’t take "{0}" from a variable, so it has the present value.', String(path.at(-1))),
+    { explains: [] },
   );
 }
 

@@ -28,6 +28,7 @@ export interface ComposeProject {
   /** A later one wins. */
   readonly envFiles: readonly string[];
   readonly fromFiles: Variables;
+  readonly shell: Variables;
   /** The shell's variables over those of the files. */
   readonly env: Variables;
 }
@@ -58,7 +59,14 @@ export async function locateProject(choice: ProjectChoice): Promise<ComposeProje
   const folder = folderOf(first);
   const envFiles = await findEnvFiles([folder, start]);
   const fromFiles = await read(envFiles, folder);
-  return { files: [first, ...others], folder, envFiles, fromFiles, env: { ...fromFiles, ...shell, PWD: folder } };
+  return {
+    files: [first, ...others],
+    folder,
+    envFiles,
+    fromFiles,
+    shell,
+    env: { ...fromFiles, ...shell, PWD: folder },
+  };
 }
 
 async function chooseFiles({ folder, file, disk }: ProjectChoice, env: Variables): Promise<readonly string[]> {

@@ -47,7 +47,8 @@ describe('the files', () => {
 });
 
 it.each([
-  ['', 'none'],
+  ['', 'on-failure'],
+  ['restart: "no"', 'none'],
   ['depends_on: [db]', 'on-failure'],
   ['restart: "no", depends_on: [db]', 'on-failure'],
   ['restart: "no", ports: ["1:1"]', 'none'],
@@ -62,7 +63,40 @@ it('a database without "restart" stays a server, unlike its client', async () =>
   const { services } = await convert(
     'services: {db: {image: "redis:7"}, fill: {image: "redis:7", command: redis-cli ping}}',
   );
-  expect([services.db.deploy, services.fill.deploy]).toEqual([undefined, { restart_policy: { condition: 'none' } }]);
+  expect([services.db.deploy, services.fill.deploy]).toEqual([
+    undefined,
+    { restart_policy: { condition: 'on-failure' } },
+  ]);
+});
+
+it.each([
+  ['depends_on: [back]', '', undefined],
+  ['depends_on: {back: {condition: service_started}}', '', undefined],
+  ['links: [back]', '', undefined],
+  ['environment: {API: "http://back/v1"}', '', undefined],
+  ['environment: {API_HOST: shop-back}', 'container_name: shop-back', undefined],
+  ['env_file: web.env', '', undefined],
+  ['command: [get, "back:8000"]', 'restart: "no"', undefined],
+  ['volumes: ["./app.ini:/etc/app.ini"]', 'restart: "on-failure:3"', undefined],
+  ['depends_on: [back]', 'restart: "no", expose: [80]', undefined],
+  ['depends_on: [back]', 'restart: "no"', 'on-failure'],
+  ['command: manage.py back', '', 'on-failure'],
+  ['', 'environment: {SELF: "http://back"}', 'on-failure'],
+  ['depends_on: {back: {condition: service_completed_successfully}}', '', 'on-failure'],
+  ['depends_on: [back]', 'deploy: {restart_policy: {condition: none}}', 'none'],
+])('a client with {%s} gives a service with {%s} the restart policy %s', async (web, back, condition) => {
+  const files = { 'web.env': 'export API="http://back"', 'app.ini': 'url = http://back:80' };
+  const { services } = await convert(stack({ web, back }, '', ''), files);
+  expect(services.back.deploy?.restart_policy?.condition).toBe(condition);
+});
+
+it.each([
+  ['upstream a { server back; }', undefined],
+  ['# server back;', 'on-failure'],
+])('a proxy’s file with "%s" gives that service the restart policy %s', async (text, condition) => {
+  const proxy = '  proxy: {image: nginx, volumes: ["./a.conf:/etc/nginx/conf.d/a.conf"]}';
+  const { services } = await convert(stack({ back: '' }, proxy, ''), { 'a.conf': text });
+  expect(services.back.deploy?.restart_policy?.condition).toBe(condition);
 });
 
 it('a name that a swarm refuses changes, and stays an alias', async () => {

@@ -6,6 +6,7 @@ import type { Path, YamlMap } from '../stack/yaml/values';
 import { isList } from '../stack/yaml/values';
 import { escapeTemplates, evaluate } from './definitions';
 import type { Draft } from './draft';
+import { anyItem } from './remarks';
 import { variablesInText } from './uses';
 
 export function clearEntrypoints(draft: Draft): void {
@@ -14,7 +15,7 @@ export function clearEntrypoints(draft: Draft): void {
     if (value !== '' && !(isList(value) && value.length === 0)) continue;
 
     draft.yaml.set(path, ['']);
-    draft.changes.add(path, say('A swarm ignores an empty "entrypoint", so [""] clears that of the image.'));
+    draft.routine.add(path);
   }
 }
 
@@ -25,7 +26,9 @@ export function reportRelabelling(draft: Draft): void {
   for (const path of draft.pathsOf('volumes')) {
     const options = draft.yaml.items(path).flatMap((mount) => splitAtColons(draft.resolve(mount))[2]?.split(',') ?? []);
     if (options.some((option) => relabelOption.test(option)))
-      draft.losses.add(path, say('A swarm ignores ":z" and ":Z". On nodes with SELinux, label the folders yourself.'));
+      draft.losses.add(path, say('A swarm ignores ":z" and ":Z". On nodes with SELinux, label the folders yourself.'), {
+        explains: [['volumes', anyItem, 'bind', 'selinux']],
+      });
   }
 }
 
@@ -36,10 +39,7 @@ export function escapeBraces(draft: Draft): void {
   const rewrite = (text: string, path: Path): string => {
     if (!evaluate(text, draft.env).value?.includes('{{')) return text;
 
-    draft.changes.add(
-      path,
-      say('A swarm would take "{{" in "{0}" for a template, so it is escaped.', String(path.at(-1))),
-    );
+    draft.routine.add(path);
     if (variablesInText(text).length === 0) return escapeTemplates(text);
 
     const [prefix = ''] = (path.at(-1) === 'environment' && isList(draft.yaml.get(path)) && pairStart.exec(text)) || [];

@@ -3,11 +3,8 @@ import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
 import { readContents, settingFiles } from '../stack/checks/contents';
 import { isTraefik } from '../stack/checks/discovery/traefik';
-import { valueAt } from '../stack/checks/stack-view';
 import { commandAndEnvText, mountsSocket } from '../stack/checks/watchers';
-import { wordsInSettings } from '../stack/fixes/container-names';
 import { addAlias } from '../stack/fixes/networks';
-import { isInFolder } from '../stack/project/disk';
 import type { Path, YamlMap } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
 import type { Draft } from './draft';
@@ -27,7 +24,7 @@ export function convertNetworks(draft: Draft): void {
     const path = ['networks', key];
     if (driver === 'bridge') {
       yaml.set([...path, 'driver'], 'overlay');
-      draft.changes.add(path, say('The network is an overlay, which spans the nodes.'));
+      draft.routine.add(path, ['driver']);
     }
     dropIpv6Subnets(draft, [...path, 'ipam', 'config']);
     if (external && name !== 'host') {
@@ -39,7 +36,7 @@ export function convertNetworks(draft: Draft): void {
   for (const path of draft.pathsOf('network_mode')) {
     const mode = draft.resolve(yaml.get(path));
     const [stem, settings] = networksForModes.get(mode) ?? [];
-    if (usualModes.includes(mode)) draft.drop(path);
+    if (usualModes.includes(mode)) draft.drop(path, { explains: [['network_mode'], ['networks', 'default']] });
     if (borrowedNetwork.test(mode))
       draft.obstacles.add(
         path,
@@ -55,7 +52,9 @@ export function convertNetworks(draft: Draft): void {
     yaml.set(path.with(-1, 'networks'), [key], path);
     // Compose publishes no port in these modes.
     yaml.remove(path.with(-1, 'ports'));
-    draft.changes.add(path, say('The network "{0}" replaces "network_mode".', key));
+    draft.changes.add(path, say('The network "{0}" replaces "network_mode".', key), {
+      explains: [['network_mode'], ['networks', key], ['ports']],
+    });
   }
 }
 
@@ -75,7 +74,7 @@ const engineAddress = /\bDOCKER_HOST=/;
 /** A plain container can join an overlay only if that is attachable. Whoever starts one has to name the network. */
 export async function makeAttachable(draft: Draft): Promise<void> {
   const view = draft.view();
-  const contents = await readContents(view.loaded, draft.around.disk.read);
+  const contents = await readContents(view.loaded, draft.readBytes);
 
   for (const [name, service] of view.services) {
     const envFiles = await Promise.all((service.env_file ?? []).map((file) => draft.read(file)));
@@ -96,44 +95,39 @@ export async function makeAttachable(draft: Draft): Promise<void> {
       draft.changes.add(
         ['networks', key],
         say('The network is attachable, because "{0}" may start containers on it.', name),
+        { explains: [['attachable']] },
       );
     }
   }
 }
 
-/** Turns the names from `container_name` and `links` into aliases. */
-export async function convertNames(draft: Draft): Promise<void> {
+/** Turns the names from `container_name` and `links` into aliases. An image or another project may call any of them. */
+export function convertNames(draft: Draft): void {
   const { yaml } = draft;
   const view = draft.view();
   const { services, networks } = view.config;
-  const words = wordsInSettings(view, await readContents(view.loaded, draft.around.disk.read));
 
-  const keepName = (service: string, alias: string): boolean => {
-    const isKept = service in services && !(alias in services) && addAlias(yaml, view, service, alias);
-    if (isKept) draft.changes.add(['services', service], say('The name "{0}" is an alias.', alias));
-    return isKept;
+  const keepName = (name: string, alias: string): boolean => {
+    const service = services[name];
+    const isOnHost = service && view.networksOf(service).some((key) => networks[key]?.name === 'host');
+    return service !== undefined && !isOnHost && !(alias in services) && addAlias(yaml, view, name, alias);
   };
 
-  // Another project, or a file in a mounted folder, may call any name.
-  const { folder, disk } = draft.around;
-  const mounts = view.services.flatMap(([, { volumes = [] }]) => volumes);
-  const ownPaths = mounts.flatMap(({ type, source = '' }) =>
-    type === 'bind' && isInFolder(folder, source) ? source : [],
-  );
-  const hasUnreadFiles = (await Promise.all(ownPaths.map((path) => disk.stat(path)))).some(Boolean);
-
-  for (const [name, service] of view.services) {
+  for (const [name, { container_name: container = name }] of view.services) {
     const path = ['services', name, 'container_name'];
-    const alias = draft.yaml.document.has(path) ? String(valueAt(view.sourceOf(path).raw, path)) : name;
-    const own = view.networksOf(service).map((key) => networks[key]?.name);
-    const mayBeCalled = hasUnreadFiles || own.some(Boolean) || words.has(service.container_name?.toLowerCase() ?? '');
+    if (container !== name) {
+      if (keepName(name, String(yaml.get(path)))) draft.routine.add(path);
+      else draft.drop(path, { explains: [['aliases', container]] });
+    }
 
-    if (alias !== name && !(mayBeCalled && !own.includes('host') && keepName(name, alias))) draft.drop(path);
-
-    for (const link of yaml.items(path.with(-1, 'links'))) {
+    const links = path.with(-1, 'links');
+    for (const link of yaml.items(links)) {
       const [target = '', other = target] = String(link).split(':');
-      if (other !== target && !keepName(target, other))
-        draft.losses.add(path, say('A stack can’t use "{0}", so it is left out.', `links: ${link}`));
+      const isAlias = other !== target && keepName(target, other);
+      if (isAlias) draft.intentions.add(['services', target], [['aliases', draft.resolve(other)]]);
+
+      if (isAlias || other === target) draft.routine.add(links, ['links']);
+      else draft.losses.add(links, say('A stack can’t use "{0}", so it is left out.', `links: ${link}`));
     }
   }
 

@@ -3,9 +3,9 @@ import { say } from '../formats/message';
 import { splitAtColons } from '../stack/compose/short-forms';
 import type { YamlMap, YamlValue } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
+import { servesPages } from './called';
+import { everyAddress } from './comparable';
 import type { Draft } from './draft';
-
-const everyAddress: ReadonlySet<string> = new Set(['', '0.0.0.0', '::', '[::]']);
 
 function toShortForm({ host_ip: address, published, target, protocol }: YamlMap): string {
   const parts = address ? [address, published ?? '', target] : [published ?? [], target].flat();
@@ -21,9 +21,9 @@ export function convertPorts(draft: Draft): void {
       draft.losses.add(
         path,
         say(
-          'The port {0} isn’t published, because a swarm would open it on every address of every node. Other services still reach it.',
-          written,
+          'A port with an address isn’t published, because a swarm would open it on every address of every node. Other services still reach it.',
         ),
+        { detail: written },
       );
       return undefined;
     }
@@ -33,4 +33,21 @@ export function convertPorts(draft: Draft): void {
     const { host_ip: _, ...rest } = port;
     return draft.resolve(port.published).includes('-') ? toShortForm(rest) : rest;
   });
+}
+
+/** An image that the catalogue doesn't know may be a proxy if it serves one of these. */
+const webPorts: readonly unknown[] = [80, 443];
+
+export function reportMeshAddress(draft: Draft): void {
+  for (const [name, service] of draft.view().services) {
+    const meshed = service.ports?.filter(({ mode }) => mode !== 'host') ?? [];
+    if (!meshed.some(({ target }) => servesPages(service) || webPorts.includes(target))) continue;
+
+    draft.changes.add(
+      ['services', name],
+      say(
+        'Behind a published port, it sees the routing mesh’s address, and not the visitor’s. The port’s "mode: host" would keep that.',
+      ),
+    );
+  }
 }

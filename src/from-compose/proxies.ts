@@ -24,12 +24,12 @@ const swarmMode = '--providers.docker.swarmmode=true';
 export async function convertRoutes(draft: Draft): Promise<void> {
   const view = draft.view();
   const { services } = view;
-  const contents = await readContents(view.loaded, draft.around.disk.read);
+  const contents = await readContents(view.loaded, draft.readBytes);
   const routed = services.filter(([, { labels = {} }]) => Object.keys(labels).some(isRouteLabel));
 
   for (const [name, service] of routed) {
     moveRouteLabels(draft.yaml, ['services', name]);
-    draft.changes.add(['services', name], say('The proxy’s labels have moved to "deploy.labels".'));
+    draft.routine.add(['services', name, 'labels']);
     addPortLabel(draft, name, service);
   }
 
@@ -82,6 +82,12 @@ function addPortLabel(
   const exposed = [...expose, ...ports.map(({ target }) => target), ...(imageFacts(image).ports?.value ?? [])];
   const port = Math.min(...exposed.map((text) => Number.parseInt(String(text), 10)).filter(Boolean));
 
-  if (Number.isFinite(port)) setPair(draft.yaml, ['services', name, 'deploy', 'labels'], label, String(port));
-  else draft.addStep(say('Add the label {0} with the port of "{1}".', label, name));
+  if (!Number.isFinite(port)) {
+    draft.addStep(say('Add the label {0} with the port of "{1}".', label, name));
+    return;
+  }
+
+  const path = ['services', name, 'deploy', 'labels'];
+  setPair(draft.yaml, path, label, String(port));
+  draft.routine.add(path, ['deploy', 'labels', label]);
 }

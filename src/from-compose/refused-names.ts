@@ -41,7 +41,8 @@ export function renameServices(draft: Draft): void {
     draft.yaml.move(['services', name], ['services', valid]);
     draft.commit();
     draft.changes.add(['services', name], say('A swarm refuses this name, so it is called "{0}".', valid));
-    if (hasAlias) draft.changes.add(['services', valid], say('The name "{0}" is an alias.', name));
+    draft.renamed.set(name, valid);
+    if (hasAlias) draft.routine.add(['services', name, 'aliases'], ['aliases', name]);
   }
 }
 
@@ -59,7 +60,7 @@ export function renameObjects(draft: Draft): void {
       names.set(key, valid);
       if (isMap(yaml.get([section, key, 'external']))) yaml.set([section, key, 'external'], true);
       yaml.set([section, key, 'name'], valid);
-      draft.changes.add([section, key], say('A swarm refuses this name, so it is called "{0}".', valid));
+      draft.changes.add([section, key, 'name'], say('A swarm refuses this name, so it is called "{0}".', valid));
       if (section === 'networks') followNetwork(draft, name, valid);
     }
   }
@@ -85,6 +86,8 @@ function followNetwork(draft: Draft, old: string, name: string): void {
     if (after === before) continue;
 
     draft.yaml.set(path, after.value);
-    draft.changes.add(path, say('"{0}" has "{1}" in place of "{2}".', String(path.at(-1)), name, old));
+    draft.changes.add(path, say('"{0}" has "{1}" in place of "{2}".', String(path.at(-1)), name, old), {
+      explains: path.at(-1) === 'labels' ? [['labels'], ['deploy', 'labels']] : [path.slice(2)],
+    });
   }
 }

@@ -6,17 +6,32 @@ import { isRouteLabel } from '../stack/fixes/labels';
 import { toItems } from '../stack/fixes/yaml/editor';
 import { baseName } from '../stack/project/disk';
 import { readPairs } from '../stack/proxies/pairs';
-import type { YamlMap } from '../stack/yaml/values';
+import type { YamlMap, YamlValue } from '../stack/yaml/values';
 import { isMap } from '../stack/yaml/values';
+import { findCalledServices } from './called';
 import type { Draft } from './draft';
 
-const never: readonly string[] = ['', 'no', 'false'];
+const never: readonly string[] = ['no', 'false'];
+const always: readonly string[] = ['always', 'unless-stopped'];
 const startPeriod = '5m';
 
-export function convertRestarts(draft: Draft): void {
+/** A service's place in the order in which Compose starts them. */
+interface Role {
+  /** True if it waits for others. */
+  readonly waits: boolean;
+  /** True if another one waits for its end. */
+  readonly isJob: boolean;
+  /** True if another one waits for its start. */
+  readonly isNeeded: boolean;
+}
+
+/** `oneOffs` has the services that are known to end by themselves. */
+export async function convertRestarts(draft: Draft, oneOffs: readonly string[]): Promise<void> {
   const { yaml } = draft;
   const jobs = findAwaited(draft, 'service_completed_successfully');
-  const servers = findAwaited(draft, 'service_healthy');
+  const started = findAwaited(draft, 'service_started');
+  for (const name of [...(await findCalledServices(draft)), ...findAwaited(draft, 'service_healthy')])
+    draft.called.add(name);
 
   for (const name of draft.names()) {
     const service = yaml.get(['services', name]);
@@ -27,12 +42,10 @@ export function convertRestarts(draft: Draft): void {
     else if (hasHealthCheck(service)) giveStartPeriod(draft, name, waits);
     if (yaml.get(['services', name, 'deploy', 'restart_policy']) !== undefined) continue;
 
-    if (service.restart === undefined && !jobs.has(name) && (servers.has(name) || isServer(draft, service)))
-      draft.changes.add(
-        ['services', name],
-        say('It has no "restart", but it is a server, so the swarm starts it again when it stops.'),
-      );
-    else choosePolicy(draft, name, service, { waits, isJob: jobs.has(name) });
+    const role = { waits, isJob: jobs.has(name), isNeeded: started.has(name) };
+    const mayEnd = role.isJob || oneOffs.includes(name) || !isServer(draft, name, service, role);
+    const condition = mayEnd ? choosePolicy(draft, service, role) : 'any';
+    if (condition) setPolicy(draft, name, condition);
   }
 
   for (const path of draft.pathsOf('depends_on')) {
@@ -46,9 +59,12 @@ export function convertRestarts(draft: Draft): void {
 
 /** Returns the services that another one waits for, with this condition. */
 function findAwaited(draft: Draft, condition: string): Set<string> {
-  const all = draft.names().map((name) => draft.yaml.get(['services', name, 'depends_on']));
-  const waits = all.filter(isMap).flatMap((dependencies) => Object.entries(dependencies));
-  return new Set(waits.filter(([, wait]) => isMap(wait) && wait.condition === condition).map(([name]) => name));
+  const waits = draft.names().flatMap((name): [YamlValue, YamlValue][] => {
+    const dependencies = draft.yaml.get(['services', name, 'depends_on']);
+    return isMap(dependencies) ? Object.entries(dependencies) : toItems(dependencies).map((one) => [one, null]);
+  });
+  const matching = waits.filter(([, wait]) => ((isMap(wait) && wait.condition) || 'service_started') === condition);
+  return new Set(matching.map(([name]) => draft.resolve(name)));
 }
 
 function makeJob(draft: Draft, name: string): void {
@@ -57,10 +73,20 @@ function makeJob(draft: Draft, name: string): void {
 
   draft.yaml.set([...deploy, 'mode'], isGlobal ? 'global-job' : 'replicated-job');
   for (const key of ['update_config', 'rollback_config']) draft.yaml.remove([...deploy, key]);
-  draft.changes.add(deploy, say('Others waited for it to complete, so it is a job.'));
+  draft.changes.add(deploy, say('Others waited for it to complete, so it is a job.'), {
+    explains: ['mode', 'update_config', 'rollback_config'].map((key) => ['deploy', key]),
+  });
 }
 
-function isServer(
+function isServer(draft: Draft, name: string, service: YamlMap, { isNeeded }: Role): boolean {
+  if (draft.called.has(name)) return true;
+
+  // An author who wrote "restart" may mean a migration, so one sign alone doesn't overrule that.
+  const hasSigns = looksLikeServer(draft, service);
+  return service.restart === undefined ? isNeeded || hasSigns : isNeeded && hasSigns;
+}
+
+function looksLikeServer(
   draft: Draft,
   { image, command, entrypoint, ports, expose, labels, scale, deploy }: YamlMap,
 ): boolean {
@@ -77,35 +103,34 @@ function isServer(
   );
 }
 
-function choosePolicy(
-  draft: Draft,
-  name: string,
-  service: YamlMap,
-  { waits, isJob }: { waits: boolean; isJob: boolean },
-): void {
-  const path = ['services', name];
+/** Returns the policy of a service that may be meant to end, or undefined if its own `restart` suits a swarm. */
+function choosePolicy(draft: Draft, service: YamlMap, { waits, isJob, isNeeded }: Role): 'on-failure' | undefined {
   const restart = draft.resolve(service.restart);
-  const runsOnce = never.includes(restart);
-  const hasLimit = restart.startsWith('on-failure:');
 
-  // It may now start before those that it waited for, or be stopped by its health check.
-  const needsAttempts = runsOnce ? waits || hasHealthCheck(service) : hasLimit && waits;
-  const wouldRepeat = isJob && !runsOnce && !restart.startsWith('on-failure');
-  if (needsAttempts || wouldRepeat) {
-    if (service.restart === undefined) draft.yaml.set([...path, 'deploy', 'restart_policy', 'condition'], 'on-failure');
-    else draft.yaml.set([...path, 'restart'], 'on-failure');
-    draft.changes.add(
-      path,
-      say('The restart policy is "on-failure": it starts again until it succeeds, and not after that.'),
-    );
-  } else if (restart === '') {
-    draft.yaml.remove([...path, 'restart']);
-    draft.yaml.set([...path, 'deploy', 'restart_policy', 'condition'], 'none');
-    draft.changes.add(
-      path,
-      say('It has no "restart", so the restart policy "none" lets it run once, as Compose does.'),
-    );
+  // It may now start before those that it waited for, or be stopped by its health check or by a drain.
+  if (never.includes(restart)) return waits || isNeeded || hasHealthCheck(service) ? 'on-failure' : undefined;
+  if (restart.startsWith('on-failure:')) return waits || isNeeded ? 'on-failure' : undefined;
+
+  // Without "restart", it may be a server that we don't recognize, which "none" would lose in the first drain.
+  return restart === '' || (isJob && restart !== 'on-failure') ? 'on-failure' : undefined;
+}
+
+function setPolicy(draft: Draft, name: string, condition: 'any' | 'on-failure'): void {
+  const path = ['services', name, 'restart'];
+  if (always.includes(draft.resolve(draft.yaml.get(path))) && condition === 'any') return;
+
+  if (condition === 'any') {
+    draft.yaml.remove(path);
+    draft.changes.add(path, say('It counts as a server, so the swarm always starts it again when it stops.'));
+    return;
   }
+
+  if (draft.yaml.get(path) !== undefined) draft.yaml.set(path, condition);
+  else draft.yaml.set(['services', name, 'deploy', 'restart_policy', 'condition'], condition);
+  draft.changes.add(
+    path,
+    say('The restart policy is "on-failure": it starts again until it succeeds, and not after that.'),
+  );
 }
 
 const hasHealthCheck = ({ healthcheck }: YamlMap): boolean =>

@@ -3,12 +3,14 @@ import { say } from '../formats/message';
 import { escapeEachLine, oneLine } from '../formats/one-line';
 import type { Problem } from '../problems/problem';
 import { groupDiagnostics } from '../rules/check/grouping';
+import { programSettings } from '../rules/unchecked/program-settings';
 import type { FileProblem } from '../stack/checks/diagnostic';
+import { shortName } from '../stack/convert/namespace';
 import { relativePath } from '../stack/project/disk';
 import type { Conversion } from './convert';
 
 /** A conversion whose result was deployed to a simulated swarm. */
-export interface TriedConversion extends Omit<Conversion, 'env'> {
+export interface TriedConversion extends Omit<Conversion, 'env' | 'literalFiles' | 'called'> {
   /** The problems that keep the stack from working. `problems` has the others. */
   readonly failures: readonly Problem[];
   /** The questions that the simulation couldn't answer. */
@@ -27,13 +29,31 @@ function describe(problems: readonly Problem[]): Message[] {
   return joined.map(describeOne);
 }
 
+/** The settings of a program are those that it had under Compose, so one line serves all services. */
+function describeDoubts({ doubts, stack }: TriedConversion): Message[] {
+  const ofPrograms = doubts.filter(({ code }) => code === programSettings.code);
+  const others = describe(doubts.filter((doubt) => !ofPrograms.includes(doubt)));
+  if (ofPrograms.length === 0) return others;
+
+  const names = new Set(ofPrograms.flatMap(({ services = [] }) => services.map((name) => shortName(stack, name))));
+  const message = say('Swarmscope doesn’t know whether the program works with its settings.');
+  return [say('{0} [{1}]', [say('{0}: {1}', [...names].join(', '), [message])], programSettings.code), ...others];
+}
+
 /** Returns the lists that a conversion's report has about its result. */
-export function listFindings({ obstacles, failures, problems, doubts }: TriedConversion) {
+export function listFindings(conversion: TriedConversion) {
+  const { obstacles, failures, problems, unchecked } = conversion;
   return [
     { title: say('What keeps the stack from working'), items: [...obstacles, ...describe(failures)] },
     { title: say('Problems that remain'), items: describe(problems) },
-    { title: say('Not checked'), items: describe(doubts) },
+    { title: say('Not checked'), items: [...unchecked, ...describeDoubts(conversion)] },
   ];
+}
+
+/** Returns the changes that the author will notice, and the number of the others. */
+export function listChanges({ changes, routineCount }: TriedConversion): Message[] {
+  const routine = say('Routine changes that keep the behaviour, such as moved keys and aliases: {0}.', routineCount);
+  return routineCount > 0 ? [...changes, routine] : [...changes];
 }
 
 export const describeVerdict = ({ works }: TriedConversion): Message =>
@@ -57,7 +77,7 @@ export function summarize(conversion: TriedConversion, words: (message: Message)
 
   const sections = [
     line(describeSources(conversion)),
-    section(line(say('Changed:')), bullets(conversion.changes)),
+    section(line(say('Changed:')), bullets(listChanges(conversion))),
     section(line(say('A swarm can’t do this:')), bullets(conversion.losses)),
     ...listFindings(conversion).map(({ title, items }) => section(`${line(title)}:`, bullets(items))),
     section(line(say('To do, on a manager and in the Compose file’s folder:')), numbered),

@@ -1,10 +1,9 @@
 // Docker reads no `.env`, and knows fewer forms of variables than Compose.
-import { say } from '../formats/message';
 import { closingBrace } from '../stack/compose/substitute';
 import { readPairs } from '../stack/proxies/pairs';
 import { changeTexts } from '../stack/yaml/texts';
 import type { YamlMap } from '../stack/yaml/values';
-import { definitionsKey, evaluate, projectName, writeDefinitions } from './definitions';
+import { definitionsKey, evaluate, isEnvFile, projectName, writeDefinitions } from './definitions';
 import type { Draft } from './draft';
 import { fillIn } from './draft';
 import type { ComposeProject } from './locate';
@@ -28,12 +27,8 @@ export function renameHarmfulVariables(draft: Draft, { fromFiles }: ComposeProje
     if (!isHarmful(name)) return undefined;
 
     const definition = canBeWritten.test(name) ? `\${${name}}` : { name, from: ['.env'] };
-    const other = draft.define(`STACK_${name}`, definition, env[name]);
-    draft.changes.add(
-      [],
-      say('The variable {0} is called {1}, because a shell or a program would obey that name.', name, other),
-    );
-    return other;
+    draft.routine.add(['variables', name]);
+    return draft.define(`STACK_${name}`, definition, env[name]);
   };
   yaml.set([], renameVariables(yaml.get([]) as YamlMap, rename));
 }
@@ -85,12 +80,13 @@ export function declareVariables(draft: Draft): void {
   const { yaml } = draft;
 
   const files = [yaml.get([]) as YamlMap, { [definitionsKey]: Object.fromEntries(draft.definitions) }];
-  const isUsed = files.some((file) => listVariables(file).has(projectName));
+  // An env file may come to use the project's name.
+  const isUsed =
+    [...draft.definitions.values()].some(isEnvFile) || files.some((file) => listVariables(file).has(projectName));
   const all = new Map([...(isUsed ? [[projectName, draft.around.stack] as const] : []), ...draft.definitions]);
   if (all.size === 0) return;
 
   if (yaml.get([definitionsKey]) !== undefined)
     throw new Error(`the stack file needs the section ${definitionsKey} for itself. Give yours another name`);
   yaml.set([definitionsKey], writeDefinitions(all));
-  draft.changes.add([], say('"{0}" says where the values come from that Docker can’t work out.', definitionsKey));
 }

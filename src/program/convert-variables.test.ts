@@ -60,6 +60,19 @@ describe('convert --run', () => {
     expect(seen().env[name]).toBe('');
   });
 
+  it('gives a command a private copy of an env file, and removes it even if the command fails', async () => {
+    const stack = 'services: {web: {env_file: $FILE}}\nx-variables: {FILE: {env_file: web.env}}';
+    const { start } = standIn('', '', { 'stack.yml': stack, 'web.env': 'export A="1 2"' });
+    const look = `const { FILE } = process.env;
+      fs.writeFileSync("seen", JSON.stringify([FILE, fs.readFileSync(FILE, "utf8"), fs.statSync(FILE).mode & 0o077]));
+      process.exit(3)`;
+
+    expect((await start('--', ...node(look))).status).toBe(3);
+    const [copy, text, othersMode] = JSON.parse(fs.readFileSync('seen', 'utf8'));
+    expect([text, fs.existsSync(path.dirname(copy))]).toEqual([expect.stringMatching(/^A=1 2$/m), false]);
+    if (process.platform !== 'win32') expect(othersMode).toBe(0);
+  });
+
   it('passes the names that only look like a program’s settings', async () => {
     const names = ['GIT_SHA', 'GIT_SSH_PORT', 'DOCKER_REGISTRY', 'SSH_PORT', 'NODE_NAME', 'TRUSTED_PROXY', 'ENV'];
     const { seen, start } = standIn(`$${names.join(' $')}`, `${names.join('=x\n')}=x`);

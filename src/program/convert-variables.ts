@@ -7,6 +7,7 @@ import path from 'node:path';
 import { findProgram } from '../client/node/programs';
 import { decodeTextFile } from '../formats/text';
 import type { Place } from '../from-compose/definitions';
+import type { SaveEnvFile } from '../from-compose/exports';
 import { loadVariables, ownVariables, writeExports } from '../from-compose/exports';
 import { readDocuments } from '../stack/compose-files/documents';
 import type { YamlMap } from '../stack/yaml/values';
@@ -41,12 +42,34 @@ export async function printExports(file: string, envFiles = usualEnvFiles()): Pr
 /** Starts a command without a shell, and returns its status. Throws if the variables can't be loaded. */
 export async function runWithVariables(
   files: readonly string[],
-  [name = '', ...args]: readonly string[],
+  command: readonly string[],
   envFiles = usualEnvFiles(),
 ): Promise<number> {
   const place = currentPlace();
-  const loaded = await loadVariables(await Promise.all(files.map(readStackFile)), envFiles, place);
 
+  // The copies of env files have credentials, so only the user can read them, and only while the command runs.
+  let folder: string | undefined;
+  let count = 0;
+  const save: SaveEnvFile = (_variable, text) => {
+    folder ??= fs.mkdtempSync(path.join(os.tmpdir(), 'swarmscope-env-'));
+    const copy = path.resolve(folder, `${++count}.env`);
+    fs.writeFileSync(copy, text, { mode: 0o600 });
+    return copy;
+  };
+
+  try {
+    const loaded = await loadVariables(await Promise.all(files.map(readStackFile)), envFiles, place, save);
+    return await startCommand(command, place, loaded);
+  } finally {
+    if (folder !== undefined) fs.rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+async function startCommand(
+  [name = '', ...args]: readonly string[],
+  place: Place,
+  loaded: ReadonlyMap<string, string>,
+): Promise<number> {
   const program = findProgram(name, place.env);
   if (program === undefined) {
     printError(`${name} isn't on the PATH`);

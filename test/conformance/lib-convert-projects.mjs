@@ -165,6 +165,24 @@ configs:
     modes: { id: 0o600, 'run.sh': 0o755 },
   },
 
+  'builds, and a name without a value in an override': {
+    files: {
+      'compose.yaml': yaml`services:
+  web:
+    build: {context: web, args: {OWNER: "%{UID:-4321}", EMPTY: "", TAG: dev}}
+    platform: linux/arm64
+    environment: {KEY: for-development}
+    env_file: [{path: local.env, required: false}, {path: raw.env, format: raw}, a.env, b.env]
+  api: {image: acme/api, build: {target: run, ssh: [default]}, container_name: shop-api}
+`,
+      'compose.override.yaml': 'services:\n  web: {build: {args: [TAG]}, environment: [KEY]}\n',
+      '.env': 'KEY=live\nTAG=2\n',
+      'raw.env': 'RAW="$a"\n',
+      'a.env': 'A=one\nTAG=\n',
+      'b.env': 'B=$A\nA=two\nC=$A\nPROJECT=$COMPOSE_PROJECT_NAME\n',
+    },
+  },
+
   'habits of a bridge that a swarm has no cure for': {
     status: 1,
     files: {

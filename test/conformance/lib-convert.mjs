@@ -10,11 +10,12 @@ import { root } from '../../scripts/lib.mjs';
 
 const program = process.env.SWARMSCOPE_PROGRAM ?? path.join(root, 'dist/swarmscope.js');
 
-/** Stand-ins for the steps' programs: a deployment becomes `docker stack config`, and the other changes are left out. */
+/** Stand-ins for the steps' programs: a deployment and a build become `config`, and the other changes are left out. */
 const standIns = {
   swarmscope: 'exec "$NODE" "$PROGRAM" "$@"',
   mkdir: ':',
   docker: `if [ "$1 $2" = 'stack deploy' ]; then PATH=$REAL_PATH exec docker stack config -c "$STACK_FILE"
+elif [ "$1" = compose ]; then shift; exec "$COMPOSE" $(echo "$*" | sed 's/ build --push.*//') config --format json > "$OBJECTS/built.json"
 elif [ "$2" = create ] && [ "$1" != network ]; then cat > "$OBJECTS/$3"
 fi`,
 };
@@ -46,13 +47,24 @@ export function compareProject(compose, folder, options = []) {
       fs.writeFileSync(path.join(programs, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 
     const paths = { PATH: `${programs}:${process.env.PATH}`, REAL_PATH: process.env.PATH };
-    const variables = { ...paths, NODE: process.execPath, PROGRAM: program, STACK_FILE: output, OBJECTS: temporary };
+    const variables = {
+      ...paths,
+      NODE: process.execPath,
+      PROGRAM: program,
+      STACK_FILE: output,
+      OBJECTS: temporary,
+      COMPOSE: compose,
+    };
     const after = parse(outputOf('bash', ['-ec', steps], variables));
 
     const readObject = (name) => fs.readFileSync(path.join(temporary, name), 'utf8');
-    const differences = findDifferences(before, after, readObject).map((one) => ({
+    // Docker reads only a part of "build", and Compose builds the images.
+    const built = report.includes('build --push') && JSON.parse(readObject('built.json').replaceAll('$$', '$'));
+    for (const [name, service] of Object.entries(built.services ?? {})) after.services[name].build = service.build;
+
+    const differences = findDifferences(before, after, readObject).map((one, _, all) => ({
       ...one,
-      isNamed: isNamed(one, report),
+      isNamed: isNamed(one, report) || (report.includes('- Routine changes') && isRoutine(one, all)),
     }));
     return { status, report, services: Object.keys(before.services).length, differences };
   } finally {
@@ -111,6 +123,8 @@ function flatten(value, prefix = '', all = new Map()) {
 const byKey = (items = [], entryOf) => Object.fromEntries(items.map(entryOf));
 const toSet = (items) => byKey([items ?? []].flat(), (item) => [item, true]);
 
+const template = /\{\{(?:`(\{\{)`\}\}|("(?:[^"\\]|\\.)*")\}\})?/g;
+
 /** Brings a service of either program into one form, in which equal meanings are equal values. */
 function readService(service, project, isCompose) {
   const {
@@ -133,7 +147,9 @@ function readService(service, project, isCompose) {
 
   // A swarm expands templates in these values, so a brace that isn't escaped means something else.
   const expand = (text) =>
-    isCompose ? text : text?.replace(/\{\{(`\{\{`\}\})?/g, (_all, escaped) => (escaped ? '{{' : '<template>'));
+    isCompose
+      ? text
+      : text?.replace(template, (_all, braces, text) => braces ?? (text ? JSON.parse(text) : '<template>'));
   const readUses = (uses, section, folder) =>
     byKey(uses, ({ source, target = source, ...more }) => [
       path.posix.resolve(folder, target),
@@ -184,35 +200,59 @@ const explanations = [
   [/^restart\./, /restart|starts it again/],
   [/^deploy\.(?:mode|update_config|rollback_config)/, /is a job/],
   [/^deploy\.placement\.constraints/, /constraint|manager/],
-  [/^deploy\.(resources\.\w+\.\w+|replicas)/, (_, [, key]) => new RegExp(`"deploy\\.${key}"`)],
-  [/^(?:deploy\.)?labels\.(?:traefik|caddy)/, /labels have moved/],
-  [/^depends_on\./, /"depends_on"|"links"|"volumes_from"|is an alias/],
+  [/^depends_on\./, /"depends_on"/],
   [/^healthcheck\.start_period/, /"start_period"/],
   [/^healthcheck\.test/, /calls localhost|"healthcheck" has/],
   [
     /^ports\.(?:.*:){2}|^ports\..*\.(?:name|app_protocol)$/,
-    (one) => (one.key.endsWith('mode') ? /The port .* isn’t published/ : quoted(one.key.split('.').at(-1))),
+    (one) => (one.key.endsWith('mode') ? /A port .* isn’t published/ : quoted(one.key.split('.').at(-1))),
   ],
   [/^ports\./, /replaces "network_mode"/],
-  [/^networks\..*\.aliases\.(.*)/, (_, [, alias]) => new RegExp(`"${alias}" is an alias`)],
   [/^networks\..*\.joined$/, /"network_mode"|network_mode:/],
   [/^networks\..*\.(\w+)$/, (_, [, key]) => quoted(key)],
-  [/^container_name$|^links$/, /"container_name"|is an alias|"links/],
+  [/^container_name$|^links$/, /"container_name"|"links/],
   [/^network_mode$/, /network_mode/],
   [/^volumes\..*\.selinux$/, /SELinux|selinux|The swarm delivers/],
   [/^(?:volumes|secrets|configs)\./, (one) => explainMount(one)],
-  [/^image$/, /registry/],
   [/^command$/, /Traefik reads|"command" has/],
-  [/^driver$/, /is an overlay/],
   [/^attachable$/, /is attachable/],
-  [/^(?:external|environment)$/, /a step creates it/],
 ];
 
-function explainMount({ key, before, after }) {
-  if (before !== undefined && after !== undefined)
-    return key.endsWith('.mode') ? /has the mode of its file/ : /no line explains this/;
+function explainMount({ before, after }) {
+  if (before !== undefined && after !== undefined) return /no line explains this/;
   if (before !== undefined) return /The swarm delivers|"volumes\.[\w.]+"/;
-  return /The swarm delivers|has moved to "volumes"|anonymous volume|has the mode of its file/;
+  return /The swarm delivers|anonymous volume/;
+}
+
+/** The keys that move, with their new places. */
+const moves = {
+  mem_limit: 'deploy.resources.limits.memory',
+  mem_reservation: 'deploy.resources.reservations.memory',
+  cpus: 'deploy.resources.limits.cpus',
+  pids_limit: 'deploy.resources.limits.pids',
+  scale: 'deploy.replicas',
+};
+const placeOf = (key) => moves[key] ?? key.replace(/^labels\.(?=traefik|caddy)/, 'deploy.$&');
+
+/** Returns true for a difference that keeps the behaviour, and that the report only counts. */
+function isRoutine({ subject, key, before, after }, all) {
+  const own = all.filter((other) => other.subject === subject);
+  const gains = (pattern) => own.some((other) => other.before === undefined && pattern.test(other.key));
+  if (own.some((other) => other.key !== key && other.key === placeOf(key) && other.after === before)) return true;
+  if (own.some((other) => other.key !== key && placeOf(other.key) === key && other.before === after)) return true;
+
+  if (key === 'container_name') return own.some((other) => other.key.endsWith(`.aliases.${before}`) && other.after);
+  if (['shm_size', 'tmpfs', 'volumes_from'].includes(key)) return gains(/^volumes\./);
+  if (key === 'image') return after.startsWith('registry.example.com/') && after.endsWith(before ?? subject);
+  if (key === 'driver') return after === 'overlay';
+  if (key === 'platform') return gains(/^build\.platforms$/);
+  if (key === 'links' || key === 'environment') return after === undefined;
+  if (before !== undefined) return false;
+
+  if (key.startsWith('volumes.')) return own.some((other) => ['shm_size', 'tmpfs', 'volumes_from'].includes(other.key));
+  return /^networks\..*\.aliases\.|\.loadbalancer\.server\.port$|^(?:secrets|configs)\..*\.(?:mode|uid|gid)$|^external$|^build\.platforms$/.test(
+    key,
+  );
 }
 
 function isNamed(difference, report) {
@@ -227,7 +267,7 @@ function isNamed(difference, report) {
   const words = typeof explanation === 'function' ? explanation(difference, pattern.exec(key)) : explanation;
   const isAboutSubject = (line) =>
     /^ {2}- ([^:]*): /
-      .exec(line)?.[1]
+      .exec(line.replace(/ \([^)]*\)/g, ''))?.[1]
       .split(', ')
       .some((name) => [subject, after].includes(name) || name === subject.replaceAll('.', '-'));
   return report.split('\n').some((line) => isAboutSubject(line) && words.test(line));

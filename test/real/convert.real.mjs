@@ -1,9 +1,7 @@
 // A converted Compose file serves a request on real engines, after the steps that `convert` has printed.
 import assert from 'node:assert/strict';
-import path from 'node:path';
-import { root } from '../../scripts/lib.mjs';
 import { until } from '../ui/until.mjs';
-import { run } from './lib/machine.mjs';
+import { convertProject } from './lib/convert.mjs';
 
 // Virtual IPs need a kernel with IPVS, so the servers use dnsrr.
 const compose = `name: album
@@ -43,12 +41,7 @@ export default async function test(swarm, step) {
     swarm.write('setup.env', 'OWNER="Ann Lee"\n');
     swarm.write('setup.sh', '#!/bin/sh\necho "$TITLE by $OWNER" > /www/index.html\n', 0o755);
 
-    const { processOptions } = swarm;
-    const program = path.join(root, 'dist/swarmscope.js');
-    const printed = await run([process.execPath, program, 'convert', '-o', 'stack.yml'], processOptions);
-    const env = { ...processOptions.env, DOCKER_HOST: swarm.host, NODE: process.execPath, PROGRAM: program };
-    const steps = ['swarmscope() { "$NODE" "$PROGRAM" "$@"; }', ...printed.match(/^ {7}.*/gm)];
-    await run(['sh', '-ec', steps.join('\n')], { ...processOptions, env });
+    await (await convertProject(swarm)).followSteps();
   });
 
   await step('a request gets the page that the job has written, through the container’s name', async () => {

@@ -10,6 +10,8 @@ const empty = {
   folder: '/shop',
   composeFiles: ['/shop/compose.yaml'],
   envFiles: [],
+  routineCount: 0,
+  unchecked: [],
   changes: [],
   losses: [],
   obstacles: [],

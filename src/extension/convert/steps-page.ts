@@ -3,7 +3,7 @@ import type { Message } from '../../formats/message';
 import { formatMessage } from '../../formats/message';
 import { escapeEachLine, oneLine } from '../../formats/one-line';
 import type { TriedConversion } from '../../from-compose/summary';
-import { describeSources, describeVerdict, listFindings } from '../../from-compose/summary';
+import { describeSources, describeVerdict, listChanges, listFindings } from '../../from-compose/summary';
 import { t } from '../../views/model/l10n';
 
 const sentence = (message: Message): string => escapeMarkdown(oneLine(formatMessage(message, t)));
@@ -23,7 +23,7 @@ const bullets = (messages: readonly Message[]): string[] => messages.map((messag
 
 /** Writes the page of a conversion as Markdown. The user's steps come first. */
 export function writeStepsPage(conversion: TriedConversion, stackFile: string): string {
-  const { changes, losses, steps } = conversion;
+  const { losses, steps } = conversion;
   const numbered = steps.map(({ text, commands }, index) =>
     [`${index + 1}.`.padEnd(4) + sentence(text), codeBlock(commands)].filter(Boolean).join('\n\n'),
   );
@@ -35,7 +35,7 @@ export function writeStepsPage(conversion: TriedConversion, stackFile: string): 
     sentence(describeVerdict(conversion)),
     ...listFindings(conversion).flatMap(({ title, items }) => section(sentence(title), bullets(items))),
     ...section(t('What a swarm can’t do'), bullets(losses)),
-    ...section(t('What has changed'), bullets(changes)),
+    ...section(t('What has changed'), bullets(listChanges(conversion))),
     sentence(describeSources(conversion)),
   ];
   return `${blocks.join('\n\n')}\n`;

@@ -1,3 +1,4 @@
+import { expect } from 'vitest';
 import { parse } from 'yaml';
 import { english } from '../../formats/message';
 import type { ConvertOptions } from '../convert';
@@ -7,10 +8,17 @@ import { summarize } from '../summary';
 export type Files = Readonly<Record<string, string>>;
 
 /** The project is in `/My Shop`. A name without a text is a folder. */
-export async function convert(text: string, files: Files = {}, options: Partial<ConvertOptions> = {}) {
+export async function convert(
+  text: string,
+  files: Files = {},
+  { mayDiffer = false, ...options }: Partial<ConvertOptions> & { mayDiffer?: boolean } = {},
+) {
   const at = (path: string) => (path.endsWith('/compose.yaml') ? text : files[path.replace('/My Shop/', '')]);
   const disk: ConvertOptions['disk'] = {
-    read: async (path) => (at(path) ? new TextEncoder().encode(at(path)) : Promise.reject(new Error('missing'))),
+    read: async (path) =>
+      at(path)
+        ? new TextEncoder().encode(at(path))
+        : Promise.reject(Object.assign(new Error('missing'), { code: 'ENOENT' })),
     stat: async (path) =>
       at(path) === undefined ? undefined : { kind: at(path) ? 'file' : 'folder', size: at(path)?.length ?? 0 },
   };
@@ -21,13 +29,18 @@ export async function convert(text: string, files: Files = {}, options: Partial<
     ...options,
   });
 
+  // Every conversion in the tests has to pass the comparison with its original, unless the test is about that.
+  const obstacles = result.obstacles.map(english).join('\n');
+  if (!mayDiffer) expect(obstacles).not.toContain('Docker reads this differently');
+
   const file = parse(result.text, { merge: true });
   return {
     text: result.text,
     file,
     services: file.services,
     losses: result.losses.map(english).join('\n'),
-    obstacles: result.obstacles.map(english).join('\n'),
+    obstacles,
+    unchecked: result.unchecked.map(english).join('\n'),
     problems: result.problems.map(({ code }) => code),
     commands: result.steps.flatMap(({ commands }) => commands),
     summary: summarize({ ...result, failures: [], doubts: [], works: true }, english),

@@ -246,7 +246,7 @@ export const commands = {
     notes: [
       'Without -f, the command reads what docker compose would: the files of COMPOSE_FILE, or else the usual file and its override.',
       "The command keeps comments, anchors and variables, and never overwrites a file. It lists what it has changed, what a swarm can't do, and the steps that remain for you.",
-      "It ends with a plan of the result. The exit status is 1 if the stack wouldn't work after the steps, and 2 if a file can't be read or written. With --run, it is that of COMMAND.",
+      "It compares the result with the original, and ends with a plan of it. The exit status is 1 if the stack wouldn't work after the steps, and 2 if a file can't be read or written. With --run, it is that of COMMAND.",
     ],
   },
 

@@ -100,3 +100,10 @@ export function withoutYamlPath(value: YamlValue, path: Path): YamlValue {
   else result[key] = withoutYamlPath(value[key]!, rest);
   return result;
 }
+
+/** Returns the service that `heir` extends, without the values that the heir's `!reset` and `!override` discard. */
+export function withoutResets(parent: YamlValue, resets: readonly Path[], heir: string): YamlMap {
+  const own = resets.filter(([section, name]) => section === 'services' && name === heir).map((path) => path.slice(2));
+  const rest = own.reduce(withoutYamlPath, parent);
+  return isMap(rest) ? rest : newMap();
+}

@@ -136,3 +136,12 @@ export function mergeFiles(below: YamlMap, above: YamlMap, resolve: Resolve = St
   }
   return result;
 }
+
+/** Gives each build without a context the project's folder. Compose does so after the merge, which keeps an earlier context. */
+export function fillBuildContexts(file: YamlMap, context: string): YamlMap {
+  const fill = (service: YamlValue) =>
+    isMap(service) && isMap(service.build) && service.build.context === undefined
+      ? { ...service, build: { context, ...service.build } }
+      : service;
+  return isMap(file.services) ? { ...file, services: mapYamlValues(file.services, fill) } : file;
+}

@@ -146,7 +146,7 @@ const context: Convert = (value, place) =>
 
 const build: Convert = (value, place) =>
   convertEntries(
-    { context: '.', ...(isMap(value) ? value : { context: value }) },
+    isMap(value) ? value : { context: value },
     {
       context,
       args: pairs,

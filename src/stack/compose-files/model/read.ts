@@ -9,11 +9,11 @@ import type { Schema } from '../../schema/schema';
 import type { SchemaError } from '../../schema/validate';
 import { firstError, validate } from '../../schema/validate';
 import { goText } from '../../yaml/scalars';
-import type { YamlMap, YamlValue } from '../../yaml/values';
+import type { Path, YamlMap, YamlValue } from '../../yaml/values';
 import { isList, isMap, newMap } from '../../yaml/values';
 import type { ComposeDocument } from '../documents';
-import { readDocuments, withoutYamlPath } from '../documents';
-import { mergeFiles, mergeServices, withoutRepeats } from '../merge';
+import { readDocuments, withoutResets, withoutYamlPath } from '../documents';
+import { fillBuildContexts, mapYamlValues, mergeFiles, mergeServices, withoutRepeats } from '../merge';
 import type { Place } from './canonical';
 import { canonical, fullPath } from './canonical';
 import { checkConsistency, checkLayout, deprecationWarnings } from './check';
@@ -82,6 +82,12 @@ interface Scope {
   readonly above: readonly string[];
 }
 
+/** The services of one file, with its paths that are tagged `!reset` or `!override`. */
+interface WrittenServices {
+  readonly all: YamlMap;
+  readonly resets: readonly Path[];
+}
+
 interface ServiceRef {
   readonly file: string;
   readonly service: string;
@@ -96,12 +102,12 @@ export class ComposeReader {
     let whole: YamlMap = newMap();
     for (const path of paths) {
       for (const document of await this.#documents(path)) {
-        const own = await this.#extended(this.#written(path, document, scope), path, scope);
+        const own = await this.#extended(this.#written(path, document, scope), document.resets, path, scope);
         const below = document.resets.reduce(withoutYamlPath, whole as YamlValue) as YamlMap;
         whole = mergeFiles(below, await this.#included(own, path, scope));
       }
     }
-    return whole;
+    return fillBuildContexts(whole, scope.folder);
   }
 
   /** Reads the variables of env files. Each file may refer to the variables of earlier ones. */
@@ -148,21 +154,22 @@ export class ComposeReader {
   }
 
   /** Merges each service of a file with the service that it `extends`. */
-  async #extended(file: YamlMap, path: string, scope: Scope): Promise<YamlMap> {
+  async #extended(file: YamlMap, resets: readonly Path[], path: string, scope: Scope): Promise<YamlMap> {
     if (!isMap(file.services)) return file;
     const services = newMap();
     for (const name of Object.keys(file.services))
-      services[name] = await this.#service(file.services, name, path, scope, []);
+      services[name] = await this.#service({ all: file.services, resets }, name, path, scope, []);
     return { ...file, services };
   }
 
   async #service(
-    all: YamlMap,
+    written: WrittenServices,
     name: string,
     path: string,
     scope: Scope,
     from: readonly ServiceRef[],
   ): Promise<YamlValue> {
+    const { all, resets } = written;
     const service = all[name]!;
     if (!isMap(service) || !isMap(service.extends)) return service;
     const here = { file: path, service: name };
@@ -172,20 +179,23 @@ export class ComposeReader {
     }
     const base = goText(service.extends.service!);
     const { extends: _, ...own } = service;
+    const inherit = (parent: YamlValue) => mergeServices(withoutResets(parent, resets, name), own);
     const refused = `cannot extend service ${JSON.stringify(name)} in`;
     if (service.extends.file === undefined || service.extends.file === null) {
       if (!(base in all)) throw new Error(`${refused} ${path}: service ${JSON.stringify(base)} not found`);
-      return mergeServices((await this.#service(all, base, path, scope, [...from, here])) as YamlMap, own);
+      return inherit(await this.#service(written, base, path, scope, [...from, here]));
     }
     const given = goText(service.extends.file);
     const other = fullPath(given, { folder: scope.folder, home: this.around.home });
     const inner = { ...scope, folder: folderOf(other) };
     let read: YamlMap = newMap();
-    for (const document of await this.#documents(other)) read = mergeFiles(read, this.#written(other, document, inner));
+    const documents = await this.#documents(other);
+    for (const document of documents) read = mergeFiles(read, this.#written(other, document, inner));
     if (!isMap(read.services)) throw new Error(`${refused} ${other}: no services section`);
     if (!(base in read.services))
       throw new Error(`${refused} ${path}: service ${JSON.stringify(base)} not found in ${given}`);
-    return mergeServices((await this.#service(read.services, base, other, inner, [...from, here])) as YamlMap, own);
+    const inherited = { all: read.services, resets: documents.flatMap((document) => document.resets) };
+    return inherit(await this.#service(inherited, base, other, inner, [...from, here]));
   }
 
   /** Adds the projects that a file's `include` lists. Each has its own folder and variables. */
@@ -209,10 +219,19 @@ export class ComposeReader {
       const envFiles = given.length > 0 ? given : (await this.around.files.kind(usual)) === 'file' ? [usual] : [];
       const own = lookupIn(await this.variables(envFiles, scope.lookup));
       const lookup: Lookup = (name) => scope.lookup(name) ?? own(name);
-      result = withImported(result, await this.files(paths, { folder, lookup, above }));
+      result = withImported(result, fillBareNames(await this.files(paths, { folder, lookup, above }), lookup));
     }
     return result;
   }
+}
+
+/** An included project's `.env` also gives the values of the variables that its services only name. */
+function fillBareNames(file: YamlMap, lookup: Lookup): YamlMap {
+  const fill = (service: YamlValue) =>
+    isMap(service) && isMap(service.environment)
+      ? { ...service, environment: mapYamlValues(service.environment, (value, name) => value ?? lookup(name) ?? null) }
+      : service;
+  return { ...file, services: mapYamlValues(file.services, fill) };
 }
 
 /** Adds an included file's objects to a file. Throws if both define the same object differently. */
