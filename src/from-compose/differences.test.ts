@@ -81,3 +81,11 @@ it('a project that can’t be resolved is not checked', async () => {
     expect.stringContaining('Not checked:'),
   ]);
 });
+
+it('the user builds an image if Compose would refuse the result', async () => {
+  makeMistake(web('build', 'only_for_docker'), 1);
+  const { commands, summary } = await convert(project, files);
+
+  expect(commands.join()).not.toContain('docker compose');
+  expect(summary).toContain('Build the image of "web"');
+});

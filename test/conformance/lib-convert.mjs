@@ -113,6 +113,8 @@ function findDifferences(before, after, readObject) {
 function flatten(value, prefix = '', all = new Map()) {
   if (value === null || value === undefined || value === false) return all;
   if (Array.isArray(value)) return value.length > 0 ? all.set(prefix, JSON.stringify(value)) : all;
+  // A limit of 0 is none.
+  if (prefix.endsWith('cpus') && Number(value) === 0) return all;
   if (typeof value !== 'object') return all.set(prefix, String(prefix.endsWith('cpus') ? Number(value) : value));
 
   for (const [key, item] of Object.entries(value))
