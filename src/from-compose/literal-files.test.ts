@@ -16,8 +16,8 @@ async function deploy(text: string, files: Files, shell: Files = {}) {
     return new TextEncoder().encode(all.get(path));
   };
   const save = (variable: string, literal: string) => {
-    all.set(`/tmp/${variable}`, literal);
-    return `/tmp/${variable}`;
+    all.set(`/copies/${variable}`, literal);
+    return `/copies/${variable}`;
   };
 
   const place = { folder: '/My Shop', env: shell, disk: { read } };
