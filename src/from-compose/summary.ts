@@ -36,7 +36,7 @@ function describeDoubts({ doubts, stack }: TriedConversion): Message[] {
   if (ofPrograms.length === 0) return others;
 
   const names = new Set(ofPrograms.flatMap(({ services = [] }) => services.map((name) => shortName(stack, name))));
-  const message = say('Swarmscope doesn’t know whether the program works with its settings.');
+  const message = say('Swarmscope doesn’t know whether it works with its settings.');
   return [say('{0} [{1}]', [say('{0}: {1}', [...names].join(', '), [message])], programSettings.code), ...others];
 }
 
