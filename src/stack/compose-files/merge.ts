@@ -92,8 +92,10 @@ function merged(lower: YamlValue, upper: YamlValue, rule: string, resolve: Resol
   const others = below.driver !== undefined && above.driver !== undefined && below.driver !== above.driver;
   if (rule === 'logging' && others) return above;
   const result = Object.assign(newMap(), below);
+  // Compose merges pairs as lists, so a name without a value replaces an earlier pair too.
+  const isPairs = keys[rule] === beforeEquals;
   for (const [key, value] of Object.entries(above))
-    result[key] = key in below ? merged(below[key]!, value, ruleWithin(rule, key), resolve) : value;
+    result[key] = key in below && !isPairs ? merged(below[key]!, value, ruleWithin(rule, key), resolve) : value;
   return result;
 }
 
@@ -133,4 +135,13 @@ export function mergeFiles(below: YamlMap, above: YamlMap, resolve: Resolve = St
     result[key] = objects;
   }
   return result;
+}
+
+/** Gives each build without a context the project's folder. Compose does so after the merge, which keeps an earlier context. */
+export function fillBuildContexts(file: YamlMap, context: string): YamlMap {
+  const fill = (service: YamlValue) =>
+    isMap(service) && isMap(service.build) && service.build.context === undefined
+      ? { ...service, build: { context, ...service.build } }
+      : service;
+  return isMap(file.services) ? { ...file, services: mapYamlValues(file.services, fill) } : file;
 }
