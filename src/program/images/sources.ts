@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { isInFolder, repositoryOf } from '../../stack/project/disk';
 import type { OpenedStack } from '../../stack/project/open';
+import { isUnsure } from '../../stack/project/open';
 import type { Project } from '../../stack/project/types';
 import type { ImageSource } from '../../trials/analysis/recording/named-images';
 import { stackArguments } from '../arguments';
@@ -40,7 +41,13 @@ export async function selectSources(
     const { stacks, neighbours, folders } = await openForTrial(values, positionals);
     const [project] = folders;
     const wanted = values.stack === undefined && project?.file !== undefined ? [...stacks, ...neighbours] : stacks;
-    return { sources: wanted.map(sourceOf), project, folder: await homeOf(path.resolve(first)) };
+    // An unsure file may name images that no registry has any more, which must not fail the command.
+    const sure = wanted.filter((stack) => !isUnsure(stack));
+    return {
+      sources: (sure.length > 0 ? sure : wanted).map(sourceOf),
+      project,
+      folder: await homeOf(path.resolve(first)),
+    };
   }
 
   const { own, shownPath } = await openOneStack('images', values, positionals);

@@ -185,6 +185,12 @@ describe('several swarms', () => {
     ['ends a clash', at('b', 93), 0, 'b'],
     ['brings a clash into the main swarm', at('f', 90), 1, 'f'],
     ['gives a stack of an unknown swarm another running port', at('c', 92), 1, 'c'],
+    [
+      'gives two rivals their commands',
+      { 'go.sh': 'docker stack deploy -c b.yml b\ndocker stack deploy -c c.yml c' },
+      1,
+      'c',
+    ],
     ['adds a stack that sorts before its rival', at('a', 92), 0, 'a'],
   ])('a change that %s is planned for its own stack', async (_, edit, expected, name) => {
     const { status, out } = await makeChange(pairs, edit).plan('--format', 'json');

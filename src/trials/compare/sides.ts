@@ -1,10 +1,12 @@
 // Reads the stacks before and after a change, and decides which are the same stack.
 import type { History, UnreadChange } from '../../client/revision';
 import { say } from '../../formats/message';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import { folderOf } from '../../stack/compose/paths';
 import type { ProjectDisk } from '../../stack/project/disk';
 import type { FolderProject, OpenedProject, OpenedStack } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
+import type { Project } from '../../stack/project/types';
 import { haveSameFiles, inProjectOrder, unknownSwarm } from '../../stack/project/types';
 import type { AnalysisRequest } from '../analysis/analysis';
 import { isSameStack } from '../analysis/names';
@@ -87,7 +89,7 @@ export async function readSides(
     if (withoutBase.has(read.opened)) return read;
 
     const same = before.stacks.find((old) => old.opened === inPlace.get(read.opened)) ?? findMoved(read, unpaired, all);
-    if (!same) return read;
+    if (!same || movesInWithClash(given, same, all)) return read;
     if (same.stack !== read.stack && hasStatedName(same) && hasStatedName(read)) {
       unpaired.add(same);
       predecessors.set(read.opened, same);
@@ -139,6 +141,14 @@ function findPlace(now: ReadStack, before: ReadStack): Pick<ReadStack, 'swarm' |
   return { swarm, isUnsure };
 }
 
+const isInMainSwarm = ({ swarm, isUnsure }: ReadStack): boolean => swarm === undefined && !isUnsure;
+
+/** True if a change brings a stack into the main swarm, where it can't have run before. It is then new there. */
+const movesInWithClash = (now: ReadStack, before: ReadStack, all: readonly ReadStack[]): boolean =>
+  !isInMainSwarm(before) &&
+  isInMainSwarm(now) &&
+  all.some((other) => other !== now && isInMainSwarm(other) && clash(now, other));
+
 /** The search may have given a new stack the place of one that already runs. */
 function placeNewcomer(read: ReadStack, all: readonly ReadStack[]): ReadStack {
   const isDisplaced = (other: ReadStack) =>
@@ -179,12 +189,21 @@ function openBase({ folders, stacks }: OpenedProject, disk: ProjectDisk): Promis
   return openProject({ folders: searched, onError() {} }, disk);
 }
 
+/** A project lists the stack that it prefers before the others of that name. */
+const preferredIn = memoizeByObject(
+  ({ stacks, neighbours }: Project) =>
+    new Map(
+      inProjectOrder([...stacks, ...neighbours])
+        .toReversed()
+        .map((stack) => [stack.name, stack]),
+    ),
+);
+
 /** True if a project prefers another stack of this name, such as the version for production. */
-const isVariant = (stack: OpenedStack): boolean => {
-  const all = [...(stack.project?.stacks ?? []), ...(stack.project?.neighbours ?? [])];
-  const preferred = inProjectOrder(all).find(({ name }) => name === stack.name);
-  return preferred !== undefined && !haveSameFiles(preferred, stack);
-};
+function isVariant(stack: OpenedStack): boolean {
+  const preferred = stack.project && preferredIn(stack.project).get(stack.name ?? '');
+  return preferred !== undefined && preferred.files !== stack.files && !haveSameFiles(preferred, stack);
+}
 
 /** Returns the base's stack with the same first file. The base's search may have missed it, or preferred another variant. */
 async function findInPlace(stack: OpenedStack, listed: readonly OpenedStack[], disk: ProjectDisk) {
