@@ -1,4 +1,5 @@
 // The one list of all causes.
+
 import type { Cause } from './cause';
 import {
   badOption,
@@ -227,7 +228,9 @@ import { defaultedValue } from './variables/defaulted-value';
 import { emptiedValue } from './variables/emptied-value';
 import { keptQuotes } from './variables/kept-quotes';
 import { lostDollar } from './variables/lost-dollar';
+import { lostEquals } from './variables/lost-equals';
 import { nestedDefault } from './variables/nested-default';
+import { repeatedKey } from './variables/repeated-key';
 import { swallowedText } from './variables/swallowed-text';
 import { unreadableEnv } from './variables/unreadable-env';
 import { unsetVariable } from './variables/unset-variable';
@@ -262,6 +265,8 @@ export const families = {
     nestedDefault,
     lostDollar,
     keptQuotes,
+    lostEquals,
+    repeatedKey,
     emptiedValue,
     defaultedValue,
   ],

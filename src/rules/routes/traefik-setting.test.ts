@@ -142,3 +142,29 @@ describe('a rule', () => {
     expect(findings('traefik-rule', labels, v3)[0]?.fixed).toContain(rule);
   });
 });
+
+describe('swarmMode', () => {
+  const files = { 'traefik.yml': 'providers: {docker: {swarmMode: true}}' };
+  const messagesOf = (tag: string, settings: object) => {
+    const proxy = { image: `traefik:${tag}`, ...settings };
+    const stack = { services: { proxy }, configs: { main: { file: 'traefik.yml' } } };
+    return findingsOf('traefik-setting', stack, { files }).map(({ message }) => message);
+  };
+
+  it.each([
+    { command: ['--providers.docker.swarmMode=true'] },
+    { command: ['--providers.docker.swarmModeRefreshSeconds=5'] },
+    { environment: { TRAEFIK_PROVIDERS_DOCKER_SWARMMODE: 'true' } },
+    { configs: [{ source: 'main', target: '/etc/traefik/traefik.yml' }] },
+  ])('in %j names its successor under Traefik 3, and passes under Traefik 2', (settings) => {
+    expect(messagesOf('v3.1', settings)).toEqual([expect.stringContaining('--providers.swarm ')]);
+    expect(messagesOf('latest', settings)).toEqual([expect.stringContaining('--providers.swarm ')]);
+    expect(messagesOf('v2.11', settings)).toEqual([]);
+  });
+
+  it('with a slip gets its spelling under Traefik 2', () => {
+    expect(messagesOf('v2.11', { command: ['--providers.docker.swarmModee=true'] })).toEqual([
+      expect.stringContaining('Did you mean "swarmMode"?'),
+    ]);
+  });
+});

@@ -1,4 +1,4 @@
-import type { SettingFault } from '../../formats/proxies/traefik/faults';
+import type { SettingFault, TraefikEntry } from '../../formats/proxies/traefik/faults';
 import { traefikFaults } from '../../formats/proxies/traefik/faults';
 import { traefikLabelPrefix } from '../../formats/proxies/traefik/labels';
 import type { ListedEntry } from '../../formats/proxies/traefik/sources';
@@ -17,7 +17,7 @@ import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import type { Pair } from '../../stack/proxies/pairs';
 import { changeWord, keyRangeOf, pairsAt } from '../../stack/proxies/pairs';
-import { settingMessage } from '../../stack/proxies/traefik-messages';
+import { settingMessage, swarmModeMessage } from '../../stack/proxies/traefik-messages';
 import type { Readers, TraefikSetup } from '../../stack/proxies/traefik-setup';
 import { isRead } from '../../stack/proxies/traefik-setup';
 import type { Cause } from '../cause';
@@ -68,12 +68,16 @@ function spelledLike(written: string, name: string): string {
   return written === written.toUpperCase() ? name.toUpperCase() : name;
 }
 
+/** A name that other releases have is no misspelling. */
+const explainRemoval = (fault: SettingFault & { readonly entry: TraefikEntry }) =>
+  fault.kind === 'name' && fault.spans.length > 0 ? swarmModeMessage(fault.entry[0]) : undefined;
+
 /** `prefix` is the text in front of the entry's key, such as `traefik.`. */
 function reportFault(
   report: Report,
   pair: Pair,
   prefix: string,
-  fault: SettingFault,
+  fault: Found,
   severity: Severity,
   release: string | undefined,
 ): void {
@@ -83,7 +87,8 @@ function reportFault(
 
   const range = keyRangeOf(pair, part);
   const fixes = nearest ? changeWord(pair, range, written, nearest) : [];
-  const message = settingMessage({ ...fault, part: { ...fault.part, text: written } }, release, nearest);
+  const message =
+    explainRemoval(fault) ?? settingMessage({ ...fault, part: { ...fault.part, text: written } }, release, nearest);
   report.add(pair.view, pair.path, severity, message, { range, fixes });
 }
 
@@ -151,6 +156,12 @@ function checkStatic(view: StackView, report: Report, setup: TraefikSetup): void
     const pair = pairOfFlag(view, traefik.name, fault.entry);
     reportFault(report, pair, '', fault, severityIn('flags'), release);
   }
+
+  // A trial shows the other faults of a static file, with Traefik's own words.
+  const [removal] = traefikFaults('static', source === 'file' ? setup.settings : [], release).flatMap(
+    (fault) => explainRemoval(fault) ?? [],
+  );
+  if (removal) report.add(view, ['services', traefik.name], severityIn('file'), removal, { key: true });
 
   const pairs = flags.length > 0 ? [] : pairsAt(view, ['services', traefik.name, 'environment']);
   const variables = traefikVariables(

@@ -1,3 +1,4 @@
+import { joinSentences } from '../../observation/fixes';
 import { say } from '../../stack/checks/diagnostic';
 import { removalFix } from '../../stack/fixes/fix';
 import { translationFixes } from '../../stack/fixes/translations';
@@ -26,6 +27,15 @@ export const composeOnlyKey: Cause = {
   },
 };
 
+/** A swarm's own ways to do what some of these keys do. */
+const alternatives = new Map([
+  ['jobs', say('Make each job a service with "deploy.mode: replicated-job".')],
+  [
+    'pre_start',
+    say('Run these steps in the service’s entrypoint, or in a service with "deploy.mode: replicated-job".'),
+  ],
+]);
+
 function checkComposeKeys({ view }: FileFacts, report: Report): void {
   for (const { path, entry } of listExtraKeys(view, 'of Compose')) {
     if (entry === 'include' || entry === 'profiles') {
@@ -33,7 +43,8 @@ function checkComposeKeys({ view }: FileFacts, report: Report): void {
       continue;
     }
 
-    const message = say('docker stack deploy refuses the file, because only docker compose supports "{0}".', entry);
+    const refusal = say('docker stack deploy refuses the file, because only docker compose supports "{0}".', entry);
+    const message = joinSentences(refusal, alternatives.get(entry));
     const fixes = [...translationFixes(view, path), removalFix(view, path)];
     report.add(view, path, 'error', message, { key: true, fixes });
   }

@@ -1,6 +1,8 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
 import { loadStack } from '../../stack/compose/load';
+import { editsOf } from '../../stack/fixes/testing/stacks';
+import { applyEdits } from '../../stack/fixes/text-edits';
 import { checkStacks } from '../check/check';
 import { groupDiagnostics } from '../check/grouping';
 
@@ -53,4 +55,40 @@ it.each([
 ])('the fix for %s declares the object', (settings, title) => {
   const finding = check(`services: {web: {image: nginx, ${settings}}}`).find(({ code }) => code === 'undeclared');
   expect(finding?.fixes.map((fix) => english(fix.title))).toEqual([title]);
+});
+
+it.each([
+  ['services:\n  web:\n    image: a\n    pre_start: [{command: migrate}]\n'],
+  ['services:\n  web:\n    image: a\njobs:\n  migrate: {image: a}\n'],
+])('the key of Compose in %j gets a swarm’s own way', (text) => {
+  expect(check(text).map(({ code, message }) => [code, english(message)])).toEqual([
+    ['compose-only-key', expect.stringContaining('replicated-job')],
+  ]);
+});
+
+describe('several merge keys', () => {
+  const anchors = 'x-a: &a {image: a, user: a}\nx-b: &b {image: b}\nx-c: &c {user: c}\nservices:\n  web:\n';
+
+  it.each([
+    ['    <<: *a\n    <<: *b\n', '    <<: [*b, *a]\n'],
+    ['    <<: *a # base\n    tty: true\n    <<: *b # more\n', '    # base\n    tty: true\n    <<: [*b, *a] # more\n'],
+    ['    <<: *a\r\n    <<: [*b, *c]\r\n', '    <<: [*b, *c, *a]\r\n'],
+    ['    <<: *a\n    <<: *b\n    <<: *c', '    <<: [*c, *b, *a]'],
+  ])('in %j become a list in which the last still wins', (lines, joined) => {
+    const [found] = check(anchors + lines);
+    const [fix] = found?.fixes ?? [];
+
+    expect(found && english(found.message)).toMatch(/^Since version 28.*"<<: \[\*/);
+    expect(fix && applyEdits(anchors + lines, editsOf(fix))).toBe(anchors + joined);
+    expect(check(anchors + joined).filter(({ severity }) => severity === 'error')).toEqual([]);
+  });
+
+  it.each([
+    '    <<: *a\n    <<: {user: b}\n',
+    '    {<<: *a, <<: *b}\n',
+    '    <<:\n      - *a\n    <<: *b\n',
+    '    user: a\n    user: b\n',
+  ])('in %j get no quick fix', (lines) => {
+    expect(check(anchors + lines).map(({ code, fixes }) => [code, fixes])).toEqual([['yaml-syntax', []]]);
+  });
 });

@@ -3,6 +3,8 @@ import type { Message } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import type { LoadProblem } from '../../stack/compose/load';
 import { textFix } from '../../stack/fixes/fix';
+import { joinMergedAliases, mergeListFixes } from '../../stack/fixes/merge-list';
+import type { Entry } from '../../stack/yaml/nodes';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
@@ -19,6 +21,9 @@ export const yamlSyntax: Cause = {
     title: 'The file is not valid YAML',
     what: 'Docker deploys no part of the stack. The problem is often one line above the line that the error names.',
     rule: 'All entries of a mapping start in the same column. Use spaces, not tabs, for the indentation. Each key appears only once in a mapping. To merge several anchors, write `<<: [*one, *other]`.',
+    details: [
+      'Up to version 27, the `docker` command accepts several `<<` keys in a mapping, and the last one wins. The quick fix keeps that result by reversing their order. A mapping’s own keys now always win, even if they stand above the `<<`.',
+    ],
     fix: 'Compare the indentation with the lines around it, and look for a missing quote or colon.',
   },
 };
@@ -42,13 +47,21 @@ function checkSyntax({ view }: FileFacts, report: Report): void {
   }
 
   for (const problem of view.loaded.problems.filter(({ kind }) => kind === 'syntax')) {
-    report.add(view, problem.path, 'error', syntaxMessage(problem, problem.file.document.text), {
-      range: problem.range ?? { start: 0, end: 1 },
-      source: problem.file,
-      isGeneral: true,
-    });
+    const { file: source, range = { start: 0, end: 1 } } = problem;
+    const merges = source.document.findRepeatedMerges(range.start);
+
+    const message = merges.length > 0 ? mergeMessage(problem, merges) : syntaxMessage(problem, source.document.text);
+    const fixes = merges.length > 0 ? mergeListFixes(source, merges) : [];
+    report.add(view, problem.path, 'error', message, { range, source, fixes, isGeneral: true });
   }
 }
+
+const mergeMessage = ({ message }: LoadProblem, merges: readonly Entry[]): Message =>
+  say(
+    'Since version 28, the docker command refuses a second "<<" in one mapping. Write one list, in which the first item wins: "<<: {0}". ({1})',
+    joinMergedAliases(merges) ?? '[*one, *other]',
+    firstLine(message),
+  );
 
 function syntaxMessage({ message, range }: LoadProblem, text: string): Message {
   const summary = firstLine(message);

@@ -3,7 +3,7 @@ import type { Path } from '../yaml/values';
 
 /** The keys that `docker compose` accepts and `docker stack deploy` refuses, by their parent's path. */
 const entries: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
-  [/^$/, new Set(['name', 'include', 'models'])],
+  [/^$/, new Set(['name', 'include', 'jobs', 'models'])],
   [
     /^services\.[^.]+$/,
     new Set([
@@ -28,6 +28,7 @@ const entries: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
       'pids_limit',
       'platform',
       'post_start',
+      'pre_start',
       'pre_stop',
       'profiles',
       'provider',

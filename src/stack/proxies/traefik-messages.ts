@@ -17,6 +17,17 @@ export const valuesOfKind: Partial<Record<SettingKind, Message>> = {
 
 const shownFields = 4;
 
+const swarmModeKey = /^providers\.docker\.swarmmode/i;
+
+/** Says what replaces a refused setting of Traefik 2's swarm mode. Returns undefined for any other key. */
+export function swarmModeMessage(key: string): Message | undefined {
+  if (!swarmModeKey.test(key)) return undefined;
+
+  return say(
+    'Traefik 3 has removed "swarmMode". Use --providers.swarm instead, and move the other settings of "providers.docker" to "providers.swarm". There, "swarmModeRefreshSeconds" is called "refreshSeconds".',
+  );
+}
+
 export function settingMessage(fault: SettingFault, release: string | undefined, nearest?: string): Message {
   const name = fault.part.text;
   if (fault.kind === 'value')

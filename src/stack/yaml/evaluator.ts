@@ -14,6 +14,8 @@ export interface Duplicate {
   readonly name: string;
   readonly first: Node;
   readonly later: Node;
+  /** All entries of their mapping. */
+  readonly entries: readonly Entry[];
 }
 
 export interface EvaluationProblem {
@@ -116,7 +118,7 @@ export class YamlEvaluator {
         for (const later of same.slice(index + 1)) {
           found = true;
           if (this.#silenced > 0 || this.duplicates.length === maxDuplicates) return true;
-          this.duplicates.push({ name, first, later });
+          this.duplicates.push({ name, first, later, entries });
         }
       }
     }

@@ -153,6 +153,12 @@ export class SourceDocument {
     return part === '' ? whole : { start: at, end: at + length };
   }
 
+  /** Returns all `<<` entries of the mapping that repeats this key at an offset. */
+  findRepeatedMerges(offset: number): readonly Entry[] {
+    const duplicate = this.#evaluator.duplicates.find(({ later }) => later.range?.start === offset);
+    return duplicate && isMergeKey(duplicate.later) ? duplicate.entries.filter(({ key }) => isMergeKey(key)) : [];
+  }
+
   has(path: Path): boolean {
     let node = this.#root;
     for (const part of path) {
