@@ -122,6 +122,7 @@ import { newTargetPort } from './ports/target-port';
 import { unknownPort } from './ports/unknown-port';
 import { unpublishedPort } from './ports/unpublished-port';
 import { backupServer } from './routes/backup-server';
+import { behindLogin } from './routes/behind-login';
 import { cachedAddress } from './routes/cached-address';
 import { copiedRouter } from './routes/copied-router';
 import { errorResponses } from './routes/error-responses';
@@ -360,6 +361,7 @@ export const families = {
     noProxy,
     backupServer,
     standbyRoute,
+    behindLogin,
     lostHost,
     errorResponses,
     siteFailed,

@@ -1,7 +1,7 @@
 // Names the directives of nginx on a trial request's way that the simulation doesn't understand.
 
 import { nginxFormsOf } from '../../formats/proxies/nginx/table';
-import { understoodByNginx, understoodInNginxUpstream } from '../../formats/proxies/nginx/understood';
+import { isSteeringSwitch, understoodByNginx, understoodInNginxUpstream } from '../../formats/proxies/nginx/understood';
 import type { Directive } from './conf';
 import { nginxDirectivesNamed } from './conf';
 import { readLocation } from './locations';
@@ -19,10 +19,17 @@ function patternsOf(directive: Directive): readonly string[] {
   return sign.startsWith('~') ? [text] : [];
 }
 
-const isKnown = (directive: Directive): boolean =>
-  nginxFormsOf(directive.name) !== undefined &&
-  understoodByNginx(directive.name, directive.args.join(' ')) &&
-  patternsOf(directive).every(isPortableRegex);
+function isKnown(directive: Directive): boolean {
+  const { name, args } = directive;
+  const forms = nginxFormsOf(name);
+  if (!forms) return false;
+
+  // The table checks a switch's value, so nginx certainly accepts that line.
+  const isSwitch = forms.every(([, takes]) => takes === 'f');
+  if (isSwitch && !isSteeringSwitch(name)) return true;
+
+  return understoodByNginx(name, args.join(' ')) && patternsOf(directive).every(isPortableRegex);
+}
 
 /** Caches each block's unknown directives, because all requests pass the `http` block. */
 const unknownByBlock = new WeakMap<readonly Directive[], readonly string[]>();

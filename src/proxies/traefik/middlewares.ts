@@ -1,4 +1,5 @@
 import { formatDuration } from '../../formats/duration';
+import { isAtOrBelow } from '../../formats/paths';
 import type { HttpReply } from '../../simulation/daemon/guest';
 import { goResponse } from '../../simulation/daemon/guests/http';
 import { askedHost } from '../../simulation/daemon/guests/site';
@@ -166,6 +167,10 @@ const unportableRegex = /\(\?[<=!P]|\\\d/;
 const simulated =
   /^(?:addprefix|basicauth|buffering|errors|headers|ip(?:allow|white)list|ratelimit|redirect|replacepath|retry|stripprefix)/;
 
+/** A repository rarely has a file of accounts, so one in a mounted folder is assumed to be on the nodes. */
+const mayHaveFile = ({ fs, machine }: Process, path: string): boolean =>
+  fs.exists(path) || (machine?.mounts.some(({ assumed, target }) => assumed && isAtOrBelow(path, target)) ?? false);
+
 /** Applies the middlewares of one Traefik instance. */
 export class Middlewares {
   /** The time at which the rate limit's whole burst is available again, by middleware and client. */
@@ -186,7 +191,7 @@ export class Middlewares {
 
     noteUnknown(visit, unknownOptions('middlewares', name, options));
     for (const [key, value] of options) {
-      const lacksFile = key.endsWith('.usersfile') && !this.process.fs.exists(value);
+      const lacksFile = key.endsWith('.usersfile') && !mayHaveFile(this.process, value);
       const isUnread = key.endsWith('.regex') && (unportableRegex.test(value) || !goRegex(value));
       if (lacksFile || isUnread) visit.unknown.add(`middlewares.${withoutProvider(name)}.${key}`);
     }

@@ -1,11 +1,11 @@
 import { isRuleLabel, readTraefikPairs } from '../../formats/proxies/traefik/labels';
-import type { RuleProtocol, RuleSyntax } from '../../formats/proxies/traefik/rules';
+import type { RuleFault, RuleProtocol, RuleSyntax } from '../../formats/proxies/traefik/rules';
 import { callsIn, checkedRule, placeholderIn } from '../../formats/proxies/traefik/rules';
 import { upgradeRule } from '../../formats/proxies/traefik/upgrade-rule';
 import type { Fix } from '../../problems/fix';
 import { say } from '../../stack/checks/diagnostic';
 import { valueAt } from '../../stack/checks/stack-view';
-import { hasUnknownPart } from '../../stack/compose/unknown';
+import { hasUnknownPart, readValue } from '../../stack/compose/unknown';
 import { replacementFix } from '../../stack/fixes/fix';
 import type { Pair } from '../../stack/proxies/pairs';
 import { changeWord, valueRangeOf } from '../../stack/proxies/pairs';
@@ -80,11 +80,9 @@ function checkRule(
     return;
   }
 
-  // A variable or a template may hold any part of the rule.
   const marked = rule.slice(fault.start, fault.end);
-  const scope = fault.step === 'adding' ? marked : rule.replace(/`[^`]*`/g, '');
   const isOld = faultIn('v2') === undefined;
-  if (!isOld && (hasUnknownPart(scope) || /\$|\{\{/.test(scope))) return;
+  if (!isOld && mayBeMended(rule, fault, syntaxes, protocol)) return;
 
   const range = valueRangeOf(pair, { offset: fault.start, length: marked.length });
   const severity = isRead && (isSyntaxKnown || bothSyntaxes.every(faultIn)) ? 'error' : 'warning';
@@ -95,6 +93,24 @@ function checkRule(
     const fixes = fault.nearest ? changeWord(pair, range, marked, fault.nearest) : [];
     report.add(view, path, severity, ruleMessage(fault, rule), { range, fixes });
   }
+}
+
+const quotedValue = /`[^`]*`|"[^"]*"|'[^']*'/g;
+/** Matches a part that a shell or another tool's template will still replace. */
+const unfinishedPart = /\$\{?\w*\}?|\{\{.*?\}\}/;
+
+/** Returns true if a variable or a template may put a fault right. One between quotes is assumed to hold no quotes. */
+function mayBeMended(rule: string, fault: RuleFault, syntaxes: readonly RuleSyntax[], protocol: RuleProtocol): boolean {
+  const splitAtUnknown = (text: string) => readValue(text).knownParts.flatMap((part) => part.split(unfinishedPart));
+  if (fault.step === 'adding') {
+    // Every matcher accepts a value that starts with a slash.
+    const filled = splitAtUnknown(rule.slice(fault.start, fault.end)).join('/');
+    return syntaxes.some((syntax) => !('step' in checkedRule(filled, syntax, protocol)));
+  }
+
+  // The parser stops at the fault, so nothing after it matters.
+  const [known = '', ...rest] = splitAtUnknown(rule.replace(quotedValue, (value) => ' '.repeat(value.length)));
+  return rest.length > 0 && known.length <= fault.end;
 }
 
 function checkPlaceholders(report: Report, pair: Pair): void {

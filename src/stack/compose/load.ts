@@ -161,11 +161,11 @@ export const emptyConfig: ComposeConfig = {
 
 function readSource(
   file: StackFile,
-  { keepUnset, fillsPlaceholders = keepUnset }: StackInput,
+  { env, keepUnset, fillsPlaceholders = keepUnset }: StackInput,
   problems: LoadProblem[],
 ): StackSource {
   const written = file.document ?? new SourceDocument(file.text);
-  const document = fillsPlaceholders ? readAsTemplate(written) : readAsWritten(written);
+  const document = fillsPlaceholders ? readAsTemplate(written, env) : readAsWritten(written);
   const value = isMap(document.value) ? document.value : newMap();
   const source: StackSource = { name: file.name, document, raw: value, value, templates: [] };
   for (const { message, start, end } of document.problems) {

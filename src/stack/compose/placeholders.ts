@@ -1,5 +1,7 @@
 // Reads a stack file in which another tool, such as Ansible, or its reader fills in placeholders before Docker sees it.
+
 import { runToCompletion } from '../../formats/steps';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Node } from '../yaml/nodes';
 import { sizeProblem } from '../yaml/size';
 import { SourceDocument } from '../yaml/source';
@@ -32,13 +34,21 @@ const goKeyword = /^\{\{-?\s*(?:else|end)\b/;
 const filters = /\|.*/;
 const word = /[a-z][a-z\d]*/gi;
 
+const listPlaceholders = (text: string): string[] =>
+  (text.match(markup) ?? []).filter((one) => !ofDocker.test(one) && !goKeyword.test(one));
+
 /** Docker passes these values on as they are, so markup in them may be meant for the program. */
 const passedOn = /^x-|\/(?:labels|command|entrypoint|healthcheck|logging)(?:\/|$)/;
 
+/** Traefik fills in nothing in a router's or a service's label. */
+const routeLabel = /(?:^|\/)traefik\.\w+\.(?:routers|services)\./i;
+
 /** True if a text has markup that makes sense only if a tool replaces it before Docker reads the file. */
 function hasForeignMarkup(text: string, path: Path): boolean {
-  const found = (text.match(markup) ?? []).filter((one) => !ofDocker.test(one) && !goKeyword.test(one));
-  if (found.length === 0 || passedOn.test(path.join('/'))) return false;
+  const found = listPlaceholders(text);
+  const place = path.join('/');
+  if (found.length === 0) return false;
+  if (passedOn.test(place)) return routeLabel.test(`${place}/${text}`) && found.some((one) => one.includes('{{'));
 
   return !path.includes('environment') || found.some((one) => one.includes('{{'));
 }
@@ -105,10 +115,10 @@ function parseBlanks(document: SourceDocument): SourceDocument {
 const comment = /(?:^|[ \t])#(?![{}]).*/gm;
 const lineOfMarkup = /^[ \t]*(?:\{\{.*\}\}|<%.*%>)[ \t]*$/m;
 
-function parseTemplate(document: SourceDocument): SourceDocument {
+function parseTemplate(document: SourceDocument, isKnownTemplate = false): SourceDocument {
   const { text, problems, value } = document;
   if (text.search(markup) < 0 || runToCompletion(sizeProblem(text))) return document;
-  if (problems.length === 0 && !needsRendering(value)) return document;
+  if (problems.length === 0 && !isKnownTemplate && !needsRendering(value)) return document;
 
   const written: string[] = [];
   const plain = text.replace(markup, (found) =>
@@ -132,15 +142,21 @@ function parseEither(document: SourceDocument): SourceDocument {
   return template === document ? parseBlanks(document) : template;
 }
 
-const templates = new WeakMap<SourceDocument, SourceDocument>();
+const readByContents = memoizeByObject(parseEither);
+const readAsKnownTemplate = memoizeByObject((document: SourceDocument) => parseTemplate(document, true));
+const listVariables = memoizeByObject(({ text }: SourceDocument) =>
+  listPlaceholders(text.replace(comment, '')).map(nameVariable),
+);
 
-/** Returns a `TemplateDocument` if a file is another tool's template, and otherwise the same document. */
-export function readAsTemplate(document: SourceDocument): SourceDocument {
-  if (document instanceof TemplateDocument) return document;
+/**
+ * Returns a `TemplateDocument` if a file is another tool's template, and otherwise the same document. Markup that may
+ * be meant for a program is a placeholder if `env` has a value for it.
+ */
+export function readAsTemplate(document: SourceDocument, env: Readonly<Record<string, string>> = {}): SourceDocument {
+  const read = document instanceof TemplateDocument ? document : readByContents(document);
+  if (read instanceof TemplateDocument) return read;
 
-  const read = templates.get(document) ?? parseEither(document);
-  templates.set(document, read);
-  return read;
+  return listVariables(document).some((name) => Object.hasOwn(env, name)) ? readAsKnownTemplate(document) : document;
 }
 
 /** Undoes `readAsTemplate`, so that a document from an analysis never changes what is deployed. */

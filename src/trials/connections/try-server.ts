@@ -1,8 +1,12 @@
 // Judges the way from a proxy to the servers behind it.
+
 import { shownText } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { joinSentences } from '../../observation/fixes';
 import { ownLocalhost } from '../../rules/names/own-localhost';
 import { unknownPort } from '../../rules/ports/unknown-port';
+import { behindLogin } from '../../rules/routes/behind-login';
 import { otherAnswer } from '../../rules/routes/other-answer';
 import { proxyError } from '../../rules/routes/proxy-error';
 import { proxyHealthCheck } from '../../rules/routes/proxy-health-check';
@@ -130,7 +134,7 @@ function judgeLateName(
 export function judgeCalls(
   copy: CopyView,
   proxy: RunningTask,
-  { calls, unknown }: ProxyVisit,
+  { calls, unknown, guards }: ProxyVisit,
   isMeant: (server: Backend) => boolean = () => true,
 ): Outcome {
   // A proxy may try several servers, and the last one gives the answer.
@@ -138,6 +142,8 @@ export function judgeCalls(
   const forwarded = forward && isMeant(forward.server) ? judgeForward(copy, proxy, forward) : works;
 
   const logins = calls.filter(({ purpose }) => purpose === 'login').map((call) => judgeLogin(copy, proxy, call));
+  if (guards.has('login')) logins.push(passedLogin(say('The proxy {0} asks for a login.', proxy.service)));
+
   const checks = calls.filter(({ purpose }) => purpose === 'health');
   const health = checks.map((call) => judgeHealthCheck(copy, proxy, call, unknown.size === 0));
 
@@ -189,18 +195,26 @@ export const errorAnswer = (service: string, path: string, status: number): Outc
     ),
   );
 
+const passedLogin = (login: Message): Outcome => ({
+  ...works,
+  code: behindLogin.code,
+  cause: say('{0} The test counts as logged in.', [login]),
+});
+
+/** A login sends no request elsewhere, so only a sign that the proxy can't reach its server counts against a route. */
 function judgeLogin(copy: CopyView, proxy: RunningTask, { server }: ProxyCall): Outcome {
   const outcome = tryServer(copy, proxy, server);
-  if (!outcome.cause || outcome.result === 'works') return outcome;
+  const login = say(
+    'The proxy {0} calls the authentication server {1} before each request.',
+    proxy.service,
+    server.host,
+  );
+  const seemsWrong = outcome.isPartial && outcome.code !== undefined;
+  if (outcome.result === 'works' && !seemsWrong) return passedLogin(login);
 
   return {
     ...outcome,
-    cause: say(
-      'The proxy {0} calls the authentication server {1} before each request. {2}',
-      proxy.service,
-      server.host,
-      [outcome.cause],
-    ),
+    cause: joinSentences(login, outcome.cause),
     question: { from: proxy.service, name: server.host, port: server.port },
   };
 }

@@ -26,6 +26,7 @@ http {
     client_max_body_size 20m;
     gzip on;
     gzip_proxied any;
+    proxy_ignore_client_abort on;
     location / {
       proxy_http_version 1.1;
       proxy_set_header CONNECTION $UPGRADE;
@@ -161,6 +162,8 @@ export const staticSettings = [
   ['2.11.2', 'serversTransport.forwardingTimeouts.dialTimeout', '5s'],
   ['3.0.0', 'entryPoints.WEB.asDefault', true],
   ['3.0.0', 'log.noColor', true],
+  ['3.7.1', 'experimental.fastProxy.debug', true],
+  ['3.7.1', 'entryPoints.WEB.allowACMEByPass', true],
   ['3.7.1', 'entryPoints.WEB.observability.accessLogs', false],
   ['3.7.1', 'entryPoints.WEB.http.encodedCharacters.allowEncodedSlash', true],
 ];

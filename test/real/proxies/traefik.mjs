@@ -57,6 +57,7 @@ export const traefik = {
     HTTPS: all(secureEntryPoint, ({ proxy }) => Object.assign(proxy.ports, { 443: 443 })),
     logs: option({ 'log.level': 'INFO', 'accessLog.format': 'json' }),
     metrics: option({ 'metrics.prometheus.addRoutersLabels': true, 'api.dashboard': true }),
+    'fast proxy': option({ 'experimental.fastProxy.debug': true }),
     timeouts: option({ 'entryPoints.web.transport.respondingTimeouts.readTimeout': '120s' }),
     'trusted addresses': option({ 'entryPoints.web.forwardedHeaders.trustedIPs': ['10.0.0.0/8'] }),
     'health check': healthCheck('/health'),

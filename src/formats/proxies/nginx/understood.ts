@@ -26,6 +26,11 @@ export const understoodByNginx = settingList(String.raw`
   proxy_{set_header,redirect,cookie_*,socket_keepalive,pass_request_body} proxy_http_version=1\.[01]
   {fastcgi,uwsgi}_param fastcgi_{index,split_path_info,keep_conn}`);
 
+/** The directives with `on` or `off` that can divert or stop a request. Every other such switch is harmless. */
+export const isSteeringSwitch = settingList(`
+  ssl proxy_ssl *_ssl_verify ssl_{preread,reject_handshake} http3_hq
+  merge_slashes recursive_error_pages *_in_redirect *_pass_request_headers`);
+
 export const understoodInNginxUpstream = settingList(String.raw`
   server=\S+(?:\s(?:backup|down|resolve|(?:weight|max_fails|fail_timeout|max_conns)=\d\w*))*
   zone keepalive*=[1-9]\w* least_conn ip_hash hash random resolver resolver_timeout`);

@@ -3,6 +3,8 @@ import type { TraefikSetting } from './table';
 import { traefikSettings } from './table';
 import { understoodByTraefik } from './understood';
 
+type Kind = keyof typeof understoodByTraefik;
+
 function keysBelow(setting: TraefikSetting | undefined): string[] {
   return (setting?.fieldsIn(undefined) ?? []).flatMap((field) => {
     const inner = keysBelow(field);
@@ -11,16 +13,45 @@ function keysBelow(setting: TraefikSetting | undefined): string[] {
   });
 }
 
-it.each<[keyof typeof understoodByTraefik, TraefikSetting | undefined]>([
-  ['static', traefikSettings.static],
-  ['entrypoints', traefikSettings.static.at('entrypoints.x')],
-  ['routers', traefikSettings.routes.at('http.routers.x')],
-  ['services', traefikSettings.routes.at('http.services.x')],
-  ['serverstransports', traefikSettings.routes.at('http.serverstransports.x')],
-  ['middlewares', traefikSettings.routes.at('http.middlewares.x')],
-  ['tls.options', traefikSettings.routes.at('tls.options.x')],
-])('each of the table’s settings in %s is either harmless or steering', (kind, group) => {
-  const keys = keysBelow(group);
-  expect(keys).not.toEqual([]);
-  expect(keys.filter((key) => !understoodByTraefik[kind].isSorted(key))).toEqual([]);
+/** Returns the sections that have a setting which is harmless whatever its value. */
+function listHarmlessSections(kind: Kind, group: TraefikSetting | undefined): string {
+  const harmless = keysBelow(group).filter((key) => understoodByTraefik[kind].isUnderstood(key, '?'));
+  return [...new Set(harmless.map((key) => key.split('.')[0]))].sort().join(' ');
+}
+
+// A new release's section is harmless until the list names it, so this test shows it to a reader first.
+it('these sections of the table have settings that can’t divert a request', () => {
+  const { routes } = traefikSettings;
+  expect({
+    static: listHarmlessSections('static', traefikSettings.static),
+    entrypoints: listHarmlessSections('entrypoints', traefikSettings.static.at('entrypoints.x')),
+    routers: listHarmlessSections('routers', routes.at('http.routers.x')),
+    services: listHarmlessSections('services', routes.at('http.services.x')),
+    serverstransports: listHarmlessSections('serverstransports', routes.at('http.serverstransports.x')),
+    middlewares: listHarmlessSections('middlewares', routes.at('http.middlewares.x')),
+    tls: listHarmlessSections('tls.options', routes.at('tls.options.x')),
+  }).toMatchInlineSnapshot(`
+    {
+      "entrypoints": "allowACMEByPass asDefault enableHTTP3 forwardedHeaders http http2 http3 observability proxyProtocol reusePort transport udp",
+      "middlewares": "basicAuth buffering circuitBreaker compress contentType digestAuth encodedCharacters errors forwardAuth grpcWeb headers inFlightReq ipAllowList ipWhiteList passTLSClientCert rateLimit redirectRegex redirectScheme replacePath replacePathRegex retry stripPrefix stripPrefixRegex",
+      "routers": "entryPoints middlewares observability rule ruleSyntax service tls",
+      "serverstransports": "disableHTTP2 insecureSkipVerify maxIdleConnsPerHost rootCAs serverName",
+      "services": "loadBalancer weighted",
+      "static": "accessLog api certificatesResolvers configFile experimental global log metrics ocsp pilot ping providers serversTransport tcpServersTransport tracing",
+      "tls": "cipherSuites curvePreferences disableSessionTickets preferServerCipherSuites",
+    }
+  `);
+});
+
+it.each<[Kind, string, string, boolean]>([
+  ['static', 'experimental.fastproxy', 'true', true],
+  ['static', 'experimental.fastproxy.debug', 'true', true],
+  ['static', 'providers.consul.endpoints', 'consul:8500', false],
+  ['static', 'serverstransport.forwardingtimeouts.dialtimeout', '1ms', false],
+  ['entrypoints', 'allowacmebypass', 'true', true],
+  ['entrypoints', 'address', '127.0.0.1:80', false],
+  ['middlewares', 'forwardauth.authsigninurl', 'https://login.test', true],
+  ['middlewares', 'plugin.rewrite.to', '/', false],
+])('in %s, %s=%s is understood: %s', (kind, name, value, expected) => {
+  expect(understoodByTraefik[kind].isUnderstood(name, value)).toBe(expected);
 });

@@ -1,13 +1,11 @@
-// Sorts Traefik's settings by whether they can change where a request goes. A trial request names those that can,
-// unless the simulation imitates them. These lists only choose among the names of the table, so a `*` here accepts no
-// other spelling, and the table has already checked each value's type.
+// Lists the settings of Traefik that can change where a request goes. A trial request names them, unless the simulation
+// imitates them. Every other setting of the table is harmless. These lists only choose among the table's names, and
+// the table has already checked each name's release and each value's type.
 import type { SettingTest } from '../known-settings';
 import { settingList } from '../known-settings';
 
 interface SettingClasses {
-  /** Whole sections that only observe, limit, guard or decorate a request. */
-  readonly harmless: string;
-  /** The settings in those sections that can stop or divert a request all the same, and the sections that route. */
+  /** The settings that can divert or stop a request, also by a value for which Traefik drops a router or exits. */
   readonly steering: string;
   /** The steering settings, with the values that the simulation imitates or knows to be safe. */
   readonly imitated: string;
@@ -15,19 +13,13 @@ interface SettingClasses {
 
 export interface TraefikClasses {
   readonly isUnderstood: SettingTest;
-  /** Returns false for a section of a new Traefik release that this file doesn't classify yet. */
-  readonly isSorted: SettingTest;
 }
 
 function classify(classes: SettingClasses): TraefikClasses {
-  const isHarmless = settingList(classes.harmless);
   const isSteering = settingList(classes.steering);
   const isImitated = settingList(classes.imitated);
 
-  return {
-    isUnderstood: (name, value) => isImitated(name, value) || (isHarmless(name) && !isSteering(name)),
-    isSorted: (name) => isHarmless(name) || isSteering(name),
-  };
+  return { isUnderstood: (name, value) => !isSteering(name) || isImitated(name, value) };
 }
 
 const addresses = String.raw`(?:\s*(?:\d+(?:\.\d+){3}(?:/(?:[12]?\d|3[0-2]))?|[\da-f]*:[\da-f:]+(?:/\d+)?)\s*(?:,|$))+`;
@@ -35,12 +27,9 @@ const compressions = String.raw`(?:\s*(?:gzip|br|zstd)\s*(?:,|$))+`;
 
 export const understoodByTraefik = {
   static: classify({
-    harmless: `
-      configfile {accesslog,api,certificatesresolvers,experimental,global,log,metrics,ocsp,pilot,ping,tracing}*
-      {serverstransport,tcpserverstransport}*`,
     steering: `
       {core,entrypoints,hostresolver,hub,providers,spiffe}* api.basepath accesslog.otlp* log.otlp*
-      certificatesresolvers.*.acme.cacertificates experimental.{abortonpluginfailure,devplugin*,fastproxy*,hub}
+      experimental.{abortonpluginfailure,devplugin*,hub}
       serverstransport.{forwardingtimeouts.*,spiffe*} tcpserverstransport.tls.spiffe*`,
     imitated: String.raw`
       core.defaultrulesyntax=v[23] serverstransport.forwardingtimeouts.*=TIME|\d+s?
@@ -52,28 +41,23 @@ export const understoodByTraefik = {
   }),
 
   entrypoints: classify({
-    harmless: `
-      {enablehttp3,forwardedheaders,http2,http3,observability,proxyprotocol,reuseport,transport,udp}*
-      http.{encodedcharacters*,encodequerysemicolons,sanitizepath}`,
     steering: `
-      address allowacmebypass asdefault {forwardedheaders,proxyprotocol}.trustedips transport.respondingtimeouts.*
-      http.{maxheaderbytes,middlewares,redirections*,tls*,underscoreheadersstrategy}`,
+      address asdefault {forwardedheaders,proxyprotocol}.trustedips transport.respondingtimeouts.*
+      http.{maxheaderbytes,middlewares*,redirections*,tls*,underscoreheadersstrategy}`,
     imitated: String.raw`
-      address=(?:0\.0\.0\.0|\[::\])?:\d+(?:/tcp)? asdefault allowacmebypass=false
+      address=(?:0\.0\.0\.0|\[::\])?:\d+(?:/tcp)? asdefault
       {forwardedheaders,proxyprotocol}.trustedips=${addresses} transport.respondingtimeouts.*=TIME|\d+s?
       http.maxheaderbytes=[1-9]\d{4,} http.middlewares http.redirections.entrypoint.*
       http.tls http.tls.{certresolver,domains*,options}`,
   }),
 
   routers: classify({
-    harmless: 'observability* deniedencodedpathcharacters*',
     steering: 'entrypoints middlewares parentrefs priority rule rulesyntax service tls*',
     imitated: String.raw`
       rule rulesyntax entrypoints middlewares service priority=-?\d+ tls tls.{certresolver,domains*,options}`,
   }),
 
   services: classify({
-    harmless: 'loadbalancer.{passhostheader,passivehealthcheck*,responseforwarding*,sticky*} weighted.sticky*',
     steering: `
       {failover,highestrandomweight,middlewares,mirroring}* loadbalancer.{healthcheck,server,strategy}*
       weighted.{healthcheck,services}*`,
@@ -86,27 +70,21 @@ export const understoodByTraefik = {
   }),
 
   serverstransports: classify({
-    harmless: 'disablehttp2 insecureskipverify maxidleconnsperhost',
-    steering:
-      '{certificates,ciphersuites,forwardingtimeouts,maxversion,minversion,peercerturi,rootcas,servername,spiffe}*',
+    steering: '{certificates,ciphersuites,forwardingtimeouts,maxversion,minversion,peercerturi,spiffe}*',
     imitated: String.raw`forwardingtimeouts.*=TIME|\d+s?`,
   }),
 
   middlewares: classify({
-    harmless: `
-      {basicauth,buffering,circuitbreaker,compress,contenttype,digestauth,encodedcharacters,errors,forwardauth}*
-      {grpcweb,headers,inflightreq,ipallowlist,ipwhitelist,passtlsclientcert,ratelimit,retry}*`,
-    // Traefik also refuses a middleware, and so its router, for a value that it can't use.
     steering: `
       {addprefix,approot,authtlspasscertificatetoupstream,chain,plugin,redirectregex,redirectscheme,replacepath}*
       {requestheadermodifier,requestredirect,responseheadermodifier,rewritetarget,snippet,stripprefix}*
       {upstreamvhost,urlrewrite}* {basic,digest}auth.users buffering.{maxresponsebodybytes,retryexpression}
       circuitbreaker.expression compress.{defaultencoding,encodings} errors.{status,statusrewrites*}
-      forwardauth.{address,authsigninurl,tls.ca,tls.cert,tls.key} headers.{allowedhosts,sslforcehost}
+      forwardauth.{address,tls.ca,tls.cert,tls.key} headers.{allowedhosts,sslforcehost}
       inflightreq.amount ip{allow,white}list.{sourcerange,ipstrategy.depth} *.excludedips
       ratelimit.{average,burst,period,redis*} retry.{attempts,status,timeout,disableretryonnetworkerror}`,
     imitated: String.raw`
-      addprefix.prefix=/.* stripprefix.prefixes stripprefixregex.regex replacepath.path
+      addprefix.prefix=/.* stripprefix.{prefixes,forceslash} stripprefixregex.regex replacepath.path
       {replacepathregex,redirectregex}.{regex,replacement} redirect{regex,scheme}.permanent redirectscheme.{scheme,port}
       basicauth.users=[^:]+:.+|\(.* digestauth.users=[^:]+:[^:]+:.+|\(.*
       buffering.maxresponsebodybytes=0|[1-9]\d{5,}
@@ -118,7 +96,6 @@ export const understoodByTraefik = {
   }),
 
   'tls.options': classify({
-    harmless: 'ciphersuites curvepreferences disablesessiontickets preferserverciphersuites',
     steering: 'alpnprotocols clientauth* maxversion minversion snistrict',
     imitated: 'minversion=VersionTLS1[0-3] maxversion=VersionTLS13 snistrict=false',
   }),

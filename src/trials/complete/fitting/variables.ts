@@ -152,7 +152,7 @@ const examplesByPath: readonly (readonly [place: RegExp, example: Example])[] = 
   [/\/failure_action$/, 'pause'],
   [/\/condition$/, 'any'],
   [/\/constraints\/\d+$/, constraint],
-  [/\/labels\/\d+$/, nameInLabel],
+  [/\/labels\/[^/]+$/, (use, word) => accountInLabel(use) ?? nameInLabel(use, word)],
   [/\/preferences\/.*$/, (_, word) => word],
   [/\/(memory|max-size|max-buffer-size)$/, withUnit('512', 'M')],
   [/\/logging\/options\/(gelf|syslog)-address$/, ({ before }) => (before === '' ? 'udp://192.0.2.10:514' : undefined)],
@@ -223,6 +223,14 @@ export const traefikKeyStart = /^traefik\.[^=]*$/i;
 /** Traefik splits a label's key at its dots, so a name in it can't be a domain. */
 function nameInLabel({ before }: Use, word: string): string | undefined {
   return traefikKeyStart.test(before) && exampleByName(word, word).includes('.') ? word : undefined;
+}
+
+const accountsKey = /\.basicauth\.users=?$/i;
+
+/** Traefik drops a router whose list of accounts has no colon. */
+function accountInLabel({ path, before, after }: Use): string | undefined {
+  const isWholeValue = after === '' && accountsKey.test(before || String(path.at(-1)));
+  return isWholeValue ? 'admin:changeme' : undefined;
 }
 
 const dockerSocket = '/var/run/docker.sock';
