@@ -162,6 +162,7 @@ import { missingObject } from './secrets/missing-object';
 import { missingSecret } from './secrets/missing-secret';
 import { otherPassword } from './secrets/other-password';
 import { secretAsPassword } from './secrets/secret-as-password';
+import { unreadConfig } from './secrets/unread-config';
 import { unreadableSecret } from './secrets/unreadable-secret';
 import { badDescription } from './syntax/bad-description';
 import { badName } from './syntax/bad-name';
@@ -277,6 +278,7 @@ export const families = {
     secretAsPassword,
     missingSecret,
     unreadableSecret,
+    unreadConfig,
     otherPassword,
     loginRefused,
     firstStartPassword,

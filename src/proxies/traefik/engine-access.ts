@@ -2,10 +2,14 @@
 
 import type { SocketProxy } from '../../api';
 import { proxyPasses } from '../../api';
+import { inCommand, inFile, inVariable } from '../../formats/place';
+import { traefikVariablePrefix } from '../../formats/proxies/traefik/sources';
 import type { Neighbours } from '../../simulation/daemon/containers/network/neighbours';
 import { healthCheckRequest } from '../../simulation/daemon/guests/site';
+import type { Backend } from '../../simulation/daemon/proxy-routes';
 import type { Process } from '../../simulation/unix';
 import { hostAddresses } from '../../simulation/unix';
+import type { Setup } from './setup';
 import type { Tag } from './version';
 import { isReleaseFrom } from './version';
 
@@ -54,6 +58,20 @@ export function engineAccess(
     isSwarm && isReleaseFrom('3.0', tag) && !serving.some((proxy) => proxyPasses(proxy, 'GET', '/nodes'));
   if (serving.length === 0 || (lacksNodes && isReleaseFrom('3.6.12', tag))) return { asked: undefined, isSure: true };
   return { asked: 'a manager', isSure: serving.length === proxies.length && !lacksNodes };
+}
+
+/** Returns the engine that a setting names by its TCP address, with the place of that setting. */
+export function findRemoteEngine(
+  { argv }: Process,
+  { options, file, isRead }: Setup,
+  key: string,
+): Backend | undefined {
+  const [, host, port = 2375] = tcpEndpoint.exec(options.get(key) ?? '') ?? [];
+  if (host === undefined) return undefined;
+
+  const isFlag = argv.some((word) => word.toLowerCase().includes(key));
+  const inSpec = isFlag ? inCommand : inVariable(traefikVariablePrefix + key.toUpperCase().replaceAll('.', '_'));
+  return { host, port: Number(port), protocol: 'tcp', declaredIn: isRead && file ? inFile(file) : inSpec };
 }
 
 function socketAccess({ machine }: Process, neighbours: Neighbours, endpoint: string, isSwarm: boolean): EngineAccess {

@@ -21,6 +21,7 @@ import { healthyServers } from '../trial/visits';
 import { KeepAlive } from '../upstreams';
 import { apiPage, providersPage } from './api';
 import { certificatesOf } from './certificates';
+import { findRemoteEngine } from './engine-access';
 import { splitCommaList } from './fields';
 import { folderFault, routesInFiles, syntaxErrorIn } from './files';
 import { Listing } from './listing';
@@ -211,10 +212,13 @@ export class Traefik implements Server {
     if (!isKnown || hasUnreadFile(this.#setup)) return undefined;
 
     const hasSwarmProvider = this.#has('providers.swarm');
+    const provider = `providers.${hasSwarmProvider ? 'swarm' : 'docker'}`;
     return {
       readsServices: hasSwarmProvider || isTraefikOptionOn(options, 'providers.docker.swarmmode'),
       readsContainers: readsContainers(options),
-      network: options.get(`providers.${hasSwarmProvider ? 'swarm' : 'docker'}.network`),
+      network: options.get(`${provider}.network`),
+      engine: findRemoteEngine(this.process, this.#setup, `${provider}.endpoint`),
+      unreadRoutes: this.#currentListing().http.unread.get('file'),
     };
   }
 

@@ -7,6 +7,7 @@ import type { Neighbours } from '../../stack/checks/discovery/neighbours';
 import type { Reference } from '../../stack/checks/discovery/references';
 import { referencesIn } from '../../stack/checks/discovery/references';
 import { findSharers, serviceTexts } from '../../stack/checks/discovery/texts';
+import { findPortVariable, isWantedServer } from '../../stack/checks/discovery/wanted-server';
 import { serviceFacts } from '../../stack/checks/effective-service';
 import type { StackView } from '../../stack/checks/stack-view';
 import { isEnvFileEntry } from '../../stack/checks/stack-view';
@@ -31,6 +32,8 @@ type Outcome =
   | { readonly kind: 'unreachable'; readonly owners: readonly NetworkName[]; readonly isDoubtful: boolean }
   | { readonly kind: 'ignored'; readonly dead: IgnoredName; readonly isDoubtful: boolean }
   | { readonly kind: 'misspelt'; readonly meant: string; readonly isDoubtful: boolean }
+  /** The only server of the address's protocol on the client's networks is `meant`, and no service calls it. */
+  | { readonly kind: 'unused'; readonly meant: string }
   /** No service on the client's networks has the name. Other stacks have it on the networks `elsewhere`. */
   | { readonly kind: 'missing'; readonly elsewhere: readonly string[] };
 
@@ -131,7 +134,9 @@ class Resolver {
     if (dead) return { kind: 'ignored', dead, isDoubtful: true };
 
     const meant = this.names.suggestName(host, this.#networks);
-    return meant ? { kind: 'misspelt', meant, isDoubtful: true } : this.#lookUpElsewhere(host, true);
+    if (meant) return { kind: 'misspelt', meant, isDoubtful: true };
+
+    return this.#findUnusedServer(reference) ?? this.#lookUpElsewhere(host, true);
   }
 
   #lookUpUnknown(reference: Reference, host: string, fullNames: readonly string[]): Outcome | undefined {
@@ -148,16 +153,54 @@ class Resolver {
     // The node resolves the names of a service on its own network.
     if (this.#isOnHost()) return undefined;
 
-    const mayBeContainer =
-      this.#networks.some((key) => this.view.config.networks[key]?.attachable) || this.names.mayBeTask(host);
-    return this.#lookUpElsewhere(host, mayBeContainer);
+    if (this.names.mayBeTask(host)) return this.#lookUpElsewhere(host, true);
+
+    const isAttachable = this.#networks.some((key) => this.view.config.networks[key]?.attachable);
+    return this.#findUnusedServer(reference) ?? this.#lookUpElsewhere(host, isAttachable);
   }
 
-  /** If a container may have the name, only another service's full name counts, as a short one exists in many places. */
+  #findUnusedServer({ host, scheme, port, in: text }: Reference): Outcome | undefined {
+    if (host.includes('.')) return undefined;
+
+    const variables = this.service.environment ?? {};
+    const ofSibling = Number(variables[findPortVariable(text.key, Object.keys(variables)) ?? '']) || undefined;
+    const address = { scheme, port: port ?? ofSibling, variable: text.key };
+    const [server, rival] = this.view.services.filter(
+      ([, other]) =>
+        other !== this.service &&
+        this.view.networksOf(other).some((network) => this.#networks.includes(network)) &&
+        isWantedServer(address, serviceFacts(other)),
+    );
+    return server && !rival && !this.#hasClient(server[0]) ? { kind: 'unused', meant: server[0] } : undefined;
+  }
+
+  /** Another stack counts only if it shares a network with the server, since many have a service of the same name. */
+  #hasClient(server: string): boolean {
+    const { view, names } = this;
+    const shared = view.networksOf(view.config.services[server] ?? {}).flatMap((key) => view.networkName(key) ?? []);
+    const callsServer = (stack: StackView, client: string) =>
+      serviceTexts(stack, client)
+        .flatMap((text) => referencesIn(text, names))
+        .some(({ host }) => names.find(host).some(({ service }) => service === server));
+
+    return [view, ...this.neighbours.stacksBeside(view)].some((stack) =>
+      stack.services.some(([client, service]) => {
+        const isNear = stack.networksOf(service).some((key) => shared.includes(stack.networkName(key) ?? ''));
+        return (stack === view ? client !== server : isNear) && callsServer(stack, client);
+      }),
+    );
+  }
+
+  /**
+   * A short name exists in many places. So if a container may have it, only a service's full name counts, or a network
+   * that differs from the client's only by a stack's prefix.
+   */
   #lookUpElsewhere(host: string, mayBeContainer: boolean): Outcome | undefined {
+    const isPrefixed = (network: string) =>
+      this.#networks.some((key) => network.endsWith(`_${this.view.networkName(key)}`));
     const owners = this.neighbours
       .findElsewhere(this.view, host)
-      .filter(({ service }) => !mayBeContainer || service.toLowerCase() === host);
+      .filter(({ service, network }) => !mayBeContainer || service.toLowerCase() === host || isPrefixed(network));
     if (owners.length === 0 && mayBeContainer) return undefined;
 
     return { kind: 'missing', elsewhere: [...new Set(owners.map(({ network }) => network))] };

@@ -20,7 +20,7 @@ describe.each([
   const count = (host: string, pin: string, deploy: object) =>
     findings(
       'needs-all-tasks',
-      { front: { image, configs: ['site'] }, chat: { image: 'acme/chat', deploy } },
+      { front: { image, command: ['/site'], configs: ['site'] }, chat: { image: 'acme/chat', deploy } },
       settings.replace('HOST', host).replace('PIN', pin),
     ).length;
 
@@ -55,7 +55,9 @@ it('a sticky cookie needs no warning with one task, or in a service that Traefik
 it('check doesn’t take a container’s hostname for a virtual IP', () => {
   const chat = { image: 'x', hostname: 'room', deploy: { replicas: 2 } };
   const settings = 'upstream app { ip_hash; server room:80; }';
-  expect(findings('needs-all-tasks', { front: { image: 'nginx', configs: ['site'] }, chat }, settings)).toEqual([]);
+  expect(
+    findings('needs-all-tasks', { front: { image: 'nginx', command: ['/site'], configs: ['site'] }, chat }, settings),
+  ).toEqual([]);
 });
 
 it.each([
@@ -70,3 +72,20 @@ it.each([
   expect(english(finding!.message)).toMatch(loss);
   expect(finding!.fixes).toHaveLength(fixes);
 });
+
+it.each([
+  ['chat', 2, ['--config.file=/site'], 1],
+  ['tasks.chat', 2, ['--config.file=/site'], 0],
+  ['chat', 1, ['--config.file=/site'], 0],
+  ['chat', 2, [], 0],
+])(
+  'Prometheus’s discovery of %s with %d replicas and the flags %j gives %d warnings',
+  (name, replicas, command, count) => {
+    const services = {
+      front: { image: 'prom/prometheus', command, configs: ['site'] },
+      chat: { image: 'acme/chat', deploy: { replicas } },
+    };
+    const settings = `scrape_configs: [{dns_sd_configs: [{names: [${name}], type: A, port: 80}]}]`;
+    expect(findings('needs-all-tasks', services, settings)).toHaveLength(count);
+  },
+);

@@ -64,11 +64,11 @@ function checkMembers(view: StackView, report: Report, { client: name, reference
   report.add(text.layer ?? view, text.path, 'warning', message, { part, fixes });
 }
 
-/** Reports a static target of Prometheus that is the virtual IP of several tasks. */
+/** Reports a target of Prometheus that is the virtual IP of several tasks. Discovery by DNS finds only that address, too. */
 function checkScrapeTargets({ view, names, contents }: FileFacts, report: Report): void {
   for (const [name, service] of contents.size > 0 ? view.services : []) {
     const targets = settingTexts(view, service, contents).flatMap(readScrapeTargets);
-    const hosts = targets.flatMap(({ kind, host }) => (kind === 'static' && !host.startsWith('tasks.') ? host : []));
+    const hosts = targets.map(({ host }) => host).filter((host) => !host.startsWith('tasks.'));
 
     for (const host of new Set(hosts)) {
       const [target] = names.find(host);

@@ -1,14 +1,16 @@
-import type { Software } from '../../simulation/daemon/images/software';
 import { changePartTo } from '../../stack/checks/change-to';
 import { say } from '../../stack/checks/diagnostic';
 import { usualPorts } from '../../stack/checks/discovery/served-ports';
 import { findSharers } from '../../stack/checks/discovery/texts';
+import { namesServer } from '../../stack/checks/discovery/wanted-server';
 import { serviceFacts } from '../../stack/checks/effective-service';
 import type { StackView } from '../../stack/checks/stack-view';
 import type { ComposeService } from '../../stack/compose/types';
+import { settingOf } from '../../stack/proxies/traefik-setup';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import { reportAtHost } from './host-findings';
 import type { Lookup } from './lookups';
 import { listLookups } from './lookups';
 
@@ -21,22 +23,13 @@ export const ownLocalhost: Cause = {
     title: 'localhost is the container itself',
     what: 'The service connects to localhost, which is its own container, but the server that it needs doesn’t run in that container.',
     rule: 'Each container has its own `localhost`. To reach another service, use its name.',
-    details: ['The same holds for a proxy that forwards requests to `localhost`.'],
+    details: [
+      'The same holds for a proxy that forwards requests to `localhost`, and for a Traefik whose provider has such an `endpoint`.',
+    ],
     fix: 'Use the name of the service.',
     example: 'environment:\n  REDIS_URL: redis://redis:6379',
   },
 };
-
-const anyDatabaseVariable = /(^|_)(db|database)(_|$)/i;
-
-/** Returns true if a variable's name, such as `PGHOST` or `DB_HOST`, stands for a kind of server. */
-function namesServer(variable: string, { role, variableWords = [] }: Software): boolean {
-  if (role === 'database' && anyDatabaseVariable.test(variable)) return true;
-
-  // A short word must start a part of the name, or `pg` would match `JPG_HOST`.
-  const name = `_${variable.toLowerCase()}`;
-  return variableWords.some((word) => name.includes(word.length < 4 ? `_${word}` : word));
-}
 
 /**
  * Warns if `localhost` clearly means another service: the stack's only server of the kind that the port or variable
@@ -44,6 +37,35 @@ function namesServer(variable: string, { role, variableWords = [] }: Software): 
  */
 function checkLocalhost(facts: FileFacts, report: Report): void {
   for (const lookup of listLookups(facts, 'loopback')) checkOwnHost(facts.view, report, lookup);
+  checkEndpoints(facts, report);
+}
+
+/** Captures the host of an endpoint in the container itself. */
+const ownEndpoint = /^(?:tcp|http):\/\/(localhost|127\.0\.0\.1)(?::|$)/;
+
+function checkEndpoints(facts: FileFacts, report: Report): void {
+  const { view, traefiks } = facts;
+  for (const { traefik, settings, source } of traefiks) {
+    const { name, service, stack } = traefik;
+    // A script may start a socket proxy beside Traefik.
+    const isAlone = !service.entrypoint && !view.networksOf(service).some((key) => view.networkName(key) === 'host');
+    if (stack !== view || source === 'unread' || !isAlone) continue;
+
+    const endpoints = ['swarm', 'docker'].map((provider) => settingOf(settings, `providers.${provider}.endpoint`));
+    const [host] = endpoints.flatMap((endpoint) => ownEndpoint.exec(endpoint ?? '')?.[1] ?? []);
+    if (!host) continue;
+
+    const message = say(
+      '"{0}" looks for Docker at {1}, which is its own container. Remove the endpoint and mount /var/run/docker.sock, or name a socket proxy in it.',
+      name,
+      host,
+    );
+    const written = listLookups(facts, 'loopback').find(
+      ({ client, reference }) => client === name && endpoints.some((one) => one && reference.in.text.endsWith(one)),
+    );
+    if (written) reportAtHost(view, report, written.reference, 'warning', message);
+    else report.add(view, ['services', name], 'warning', message, { key: true, host });
+  }
 }
 
 function checkOwnHost(view: StackView, report: Report, { client: name, reference }: Lookup<'loopback'>): void {

@@ -25,6 +25,7 @@ export const unknownName: Cause = {
     rule: 'These names resolve on a network: services, their aliases, and the host names of their containers. With `tasks.` in front, a name resolves to the addresses of all tasks.',
     details: [
       'The connection is "not checked" if a standalone container or a host outside the swarm may have that name. A mistyped name in a variable may therefore be "not checked" too. If a proxy crashes because it can’t resolve several servers, only the connection to the first one fails.',
+      'The reason then names the services that have the name on other networks. For a name without a dot, it offers the only database, cache or broker of that protocol on the client’s networks, if that server has no other client.',
       'If you can’t change the host name, add it to a service as a network alias.',
     ],
     fix: 'Use the name of the service exactly as the stack file spells it.',
@@ -32,8 +33,9 @@ export const unknownName: Cause = {
 };
 
 function checkUnknownNames(facts: FileFacts, report: Report): void {
-  for (const lookup of listLookups(facts, 'misspelt', 'missing')) {
+  for (const lookup of listLookups(facts, 'misspelt', 'unused', 'missing')) {
     if (lookup.kind === 'misspelt') reportMisspelt(facts.view, report, lookup);
+    else if (lookup.kind === 'unused') reportUnused(facts.view, report, lookup);
     else reportMissing(facts.view, report, lookup);
   }
 }
@@ -51,6 +53,16 @@ function reportMisspelt(
   );
   const fixes = changeHostTo(view, reference, meant);
   reportAtHost(view, report, reference, severityAtHost(reference, isDoubtful), message, { fixes });
+}
+
+function reportUnused(view: StackView, report: Report, { client, reference, meant }: Lookup<'unused'>): void {
+  const message = say(
+    'No service on the networks of "{0}" has the name "{1}". Did you mean "{2}"? It is the only such server there, and has no client.',
+    client,
+    bareName(reference.host),
+    meant,
+  );
+  reportAtHost(view, report, reference, 'warning', message, { fixes: changeHostTo(view, reference, meant) });
 }
 
 function reportMissing(view: StackView, report: Report, { client, reference, elsewhere }: Lookup<'missing'>): void {

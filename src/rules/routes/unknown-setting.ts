@@ -5,10 +5,11 @@ export const unknownSetting: Cause = {
   connectionResult: 'partly checked',
   page: {
     title: 'A proxy’s setting isn’t simulated',
-    what: 'Nothing failed, but Swarmscope doesn’t simulate a setting that may affect the request. In JSON, `unknownSettings` names such settings.',
+    what: 'Nothing failed, but Swarmscope doesn’t simulate, or can’t read, a setting that may divert or stop the request. In JSON, `unknownSettings` names such settings.',
     details: [
       'If the configuration has a line that Swarmscope doesn’t know for your version of nginx, HAProxy or Caddy, all routes of that proxy are only partly checked. Such a line may keep the real proxy from starting.',
     ],
-    fix: 'Test the connection yourself on the real swarm.',
+    fix: 'Take the step that the connection names, or test it yourself on the real swarm.',
+    manual: 'connections.md#undecided-connections',
   },
 };

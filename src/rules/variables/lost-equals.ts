@@ -37,7 +37,8 @@ function checkService(view: StackView, report: Report, service: string): void {
     // An item with `=`, or one that the shell has filled in, has a value.
     if (keyOffset === undefined || typeof environment[key] === 'string' || mixedName.test(key)) continue;
 
-    const [, name, value] = nameAndValue.exec(String(valueAt(view.sourceOf(path).raw, path))) ?? [];
+    const written = valueAt(view.sourceOf(path).raw, path);
+    const [, name, value] = (typeof written === 'string' && nameAndValue.exec(written)) || [];
     if (name === undefined) continue;
 
     // The message quotes only the name, because the rest may be a password.

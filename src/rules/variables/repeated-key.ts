@@ -7,6 +7,7 @@ import { valueAt } from '../../stack/checks/stack-view';
 import { correctionFix, removalFix } from '../../stack/fixes/fix';
 import type { Pair } from '../../stack/proxies/pairs';
 import { keyRangeOf, readPairs } from '../../stack/proxies/pairs';
+import { goText } from '../../stack/yaml/scalars';
 import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
@@ -68,7 +69,7 @@ const splitNames = (list: string): string[] => list.split(',').flatMap((name) =>
 /** Joins the values as the file writes them, so that their variables stay. */
 function joinMiddlewares(lost: Pair, last: Pair): Fix {
   const source = lost.view.sourceOf(lost.path);
-  const written = [lost, last].map(({ path }) => String(valueAt(source.raw, path)).split(/=(.*)/s));
+  const written = [lost, last].map(({ path }) => goText(valueAt(source.raw, path) ?? '').split(/=(.*)/s));
   const names = new Set(written.flatMap(([, value = '']) => splitNames(value)));
   const joined = `${written[0]?.[0]}=${[...names].join(',')}`;
 

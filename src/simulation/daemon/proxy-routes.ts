@@ -38,6 +38,10 @@ export interface LabelReading {
   readonly readsContainers: boolean;
   /** The network on which it reaches a service whose labels name none. */
   readonly network: string | undefined;
+  /** The engine that it asks for them, unless it uses a socket. */
+  readonly engine?: Backend | undefined;
+  /** A file or folder with further routes, which the simulation can't read. */
+  readonly unreadRoutes?: string | undefined;
 }
 
 /** Stands for any part of a host name or path. No other route is likely to ask for it. */

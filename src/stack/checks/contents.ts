@@ -1,4 +1,5 @@
 // Reads the files that a stack refers to.
+
 import { traefikFileName } from '../../formats/proxies/traefik/file';
 import { decodeUtf8File } from '../../formats/text';
 import { imageFacts, likelySoftware } from '../../simulation/daemon/images/facts';
@@ -6,9 +7,12 @@ import { fromBase64, toBase64 } from '../../simulation/runtime/base64';
 import type { LoadedStack } from '../compose/load';
 import { toAbsolutePath } from '../compose/paths';
 import type { ComposeService } from '../compose/types';
+import { hasUnknownPart } from '../compose/unknown';
 import type { Path } from '../yaml/values';
 import { isTraefik } from './discovery/traefik';
+import { serviceFacts } from './effective-service';
 import type { StackView } from './stack-view';
+import { findUnreadFiles } from './unread-files';
 
 /** The base64 contents of the files that a stack refers to, by absolute path. Null means that the file is missing. */
 export type FileContents = ReadonlyMap<string, string | null>;
@@ -85,13 +89,42 @@ export async function readContents(
   );
 }
 
-/** Returns the text of a service's configs and mounted configuration files, without comments. */
+/** Returns the path of a config in its container. Without a target, it lies in the root folder under its own name. */
+export const configPath = ({ source = '', target }: { source?: string; target?: string }): string =>
+  toAbsolutePath('/', target || source);
+
+/** Returns the paths in a service's containers that its program never reads. */
+export function findUnreadConfigs(view: StackView, service: ComposeService, contents: FileContents) {
+  const { configs = [], secrets = [], volumes = [], entrypoint = [], command = [], environment, healthcheck } = service;
+  const settings = [...Object.values(environment ?? {}).map(String), ...(healthcheck?.test ?? [])];
+  const targets = [...configs, ...volumes].map(({ target }) => target);
+  if (configs.length === 0 || hasUnknownPart([entrypoint, command, targets])) return undefined;
+
+  const read = (file = '') => {
+    const data = contents.get(file);
+    return typeof data === 'string' ? decodeUtf8File(fromBase64(data)) : undefined;
+  };
+  const files = [
+    ...configs.map((use) => ({ path: configPath(use), text: read(view.config.configs[use.source ?? '']?.file) })),
+    ...secrets.map(({ source = '', target = source }) => ({
+      path: toAbsolutePath('/run/secrets', target),
+      text: undefined,
+    })),
+    ...volumes.map(({ source, target = '' }) => ({ path: toAbsolutePath('/', target), text: read(source) })),
+  ];
+  return findUnreadFiles({ facts: serviceFacts(service), command: [...entrypoint, ...command], settings }, files);
+}
+
+/** Returns the text of the configs and mounted configuration files that a service may read, without comments. */
 export const settingFiles = (view: StackView, service: ComposeService, contents: FileContents): string =>
   settingTexts(view, service, contents).join('\n');
 
 /** Returns the same text for each file. */
 export function settingTexts(view: StackView, service: ComposeService, contents: FileContents): string[] {
-  const configs = (service.configs ?? []).map(({ source = '' }) => view.config.configs[source]?.file ?? '');
+  const unread = findUnreadConfigs(view, service, contents)?.paths ?? [];
+  const configs = (service.configs ?? [])
+    .filter((use) => !unread.includes(configPath(use)))
+    .map(({ source = '' }) => view.config.configs[source]?.file ?? '');
   return [...configs, ...mountedSettings(service)].map((file) =>
     decodeUtf8File(fromBase64(contents.get(file) ?? '')).replace(/#.*/g, ''),
   );

@@ -73,3 +73,21 @@ it.each([
 ])('only its own tool can read %j', (lines) => {
   expect(isUnreadTemplate(load(lines))).toBe(true);
 });
+
+it.each([
+  'command: ["greet {{ name }}"]',
+  'labels: {title: "greet {{ name }}"}',
+  'deploy: {labels: ["title=greet {{ name }}"]}',
+])('in %s, a placeholder with a value is that value', (lines) => {
+  expect(JSON.stringify(load(lines, { keepUnset: true, env: { name: 'Ada' } }).config)).toContain('greet Ada');
+  expect(JSON.stringify(load(lines, { keepUnset: true, env: { other: 'Ada' } }).config)).toContain('greet {{ name }}');
+  expect(JSON.stringify(load(lines, { env: { name: 'Ada' } }).config)).toContain('greet {{ name }}');
+});
+
+it.each([
+  ['labels: ["traefik.http.routers.a.rule=Host(`{{ zone }}`)"]', ['zone']],
+  ['labels: {traefik.http.services.a.loadbalancer.server.port: "{{ port }}"}', ['port']],
+  ['labels: ["traefik.http.middlewares.a.plugin.page.text={{ zone }}"]', []],
+])('Traefik fills in no label of a route, so %s has the unset variables %j', (lines, names) => {
+  expect(load(lines).unset.map(({ name }) => name)).toEqual(names);
+});

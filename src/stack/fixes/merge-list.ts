@@ -2,7 +2,7 @@
 import type { Fix, TextEdit } from '../../problems/fix';
 import { say } from '../checks/diagnostic';
 import type { StackSource } from '../compose/load';
-import type { Entry } from '../yaml/nodes';
+import type { Entry, Node } from '../yaml/nodes';
 import { fileFix } from './fix';
 
 /** Captures the indentation of a line that has only a `<<` entry, its comment, and its line end. */
@@ -11,7 +11,9 @@ const mergeLine = /^( *)<<:[^#\r\n]*(#.*)?(\r?\n|$)/;
 /** Returns the list of the entries' aliases, or undefined if an entry has another value. */
 export function joinMergedAliases(entries: readonly Entry[]): string | undefined {
   // The later of two keys used to win, and in a list the earlier item does.
-  const sources = entries.toReversed().flatMap(({ value }) => (value?.kind === 'list' ? value.items : [value]));
+  const sources = entries
+    .toReversed()
+    .flatMap<Node | null>(({ value }) => (value?.kind === 'list' ? value.items : [value]));
   const aliases = sources.flatMap((source) => (source?.kind === 'alias' ? `*${source.name}` : []));
   return aliases.length === sources.length ? `[${aliases.join(', ')}]` : undefined;
 }

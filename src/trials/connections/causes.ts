@@ -2,10 +2,11 @@
 
 import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
-import { english, orInEditor, say } from '../../formats/message';
+import { english, say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import { hashText } from '../../simulation/runtime/hash';
-import type { Fault, NextStep, Subject, TriedConnection } from './connection';
+import type { Fault, Subject, TriedConnection } from './connection';
+import { adviceFor } from './next-steps';
 import { generalReason, openReason } from './words';
 
 /** Connections with one cause. The cause and the fix hold for each of them. */
@@ -40,9 +41,10 @@ export function identifyCause({
 
 /** Returns a key that is equal for the failing or open connections that share a cause. */
 export function causeKey(connection: TriedConnection): string {
-  const { result, fault, fix } = connection;
+  const { result, fault } = connection;
   // An open result is no problem with an identity. Its reason is only a heading.
-  if (result !== 'fails') return JSON.stringify([result, connection.code, fault, generalReason(connection), fix]);
+  if (result !== 'fails')
+    return JSON.stringify([result, connection.code, fault, generalReason(connection), adviceFor(connection)]);
 
   const { code, service, stack, name, port } = identifyCause(connection);
   return JSON.stringify([code, service, stack, name, port]);
@@ -61,10 +63,10 @@ function wordsOf(first: TriedConnection, same: readonly TriedConnection[]): Pick
   const cause = reasons.size > 1 ? generalReason(first) : openReason(first);
 
   const isolated = first.result === 'fails' && first.fault?.kind === 'networks' ? first.fault.service : undefined;
-  if (!isolated || reasons.size < 2) return { cause, fix: first.fix };
+  if (!isolated || reasons.size < 2) return { cause, fix: adviceFor(first) };
 
   const others = new Set(same.flatMap(({ service, leadsTo = [] }) => (service === isolated ? leadsTo : service)));
-  if (others.size < 2) return { cause, fix: first.fix };
+  if (others.size < 2) return { cause, fix: adviceFor(first) };
 
   if (first.subject?.stack !== undefined && first.proxy) {
     return {
@@ -82,12 +84,3 @@ function wordsOf(first: TriedConnection, same: readonly TriedConnection[]): Pick
     fix: say('Let {0} share a network with each of them.', isolated),
   };
 }
-
-const nextSteps: Readonly<Record<NextStep, Message>> = {
-  'read-images': orInEditor(
-    say("Run 'swarmscope images' to read the image's ports from its registry."),
-    say('Run "Read Images from Their Registries" to learn the ports of the image.'),
-  ),
-};
-
-export const nextStepText = (step: NextStep): Message => nextSteps[step];

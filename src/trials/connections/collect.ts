@@ -2,7 +2,7 @@
 
 import type { Service } from '../../api';
 import { groupBy } from '../../formats/collections';
-import { inLabel } from '../../formats/place';
+import { inCommand, inLabel, placeName } from '../../formats/place';
 import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { disablesTraefik, isRuleLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import type { Backend } from '../../simulation/daemon/proxy-routes';
@@ -14,7 +14,7 @@ import type { CopyView, ListedRoute } from './copy-view';
 import type { Mention } from './mentions';
 import { mentionsInFile, mentionsInSpec } from './mentions';
 import type { SwarmNames } from './names';
-import { labelsOf } from './roles';
+import { labelsOf, mayBeTraefik } from './roles';
 
 /** A connection, with what its trial needs and no output shows. */
 export interface Declared extends Connection {
@@ -53,6 +53,7 @@ function collect(copy: CopyView, service: Service): Declared[] {
     ...routersOf(service),
     ...labelRoutesOf(copy, service),
     ...upstreamsOf(copy, service),
+    ...engineOf(copy, service),
     ...referencesOf(service, copy.names, [...known, ...editedMentions(copy, service, known)]),
   ]);
 }
@@ -171,10 +172,23 @@ function upstreamsOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
   });
 }
 
+/** Returns a proxy's connection to the engine whose labels it reads, if that is no socket. */
+function engineOf(copy: CopyView, service: Service): Declared[] {
+  const engine = mayBeTraefik(service) ? copy.labelReadingOf(service.Spec.Name)?.engine : undefined;
+  if (!engine) return [];
+
+  const { host, port, declaredIn = inCommand } = engine;
+  return [{ kind: 'reference', service: service.Spec.Name, declaredIn, host, port, detail: { protocol: 'tcp' } }];
+}
+
 function mentionsOf(copy: CopyView, service: Service, isKnown: (host: string) => boolean): Mention[] {
   const { Name } = service.Spec;
   const inSpec = mentionsInSpec(service, isKnown);
-  const inFiles = copy.filesOf(Name).flatMap((file) => mentionsInFile(file, isKnown));
+  const mentioned = copy.filesOf(Name).flatMap((file) => mentionsInFile(file, isKnown));
+  const unread = (mentioned.length > 0 && copy.unreadFilesOf(Name)?.paths) || [];
+  const inFiles = mentioned.map((one) =>
+    unread.includes(placeName(one.declaredIn)) ? { ...one, isDoubtful: true } : one,
+  );
   if (inFiles.length === 0 || !copy.proxyOf(Name)) return [...inSpec, ...inFiles];
 
   // A proxy's routes say which servers it uses. Without a port, another name in its files may be a group of servers.

@@ -55,8 +55,18 @@ export interface Fault {
   readonly service?: string;
 }
 
-/** A step that would decide an open result. */
-export type NextStep = 'read-images';
+/** A step that would decide an open result. `next-steps.ts` has their words. With `repair`, the `fix` names the step. */
+export type NextStep =
+  | 'read-images'
+  | 'confirm-port'
+  | 'name-port'
+  | 'show-file'
+  | 'add-stack'
+  | 'set-variable'
+  | 'start-service'
+  | 'repair'
+  | 'log-request'
+  | 'send-request';
 
 /** What a failure is about. Failures with the same code and the same subject have one cause. */
 export interface Subject {

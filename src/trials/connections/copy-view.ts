@@ -1,20 +1,24 @@
 import type { Service, ServiceSpec } from '../../api';
 import { groupBy } from '../../formats/collections';
+import { hiddenValue } from '../../formats/credentials';
 import { attachmentsOf, isRunning } from '../../observation/observation';
 import type { Container } from '../../simulation/daemon';
 import { isStockNginx } from '../../simulation/daemon/containers/network/listening';
 import type { Server } from '../../simulation/daemon/guest';
-import type { ProxyRoute } from '../../simulation/daemon/proxy-routes';
+import { imageFacts } from '../../simulation/daemon/images/facts';
+import type { LabelReading, ProxyRoute } from '../../simulation/daemon/proxy-routes';
 import { traceConnection } from '../../simulation/engine/lab/http';
 import type { NodeEngine } from '../../simulation/engine/machines/node-engine';
 import { stripPrefixLength } from '../../simulation/network/address';
+import type { UnreadFiles } from '../../stack/checks/unread-files';
+import { findUnreadFiles } from '../../stack/checks/unread-files';
 import type { TrialCluster } from '../copy/trial-cluster';
 import type { Outcome } from './connection';
 import type { TextFile } from './files';
 import { textFilesOf } from './files';
 import type { ExampleValues } from './invented';
 import { SwarmNames } from './names';
-import { isProxy } from './ports';
+import { hasUnknownSetup, isProxy, unknownPaths } from './ports';
 
 export interface RunningTask {
   readonly service: string;
@@ -124,6 +128,12 @@ export class CopyView {
     return [container.site, container.server].find((server) => server?.routes);
   }
 
+  /** Returns undefined for a proxy that doesn't run, or whose settings the copy lacks. */
+  labelReadingOf(service: string): LabelReading | undefined {
+    const [task] = this.tasksOf(service);
+    return task && !hasUnknownSetup(task.container) ? this.proxyOf(service)?.labelReading?.() : undefined;
+  }
+
   /** Returns the routes of a proxy, as it has them after its next look at the swarm. */
   routesOf(service: string): readonly ListedRoute[] {
     const [proxy] = this.tasksOf(service);
@@ -159,6 +169,32 @@ export class CopyView {
     const files = this.#files.get(service) ?? (task ? textFilesOf(task.container) : []);
     this.#files.set(service, files);
     return files;
+  }
+
+  /** Returns those of a service's files that its program never reads. */
+  unreadFilesOf(service: string): UnreadFiles | undefined {
+    const [task] = this.tasksOf(service);
+    if (!task) return undefined;
+
+    const { container } = task;
+    const {
+      Command = [],
+      Args = [],
+      Env = [],
+      Healthcheck,
+    } = this.service(service).Spec.TaskTemplate.ContainerSpec ?? {};
+    const command = [...Command, ...Args];
+    const settings = [...Env.map((pair) => pair.slice(pair.indexOf('=') + 1)), ...(Healthcheck?.Test ?? [])];
+    const hasInventedCommand = this.examplesOf(service).some(
+      ({ path: [key] }) => key === 'command' || key === 'entrypoint',
+    );
+    if (hasInventedCommand || [...command, ...settings].some((text) => text.includes(hiddenValue))) return undefined;
+
+    const unknown = unknownPaths(container).map((path) => ({ path, text: undefined }));
+    return findUnreadFiles({ facts: imageFacts(container.definition), command, settings }, [
+      ...this.filesOf(service),
+      ...unknown,
+    ]);
   }
 
   tasksOf(service: string): readonly RunningTask[] {

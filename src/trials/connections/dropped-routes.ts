@@ -136,7 +136,8 @@ function errorOutcome(copy: CopyView, { proxy: { service: proxy }, route }: List
   const [, missing] = errors.missingName.exec(error) ?? [];
   if (missing) {
     if (route.owner === undefined && mayBeOfOtherStack(copy, error, missing)) {
-      return notChecked(say('No stack in these files defines {0}. A stack from elsewhere may define it.', missing));
+      const reason = say('No stack in these files defines {0}. A stack from elsewhere may define it.', missing);
+      return notChecked(reason, undefined, 'add-stack');
     }
 
     const fix = say('Define {0}, or correct its name or its provider in the routers that use it.', missing);

@@ -9,7 +9,7 @@ import { httpRequest } from '../../simulation/unix';
 import { connectionsOf } from './collect';
 import type { Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
-import { fails, partly, works } from './outcomes';
+import { decidedBy, fails, partly, works } from './outcomes';
 import { isOnHostNetwork, someClient } from './ports';
 import { isTunnel } from './roles';
 
@@ -97,10 +97,11 @@ export function judgeUnpublished(copy: CopyView, { proxy, route }: ListedRoute, 
     return { ...fails(unpublishedPort.code, cause, fix, { service, port }), fault: { kind: 'settings', service } };
   }
 
-  return partly(
+  const open = partly(
     unpublishedPort.code,
     say("The proxy {0} doesn't publish port {1}, so the test request was sent from inside the swarm.", service, port),
   );
+  return decidedBy(say('If the route is meant for clients outside the swarm, publish port {0}.', port), open);
 }
 
 /** Matches the settings with which a proxy trusts a load balancer in front of it. */

@@ -1,5 +1,6 @@
 // Finds the port that a client's settings give for a host name.
 import type { Reference } from '../../stack/checks/discovery/references';
+import { findPortVariable } from '../../stack/checks/discovery/wanted-server';
 import { findSchemePort } from './protocols';
 
 export type Variables = ReadonlyMap<string, string | undefined>;
@@ -12,8 +13,6 @@ const portAfterHost = /^[,:](\d+)(?=[;\s]|$)/;
 const hostFlag = /(?:^|\s)(?:-h|--host)[ =]["']?$/;
 const portFlag = /(?:^|\s)(?:-[pP] |--port[ =])["']?(\d+)(?!\w)/;
 const commandEnd = /[;&|\n]/;
-/** Matches the word for the host in a variable's name, as in `PGHOST`, `DB_HOST_NAME` and `DB_HOST_READ`. */
-const hostWord = /(?:host(?:_?name)?|addr(?:ess)?|server|ur[il])$|(?<=_)host(?=_)/i;
 const hostOnlyKey = /host(?:name)?$/i;
 
 /** Returns the port of a name. `commandLine` is the whole command, if the name may be in it. */
@@ -38,14 +37,6 @@ function portInText({ in: { text, before }, host, start }: Reference, commandLin
 
   if (!hostField.test(leading)) return undefined;
   return validPort((portAfterHost.exec(text.slice(start + host.length)) ?? portField.exec(text))?.[1]);
-}
-
-/** Finds `DB_PORT` for `DB_HOST` or `DB`. A variable named just PORT holds the service's own port. */
-export function findPortVariable(key: string, names: readonly string[]): string | undefined {
-  const sibling = (hostWord.test(key) ? key.replace(hostWord, 'port') : `${key}_port`).toLowerCase();
-  if (key === '' || sibling === 'port') return undefined;
-
-  return names.find((name) => [sibling, `${sibling}_number`].includes(name.toLowerCase()));
 }
 
 const siblingPort = (key: string, variables: Variables): number | undefined =>

@@ -13,7 +13,7 @@ import { mainProcessOf } from '../../simulation/daemon/containers/processes/main
 import { nameOfSource } from '../../simulation/daemon/images/fact-sources';
 import type { Fact } from '../../simulation/daemon/images/facts';
 import { imageFacts } from '../../simulation/daemon/images/facts';
-import type { Outcome } from './connection';
+import type { NextStep, Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { openPort, partly, works } from './outcomes';
 import type { PortSources } from './port-sources';
@@ -22,6 +22,7 @@ import { hasHiddenPort, hasMovingSettings, hasUnreadSettings, mayStayOnLoopback 
 
 const mayUseOtherPort = (cause: Message, service: string, ports: readonly number[]): Outcome => ({
   ...partly(otherPort.code, cause),
+  nextStep: 'repair',
   fix: say(
     'Use port {0}, or make sure that {1} listens on the port of the connection.',
     shortList(ports.map(String)),
@@ -29,6 +30,14 @@ const mayUseOtherPort = (cause: Message, service: string, ports: readonly number
   ),
   servedPorts: ports,
   hasOpenPort: true,
+});
+
+const mayListenOnLoopback = (service: string): Outcome => ({
+  ...openPort,
+  nextStep: 'repair',
+  code: unknownPort.code,
+  cause: say('A setting of {0} may keep it on its loopback address, which no other container reaches.', service),
+  fix: say('Let {0} listen on 0.0.0.0.', service),
 });
 
 /** A connection names a port. A second source that agrees confirms it, and one that disagrees is a warning. */
@@ -41,7 +50,7 @@ export function judgePortBySources(copy: CopyView, target: RunningTask, port: nu
     return mayUseOtherPort(cause, service, [variable]);
   }
 
-  const confirmed = mayStayOnLoopback(container) ? openPort : works;
+  const confirmed = mayStayOnLoopback(container) ? mayListenOnLoopback(service) : works;
   if (configured.includes(port) || checked.includes(port)) return confirmed;
 
   const exposed = exposedPortsOf(container, port);
@@ -77,7 +86,7 @@ export function judgePortBySources(copy: CopyView, target: RunningTask, port: nu
     return mayUseOtherPort(cause, service, [mapped.inside]);
   }
 
-  const open = { ...openPort, nextStep: mayBeInRegistry(container) ? 'read-images' : undefined } as const;
+  const open = { ...openPort, nextStep: findPortStep(copy, target) };
   const isOtherTag = exposed?.source.kind === 'other-tag';
   if (!isOtherTag || exposed.value.includes(port) || mentionsPort(container, port)) return open;
 
@@ -145,8 +154,18 @@ function mentionsPort({ argv, config, definition }: Container, port: number): bo
     .includes(String(port));
 }
 
-/** Returns true if nothing is known about an image yet, so that its registry may tell its ports. */
-function mayBeInRegistry({ definition }: Container): boolean {
+/** A registry helps only if nothing is known about an image yet, and if no setting outweighs the image's ports. */
+function findPortStep(copy: CopyView, { service, container }: RunningTask): NextStep {
+  const { argv, definition, given } = container;
   const { unknown, records = [] } = definition;
-  return Boolean(unknown) && records.every(({ isHint, source }) => isHint || source === 'dockerfile');
+  const isUnknown = Boolean(unknown) && records.every(({ isHint }) => isHint);
+  const isOutweighed =
+    argv.includes(standIn) ||
+    hasHiddenPort([...argv, ...(given.Env ?? [])]) ||
+    hasUnreadSettings(container) ||
+    configuredPorts(container, true).length > 0;
+  // No registry has an image whose name rests on an example value.
+  const isInvented = copy.examplesOf(service).some(({ path }) => path[0] === 'image');
+
+  return isUnknown && !isOutweighed && !isInvented ? 'read-images' : 'confirm-port';
 }

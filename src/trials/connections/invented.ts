@@ -38,10 +38,17 @@ export function withoutInventedFailure(tried: TriedConnection, examplesOf: Examp
   const example = findInventionBehind({ kind: 'connection', facts }, examples);
   if (!example) return tried;
   if (result !== 'fails')
-    return { ...tried, code: undefined, cause: undefined, fix: undefined, servedPorts: undefined };
+    return {
+      ...tried,
+      code: undefined,
+      cause: undefined,
+      fix: undefined,
+      servedPorts: undefined,
+      nextStep: 'set-variable',
+    };
 
   const reason = say('The connection fails, but the test used an example value in place of the real {0}.', [
     example.what,
   ]);
-  return { ...tried, ...notChecked(reason, restsOnExample.code) };
+  return { ...tried, ...notChecked(reason, restsOnExample.code, 'set-variable') };
 }

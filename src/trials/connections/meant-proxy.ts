@@ -2,7 +2,6 @@
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { stackOf } from '../../observation/observation';
-import type { LabelReading } from '../../simulation/daemon/proxy-routes';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { stackLabel } from '../../stack/convert/namespace';
 import { nearName } from '../../stack/project/proxy-networks';
@@ -21,15 +20,9 @@ export const isAssumedProxy = ({ Spec }: Service): boolean => Spec.Labels?.[assu
 
 export const isConstrained = ({ route }: ListedRoute): boolean => route.dropped?.reason === 'constraints';
 
-/** Returns undefined for a proxy that doesn't run, or whose settings the copy lacks. */
-export function askLabelReading(copy: CopyView, { Spec: { Name } }: Service): LabelReading | undefined {
-  const [task] = copy.tasksOf(Name);
-  return task && !hasUnknownSetup(task.container) ? copy.proxyOf(Name)?.labelReading?.() : undefined;
-}
-
 /** Returns the service's network that a proxy is told to use, or that it was on before the change. */
 function findExpectedNetwork(copy: CopyView, proxy: Service, service: Service): string | undefined {
-  const named = askLabelReading(copy, proxy)?.network;
+  const named = copy.labelReadingOf(proxy.Spec.Name)?.network;
   const left = copy.networksLeftBy(proxy);
   return copy.networksOf(service).find((network) => network.Spec.Name === named || left.includes(network))?.Spec.Name;
 }

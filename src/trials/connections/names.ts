@@ -67,6 +67,11 @@ export class SwarmNames {
     return far ?? (short ? this.meant(client, short) : []);
   }
 
+  /** Returns the services that have a host name on any network. */
+  ownersOf(host: string): Service[] {
+    return [...(this.#all.get(bareName(host)) ?? [])];
+  }
+
   /** Returns the service of another stack that has a name, if no other service in the swarm has that name. */
   elsewhere(client: Service, host: string): Service[] {
     const owners = this.#all.get(bareName(host));

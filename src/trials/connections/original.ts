@@ -159,7 +159,11 @@ export class OriginalSwarm {
     if (code === staleAlias.code && !servers.some((server) => this.#keepsAliases(this.#byName.get(service), server)))
       return {
         ...connection,
-        ...notChecked(say('A node may still resolve the old aliases of {0}.', leadsTo.join(', '))),
+        ...notChecked(
+          say('A node may still resolve the old aliases of {0}.', leadsTo.join(', ')),
+          undefined,
+          'send-request',
+        ),
       };
     return connection;
   }

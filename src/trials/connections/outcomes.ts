@@ -7,18 +7,17 @@ import { noTask } from '../../rules/connections/no-task';
 import { otherPort } from '../../rules/ports/other-port';
 import { unknownPort } from '../../rules/ports/unknown-port';
 import { unknownSetting } from '../../rules/routes/unknown-setting';
-import type { Outcome, Subject } from './connection';
+import type { NextStep, Outcome, Subject } from './connection';
 
 export const works: Outcome = { result: 'works' };
-export const worksInPart: Outcome = { result: 'works', isPartial: true };
-export const partly = (code: string, cause: Message): Outcome => ({
-  ...worksInPart,
-  code,
-  cause,
-  nextStep: undefined,
-});
+export const worksInPart: Outcome = { result: 'works', isPartial: true, nextStep: 'send-request' };
+export const partly = (code: string, cause: Message): Outcome => ({ ...worksInPart, code, cause });
 /** The request reaches the server's container, and no source confirms the port. */
-export const openPort: Outcome = { ...worksInPart, hasOpenPort: true };
+export const openPort: Outcome = { ...worksInPart, hasOpenPort: true, nextStep: 'confirm-port' };
+
+/** Gives an open result the edit that would decide it. */
+export const decidedBy = (fix: Message | undefined, open: Outcome): Outcome =>
+  fix ? { ...open, fix, nextStep: 'repair' } : open;
 
 /** Returns a success that is partial if a proxy has settings on the way that aren't simulated. */
 export function unknownSettings(proxy: string, settings: readonly string[] = []): Outcome {
@@ -35,28 +34,30 @@ export const fails = (code: string, cause: Message, fix: Message, subject?: Subj
   cause,
   fix,
   subject,
+  nextStep: undefined,
 });
 export const failsBy = (trouble: Trouble, subject: Subject): Outcome => ({
   result: 'fails',
   code: trouble.kind,
   subject,
+  nextStep: undefined,
   ...describeTrouble(trouble),
 });
 
 /** Returns an open result. Spread over another outcome, it withdraws all that explained that one. */
-export const notChecked = (cause: Message, code?: string): Outcome => ({
+export const notChecked = (cause: Message, code?: string, nextStep?: NextStep): Outcome => ({
   result: 'not checked',
   cause,
   code,
   fix: undefined,
   fault: undefined,
   subject: undefined,
-  nextStep: undefined,
+  nextStep,
   isPartial: undefined,
 });
 export const noKnownCause = notChecked(say('The request got no response in the simulation, and the cause is unknown.'));
 export const noTaskOutcome = (service: string): Outcome => ({
-  ...notChecked(say('{0} has no running task.', service), noTask.code),
+  ...notChecked(say('{0} has no running task.', service), noTask.code, 'start-service'),
   fault: { kind: 'tasks', service },
 });
 export const unknownSetup = (service: string): Outcome =>
@@ -79,7 +80,7 @@ function weightOf({ code, cause, nextStep }: Outcome): number {
   if (code === otherPort.code) return 4;
   if (cause) return code === unknownPort.code ? 2 : 3;
 
-  return nextStep ? 1 : 0;
+  return nextStep === 'read-images' ? 1 : 0;
 }
 
 /** Returns the first of the worst outcomes that tell most, with the unknown settings and ports of all. */

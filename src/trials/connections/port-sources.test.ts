@@ -49,7 +49,11 @@ it.each<[string, string, object]>([
   ['another variable', 'partly other-port', { environment: { PORT: 4000 }, ports: ['3000:3000'] }],
   ['another health check, and several published ports', 'partly', { ...checking(4000), ports: ['1:3000', '2:22'] }],
   ['another health check', 'partly other-port', checking(4000)],
-  ['a health check of a server on loopback', 'partly', { ...checking(3000), environment: { HOST: '127.0.0.1' } }],
+  [
+    'a health check of a server on loopback',
+    'partly unknown-port',
+    { ...checking(3000), environment: { HOST: '127.0.0.1' } },
+  ],
   ['a usual port and a start script', 'works', startedBy('export A=b')],
   ['a start script that edits the port', 'partly', startedBy('sed -i s/3000/4000/ /tmp/a.ini')],
   ['a usual port and a flag', 'works', { image: 'grafana/grafana', command: '--packaging=docker' }],

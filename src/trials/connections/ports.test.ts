@@ -46,10 +46,10 @@ const checking = (port: number) => ({ healthcheck: { test: ['NONE', `http://loca
 describe('the port of a known server', () => {
   it.each<[string, string, Server, number?]>([
     ['a file that names its usual port', 'works', mysqlWith('port = 3306'), 3306],
-    ['a file that includes others', 'partly', mysqlWith('!includedir /etc/more'), 3306],
+    ['a file that includes others', 'partly confirm-port', mysqlWith('!includedir /etc/more'), 3306],
     ['a file that names the asked port', 'works', mysqlWith('port = 3307'), 3307],
     ['an unread folder of settings', 'works', mysql(unread('/etc/mysql/conf.d')), 3306],
-    ["a file in place of the image's own, without an address", 'partly', mosquitto, 1883],
+    ["a file in place of the image's own, without an address", 'partly confirm-port', mosquitto, 1883],
     [
       'an unread folder that its command names',
       'works',
@@ -58,12 +58,12 @@ describe('the port of a known server', () => {
     ],
     [
       'a file that may take the asked port from a variable',
-      'not checked',
+      'not checked send-request',
       haproxy(`bind :80\n  bind "\${MORE-:82}"`),
       81,
     ],
     ['a file that names no such port', 'fails port-not-served', haproxy('bind :80'), 81],
-    ['a hidden flag', 'partly', redis(`--port ${hiddenValue}`), 6379],
+    ['a hidden flag', 'partly confirm-port', redis(`--port ${hiddenValue}`), 6379],
     [
       'a flag for loopback',
       'fails loopback-only',
@@ -74,17 +74,17 @@ describe('the port of a known server', () => {
     ['an unread folder that only holds data', 'works', redis('', unread('/data')), 6379],
     [
       'another program, which gets an unread folder',
-      'partly',
+      'partly confirm-port',
       { image: 'node:22', command: 'npm start --prefix /own', ...unread('/own') },
       81,
     ],
     [
       'an unread folder that its settings include',
-      'partly',
+      'partly confirm-port',
       nginx('listen 80; include /own/*.conf;', unread('/own')),
       81,
     ],
-    ['a file that names another port too', 'partly', mysqlWith('admin_port = 33062'), 3306],
+    ['a file that names another port too', 'partly confirm-port', mysqlWith('admin_port = 33062'), 3306],
     [
       'an unread folder that it never reads, and an unusual port',
       'fails port-not-served',
@@ -92,15 +92,30 @@ describe('the port of a known server', () => {
       3307,
     ],
     ['a file that names its usual port, and an unusual one', 'fails port-not-served', mysqlWith('port = 3306'), 3307],
-    ['a file that names another port, and an unusual one', 'not checked', mysqlWith('admin_port = 33062'), 3307],
+    [
+      'a file that names another port, and an unusual one',
+      'not checked send-request',
+      mysqlWith('admin_port = 33062'),
+      3307,
+    ],
     [
       'a mounted folder of settings, and an unusual port',
-      'not checked',
+      'not checked send-request',
       mysql({ volumes: [{ type: 'tmpfs', target: '/etc/mysql/conf.d' }] }),
       3307,
     ],
-    ['an unread folder of settings, and an unusual port', 'partly', mysql(unread('/etc/mysql/conf.d')), 3307],
-    ['a file that includes others, and an unusual port', 'not checked', mysqlWith('!includedir /etc/more'), 3307],
+    [
+      'an unread folder of settings, and an unusual port',
+      'partly confirm-port',
+      mysql(unread('/etc/mysql/conf.d')),
+      3307,
+    ],
+    [
+      'a file that includes others, and an unusual port',
+      'not checked send-request',
+      mysqlWith('!includedir /etc/more'),
+      3307,
+    ],
     ['a file without an address, and an unusual port', 'fails port-not-served', mysqlWith('max_connections = 5'), 3307],
     ['its own settings', 'fails port-not-served', nginx('listen 80; # listen 81\n'), 81],
   ])('with %s: %s', async (_, result, server, port) => {
@@ -108,27 +123,37 @@ describe('the port of a known server', () => {
   });
 
   it('is not tried for UDP', async () => {
-    expect(await resultIn({ server: redis(''), app: client({ LOG_URL: 'udp://server:514' }) })).toBe('partly');
+    expect(await resultIn({ server: redis(''), app: client({ LOG_URL: 'udp://server:514' }) })).toBe(
+      'partly name-port',
+    );
   });
 });
 
 describe('the port 80 of an own image', () => {
   it.each<[string, string, Server]>([
     ['a health check on that port', 'works', { image: 'acme/other', ...checking(80) }],
-    ['a health check on another port', 'partly other-port', { image: 'acme/other', ...checking(81) }],
-    ['a record without ports', 'partly', { image: 'acme/bare:1' }],
+    ['a health check on another port', 'partly other-port repair', { image: 'acme/other', ...checking(81) }],
+    ['a record without ports', 'partly confirm-port', { image: 'acme/bare:1' }],
     ['the record of another tag', 'partly unknown-port read-images', { image: 'acme/web:2' }],
     [
       'the record of another tag, and the port in an argument',
       'partly read-images',
       { image: 'acme/web:2', command: 'serve 80' },
     ],
-    ['another exposed port', 'partly other-port', { image: 'acme/web:1' }],
-    ['another exposed port, and an unread folder', 'partly other-port', { image: 'acme/web:1', ...unread('/etc/app') }],
-    ['a hidden variable for its port', 'partly', { image: 'acme/web:1', environment: { HTTP_PORT: hiddenValue } }],
+    ['another exposed port', 'partly other-port repair', { image: 'acme/web:1' }],
+    [
+      'another exposed port, and an unread folder',
+      'partly other-port repair',
+      { image: 'acme/web:1', ...unread('/etc/app') },
+    ],
+    [
+      'a hidden variable for its port',
+      'partly confirm-port',
+      { image: 'acme/web:1', environment: { HTTP_PORT: hiddenValue } },
+    ],
     [
       'a port in brackets that hides nothing',
-      'partly other-port',
+      'partly other-port repair',
       { image: 'acme/web:1', environment: { REPORT: '(all)' } },
     ],
   ])('with %s: %s', async (_, result, server) => {
@@ -146,7 +171,7 @@ it.each([
 ])("a Traefik's route is open if a flag names an unread file of settings %s", async (_, flags) => {
   const volumes = [...traefik().volumes, ...unread('/own').volumes];
   expect(await resultIn({ proxy: traefikWith(flags, { volumes }), app: routedSite('app') })).toBe(
-    'partly unknown-setting',
+    'partly unknown-setting show-file',
   );
 });
 

@@ -56,7 +56,7 @@ function givenTexts(container: Container): string[] {
 }
 
 /** Returns the paths in a container whose real contents the copy doesn't have. */
-function unknownPaths({ mounts, task, definition }: Container): string[] {
+export function unknownPaths({ mounts, task, definition }: Container): string[] {
   const inImage = Object.entries(definition.files ?? {}).filter(([, content]) => content === assumedText);
   const files = [...(task?.files ?? [])].filter(([, { content }]) => content.trim() === assumedText);
   const folders = mounts.filter(
@@ -76,15 +76,19 @@ export function hasUnknownSetup(container: Container): boolean {
   // A program that isn't simulated counts as unknown if the container has no files or mounts.
   if (runsUnknownProgram(container) && !container.task?.files && container.mounts.length === 0) return true;
 
+  return (!isTraefik(container) && hasHiddenPort(argv)) || listUnreadSettings(container).length > 0;
+}
+
+/** Returns the files and folders that may configure a container's server, and whose contents the copy lacks. */
+export function listUnreadSettings(container: Container): string[] {
   const paths = unknownPaths(container);
-  if (isTraefik(container)) return paths.some((path) => hidesTraefikSettings(container, path));
-  if (hasHiddenPort(argv)) return true;
-  if (paths.length === 0) return false;
-  if (!isProxy(container)) return paths.some((path) => maySetPort(container, path));
+  if (paths.length === 0) return [];
+  if (isTraefik(container)) return paths.filter((path) => hidesTraefikSettings(container, path));
+  if (!isProxy(container)) return paths.filter((path) => maySetPort(container, path));
 
   const included = givenTexts(container).flatMap((text) => text.match(/\b(?:include|import)\b.*/gi) ?? []);
-  const named = [...argv, ...included].join('\n');
-  return paths.some((path) => settingsPlace.test(path) || named.includes(path));
+  const named = [...container.argv, ...included].join('\n');
+  return paths.filter((path) => settingsPlace.test(path) || named.includes(path));
 }
 
 function isKnownServer({ definition }: Container): boolean {

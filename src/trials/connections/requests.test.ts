@@ -23,6 +23,10 @@ async function triedIn(services: Services): Promise<TriedConnection[]> {
 const summaries = (tried: readonly TriedConnection[]) =>
   tried.map(({ result, isPartial, code = '' }) => `${isPartial ? 'partly' : result} ${code}`.trim());
 
+/** Returns the different results, without the note that a working route has a login. */
+const resultsOf = (tried: readonly TriedConnection[]) =>
+  new Set(summaries(tried).map((summary) => summary.replace('works behind-login', 'works')));
+
 const proxy = traefik();
 const secure = '--entrypoints.secure.address=:443';
 const redirecting = [secure, '--entrypoints.web.http.redirections.entrypoint.to=secure'];
@@ -197,7 +201,7 @@ const faults: Readonly<Record<string, readonly [Services, Services, string]>> = 
 };
 
 it.each(Object.entries(faults))('a request shows %s', async (_, [sound, change, result]) => {
-  expect(new Set(summaries(await triedIn(sound)))).toEqual(new Set(['works']));
+  expect(resultsOf(await triedIn(sound))).toEqual(new Set(['works']));
   expect(summaries(await triedIn({ ...sound, ...change }))).toContain(result);
 });
 
@@ -304,13 +308,13 @@ it.each(repairs)('the request works after the fix %s', async (pattern, broken, e
   expect(fixes.join('\n')).toMatch(pattern);
 
   const words = pattern.exec(fixes.join('\n'))!.slice(1);
-  expect(new Set(summaries(await triedIn({ ...broken, ...edit(...words) })))).toEqual(new Set(['works']));
+  expect(resultsOf(await triedIn({ ...broken, ...edit(...words) }))).toEqual(new Set(['works']));
 });
 
 const withBackup =
   'upstream all { server app; server spare:81 backup; } server { listen 80; location / { proxy_pass http://all; } }';
 const quiet: Readonly<Record<string, readonly [Services, ...string[]]>> = {
-  'a password': [{ proxy, web: behind('basicauth.users', 'a:b') }, 'works'],
+  'a password': [{ proxy, web: behind('basicauth.users', 'a:b') }, 'works behind-login'],
   'a proxy without published ports': [
     { proxy: traefik({ ports: [] }), web: routedSite('web') },
     'partly unpublished-port',
@@ -361,8 +365,8 @@ describe('the result of a connection', () => {
 
     expect(connectionNotes(tried).map(english)).toEqual([
       '1 connection works, 2 partly checked, 1 not checked.',
-      'Partly checked: s_app → a:8080 (A_URL): The connection uses port 8080, but s_a has PORT=3000.',
-      'Partly checked: s_app → b:8080 (B_URL): The connection uses port 8080, but the health check of s_b uses 4000.',
+      'Partly checked: s_app → a:8080 (A_URL): The connection uses port 8080, but s_a has PORT=3000. Use port 3000, or make sure that s_a listens on the port of the connection.',
+      'Partly checked: s_app → b:8080 (B_URL): The connection uses port 8080, but the health check of s_b uses 4000. Use port 4000, or make sure that s_b listens on the port of the connection.',
       expect.stringContaining('Not checked: s_app → nas (DB_HOST): No service has the name nas.'),
     ]);
   });

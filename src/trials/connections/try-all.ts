@@ -67,6 +67,7 @@ async function tryEach(
   const tooMany = notChecked(
     say('Only the first {0} connections are tested.', maxConnections),
     tooManyConnections.code,
+    'send-request',
   );
   const tried: TriedConnection[] = [];
 
@@ -84,7 +85,7 @@ function attempt(copy: CopyView, connection: Declared): Outcome {
     return tryConnection(copy, connection);
   } catch {
     // An error in an imitated server, caused by the user's settings, must not abort the other connection tests.
-    return unknownSetup(connection.service);
+    return { ...unknownSetup(connection.service), nextStep: 'send-request' };
   }
 }
 

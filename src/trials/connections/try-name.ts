@@ -25,6 +25,7 @@ import { traceConnection } from '../../simulation/engine/lab/http';
 import { hostAddresses } from '../../simulation/unix';
 import { bareName, findMeantHost } from '../../stack/checks/discovery/names';
 import { stackLabel } from '../../stack/convert/namespace';
+import { judgeBoundNetworks } from './bound-name';
 import type { Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import { judgePortBySources } from './image-ports';
@@ -48,6 +49,7 @@ import {
 import { keepUsablePorts } from './port-advice';
 import { hasLoopbackFlag, hasUnknownSetup, listensOnlyOnLoopback, portsInsteadOf, surelyListens } from './ports';
 import { fitsProtocol } from './protocols';
+import { findNameElsewhere, mayBeOutside } from './unknown-names';
 
 /** An address from a range for documentation. In the simulation it stands for a host outside the swarm. */
 const outsideAddress = '203.0.113.1';
@@ -116,7 +118,9 @@ function tryAddress(copy: CopyView, client: RunningTask, target: RunningTask, de
   const asked = hasUnknownSetup(target.container) ? 0 : port;
   const traced = outcomeOfTrace(copy, traceConnection(client.engine, client.container, host, asked), target, port);
   const outcome = keepUsablePorts(traced, target, { port, isTls: protocol === 'https' || protocol === 'wss' });
-  if (outcome.result !== 'works' || asked === 0 || fitsProtocol(target.container, port, protocol)) return outcome;
+  if (outcome.result !== 'works') return outcome;
+  if (asked === 0 || fitsProtocol(target.container, port, protocol))
+    return judgeBoundNetworks(copy, target, port) ?? outcome;
 
   return partly(
     otherProtocol.code,
@@ -134,7 +138,7 @@ export function outcomeOfTrace(copy: CopyView, response: LabHttpResponse, target
     return trouble ? failsBy(trouble, { service }) : noKnownCause;
   }
 
-  if (port === 0) return openPort;
+  if (port === 0) return { ...openPort, nextStep: 'name-port' };
   if (hasUnknownSetup(container)) return judgePortBySources(copy, target, port);
 
   if (outcome === 'answer' ? hasLoopbackFlag(container) : listensOnlyOnLoopback(container, port)) {
@@ -203,13 +207,8 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
   const client = copy.service(task.service);
   const networks = copy.networksOf(client);
   const { DNSConfig, Hosts = [] } = client.Spec.TaskTemplate.ContainerSpec ?? {};
-  const unknown = notChecked(
-    say(
-      'No service has the name {0}. It may be the name of a standalone container, or of a host outside the swarm.',
-      host,
-    ),
-    unknownName.code,
-  );
+  const elsewhere = findNameElsewhere(copy, client, host);
+  const unknown = elsewhere ?? mayBeOutside(host);
   if (networks.some(({ DriverState }) => (DriverState?.Name ?? 'overlay') !== 'overlay')) return unknown;
   const name = bareName(host);
   if (
@@ -227,7 +226,11 @@ function withoutOwner(copy: CopyView, task: RunningTask, host: string): Outcome 
   if (near.length > 0) return { ...unresolved(copy, task, host, near), leadsTo: namesOf(near) };
   const former = copy.earlier?.names.near(copy.earlier.services.get(task.service) ?? client, host) ?? [];
   const isPublic = /\.[a-z\d-]+$/.test(name) && former.length === 0;
-  if (isPublic) return name.endsWith('.docker.internal') ? unknown : wayOut(copy, task, host);
+  if (isPublic && name.endsWith('.docker.internal')) return { ...unknown, nextStep: 'send-request' };
+  if (isPublic) {
+    const outside = wayOut(copy, task, host);
+    return elsewhere && outside.result === 'works' ? { ...elsewhere, result: 'works', isPartial: true } : outside;
+  }
   if (DNSConfig?.Search?.length || DNSConfig?.Nameservers?.length) return unknown;
   const stack = stackOf(client);
   // The full name of a project's service outweighs an unknown container of that name.
@@ -293,7 +296,12 @@ function unresolved(copy: CopyView, task: RunningTask, host: string, owners: rea
 function stopped(service: Service): Outcome {
   const outcome = noTaskOutcome(service.Spec.Name);
   return replicasOf(service) === 0
-    ? { ...outcome, result: 'fails', fix: say('Scale {0} to at least one replica.', service.Spec.Name) }
+    ? {
+        ...outcome,
+        result: 'fails',
+        fix: say('Scale {0} to at least one replica.', service.Spec.Name),
+        nextStep: undefined,
+      }
     : outcome;
 }
 

@@ -80,7 +80,7 @@ async function tryServices(swarm: OriginalSwarm, scope: ServiceScope, options: C
   const found = new Map(tried.filter(({ service }) => clients.has(service)).map((own) => [connectionKey(own), own]));
   for (const [{ Spec }, connections] of declared) {
     const missed = clients.has(Spec.Name)
-      ? notChecked(say("The service {0} couldn't be copied to the simulation.", Spec.Name))
+      ? notChecked(say("The service {0} couldn't be copied to the simulation.", Spec.Name), undefined, 'send-request')
       : tooMany;
     for (const connection of connections)
       if (!found.has(connectionKey(connection))) found.set(connectionKey(connection), withOutcome(connection, missed));

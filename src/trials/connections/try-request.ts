@@ -17,7 +17,18 @@ import type { Outcome } from './connection';
 import type { CopyView, ListedRoute } from './copy-view';
 import type { Exchange } from './entrance';
 import { judgeUnpublished, mayHaveFront, redirectedRequest, sendRequest, urlOf } from './entrance';
-import { bestOf, fails, noKnownCause, notChecked, partly, rankOf, unknownSettings, works, worstOf } from './outcomes';
+import {
+  bestOf,
+  decidedBy,
+  fails,
+  noKnownCause,
+  notChecked,
+  partly,
+  rankOf,
+  unknownSettings,
+  works,
+  worstOf,
+} from './outcomes';
 import { keepUsablePorts } from './port-advice';
 import { isTraefik } from './ports';
 import { outcomeOfTrace } from './try-name';
@@ -54,7 +65,7 @@ export function tryRequests(copy: CopyView, trial: RouteTrial): Outcome {
   // Another route of the same stack may take one of several host names on purpose.
   const stack = stackOf(copy.service(route.owner ?? proxy.service));
   const isTaken = code === wrongService.code && leadsTo.some((name) => stackOf(copy.service(name)) !== stack);
-  return isTaken ? worst : { ...best, isPartial: true, code, cause };
+  return isTaken ? worst : decidedBy(worst.fix, { ...best, isPartial: true, code, cause, nextStep: worst.nextStep });
 }
 
 function tryAlternatives(copy: CopyView, trial: RouteTrial, requests: readonly RouteRequest[]): Outcome | undefined {

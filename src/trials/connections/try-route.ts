@@ -14,7 +14,8 @@ import type { Connection, Outcome } from './connection';
 import type { CopyView, ListedRoute, RunningTask } from './copy-view';
 import { droppedOutcome } from './dropped-routes';
 import { blameMissingNetwork, isConstrained, mayBeForOtherProxy } from './meant-proxy';
-import { bestOf, fails, notChecked, unknownSettings, unknownSetup, works, worstOf } from './outcomes';
+import { unreadSetup } from './open-results';
+import { bestOf, decidedBy, fails, notChecked, unknownSettings, unknownSetup, works, worstOf } from './outcomes';
 import { hasUnknownSetup } from './ports';
 import { tryRequests } from './try-request';
 import { hopTo, tryServer } from './try-server';
@@ -26,7 +27,7 @@ const tasksPerService = 3;
 /** Tries a route in a proxy's files, as far as it concerns one of its servers. */
 export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly server: Backend }): Outcome {
   const { proxy, route, server } = upstream;
-  if (hasUnknownSetup(proxy.container)) return unknownSetup(proxy.service);
+  if (hasUnknownSetup(proxy.container)) return unreadSetup(proxy);
   if (route.dropped) return droppedOutcome(copy, upstream, route.dropped);
 
   const lastHop = tryServer(copy, proxy, server);
@@ -37,7 +38,9 @@ export function tryUpstream(copy: CopyView, upstream: ListedRoute & { readonly s
       ...notChecked(
         say('The proxy uses this backend only if its other backends fail. {0}', [lastHop.cause]),
         backupServer.code,
+        lastHop.nextStep ?? 'repair',
       ),
+      fix: lastHop.fix,
       leadsTo,
     };
   }
@@ -71,8 +74,14 @@ export function tryRoute(copy: CopyView, connection: Connection): Outcome {
 
     // A file that the copy lacks may replace the proxy's settings, so a failure says nothing.
     if (hasUnknownSetup(proxy.container)) {
-      const { cause } = unknownSetup(proxy.service);
-      const partial: Outcome = { ...outcome, isPartial: true, code: unknownSetting.code, cause, proxy: proxy.service };
+      const partial: Outcome = {
+        ...outcome,
+        ...unreadSetup(proxy),
+        result: 'works',
+        isPartial: true,
+        code: unknownSetting.code,
+        proxy: proxy.service,
+      };
       return outcome.result === 'works' ? [partial] : [];
     }
 
@@ -105,7 +114,8 @@ function tryOnProxy(copy: CopyView, listed: ListedRoute, service: string): Outco
   const outcome = worstOf([judgeSharing(copy, listed, reached), unknown, ...lastHops, sent]);
   if (outcome.code === wrongNetwork.code && namesOtherStack(copy, proxy, service)) return unknownSetup(service);
 
-  if (outcome.code === noRoute.code && outcome.cause && hasDefaultHost(route)) return notChecked(outcome.cause);
+  if (outcome.code === noRoute.code && outcome.cause && hasDefaultHost(route))
+    return decidedBy(say('Give {0} a router with a rule.', service), notChecked(outcome.cause));
 
   const meant = reached.length > 0 ? reached : [service];
   const isOnLastHop = outcome.result === 'works' || lastHops.some(({ code }) => code === outcome.code);

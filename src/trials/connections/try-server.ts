@@ -18,6 +18,7 @@ import { isOwnHost } from './collect';
 import type { Hop, Outcome } from './connection';
 import type { CopyView, RunningTask } from './copy-view';
 import {
+  decidedBy,
   fails,
   failsBy,
   notChecked,
@@ -70,7 +71,7 @@ function withOpenTls(copy: CopyView, { protocol, port = 0 }: Backend, outcome: O
 }
 
 /** Tries a server at `localhost`, which is the proxy's own container unless that is on the host's network. */
-function tryOwnContainer({ service, engine, container }: RunningTask, { host, port = 0 }: Backend): Outcome {
+export function tryOwnContainer({ service, engine, container }: RunningTask, { host, port = 0 }: Backend): Outcome {
   if (traceConnection(engine, container, '127.0.0.1', port).outcome === 'answer') return worksInPart;
 
   const isAlone =
@@ -118,13 +119,12 @@ function judgeLateName(
   const isSure = earlier ? ranBefore(copy, proxy) && (isLate || trial.isExact) : trial.isExact;
   if (isSure && fix) return fails(proxyError.code, cause, fix, { service: proxy.service, name: host });
 
-  return notChecked(
-    say(
-      'The proxy {0} can resolve {1} only if the service with that host name starts before the proxy.',
-      proxy.service,
-      host,
-    ),
+  const reason = say(
+    'The proxy {0} can resolve {1} only if the service with that host name starts before the proxy.',
+    proxy.service,
+    host,
   );
+  return decidedBy(fix, notChecked(reason));
 }
 
 /**

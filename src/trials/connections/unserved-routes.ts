@@ -7,13 +7,15 @@ import { misplacedLabels } from '../../rules/routes/misplaced-labels';
 import { noProxy } from '../../rules/routes/no-proxy';
 import type { Connection, Outcome } from './connection';
 import type { CopyView } from './copy-view';
-import { askLabelReading, findTraefiksNear, isAssumedProxy, isMeantFromAfar, listTraefiks } from './meant-proxy';
-import { fails, noTaskOutcome, notChecked, unknownSetup } from './outcomes';
+import { findTraefiksNear, isAssumedProxy, isMeantFromAfar, listTraefiks } from './meant-proxy';
+import { unreadSetup } from './open-results';
+import { decidedBy, fails, noTaskOutcome, notChecked } from './outcomes';
 import { hasUnknownSetup } from './ports';
 
 const unserved = notChecked(
   say("Swarmscope found no proxy that serves this route. A proxy whose configuration it can't read may serve it."),
   noProxy.code,
+  'add-stack',
 );
 
 export function explainUnservedRoute(copy: CopyView, { service: name, declaredIn }: Connection): Outcome {
@@ -28,7 +30,7 @@ export function explainUnservedRoute(copy: CopyView, { service: name, declaredIn
   for (const { Spec } of findTraefiksNear(copy, service)) {
     const [task] = copy.tasksOf(Spec.Name);
     if (!task) return { ...noTaskOutcome(Spec.Name), code: noProxy.code };
-    if (hasUnknownSetup(task.container)) return { ...unknownSetup(Spec.Name), code: noProxy.code };
+    if (hasUnknownSetup(task.container)) return { ...unreadSetup(task), code: noProxy.code };
   }
   return unserved;
 }
@@ -38,7 +40,7 @@ function judgeContainerLabels(copy: CopyView, service: Service): Outcome | undef
   const near = findTraefiksNear(copy, service);
   const proxies = near.length > 0 ? near : listTraefiks(copy).filter((proxy) => isMeantFromAfar(copy, proxy, service));
   // The real proxy may have more providers than an assumed one.
-  const readings = proxies.map((proxy) => (isAssumedProxy(proxy) ? undefined : askLabelReading(copy, proxy)));
+  const readings = proxies.map((proxy) => (isAssumedProxy(proxy) ? undefined : copy.labelReadingOf(proxy.Spec.Name)));
   if (readings.some((reading) => reading?.readsContainers)) return undefined;
 
   const { Name } = service.Spec;
@@ -52,6 +54,6 @@ function judgeContainerLabels(copy: CopyView, service: Service): Outcome | undef
   const isSure = proxy !== undefined && readings.every((reading) => reading?.readsServices);
   const outcome = isSure
     ? fails(misplacedLabels.code, cause, fix, { service: Name })
-    : notChecked(cause, misplacedLabels.code);
-  return { ...outcome, fix, proxy };
+    : decidedBy(fix, notChecked(cause, misplacedLabels.code));
+  return { ...outcome, proxy };
 }

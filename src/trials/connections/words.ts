@@ -4,6 +4,7 @@ import { groupBy } from '../../formats/collections';
 import type { Message } from '../../formats/message';
 import { english, say } from '../../formats/message';
 import { placeText } from '../../formats/place';
+import { joinSentences } from '../../observation/fixes';
 import type { Cause } from '../../rules/cause';
 import { codesMeantBy } from '../../rules/codes';
 import { noSharedNetwork } from '../../rules/names/no-shared-network';
@@ -14,7 +15,8 @@ import { oldClient } from '../../rules/routes/old-client';
 import { unknownSetting } from '../../rules/routes/unknown-setting';
 import { wrongService } from '../../rules/routes/wrong-service';
 import { isOwnHost } from './collect';
-import type { Connection, TriedConnection } from './connection';
+import type { Connection, NextStep, TriedConnection } from './connection';
+import { adviceFor, isOpen } from './next-steps';
 import { unknownSettings } from './outcomes';
 import { foldPortRanges } from './port-ranges';
 
@@ -99,13 +101,20 @@ function leadsOutside({ kind, leadsTo, hops = [] }: TriedConnection): boolean {
 
 /** Returns why a connection isn't fully checked. */
 export function openReason(connection: TriedConnection): Message {
-  const { code, cause, isPartial } = connection;
+  const { code, cause, isPartial, nextStep } = connection;
   if (cause && (code || !isPartial)) return cause;
   if (leadsOutside(connection))
     return say('The host is outside the swarm, so Swarmscope didn’t test whether it answers.');
 
-  return say('Swarmscope found a network path to the service, but couldn’t test its port.');
+  const ofPort = nextStep && portReasons[nextStep];
+  return ofPort ?? say('Swarmscope found a network path to the service, but couldn’t test its port.');
 }
+
+const portReasons: Readonly<Partial<Record<NextStep, Message>>> = {
+  'read-images': say('The request reaches the service, but Swarmscope doesn’t know which ports its image has.'),
+  'confirm-port': say('The request reaches the service, but nothing confirms that it listens on this port.'),
+  'name-port': say('The name leads to the service, but Swarmscope doesn’t know which port the client uses.'),
+};
 
 /** Matches the name of a router, service or middleware in a setting, and the position in a list. */
 const ownNames = /(?<=^(?:tcp\.)?(?:routers|services|middlewares)\.)[^.]+|(?<=\.)\d+(?=\.|$)/g;
@@ -128,15 +137,17 @@ const namingCodes = new Set([
   wrongService.code,
 ]);
 
-/** Returns one line for each kind of reason why these connections aren't fully checked. `single` words a lone one. */
+/** Returns one line for each kind of reason why these connections aren't fully checked, with its step. `single` words a lone one. */
 export function reasonLines(connections: readonly TriedConnection[], single = (line: Message) => line): Message[] {
-  const kindOf = (connection: TriedConnection) =>
-    namingCodes.has(connection.code ?? '') ? english(generalReason(connection)) : openReason(connection).text;
+  const kindOf = (connection: TriedConnection) => {
+    const isNaming = namingCodes.has(connection.code ?? '');
+    return `${connection.nextStep} ${isNaming ? english(generalReason(connection)) : openReason(connection).text}`;
+  };
 
   return [...groupBy(foldPortRanges(connections), kindOf).values()].flatMap(([first, ...others]) => {
     if (!first) return [];
 
-    const line = say('{0}: {1}', [connectionTitle(first)], [openReason(first)]);
+    const line = say('{0}: {1}', [connectionTitle(first)], [joinSentences(openReason(first), adviceFor(first))]);
     const count = [first, ...others].reduce((sum, { portCount = 1 }) => sum + portCount, 0);
     return others.length > 0 ? say('{0} connections, such as {1}', count, [line]) : single(line);
   });
@@ -174,7 +185,9 @@ const causesOfFaults: Readonly<Partial<Record<string, Cause>>> = {
 /** Converts a connection for JSON output. `words` formats its messages. */
 export function connectionData(connection: TriedConnection, words: (message: Message) => string = english) {
   // A route's ID quotes its proxy's settings, which may hold a token.
-  const { cause, fix, routeID: _, servedPorts: __, subject: ___, ...rest } = connection;
+  const { routeID: _, servedPorts: __, subject: ___, ...rest } = connection;
+  const cause = isOpen(connection) ? openReason(connection) : connection.cause;
+  const fix = adviceFor(connection);
   return {
     ...rest,
     declaredAt: placeText(connection.declaredIn),

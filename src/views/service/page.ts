@@ -8,6 +8,7 @@ import { attachmentsOf, stateSince } from '../../observation/observation';
 import { stripPrefixLength } from '../../simulation/network/address';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { connectionKey } from '../../trials/connections/connection';
+import { adviceFor } from '../../trials/connections/next-steps';
 import { connectionTitle, openReason } from '../../trials/connections/words';
 import { servicesOn } from '../connections/broken';
 import { findBrowserUrl } from '../connections/browser-url';
@@ -167,8 +168,8 @@ function describeConnection(connection: TriedConnection, { model, offer }: PageI
   const title = editorText(connectionTitle(connection));
   if (!model.health.isCurrent(connection)) return { tone: 'off', cells: [title, t('testing…')] };
 
-  const { cause, isPartial, fix, mayBeRepaired } = connection;
-  const reasons = [cause || isPartial ? openReason(connection) : [], fix ?? []].flat();
+  const { cause, isPartial, mayBeRepaired } = connection;
+  const reasons = [cause || isPartial ? openReason(connection) : [], adviceFor(connection) ?? []].flat();
   const button = (command: string, label: string) =>
     offer({ id: `${command} ${connectionKey(connection)}`, label, command, argument: { connection } });
 

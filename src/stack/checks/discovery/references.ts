@@ -56,8 +56,15 @@ export function referencesIn(text: ServiceText, names: KnownNames): Reference[] 
 
   const isCredential = credentialHostsIn(text.key, text.text, text.before.slice(-optionReach));
   return found
+    .filter(({ start }) => !isInTemplate(text.text, start))
     .filter((reference) => names.isKnown(reference.host) || reference.host === 'localhost' || !isCredential(reference))
     .map((reference) => ({ ...reference, in: text }));
+}
+
+/** A word of a Go template, such as `index`, is no host. */
+function isInTemplate(text: string, offset: number): boolean {
+  const opening = text.lastIndexOf('{{', offset);
+  return opening >= 0 && text.indexOf('}}', opening) > offset;
 }
 
 function apparentHostsIn(text: ServiceText, names: KnownNames): Reference[] {

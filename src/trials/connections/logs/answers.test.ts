@@ -168,3 +168,20 @@ it("doesn't take the proxy's own answer for one of the site", async () => {
   expect((await judge([route], { front: proxy([...five(502), 301]) })).results).toEqual(['works']);
   expect((await judge([route], { front: proxy(five(301), own) })).statuses).toEqual([]);
 });
+
+describe('a route that only a request can decide', () => {
+  const open: TriedConnection = { ...route, isPartial: true, code: 'unknown-setting', nextStep: 'log-request' };
+  const elsewhere: Format = (status, count) => traefik(status, count, 'site', '10.0.9.9');
+
+  it.each<[string, boolean, Running]>([
+    ['its own server has answered', false, proxy([200])],
+    ['the log is empty', true, proxy([])],
+    ['another server has answered', true, proxy([200], elsewhere)],
+    ['its server has refused the last request', true, proxy([200, 400])],
+  ])('if %s, stays open: %s', async (_, staysOpen, front) => {
+    const { tried } = await judge([open], { front });
+    expect(tried).toMatchObject([
+      staysOpen ? open : { result: 'works', isPartial: undefined, code: undefined, nextStep: undefined },
+    ]);
+  });
+});

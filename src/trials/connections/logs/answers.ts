@@ -9,7 +9,7 @@ import { nodeNameOf } from '../../../observation/observation';
 import { noTask } from '../../../rules/connections/no-task';
 import { errorResponses } from '../../../rules/routes/error-responses';
 import type { TriedConnection } from '../connection';
-import { fails, notChecked } from '../outcomes';
+import { fails, notChecked, works } from '../outcomes';
 import { isProxyAnswer, parseAccessLine } from './access-log';
 import type { LoggedSwarm, LogVerdict } from './logged-swarm';
 import { startTime } from './logged-swarm';
@@ -76,6 +76,21 @@ export function reachesServer({ requests }: RouteAnswers): boolean {
   if (!last || isUnreached(last)) return false;
 
   return last.status < 300 || last.traefik?.server !== undefined;
+}
+
+/** Completes a partial result if Traefik has logged that the route's own server answered its last request. */
+export function confirmRoute(
+  route: TriedConnection,
+  { requests }: RouteAnswers,
+  logged: LoggedSwarm,
+): LogVerdict | undefined {
+  const { status = 0, traefik } = requests.at(-1) ?? {};
+  if (route.nextStep !== 'log-request' || traefik?.server === undefined || status >= 400) return undefined;
+
+  const { leadsTo = [], hops = [] } = route;
+  const meant = [hops.at(-1)?.host, ...leadsTo.flatMap((name) => logged.addressesOf(name))];
+  const outcome = { ...works, code: undefined, cause: undefined, unknownSettings: undefined };
+  return meant.includes(traefik.server) ? { outcome } : undefined;
 }
 
 export function judgeAnswers(

@@ -10,7 +10,7 @@ import type { TriedConnection } from '../connection';
 import { connectionKey } from '../connection';
 import { SwarmNames } from '../names';
 import type { RouteAnswers } from './answers';
-import { collectAnswers, judgeAnswers, reachesServer } from './answers';
+import { collectAnswers, confirmRoute, judgeAnswers, reachesServer } from './answers';
 import { judgeClient, meantBy } from './client-errors';
 import { confirmPort, findUnprovenPort, judgePort } from './listeners';
 import { findLoggedConnection } from './logged-hosts';
@@ -90,6 +90,7 @@ export async function withLogEvidence(
       isPartial: undefined,
       hasOpenPort: undefined,
       nextStep: undefined,
+      fix: undefined,
       fault: undefined,
       ...outcome,
     };
@@ -212,7 +213,7 @@ function chooseVerdict(
 
   const cause = [ofPort, ofClient].find((verdict) => verdict?.outcome.result === 'fails');
   if (cause) return { ...cause, detail: ofAnswers?.quote };
-  return ofAnswers ?? ofClient ?? ofPort;
+  return ofAnswers ?? ofClient ?? ofPort ?? (answers && confirmRoute(connection, answers, logged));
 }
 
 function listStatuses(answers: readonly RouteAnswers[]): LogEvidence['statuses'] {

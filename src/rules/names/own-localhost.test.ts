@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { findingsOf } from '../check/testing/findings';
+
+const flag = (host: string) => [`--providers.swarm.endpoint=tcp://${host}:2377`];
+
+it.each<[object, string[]]>([
+  [{ command: flag('127.0.0.1') }, ['127.0.0.1']],
+  [{ environment: { TRAEFIK_PROVIDERS_DOCKER_ENDPOINT: 'tcp://localhost:2375' } }, ['localhost']],
+  [{ configs: [{ source: 'main', target: '/traefik.yml' }] }, ['proxy']],
+  [{ command: flag('10.0.0.5') }, []],
+  [{ command: flag('127.0.0.1'), networks: ['host'] }, []],
+  [{ command: flag('127.0.0.1'), entrypoint: '/start.sh' }, []],
+])('the endpoint of a Traefik with %j is marked at %j', (settings, marks) => {
+  const stack = {
+    services: { proxy: { image: 'traefik:v3.6', ...settings } },
+    networks: { host: { external: true } },
+    configs: { main: { file: 'main.yml' } },
+  };
+  const files = { 'main.yml': 'providers: {swarm: {endpoint: "tcp://127.0.0.1:2377"}}' };
+
+  expect(findingsOf('own-localhost', stack, { files }).map(({ marked }) => marked)).toEqual(marks);
+});
