@@ -9,6 +9,7 @@ import { otherProtocol } from '../../rules/ports/other-protocol';
 import { portNotServed } from '../../rules/ports/port-not-served';
 import type { ServiceText } from '../../stack/checks/discovery/texts';
 import { serviceTexts } from '../../stack/checks/discovery/texts';
+import { findPortVariable } from '../../stack/checks/discovery/wanted-server';
 import { StackView } from '../../stack/checks/stack-view';
 import type { StackSource } from '../../stack/compose/load';
 import { toAbsolutePath } from '../../stack/compose/paths';
@@ -19,7 +20,6 @@ import { pairsAt, traefikPairsOf, valueRangeOf } from '../../stack/proxies/pairs
 import type { Path, Range, YamlValue } from '../../stack/yaml/values';
 import { isList, isMap } from '../../stack/yaml/values';
 import type { Connection, Outcome } from '../connections/connection';
-import { findPortVariable } from '../connections/given-ports';
 import type { PlanOptions } from '../plan/plan';
 
 /** A part of a line. Lines are counted from 1, and the columns `start` and `end` from 0. */

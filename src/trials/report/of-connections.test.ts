@@ -61,13 +61,13 @@ it('folds stacks, assumptions and skipped files unless it is verbose, and always
 
   expect(report(found)).toMatchObject({
     basis: { stacks: { length: 6 } },
-    sections: [{ title: 'Partly checked' }],
-    advice: [step, '--verbose lists 1 skipped stack file.'],
+    sections: [{ title: 'Partly checked', entries: [{ fix: step }] }],
+    advice: ['--verbose lists 1 skipped stack file.'],
   });
   expect(report(found, true)).toMatchObject({
     basis: { stacks },
-    sections: [{ title: 'Partly checked' }, { entries: [{ message: 'export A=1' }] }, { title: 'Skipped' }],
-    advice: [step],
+    sections: [{ entries: [{ fix: step }] }, { entries: [{ message: 'export A=1' }] }, { title: 'Skipped' }],
+    advice: [],
   });
 });
 

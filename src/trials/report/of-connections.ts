@@ -5,7 +5,7 @@ import { firstService } from '../../problems/problem';
 import type { DeclaredConnection, StackConnections } from '../analysis/connections';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { CauseGroup } from '../connections/causes';
-import { groupByCause, nextStepText } from '../connections/causes';
+import { groupByCause } from '../connections/causes';
 import { addressText, statusOf } from '../connections/map/connection-map';
 import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
@@ -77,7 +77,6 @@ export function reportOfConnections(found: StackConnections, options: Connection
     ...(isVerbose ? [assumedSection(found.assumed), skippedSection(skipped)] : []),
   ];
 
-  const steps = new Set(connections.flatMap(({ nextStep }) => (nextStep ? english(nextStepText(nextStep)) : [])));
   const folded = [
     ...(skipped.undecided ?? []),
     ...assumptionSentences(found.assumptions ?? []),
@@ -89,7 +88,7 @@ export function reportOfConnections(found: StackConnections, options: Connection
     problems,
     counts: countsOf(found),
     sections: withEntries(sections),
-    advice: [...steps, ...(isVerbose ? [] : folded)],
+    advice: isVerbose ? [] : folded,
   };
 }
 

@@ -3,7 +3,6 @@
 import { english } from '../../formats/message';
 import type { Gate } from '../../problems/gate';
 import { causeOf } from '../../rules/codes';
-import { nextStepText } from '../connections/causes';
 import type { NextStep } from '../connections/connection';
 import { reasonLines } from '../connections/words';
 import type { JudgedPlan } from '../plan/plan';
@@ -34,9 +33,6 @@ export const nextStepsOf = (plans: readonly JudgedPlan[]): NextStep[] => [
   ...new Set(connectionsOf(plans).flatMap(({ nextStep }) => nextStep ?? [])),
 ];
 
-const stepEntries = (plans: readonly JudgedPlan[], words: Words): Entry[] =>
-  nextStepsOf(plans).map((step) => ({ message: words(nextStepText(step)) }));
-
 /** Lists the open questions about the change first, and then the simulation's general limits. */
 export function openQuestions(plans: readonly JudgedPlan[], gate: Gate, words: Words): Entry[] {
   const standing = new Set(plans.flatMap(({ limits }) => limits).map(({ message }) => words(message)));
@@ -44,7 +40,6 @@ export function openQuestions(plans: readonly JudgedPlan[], gate: Gate, words: W
   return [
     ...plans.flatMap((plan) => specificDoubts(plan, gate, words)),
     ...openConnections(plans, words),
-    ...stepEntries(plans, words),
     ...[...standing].map((message) => ({ message })),
   ];
 }
@@ -61,6 +56,5 @@ export function openQuestionSummary(plans: readonly JudgedPlan[], gate: Gate): s
   if (first === undefined) return [];
 
   const more = others.length > 0 ? [`--verbose lists ${counted(others.length, 'more open question')}.`] : [];
-  const steps = stepEntries(plans, english).map(({ message }) => message);
-  return [['Not checked:', first, ...more, ...steps].join(' ')];
+  return [['Not checked:', first, ...more].join(' ')];
 }
