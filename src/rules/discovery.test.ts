@@ -26,7 +26,8 @@ it.each([
     false,
   ],
 ])('the job %s for a service with %j misses tasks: %s', (job, deploy, expected) => {
-  const services = { monitor: { image: 'prom/prometheus', configs: ['jobs'] }, gauge: { image: 'acme/gauge', deploy } };
+  const configs = [{ source: 'jobs', target: '/etc/prometheus/prometheus.yml' }];
+  const services = { monitor: { image: 'prom/prometheus', configs }, gauge: { image: 'acme/gauge', deploy } };
   const stack = { services, configs: { jobs: { file: 'jobs.yml' } } };
   expect(isReported('needs-all-tasks', stack, { files: { 'jobs.yml': `scrape_configs:\n- ${job}\n` } })).toBe(expected);
 });

@@ -9,13 +9,13 @@ export const unreadConfig: Cause = {
   connectionResult: 'not checked',
   inFiles: checkConfigs,
   page: {
-    title: 'The program never reads this config',
+    title: 'The service never reads this config',
     what: 'The service starts with its image’s own settings, and nothing in the config has an effect.',
     rule: 'A config without `target` lies at `/NAME`. A program reads only its default paths, the files that its command or its variables name, and the files that those name.',
     details: [
       'Swarmscope reports this only for servers of its catalogue, and only if it can read all their other files. A connection in such a file is not checked.',
     ],
-    fix: 'Set the config’s `target` to the path that the program reads, or name the file in the command.',
+    fix: 'Set the config’s `target` to the path that the process reads, or name the file in the command.',
     example: 'configs:\n  - source: scrape\n    target: /etc/prometheus/prometheus.yml',
   },
 };
