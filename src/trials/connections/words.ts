@@ -194,5 +194,6 @@ export function connectionData(connection: TriedConnection, words: (message: Mes
     title: words(connectionTitle(connection)),
     cause: cause && words(cause),
     fix: fix && words(fix),
+    nextStep: isOpen(connection) ? connection.nextStep : undefined,
   };
 }
