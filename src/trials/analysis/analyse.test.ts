@@ -313,7 +313,9 @@ describe('a missing config', () => {
 
   it('is only a note for the rules if Git ignores it in a searched folder', async () => {
     const severityOf = async (more: Files, asked?: OpenRequest) =>
-      (await analysed({ ...texts, ...more }, { trial: undefined }, asked)).stacks[0]?.diagnostics[0]?.severity;
+      (await analysed({ ...texts, ...more }, { trial: undefined }, asked)).stacks[0]?.diagnostics.find(
+        ({ code }) => code === 'missing-file',
+      )?.severity;
     const ignored = { '.gitignore': 'c.txt' };
 
     expect(await severityOf(ignored)).toBe('note');
