@@ -1,4 +1,5 @@
 // The one list of all causes.
+
 import type { Cause } from './cause';
 import {
   badOption,
@@ -121,6 +122,7 @@ import { newTargetPort } from './ports/target-port';
 import { unknownPort } from './ports/unknown-port';
 import { unpublishedPort } from './ports/unpublished-port';
 import { backupServer } from './routes/backup-server';
+import { behindLogin } from './routes/behind-login';
 import { cachedAddress } from './routes/cached-address';
 import { copiedRouter } from './routes/copied-router';
 import { errorResponses } from './routes/error-responses';
@@ -160,6 +162,7 @@ import { missingObject } from './secrets/missing-object';
 import { missingSecret } from './secrets/missing-secret';
 import { otherPassword } from './secrets/other-password';
 import { secretAsPassword } from './secrets/secret-as-password';
+import { unreadConfig } from './secrets/unread-config';
 import { unreadableSecret } from './secrets/unreadable-secret';
 import { badDescription } from './syntax/bad-description';
 import { badName } from './syntax/bad-name';
@@ -227,7 +230,9 @@ import { defaultedValue } from './variables/defaulted-value';
 import { emptiedValue } from './variables/emptied-value';
 import { keptQuotes } from './variables/kept-quotes';
 import { lostDollar } from './variables/lost-dollar';
+import { lostEquals } from './variables/lost-equals';
 import { nestedDefault } from './variables/nested-default';
+import { repeatedKey } from './variables/repeated-key';
 import { swallowedText } from './variables/swallowed-text';
 import { unreadableEnv } from './variables/unreadable-env';
 import { unsetVariable } from './variables/unset-variable';
@@ -262,6 +267,8 @@ export const families = {
     nestedDefault,
     lostDollar,
     keptQuotes,
+    lostEquals,
+    repeatedKey,
     emptiedValue,
     defaultedValue,
   ],
@@ -271,6 +278,7 @@ export const families = {
     secretAsPassword,
     missingSecret,
     unreadableSecret,
+    unreadConfig,
     otherPassword,
     loginRefused,
     firstStartPassword,
@@ -355,6 +363,7 @@ export const families = {
     noProxy,
     backupServer,
     standbyRoute,
+    behindLogin,
     lostHost,
     errorResponses,
     siteFailed,
