@@ -308,6 +308,17 @@ describe('addresses of services, tasks and nodes', () => {
     expect(testbed.task(task!).Endpoint?.Ports?.[0]?.PublishedPort).toBe(80);
   });
 
+  it.each([
+    [['one'], ['two'], ['two']],
+    [['one'], [], ['one']],
+    [[], ['two'], ['two']],
+  ])('ALLOC-41: attachments to one network with the aliases %j and %j give %j', (first, last, wanted) => {
+    const Target = testbed.network('n').ID;
+    const Networks = [first, last].map((Aliases) => ({ Target, Aliases }));
+    const [task] = testbed.tasks(testbed.service('s', [], { TaskTemplate: { Networks } }), 1);
+    expect(task!.NetworksAttachments?.map(({ Aliases }) => Aliases)).toEqual([wanted]);
+  });
+
   it('ALLOC-45: a standalone container gets the address that it requests, or waits if that is in use', () => {
     const network = testbed.network('n', { Attachable: true });
     const attach = (address: string) =>

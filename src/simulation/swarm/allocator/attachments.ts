@@ -33,12 +33,15 @@ export function attachmentsOf(
   const own = task.Spec.Networks;
   for (const config of own?.length ? own : (service?.Spec.Networks ?? [])) {
     const network = config.Target ? store.get('network', config.Target) : undefined;
-    if (!network || attachments.some((other) => other.Network.ID === network.ID)) continue;
-    attachments.push({
-      Network: network,
+    if (!network) continue;
+
+    // A network that is named twice has one attachment, with the last aliases that are given for it.
+    const earlier = attachments.findIndex((other) => other.Network.ID === network.ID);
+    attachments[earlier < 0 ? attachments.length : earlier] = {
+      ...(earlier < 0 ? { Network: network } : attachments[earlier]!),
       ...(config.Aliases?.length ? { Aliases: config.Aliases } : {}),
       ...(config.DriverOpts ? { DriverOpts: config.DriverOpts } : {}),
-    });
+    };
   }
   return attachments;
 }
