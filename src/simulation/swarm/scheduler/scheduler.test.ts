@@ -169,6 +169,22 @@ describe("the scheduler's error messages", () => {
     expect(cluster.nodeOf(kept!)).toBeUndefined();
   });
 
+  it('SCHED-28: an abandoned task stays pending until its spec is an older one and the scheduler runs again', () => {
+    const cluster = started('a');
+    const [abandoned] = cluster.tasks('s', 1, reserve(8));
+    cluster.settle();
+    cluster.change(abandoned!, { DesiredState: 'shutdown' });
+    cluster.settle();
+    cluster.service('s', 99);
+    cluster.settle();
+    expect(cluster.task(abandoned!).Status.State).toBe('pending');
+
+    // This task finds no node either, so no node changes.
+    cluster.tasks('other', 1, reserve(8));
+    cluster.settle();
+    expect(cluster.task(abandoned!).Status.State).toBe('shutdown');
+  });
+
   it('SCHED-28: the scheduler drops a pending task of a deleted service without setting an error', () => {
     const cluster = started('a');
     const [id] = cluster.tasks('s', 1, reserve(8));

@@ -174,6 +174,7 @@ export class Scheduler implements ControlLoop {
       }
       if (change.kind === 'node') this.#nodeChanged(change.object.ID);
       else if (change.kind === 'volume') this.#volumeChanged(change);
+      else if (change.kind === 'service') this.#queue.recheck(change.object.ID);
     }
     const { sim } = this.#context;
     this.#lastCommit = sim.now;

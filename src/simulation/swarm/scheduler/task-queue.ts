@@ -107,6 +107,11 @@ export class TaskQueue {
     entry.group = group;
   }
 
+  /** Lets the next run look at a changed service's groups again, since their spec may now be an older one (SCHED-28). */
+  recheck(serviceID: string): void {
+    for (let group = this.#set.service(serviceID)?.waiting; group; group = group.sibling) group.failedAt = -1;
+  }
+
   /** Removes a task from the queue. Returns false if it wasn't queued. */
   remove(entry: TaskEntry): boolean {
     const { group } = entry;
