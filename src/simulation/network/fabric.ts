@@ -1,5 +1,5 @@
 import type { Profile, Trouble } from '../../api';
-import type { Random, Simulation } from '../runtime';
+import type { Micros, Random, Simulation } from '../runtime';
 import { hashText } from '../runtime/hash';
 import { Controller } from './controller/controller';
 import type { FabricContext, FabricNode } from './controller/fabric-context';
@@ -16,6 +16,7 @@ import type { NetworkDbEntry, NetworkNamesSnapshot, StoredNetworkNames } from '.
 import { NetworkDb } from './gossip/networkdb';
 import type { NetworkController, SandboxEndpoint, Tunnel } from './libnetwork';
 import { serviceBackends } from './loadbalancer/virtual-server';
+import { ServiceRecords } from './records/service-records';
 import type { HostResolvConf } from './resolver/resolv-conf';
 import type { StoredUpstream } from './resolver/upstream';
 import { Upstream } from './resolver/upstream';
@@ -313,6 +314,23 @@ export class NetworkFabric {
     return serviceBackends(this.#db.table(networkID), this.#db.viewOf(networkID, number), serviceID)
       .filter(({ record }) => record.staleFrom !== undefined && !record.serviceDisabled)
       .map(({ record }) => ({ kind: 'stale-record', node, service: record.serviceName, address: record.endpointIP }));
+  }
+
+  /**
+   * Returns true if a node has joined an overlay after `since`, and would have other addresses for a name if it had
+   * joined at another moment between then and now (DISC-54).
+   */
+  dependsOnJoinTime(node: string, networkID: string, name: string, since: Micros): boolean {
+    const number = this.#number(node);
+    if ((this.#db.joinedAt(networkID, number) ?? since) <= since) return false;
+
+    const view = this.#db.viewOf(networkID, number);
+    const addresses = (joinedAt: Micros) =>
+      new ServiceRecords(this.#db.table(networkID), { ...view, joinedAt }, this.#surroundings.profile)
+        .lookup(name)
+        .map(({ address }) => address)
+        .sort();
+    return String(addresses(since)) !== String(addresses(this.#sim.now));
   }
 
   gossipName(name: string): string {

@@ -325,6 +325,8 @@ export interface NetworkController {
    * it.
    */
   leaveOverlay(networkID: string): void;
+  /** Returns true if a container on this node is connected to a network. */
+  hasContainers(networkID: string): boolean;
   createSandbox(options: SandboxOptions): Sandbox;
   /** Restores a stored sandbox. Call it after the node's networks are restored. */
   restoreSandbox(stored: StoredSandbox): Sandbox;

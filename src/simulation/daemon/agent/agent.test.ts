@@ -191,7 +191,7 @@ describe('the swarm agent of a node', () => {
     expect(containerOf('t1').status).toBe('running');
     sim.runFor(second);
     expect(containerOf('t1').status).toBe('exited');
-    expect(networks.log.at(-1)).toBe('close web.1.t1');
+    expect(networks.log.slice(-2)).toEqual(['close web.1.t1', 'leave front']);
     expect(managers.last('t1')).toMatchObject({ State: 'shutdown', Message: 'shutdown' });
   });
 
@@ -486,6 +486,35 @@ describe('the swarm agent of a node', () => {
     daemon.leaveSwarm();
     sim.runFor(second);
     expect(networks.find('net1')).toBeUndefined();
+  });
+
+  describe('a network that a second task has prepared', () => {
+    function afterShutdown(more: Partial<StoredTask>) {
+      const node = joined();
+      const old = makeTask('t1', {}, {}, true);
+      const next = makeTask('t2', more, {}, true);
+      node.managers.agent!.nodeChanged(nodeOnFront);
+      node.managers.give([old, next]);
+      node.sim.runFor(2 * second);
+      node.managers.give([desired(old, 'shutdown')]);
+      node.sim.runFor(5 * second);
+      return { ...node, next };
+    }
+
+    it('ORCH-125: goes with the last running task, and comes back when the second one starts', () => {
+      const { sim, managers, networks, next } = afterShutdown({ DesiredState: 'ready' });
+      expect(networks.findNetwork('net1')).toBeUndefined();
+
+      managers.give([desired(next, 'running')]);
+      sim.runFor(second);
+      expect(managers.last('t2')?.State).toBe('running');
+      expect(networks.findNetwork('net1')).toBeDefined();
+    });
+
+    it('ORCH-125: stays for a standalone container that is about to connect', () => {
+      const { networks } = afterShutdown({ Spec: { NetworkAttachmentSpec: { ContainerID: 'solo' } }, Slot: 0 });
+      expect(networks.findNetwork('net1')).toBeDefined();
+    });
   });
 
   it('ALLOC-45: a standalone container on an overlay network gets its address from an attachment task', () => {

@@ -452,8 +452,33 @@ export class TaskAgent implements Agent, AgentContext {
     if (uses === 0 && !this.#loadBalancers.has(networkID)) this.#leaveNetwork(networkID);
   }
 
+  removeNetwork({ ID, Spec }: SwarmNetwork): void {
+    if (Spec.Ingress || this.#host.networks.hasContainers(ID) || this.#awaitsContainer(ID)) return;
+    this.#deleteNetwork(ID);
+  }
+
+  /** Returns true if a standalone container has an attachment to the network, and so may be about to connect. */
+  #awaitsContainer(networkID: string): boolean {
+    if (!this.#networkUses.get(networkID)) return false;
+    return [...this.#tasks.values()].some(
+      ({ task, usesNetworks }) =>
+        usesNetworks &&
+        task.Spec.NetworkAttachmentSpec &&
+        task.NetworksAttachments?.some(({ Network }) => Network.ID === networkID),
+    );
+  }
+
+  restoreNetwork(network: SwarmNetwork): void {
+    if (!this.#joinedNetworks.has(network.ID) && !this.#host.networks.findNetwork(network.ID))
+      this.#joinNetwork(network);
+  }
+
   #leaveNetwork(networkID: string): void {
     this.#networkUses.delete(networkID);
+    this.#deleteNetwork(networkID);
+  }
+
+  #deleteNetwork(networkID: string): void {
     this.#joinedNetworks.delete(networkID);
     const local = this.#host.networks.findNetwork(networkID);
     if (!local) return;

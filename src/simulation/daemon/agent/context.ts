@@ -23,6 +23,10 @@ export interface AgentContext {
   /** Creates a network on the node if necessary, and counts one more task that uses it (ALLOC-46). */
   useNetwork(network: SwarmNetwork): void;
   releaseNetwork(networkID: string): void;
+  /** Removes a network from the node unless a container is connected, even if a task has prepared it (ORCH-125). */
+  removeNetwork(network: SwarmNetwork): void;
+  /** Creates a network again that was removed after a task had prepared it. */
+  restoreNetwork(network: SwarmNetwork): void;
   /** In a simulated copy of a real swarm, returns the outcome that a task like this one had in the real swarm. */
   precedent(task: StoredTask): Precedent | undefined;
   createContainer(task: StoredTask): Container;

@@ -1,4 +1,4 @@
-import type { NetworkAttachment, PortConfig, TaskState, TaskStatus } from '../../../api';
+import type { NetworkAttachment, PortConfig, SwarmNetwork, TaskState, TaskStatus } from '../../../api';
 import { compareTaskStates, isTerminal } from '../../../api';
 import { messageOf } from '../../../api/errors';
 import { fromNanoseconds, millisecond, second } from '../../runtime';
@@ -105,7 +105,7 @@ export class TaskController {
     if (this.#pendingExitCode !== undefined) this.context.after(exitDelay, () => this.#handleExit());
     if (this.#operation || this.#removed || this.#stopping || isTerminal(this.#state) || this.#lostContainer) return;
     if (compareTaskStates(this.task.DesiredState, 'shutdown') >= 0) this.#shutdown();
-    else if (this.#unhealthy) this.#stop(() => {});
+    else if (this.#unhealthy) this.#stop(() => this.#removeNetworks());
     else if (this.#state === 'starting' && !this.#started) this.#start();
     else this.#step();
   }
@@ -120,6 +120,12 @@ export class TaskController {
 
   get #state(): TaskState {
     return this.#status.State;
+  }
+
+  /** The task's networks, without those that every engine has. */
+  get #networks(): SwarmNetwork[] {
+    const attachments = this.task.NetworksAttachments ?? noAttachments;
+    return attachments.map(({ Network }) => Network).filter((network) => !isPredefined(network));
   }
 
   /** Accepts the managers' new version of the task, and acts only on its desired state (ORCH-13). */
@@ -205,9 +211,7 @@ export class TaskController {
 
   #prepareNetworks(operation: Operation): void {
     try {
-      for (const { Network } of this.task.NetworksAttachments ?? noAttachments) {
-        if (!isPredefined(Network)) this.context.useNetwork(Network);
-      }
+      for (const network of this.#networks) this.context.useNetwork(network);
     } catch (error) {
       this.#reject(messageOf(error));
       return;
@@ -284,6 +288,7 @@ export class TaskController {
         return;
       }
       try {
+        for (const network of this.#networks) this.context.restoreNetwork(network);
         this.context.containers.startNow(container);
       } catch (error) {
         this.#fail(`starting container failed: ${messageOf(error)}`);
@@ -308,7 +313,7 @@ export class TaskController {
     if (status !== 'unhealthy' || this.#unhealthy) return;
     if (this.#state !== 'starting' && this.#state !== 'running') return;
     this.#unhealthy = true;
-    this.#stop(() => {});
+    this.#stop(() => this.#removeNetworks());
   }
 
   /** Called when the task's container has exited (ORCH-113). */
@@ -345,6 +350,7 @@ export class TaskController {
         this.#stopping = false;
         if (!isTerminal(this.#state)) this.#setStatus('shutdown', 'shutdown');
         this.#release();
+        this.#removeNetworks();
       });
     };
     // While a task is preparing, starting or running, the agent must first cancel its pending operation.
@@ -385,6 +391,7 @@ export class TaskController {
       if (this.#removed) return;
       this.#removed = true;
       this.#release();
+      this.#removeNetworks();
       const container = this.#container;
       this.#container = undefined;
       if (container && this.context.containers.find(container.id) === container) {
@@ -452,9 +459,12 @@ export class TaskController {
   #release(): void {
     if (!this.#usesNetworks) return;
     this.#usesNetworks = false;
-    for (const { Network } of this.task.NetworksAttachments ?? noAttachments) {
-      if (!isPredefined(Network)) this.context.releaseNetwork(Network.ID);
-    }
+    for (const { ID } of this.#networks) this.context.releaseNetwork(ID);
+  }
+
+  /** Tries to remove the task's networks from the node, as each shutdown does (ORCH-125). */
+  #removeNetworks(): void {
+    for (const network of this.#networks) this.context.removeNetwork(network);
   }
 
   // Sets the task's status and reports it (ORCH-14).

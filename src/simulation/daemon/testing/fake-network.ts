@@ -71,10 +71,12 @@ export class FakeNetwork implements NetworkController {
     this.networks.set(network.id, network);
   }
   leaveOverlay(networkID: string): void {
-    for (const sandbox of this.sandboxes)
-      if (sandbox.endpoints.some((endpoint) => endpoint.networkID === networkID)) return;
+    if (this.hasContainers(networkID)) return;
     this.log.push(`leave ${this.networks.get(networkID)?.name}`);
     this.networks.delete(networkID);
+  }
+  hasContainers(networkID: string): boolean {
+    return [...this.sandboxes].some(({ endpoints }) => endpoints.some((endpoint) => endpoint.networkID === networkID));
   }
   createSandbox(options: SandboxOptions): Sandbox {
     const sandbox = new FakeSandbox(this, options);

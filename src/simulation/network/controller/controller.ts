@@ -208,6 +208,11 @@ export class Controller implements NetworkController, SandboxHost {
     this.#overlays.leave(networkID);
   }
 
+  hasContainers(networkID: string): boolean {
+    const balancers = this.#overlays.get(networkID) ? 1 : 0;
+    return this.nodeEndpoints.on(networkID).size > balancers;
+  }
+
   createSandbox(options: SandboxOptions): Sandbox {
     this.#sandboxes.get(options.containerID)?.close();
     const sandbox = new ContainerSandbox(this.#newId(), options, this);
