@@ -43,6 +43,8 @@ export class CopyView {
   readonly #running: ReadonlyMap<string, readonly RunningTask[]>;
   readonly #owners = new Map<string, string>();
   readonly running: readonly RunningTask[];
+  /** The view's moment on the cluster's clock, in milliseconds. */
+  readonly clock: number;
 
   /** A cache of successful connections, keyed by the client's node and networks and by the target. */
   readonly successes = new Map<string, Outcome>();
@@ -59,6 +61,7 @@ export class CopyView {
     readonly examplesOf: ExampleValues = earlier?.examplesOf ?? (() => []),
     readonly hintsOf: FileHints = earlier?.hintsOf ?? (() => ({})),
   ) {
+    this.clock = trial.clock;
     const services: readonly Service[] = trial.all('service');
     this.names = new SwarmNames(services);
     this.services = new Map(services.map((service) => [service.Spec.Name, service]));

@@ -48,6 +48,7 @@ import {
 import { keepUsablePorts } from './port-advice';
 import { hasLoopbackFlag, hasUnknownSetup, listensOnlyOnLoopback, portsInsteadOf, surelyListens } from './ports';
 import { fitsProtocol } from './protocols';
+import { doubtTiming } from './record-timing';
 
 /** An address from a range for documentation. In the simulation it stands for a host outside the swarm. */
 const outsideAddress = '203.0.113.1';
@@ -67,8 +68,9 @@ export function tryName(copy: CopyView, task: RunningTask, destination: Destinat
   const { DnsSearch, ExtraHosts } = task.container.hostConfig;
   const networks = task.container.task?.endpoints.map(({ networkID }) => networkID);
   const way = JSON.stringify([destination, task.engine.name, networks, copy.hintsOf(task.service).rivals]);
-  if (DnsSearch?.length || ExtraHosts?.length) return followName(copy, task, destination);
-  const outcome = copy.successes.get(way) ?? followName(copy, task, destination);
+  const follow = () => doubtTiming(copy, task, destination.host, followName(copy, task, destination));
+  if (DnsSearch?.length || ExtraHosts?.length) return follow();
+  const outcome = copy.successes.get(way) ?? follow();
   if (outcome.result === 'works' && outcome.leadsTo) copy.successes.set(way, outcome);
   return outcome;
 }
