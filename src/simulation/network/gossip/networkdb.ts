@@ -253,7 +253,22 @@ export class NetworkDb {
     const member = network.members.get(node);
     const now = this.#now();
     if (!member) return { joinedAt: Number.POSITIVE_INFINITY, see: () => undefined };
-    return { joinedAt: member.joinedAt, see: (entry) => this.#see(network, member, entry, now) };
+    return {
+      joinedAt: member.joinedAt,
+      see: (entry) => this.#see(network, member, entry, now),
+      lost: (entry) => this.#lost(network, member, entry, now),
+    };
+  }
+
+  #lost(network: NetworkState, member: Member, entry: TableEntry, now: Micros): EndpointRecord | undefined {
+    if (this.#membership.undisturbed || entry.owner === member.node) return undefined;
+
+    const deadSince = this.#membership.deadSince(member.node, entry.owner, now);
+    if (deadSince === undefined || deadSince <= member.joinedAt) return undefined;
+
+    for (let version: Version | undefined = entry.head; version; version = version.previous)
+      if (this.#arrival(network, member, entry, version) <= deadSince) return version.record;
+    return undefined;
   }
 
   /** Returns the time until which a node's view of a network stays unchanged, barring writes and faults. */

@@ -102,6 +102,8 @@ export interface VisibleEntry {
 export interface NodeTableView {
   /** Returns the node's version of an entry, or undefined if it has none. */
   see(entry: TableEntry): VisibleEntry | undefined;
+  /** Returns the record that the node deleted when it declared the entry's owner dead (DISC-90). */
+  lost?(entry: TableEntry): EndpointRecord | undefined;
   /** The time at which the node joined the network. */
   readonly joinedAt: Micros;
 }

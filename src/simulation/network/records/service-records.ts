@@ -102,12 +102,31 @@ export class ServiceRecords {
         // virtual IP.
       } else if (backends.entries.size > 64 && (isNamed || this.#keepsFirstAliases)) break;
     }
-    if (!first) return;
+    if (!first) {
+      this.#lostService(backends, wanted, put);
+      return;
+    }
     const identity = this.#table.identityOf(backends.serviceID, this.#tableView.joinedAt)?.record ?? first.record;
     // As on real engines, a service that started without a virtual IP doesn't resolve to a later one while old backends
     // remain.
     if (identity.virtualIP === '' || !(this.#keepsFirstAliases ? namesService(identity, wanted) : isNamed)) return;
     put(addressOf(first, identity.virtualIP, vipKind(identity, wanted), backends.serviceID));
+  }
+
+  /**
+   * Adds the virtual IP of a service whose backends were all on nodes that this one has declared dead. The last backend
+   * took only its own names and virtual IP along, so those from before an update stay (DISC-90).
+   */
+  #lostService({ serviceID, entries }: Backends, wanted: string, put: (record: AddressRecord) => void): void {
+    const identity = this.#table.identityOf(serviceID, this.#tableView.joinedAt);
+    if (!identity || !namesService(identity.record, wanted)) return;
+
+    const { record, owner: learnedFrom, since } = identity;
+    const kind = vipKind(record, wanted);
+    const last = [...entries].flatMap((entry) => this.#tableView.lost?.(entry) ?? []).at(-1);
+    if (!last || (last.virtualIP === record.virtualIP && namesService(last, wanted))) return;
+    if (kind === 'service VIP' || this.#keepsFirstAliases)
+      put({ address: record.virtualIP, owner: serviceID, kind, learnedFrom, since });
   }
 
   /** Adds the addresses of all enabled tasks, for `tasks.<service>` and `tasks.<alias>` (DISC-51). */

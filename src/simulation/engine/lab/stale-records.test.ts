@@ -20,9 +20,9 @@ describe('a node that has a stale DNS record', () => {
 
     const findClient = async () =>
       (await lab.containers()).find(({ name, state }) => name.startsWith('client.') && state === 'running')!;
-    const countAddresses = async () => {
+    const countAddresses = async (name = 'store') => {
       await lab.run(40);
-      return (await lab.get(`/lab/dns?from=${(await findClient()).id}&name=store`)).answers.length;
+      return (await lab.get(`/lab/dns?from=${(await findClient()).id}&name=${name}`)).answers.length;
     };
     const replaceClient = () =>
       lab.change('client', (spec) => {
@@ -37,6 +37,17 @@ describe('a node that has a stale DNS record', () => {
     const { countAddresses, replaceClient } = await withStaleRecord();
     await replaceClient();
     expect(await countAddresses()).toBe(1);
+  });
+
+  it('DISC-90: keeps it while it is cut off from gossip, but loses the names of a service without one', async () => {
+    const { lab, countAddresses } = await withStaleRecord();
+    await lab.service('plain', {}, { networks: ['net'], task: on('swarm-2') });
+    expect(await countAddresses('plain')).toBe(1);
+
+    await lab.must('POST', '/lab/faults', { kind: 'cut', node: 'swarm-1', plane: 'gossip' });
+    expect(await countAddresses()).toBe(1);
+    expect(await countAddresses('tasks.store')).toBe(0);
+    expect(await countAddresses('plain')).toBe(0);
   });
 
   it('ORCH-125: keeps it if the new task starts first', async () => {
