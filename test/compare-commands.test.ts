@@ -67,6 +67,16 @@ describe('the facts', () => {
     expect(hasMovingTask(crashing('running', { MaxAttempts: 2 }))).toBe(true);
   });
 
+  it('wait for a failing job until it has exceeded every restart limit', () => {
+    const job = (failures: number) => {
+      const more = { JobIteration: { Index: 1 }, Spec: { ...Spec, RestartPolicy: { Condition: 'none' } } };
+      const state = stateOf([...Array(failures).fill(task('failed', more)), task('starting', more)]);
+      return { ...state, services: [{ ...state.services[0], JobStatus: { JobIteration: { Index: 1 } } }] };
+    };
+    expect([3, 4].map((failures) => hasMovingTask(job(failures)))).toEqual([true, false]);
+    expect(describeSwarm(job(4))).toEqual(describeSwarm(job(9)));
+  });
+
   it('wait for a task to stop, unless its node is down', () => {
     const stopping = [task('running', { DesiredState: 'shutdown' })];
     expect(hasMovingTask(stateOf(stopping))).toBe(true);

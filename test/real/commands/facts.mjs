@@ -2,6 +2,8 @@
 
 const anyID = /\b(?:[0-9a-f]{64}|[0-9a-z]{25}|[0-9a-f]{12})\b/g;
 const firstDynamicPort = 30_000;
+/** The most tasks that one of the generator's limited restart policies gives a slot. */
+const mostAttempts = 3;
 
 export const maskIDs = (text = '') => text.replace(anyID, 'ID');
 
@@ -23,6 +25,9 @@ export function isDoomed({ Spec: { ContainerSpec, Resources } }) {
   const { Args, Image, Healthcheck, Hostname } = ContainerSpec;
   return /exit|missing|false|Nope/.test([Args, Image, Healthcheck?.Test, Hostname].join()) || isTooSmall(Resources);
 }
+
+export const keepsRunning = (task) =>
+  task.Status.State === 'running' && task.DesiredState === 'running' && !isDoomed(task);
 
 const isTooSmall = (resources) => resources?.Limits?.MemoryBytes < 6 * 2 ** 20;
 const findsNoNode = ({ Status }) => Status.State === 'pending' && Boolean(Status.Err);
@@ -52,6 +57,15 @@ function listSlots({ tasks }, { ID, Spec: { Mode } }) {
   return [...slots.values()];
 }
 
+/** Returns true for a job that fails more often than its restart policy allows, as its nodes keep getting new tasks. */
+function isEndlessJob(state, { ID, JobStatus, Spec }) {
+  const hasFailed = ({ Status, JobIteration }) =>
+    Status.State === 'failed' && JobIteration?.Index === JobStatus.JobIteration.Index;
+  return (
+    Boolean(JobStatus) && listSlots(state, { ID, Spec }).some((slot) => slot.filter(hasFailed).length > mostAttempts)
+  );
+}
+
 const describeStatus = ({ Status }) => (Status.Err ? `${Status.State} "${maskIDs(Status.Err)}"` : Status.State);
 const describeState = (task) => `${task.DesiredState}/${describeStatus(task)}`;
 
@@ -78,6 +92,8 @@ function describeEndpoint(state, { Spec, VirtualIPs = [], Ports = [] }) {
 
 function describeService(state, service) {
   const { Spec, UpdateStatus, Endpoint, ServiceStatus } = service;
+  if (isEndlessJob(state, service)) return { [`tasks of ${Spec.Name}`]: 'keep failing' };
+
   const { RunningTasks, DesiredTasks, CompletedTasks } = ServiceStatus;
   const slots = listSlots(state, service);
   const describeHistory = (slot) => (slot.some(hasLooped) ? 'has looped' : slot.map(describeState).join(' > '));
@@ -129,10 +145,9 @@ export function describeResult({ status, out, err }) {
 /** Returns true while a task is on its way to another state. A task on a node that is down can't move. */
 export function hasMovingTask(state) {
   const down = new Set(state.nodes.filter(({ Status }) => Status.State === 'down').map(({ ID }) => ID));
-  const isSteady = (task) => task.Status.State === 'running' && task.DesiredState === 'running' && !isDoomed(task);
-  const moves = (task) => !hasEnded(task) && !findsNoNode(task) && !isSteady(task) && !down.has(task.NodeID);
+  const moves = (task) => !hasEnded(task) && !findsNoNode(task) && !keepsRunning(task) && !down.has(task.NodeID);
 
-  const slots = state.services.flatMap((service) => listSlots(state, service));
+  const slots = state.services.flatMap((service) => (isEndlessJob(state, service) ? [] : listSlots(state, service)));
   const isLeaving = (task) => task.ServiceID && task.DesiredState === 'remove' && !down.has(task.NodeID);
   return state.tasks.some(isLeaving) || slots.some((slot) => !findLoop(slot) && slot.some(moves));
 }

@@ -1,5 +1,5 @@
 // Asks the resolvers of every node, and describes their answers with the owners of the addresses.
-import { hasEnded, isDoomed, isTask, maskIDs, networkName, tally } from './facts.mjs';
+import { hasEnded, isDoomed, isTask, keepsRunning, maskIDs, networkName, tally } from './facts.mjs';
 import { request } from './swarms.mjs';
 
 const namingOption = /(?:--name |alias[= ]|"aliases":\["|--hostname )([\w.]+)/g;
@@ -23,7 +23,7 @@ export function listNames(line, { services }) {
 function listMembers(state, containers) {
   return containers.flatMap((container) => {
     const task = state.tasks.find(({ ID }) => ID === container.Labels['com.docker.swarm.task.id']);
-    const isSteady = !isTask(container) || (task?.Status.State === 'running' && !isDoomed(task));
+    const isSteady = !isTask(container) || (task && keepsRunning(task));
     const addresses = Object.entries(container.NetworkSettings.Networks)
       .filter(([network, { IPAddress }]) => IPAddress && network !== 'ingress' && network !== 'bridge')
       .map(([network, { IPAddress }]) => [network, IPAddress])

@@ -79,6 +79,16 @@ async function settle(swarm, stopped, stuckUpdates) {
   }
 }
 
+/** Reads a settled swarm's facts. It adds the step's new names to `names`, and looks all of them up. */
+async function observe(swarm, stopped, names, line) {
+  const state = await readState(swarm);
+  const containers = await readContainers(swarm, stopped);
+  for (const name of listNames(line, state)) names.add(name);
+
+  const { answers, askers } = await lookUp(state, containers, names);
+  return { facts: { ...describeSwarm(state), ...describeContainers(containers), ...answers }, askers };
+}
+
 /**
  * Carries out the lines on a new swarm, and returns `{ facts, askers }` for each. `doubted` has the indexes of the
  * steps that get extra time.
@@ -94,16 +104,14 @@ export async function record(swarm, lines, doubted = []) {
       const stuckUpdates = changesNodes ? [] : listOpenUpdates(await readState(swarm));
       const result = faultLine.test(line) ? await injectFault(swarm, line, stopped) : await runCommand(swarm, line);
       if (doubted.includes(index)) await swarm.wait(extraTime * second);
-      await settle(swarm, stopped, stuckUpdates);
 
-      const state = await readState(swarm);
-      const containers = await readContainers(swarm, stopped);
-      for (const name of listNames(line, state)) names.add(name);
-      const { answers, askers } = await lookUp(state, containers, names);
-      steps.push({
-        facts: { ...result, ...describeSwarm(state), ...describeContainers(containers), ...answers },
-        askers,
-      });
+      const look = async () => {
+        await settle(swarm, stopped, stuckUpdates);
+        return observe(swarm, stopped, names, line);
+      };
+      // A container may stop just before its lookups, as when an update with a delay goes on.
+      const { facts, askers } = await look().catch(look);
+      steps.push({ facts: { ...result, ...facts }, askers });
     }
     return steps;
   } finally {
