@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Files } from '../../simulation/unix/files';
 import { stackOptions } from '../run/change/testing/swarm';
-import { mountedFiles, mountLimits, oversizedMounts } from './mounted-files';
+import { mountedFiles, mountLimits, oversizedMounts, shortenMedia } from './mounted-files';
 
 const { config } = stackOptions({ web: { image: 'nginx', volumes: ['/srv/site:/site'] } }).loaded;
 
@@ -27,4 +27,16 @@ it.each([
 ])('skips a mounted folder with too many %s, and names it', (_, disk) => {
   expect(mountedFiles(config, disk).size).toBe(0);
   expect(oversizedMounts(config, disk)).toEqual(['/srv/site']);
+});
+
+it('cuts off pictures and fonts, and leaves every other file whole', () => {
+  const long = 'x'.repeat(1_000);
+  const site = { '/site/a.PNG': long, '/site/b.woff2': { text: long, mode: 0o600 }, '/site/png.conf': long };
+
+  expect(shortenMedia(new Map([['/site', { ...site, '/site/old.png': true }]])).get('/site')).toEqual({
+    '/site/a.PNG': long.slice(0, 64),
+    '/site/b.woff2': { text: long.slice(0, 64), mode: 0o600 },
+    '/site/png.conf': long,
+    '/site/old.png': true,
+  });
 });

@@ -24,7 +24,7 @@ import { withExpandedPaths } from '../../complete/fitting/path-templates';
 import { boundProxyFiles, withStandIns } from '../../connections/manager/stand-ins';
 import { copyCluster } from '../../copy/copy-cluster';
 import { machinesOf } from '../../copy/machines';
-import { copyMountedFiles, mountedFiles } from '../../copy/mounted-files';
+import { copyMountedFiles, mountedFiles, shortenMedia } from '../../copy/mounted-files';
 import { RolloutRecorder } from '../../copy/rollout';
 import { copySettleTimeout, settle } from '../../copy/settled';
 import { TrialCluster } from '../../copy/trial-cluster';
@@ -129,7 +129,7 @@ async function deployTogether(
   const trial = await TrialCluster.open({ host, seed, profile, images, state, ...machinesOf(cluster, machine) });
   try {
     trial.limitWork();
-    await copyMountedFiles(trial, files);
+    await copyMountedFiles(trial, shortenMedia(files));
     const contents = new Map(inputs.flatMap((input) => [...input.contents]));
     const descriptions = new Map(stacks.flatMap(({ loaded, stack }) => [...descriptionsOf(loaded.config, stack)]));
     const uncopied = await copyCluster(trial, nearStacks(cluster, stacks, contents, files), contents, descriptions);
