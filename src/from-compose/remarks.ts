@@ -1,4 +1,4 @@
-// What a conversion tells its author, and which differences from the original that explains.
+// Collects the remarks of a conversion. Each one names the differences from the original that it explains.
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import type { Path } from '../stack/yaml/values';

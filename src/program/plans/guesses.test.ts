@@ -170,6 +170,17 @@ describe('several swarms', () => {
     },
   );
 
+  it.each([
+    ['docker-compose-swarm.yml', 1],
+    ['docker-stack.yml', 1],
+    ['docker-compose.prod.yml', 0],
+  ])('the plain version beside %s is unsure only if that name is for a swarm', async (name, unsure) => {
+    const repository = makeChange({ [name]: app('web'), 'docker-compose.yml': app('web', { user: '0' }) });
+    const planned = JSON.parse((await repository.run(plan, ['--format', 'json'])).out);
+
+    expect([planned.stacks.length, planned.unsure?.length ?? 0]).toEqual([2 - unsure, unsure]);
+  });
+
   it('two stacks with one port fail once the project file puts them into one swarm', async () => {
     const repository = makeChange(repositories['one port']!);
     await repository.run(initProject, []);

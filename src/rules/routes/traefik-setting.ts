@@ -68,7 +68,7 @@ function spelledLike(written: string, name: string): string {
   return written === written.toUpperCase() ? name.toUpperCase() : name;
 }
 
-/** A name that other releases have is no misspelling. */
+/** A name that other releases have isn't misspelt. */
 const explainRemoval = (fault: SettingFault & { readonly entry: TraefikEntry }) =>
   fault.kind === 'name' && fault.spans.length > 0 ? swarmModeMessage(fault.entry[0]) : undefined;
 

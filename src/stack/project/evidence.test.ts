@@ -122,7 +122,7 @@ it.each<[string, Files, string]>([
   [
     'the version for a swarm wins',
     { 'compose.yml': file(placed), 'compose-swarm.yml': file() },
-    'repo=compose-swarm.yml repo=compose.yml@unknown',
+    'repo=compose-swarm.yml repo=compose.yml',
   ],
   [
     'production wins among the files that a variable fits',

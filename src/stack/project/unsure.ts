@@ -1,9 +1,10 @@
 // Finds the files that look like stacks, although the repository suggests that they aren't deployed.
 import { groupBy } from '../../formats/collections';
 import type { Candidate } from './candidates';
+import { baseName } from './disk';
 import { hasComposeKey } from './evidence';
 import { helperJobs } from './helper-jobs';
-import { draftWord, findVariantWords, isForTests } from './names';
+import { draftWord, findVariantWords, isForTests, wordsOf } from './names';
 import { isManual } from './scripts/repository-scripts';
 
 /** `twins` maps each variant to the version that is preferred to it. */
@@ -32,9 +33,13 @@ function isDraft(variant: Candidate, twin: Candidate): boolean {
   const words = findVariantWords(variant.path, twin.path);
   if (words.length > 0) return words.some((word) => draftWord.test(word));
 
-  // A command for a test doesn't say that the plain version is less deployed.
-  return twin.deployed !== undefined && !isForTests(findVariantWords(twin.path, variant.path).join('/'));
+  // A command or a name for a test doesn't say that the plain version is less deployed.
+  if (isForTests(findVariantWords(twin.path, variant.path).join('/'))) return false;
+  return twin.deployed !== undefined || (isNamedForSwarm(twin) && !isNamedForSwarm(variant));
 }
+
+const isNamedForSwarm = ({ path }: Candidate): boolean =>
+  wordsOf(baseName(path)).some((word) => word === 'swarm' || word === 'stack');
 
 /**
  * True if a script deploys a whole folder, or if scripts list at least half of the stacks. A shorter list is often only

@@ -74,7 +74,7 @@ it.each(['  x: {files: [x.yml], swarm: unknown}\n', 'unsure: [x.yml]\n'])(
   },
 );
 
-it('files that the user names run together, and an unsure file is no neighbour', async () => {
+it('files that the user names run together, and an unsure file is never a neighbour', async () => {
   const project = `${listed}  x: {files: [x.yml], swarm: unknown}\nunsure: [y.yml]\n`;
   const files = { ...main, 'x.yml': stack('x', { ports: ['90:80'] }), 'y.yml': stack('y'), 'swarmscope.yml': project };
 

@@ -172,7 +172,7 @@ function upstreamsOf(copy: CopyView, { Spec: { Name } }: Service): Declared[] {
   });
 }
 
-/** Returns a proxy's connection to the engine whose labels it reads, if that is no socket. */
+/** Returns a proxy's connection to the engine whose labels it reads, unless it uses a socket. */
 function engineOf(copy: CopyView, service: Service): Declared[] {
   const engine = mayBeTraefik(service) ? copy.labelReadingOf(service.Spec.Name)?.engine : undefined;
   if (!engine) return [];

@@ -54,7 +54,7 @@ it.each<[string, Files, string[]]>([
     { ...live, 'swarmscope.yml': 'stacks: {a: live/a.yml, b: {files: [live/b.yml], swarm: lab}}' },
     ['b'],
   ],
-])('%s is no guess', async (_, files, troubled) => {
+])('%s needs no correction', async (_, files, troubled) => {
   expect((await advise(files, ...troubled)).line).toBeUndefined();
 });
 

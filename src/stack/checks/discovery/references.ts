@@ -61,7 +61,7 @@ export function referencesIn(text: ServiceText, names: KnownNames): Reference[] 
     .map((reference) => ({ ...reference, in: text }));
 }
 
-/** A word of a Go template, such as `index`, is no host. */
+/** A word of a Go template, such as `index`, isn't a host. */
 function isInTemplate(text: string, offset: number): boolean {
   const opening = text.lastIndexOf('{{', offset);
   return opening >= 0 && text.indexOf('}}', opening) > offset;
