@@ -1,4 +1,4 @@
-// Collects the remarks of a conversion. Each one names the differences from the original that it explains.
+// Collects what a conversion tells its author, and the differences from the original that those remarks explain.
 import type { Message } from '../formats/message';
 import { say } from '../formats/message';
 import type { Path } from '../stack/yaml/values';
