@@ -130,6 +130,13 @@ describe('unsure files', () => {
 });
 
 describe('several swarms', () => {
+  const onManager = {
+    image: 'traefik:v3.6',
+    command: ['--providers.swarm', '--providers.swarm.exposedbydefault=false', '--entrypoints.web.address=:80'],
+    ports: [{ target: 80, published: 80, mode: 'host' }],
+    volumes: ['/var/run/docker.sock:/var/run/docker.sock'],
+    deploy: { replicas: 1 },
+  };
   const repositories: Record<string, Record<string, string>> = {
     'two servers': {
       'east/proxy.yml': proxy,
@@ -141,6 +148,10 @@ describe('several swarms', () => {
       'proxy.yml': proxy,
       'shop.prod.yml': site('shop'),
       'shop.staging.yml': site('shop', 'shop', { user: '0' }),
+    },
+    'one host port of the manager': {
+      'a.yml': file({ a: onManager }),
+      'b.yml': file({ b: onManager }),
     },
     'one port': {
       'proxy.yml': proxy,

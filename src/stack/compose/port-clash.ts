@@ -24,8 +24,9 @@ export interface StackPort extends ComposePort {
 }
 
 export const listStackPorts = ({ services }: ComposeConfig): StackPort[] =>
-  Object.entries(services).flatMap(([service, { ports = [], deploy }]) => {
-    const isPinned = deploy?.mode === 'global' || Boolean(deploy?.placement?.constraints?.length);
+  Object.entries(services).flatMap(([service, { ports = [], deploy, volumes = [] }]) => {
+    const needsManager = volumes.some(({ source }) => source?.endsWith('/docker.sock'));
+    const isPinned = deploy?.mode === 'global' || Boolean(deploy?.placement?.constraints?.length) || needsManager;
     return ports.flatMap((port) => (port.published ? { ...port, service, isPinned } : []));
   });
 

@@ -150,6 +150,12 @@ const isThere = ({ hostname, id, address }: Machine, others: readonly Machine[])
       (address !== undefined && other.address === address),
   );
 
+/** A machine keeps the role and the architecture that it has when it gets its name, so those demands must come first. */
+function describesMachine({ constraints }: Demand): boolean {
+  const keys = constraints.map(({ key }) => key.toLowerCase());
+  return keys.includes('node.hostname') && (keys.includes('node.role') || keys.includes('node.platform.arch'));
+}
+
 /** Plans machines that give every service the placements it needs, as far as that is possible. */
 export function machinesFor(demands: readonly Demand[]): Machine[] {
   let machines = [defaultMachine(0, 'manager'), defaultMachine(1, 'worker'), defaultMachine(2, 'worker')];
@@ -163,7 +169,7 @@ export function machinesFor(demands: readonly Demand[]): Machine[] {
     machines = old;
     return !isWorse;
   };
-  for (const demand of demands) {
+  for (const demand of new Set([...demands.filter(describesMachine), ...demands])) {
     // Services with the same host port need different machines, so their labels must not end up on one.
     const rivals = demands.filter(
       (other) =>
