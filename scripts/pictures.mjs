@@ -84,7 +84,8 @@ async function example(workbench, step) {
 
   await step("the example's broken connection", async () => {
     await workbench.openContainer('Swarmscope');
-    await workbench.welcomeButton('Services', 'Start with an Example');
+    await workbench.welcomeButton('Services', 'Learn…');
+    await workbench.learnRow('Web app behind a proxy');
     await workbench.row('Services', /^demo.*13\/13/);
     await lens('Break a connection');
     await workbench.row('Services', /can.t reach go-demo-db/);

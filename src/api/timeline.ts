@@ -63,7 +63,7 @@ export interface LabDensity {
 
 /**
  * Response of `GET /lab/timeline`. Its parameters are `since`, `until`, `around`, `limit`, `parts`, `of` (an object's
- * ID) and `detail`.
+ * ID), `detail` and `requests` (only the clients' requests).
  */
 export interface LabTimeline {
   readonly start: Timestamp;

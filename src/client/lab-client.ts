@@ -236,6 +236,7 @@ export class LabClient {
       readonly parts?: number;
       readonly of?: string;
       readonly detail?: boolean;
+      readonly requests?: boolean;
     } = {},
   ): Promise<LabTimeline> {
     return this.#call({ method: 'GET', path: `/lab/timeline${queryString(options)}` });

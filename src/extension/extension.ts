@@ -7,7 +7,7 @@ import { createApp } from './create-app';
 import { registerDns } from './dns';
 import { registerDoctor } from './doctor';
 import { registerExamples } from './examples';
-import { openFirstLook } from './examples/first-look';
+import { openFirstLook } from './examples/learn';
 import { registerFaults } from './faults';
 import { registerHttp } from './http';
 import { registerLessons } from './lessons';

@@ -1,1 +1,2 @@
+export { readNetworkCreate } from './docker/network/request';
 export { readServiceCreate } from './docker/service/typed';

@@ -12,6 +12,7 @@ import type {
 } from '../client/transport';
 import { glanceHeader, momentHeader } from '../simulation/engine/past/moment';
 import { t } from './model/l10n';
+import { markSender } from './timeline/model/changes';
 
 export interface OpenCluster {
   /** Returns the names of the nodes that take requests, starting with the default node. */
@@ -70,6 +71,10 @@ export class Session {
   #momentAbort = new AbortController();
   /** True to request only a past moment's object lists, which are available before its full state has loaded. */
   listsOnly = false;
+  /** The mark of the command that has last written to the simulation. The timeline has it in that command's requests. */
+  lastCommand: string | undefined;
+  /** Starts from the time, so that the marks differ from those in a saved history. */
+  #commandCount = Date.now();
 
   constructor(opener: Opener) {
     this.#opener = opener;
@@ -182,7 +187,7 @@ export class Session {
 
   /**
    * Returns a client bound to the current cluster and moment, so that a running command doesn't follow the user into
-   * the past or to a real swarm.
+   * the past or to a real swarm. Its requests are one change, which *Undo* takes back as a whole.
    */
   clientForCommand(node?: string, options: ClientOptions = {}): EngineClient {
     const [real, moment] = [this.#other(options.simulated), options.present ? undefined : this.#moment];
@@ -192,7 +197,8 @@ export class Session {
       }
       return moment;
     };
-    return new EngineClient(new SessionTransport(this, node, check, options.simulated));
+    const mark = (++this.#commandCount).toString(36);
+    return new EngineClient(new SessionTransport(this, node, check, options.simulated, mark));
   }
 
   /** Returns a simulated node's Engine API handler, which answers for the displayed moment. */
@@ -258,11 +264,19 @@ class SessionTransport implements Transport {
   /** Returns the past moment to query, if any. Throws if the client may send no more requests. */
   readonly #moment: () => string | undefined;
   readonly #simulated: boolean;
+  readonly #mark: string | undefined;
   /** The node that answered last. */
   #current: string | undefined;
 
-  constructor(session: Session, node: string | undefined, moment: () => string | undefined, simulated = false) {
+  constructor(
+    session: Session,
+    node: string | undefined,
+    moment: () => string | undefined,
+    simulated = false,
+    mark?: string,
+  ) {
     this.#simulated = simulated;
+    this.#mark = mark;
     this.#session = session;
     this.#node = node;
     this.#moment = moment;
@@ -316,10 +330,13 @@ class SessionTransport implements Transport {
   }
 
   #withHeaders(request: TransportRequest): TransportRequest {
-    return {
-      ...request,
-      headers: { ...this.#session.headersFor(request, this.#moment(), this.#simulated), ...request.headers },
-    };
+    const own = this.#session.headersFor(request, this.#moment(), this.#simulated);
+    const headers = { ...own, ...request.headers };
+    const isSimulated = 'user-agent' in own;
+    if (!isSimulated || this.#mark === undefined || request.method === 'GET') return { ...request, headers };
+
+    this.#session.lastCommand = this.#mark;
+    return { ...request, headers: { ...headers, 'user-agent': markSender(headers['user-agent'] ?? '', this.#mark) } };
   }
 
   close(): void {}

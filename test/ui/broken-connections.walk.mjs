@@ -28,7 +28,7 @@ export default async function walk(workbench, step) {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await workbench.openFile('calls-stack.yml');
-    await workbench.lens(/^Deploy/);
+    await workbench.runCommand('Swarmscope: Deploy Stack');
     await workbench.answer('Name of the stack', 'shop');
 
     const text = await (await workbench.notification('After this change')).innerText();
@@ -68,9 +68,10 @@ export default async function walk(workbench, step) {
 
   await step('the notification after a removal names the connection that lost its server', async () => {
     await workbench.runCommand('Swarmscope: Remove Service…', 'shop_api');
-    await workbench.dialog('shop_api', 'Remove');
     await workbench.notification('After this change, 1 connection fails: shop_web → api:80.');
     await workbench.shot('removed');
+    const toast = await workbench.notification('After this change');
+    assert.deepEqual(await toast.locator('.monaco-button').allInnerTexts(), ['Undo'], 'the map is in view');
     fs.rmSync(file);
   });
 

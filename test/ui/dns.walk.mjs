@@ -92,7 +92,7 @@ async function queryNames(workbench, step) {
     await frame.locator('#name').press('Enter');
     await grows(1);
     assert.match(await frame.locator('#summary').innerText(), /NXDOMAIN/);
-    assert.deepEqual(await frame.locator('#history .said').allInnerTexts(), ['not found', '3 tasks']);
+    assert.deepEqual(await frame.locator('#history .said').allInnerTexts(), ['not found', 'virtual IP']);
     assert.equal(await frame.locator('#age').isVisible(), false);
     await frame.locator('#history .entry').nth(1).click();
     assert.match(await frame.locator('#summary').innerText(), /tasks\.web/);
@@ -222,7 +222,6 @@ async function applyFixes(workbench, step) {
       await frame.locator('#everywhere th.good', { hasText: 'store' }).waitFor();
       await workbench.shot('everywhere');
       await frame.getByRole('button', { name: 'Connect web to data' }).click();
-      await workbench.dialog('Add web to the network data?', 'Add');
       await frame
         .locator('#everywhere tr', { has: frame.locator('th.good', { hasText: 'web' }), hasText: 'changed' })
         .waitFor();

@@ -45,8 +45,7 @@ export default async function walk(workbench, step) {
     await shows('This report was made before that');
     await workbench.activeTab('Diagnosis (outdated)');
     await workbench.shot('outdated');
-    await workbench.runCommand('Swarmscope: Start Over…');
-    await workbench.dialog('Start over with a new swarm?', 'Start Over');
+    await workbench.startOver();
     await workbench.row('Nodes', 'swarm-1');
   });
 

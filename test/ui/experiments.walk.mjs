@@ -20,7 +20,7 @@ export default async function walk(workbench, step) {
       await workbench.row('Nodes', 'swarm-1');
       await makeWeb(workbench);
       await workbench.clearNotifications();
-      await workbench.runCommand('Swarmscope: Guided Experiments');
+      await workbench.learn('Guided Experiments');
       await shows('#name', 'Lose a worker');
       await (await page()).locator('#break').click();
       await shows('#outcomes .seen', 'mark it as Down');

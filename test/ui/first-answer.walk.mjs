@@ -140,8 +140,7 @@ export default async function walk(workbench, step) {
 
   await step("it asks before it replaces a swarm with the user's network, on which an old Traefik fails", async () => {
     await workbench.runCommand('View: Close All Editors');
-    await workbench.runCommand('Swarmscope: Start Over…');
-    await workbench.dialog('Start over with a new swarm?', 'Start Over');
+    await workbench.startOver();
     await workbench.welcome('Services');
     await makeNetwork(workbench, 'mine');
 

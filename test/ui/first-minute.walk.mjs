@@ -1,4 +1,4 @@
-// A new user's first minute: one click starts an example, and a lens offers the next steps.
+// A new user's first minute: the list Learn starts an example, and a lens offers the next steps.
 import assert from 'node:assert/strict';
 import { firstLook } from '../../scripts/build/demo-folder.mjs';
 
@@ -23,7 +23,11 @@ export default async function walk(workbench, step) {
   const toDatabase = /go-demo\b.*go-demo-db/;
 
   await step('one click starts the example, and the map leads from the outside to its database', async () => {
-    await workbench.welcomeButton('Services', 'Start with an Example');
+    await workbench.welcomeButton('Services', 'Learn…');
+    await workbench.question('Start with the tutorial');
+    assert.match((await workbench.choices('Start with the tutorial'))[0], /^Tutorial/);
+    await workbench.shot('learn');
+    await workbench.learnRow('Web app behind a proxy');
     await workbench.notification('is running');
     topology = await workbench.webview('#map');
     for (const ends of [/\b80\b.*proxy/, /proxy.*go-demo/, toDatabase]) await arrow(ends, 'works').first().waitFor();
@@ -117,8 +121,7 @@ export default async function walk(workbench, step) {
 
   await step('a lesson ticks a step once the swarm reaches the required state', async () => {
     await workbench.runCommand('View: Close All Editors');
-    await workbench.runCommand('Swarmscope: Start a Lesson…');
-    await workbench.pick('Each lesson uses a new swarm', '1. Your first service');
+    await workbench.learn('1. Your first service');
     await workbench.page.getByText('Do It for Me').first().click();
     await workbench.page.getByText('Done', { exact: true }).first().waitFor();
     await workbench.row('Services', /^web\s*\d/);
@@ -126,8 +129,7 @@ export default async function walk(workbench, step) {
   });
 
   await step("Start Over clears the lesson's ticks", async () => {
-    await workbench.runCommand('Swarmscope: Start Over…');
-    await workbench.dialog('Start over with a new swarm?', 'Start Over');
+    await workbench.startOver();
     await workbench.page.getByText('Done', { exact: true }).first().waitFor({ state: 'hidden' });
   });
 }

@@ -69,8 +69,7 @@ async function newUserJourneys(workbench, step) {
         await workbench.webview('#name');
       };
       for (const view of ['Services', 'Networks']) await opensPanel(() => workbench.viewAction(view, 'Ask DNS'));
-      await workbench.runCommand('Swarmscope: Start Over…');
-      await workbench.dialog('Start over with a new swarm?', 'Start Over');
+      await workbench.startOver();
       assert.match(await workbench.welcome('Services'), /No services yet/);
       await opensPanel(() => workbench.viewAction('Services', 'Ask DNS'));
       await (await workbench.webview('#name')).locator('#age', { hasText: 'web.1 no longer exists' }).waitFor();

@@ -21,11 +21,11 @@ export default async function walk(workbench, step) {
     await workbench.notification('swarm-3 is drained');
     await workbench.shot('drained');
     await workbench.notificationButton('swarm-3 is drained', 'Undo');
-    await rowLike(workbench, 'Nodes', /^swarm-3 0 tasks · worker/);
+    await rowLike(workbench, 'Nodes', /^swarm-3 1 task · worker/);
     await workbench.rowMenu('Nodes', 'swarm-3', 'Pause Node');
-    await rowLike(workbench, 'Nodes', /^swarm-3 Pause · 0 tasks · worker/);
+    await rowLike(workbench, 'Nodes', /^swarm-3 Pause · 1 task · worker/);
     await workbench.rowAction('Nodes', 'swarm-3', 'Activate Node');
-    await rowLike(workbench, 'Nodes', /^swarm-3 0 tasks · worker/);
+    await rowLike(workbench, 'Nodes', /^swarm-3 1 task · worker/);
   });
 
   await step("a worker can be promoted and demoted, but the last manager can't be demoted", async () => {
@@ -43,12 +43,46 @@ export default async function walk(workbench, step) {
 
   await step('a powered-off node becomes Down after its missed heartbeats, and its tasks move', async () => {
     await workbench.rowMenu('Nodes', 'swarm-2', 'Power Node Off');
-    await rowLike(workbench, 'Nodes', /^swarm-2 Down · \d+ tasks? · worker/);
+    await rowLike(workbench, 'Nodes', /^swarm-2 Off · Down · \d+ tasks? · worker/);
     await rowLike(workbench, 'Services', /^web 3\/3/);
     await workbench.expand('Services', /^web/);
     await workbench.shot('down');
     await workbench.rowAction('Nodes', 'swarm-2', 'Power Node On');
-    await rowLike(workbench, 'Nodes', /^swarm-2 \d+ tasks? · worker/);
+    await rowLike(workbench, 'Nodes', /^swarm-2 0 tasks · worker/);
+  });
+
+  await step('a node that comes back offers to spread the tasks, which the palette finds too', async () => {
+    await workbench.notification('has swarm-2 back');
+    await workbench.shot('back');
+    await workbench.notificationButton('has swarm-2 back', 'Rebalance Tasks');
+    await rowLike(workbench, 'Nodes', /^swarm-2 1 task · worker/);
+    await workbench.webview('.verdict:has-text("Done after")');
+    await workbench.runCommand('View: Close All Editors');
+    await workbench.runCommand('Swarmscope: Rebalance Tasks');
+    await workbench.notification('already spread evenly');
+  });
+
+  await step('a removal needs no confirmation, and Undo and Redo go back and forth', async () => {
+    await workbench.rowMenu('Services', /^web/, 'Remove Service…');
+    await workbench.welcome('Services');
+    await workbench.shot('removed');
+    await workbench.notificationButton('Removed: web', 'Undo');
+    await rowLike(workbench, 'Services', /^web 3\/3/);
+    await workbench.shot('undone');
+    await workbench.notificationButton('Undone: Remove service web', 'Redo');
+    await workbench.welcome('Services');
+    await workbench.runCommand('Swarmscope: Undo');
+    await rowLike(workbench, 'Services', /^web 3\/3/);
+  });
+
+  await step('Create Network takes flags', async () => {
+    await workbench.runCommand('Swarmscope: Create Network…');
+    await workbench.question('Name of the network');
+    await workbench.quickInput.fill('back --subnet 10.9.0.0/24 --internal');
+    await workbench.question('docker network create --driver overlay back --subnet');
+    await workbench.shot('network-flags');
+    await workbench.press('Enter');
+    await workbench.hoverShows('Networks', /^back/, '10.9.0.0/24');
   });
 
   await step('Add Node refuses a duplicate name and adds a node, and Remove Node removes it', async () => {
@@ -65,8 +99,6 @@ export default async function walk(workbench, step) {
     await workbench.row('Nodes', 'spare');
     await workbench.clearNotifications();
     await workbench.rowMenu('Nodes', 'spare', 'Remove Node…');
-    await workbench.shot('remove-node');
-    await workbench.dialog('spare', 'Remove');
     await workbench.until(
       async () => !(await workbench.rowTexts('Nodes')).some((row) => row.startsWith('spare')),
       'the node to go',
@@ -108,12 +140,12 @@ export default async function walk(workbench, step) {
     }, 'two quiet seconds');
   });
 
-  await step('Start Over asks for confirmation, and then creates a new empty swarm', async () => {
+  await step('Start Over creates a new empty swarm, and Undo returns to the previous one', async () => {
     await workbench.runCommand('Swarmscope: Start Over…');
-    await workbench.shot('start-over');
-    await workbench.dialog('Start over with a new swarm?', 'Start Over');
     await workbench.welcome('Services');
     await workbench.row('Nodes', 'swarm-3');
     await workbench.shot('started-over');
+    await workbench.notificationButton('This is a new swarm', 'Undo');
+    await rowLike(workbench, 'Services', /^web 5\/5/);
   });
 }

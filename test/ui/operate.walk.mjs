@@ -136,7 +136,6 @@ async function manageSecrets(workbench, step) {
     await workbench.shot('rotating');
     await workbench.notification('key_v2 replaces key');
     await run('Remove Secret…', 'key');
-    await workbench.dialog('Remove key?', 'Remove');
     await workbench.page
       .getByText(/secret\sremove\skey/)
       .first()
@@ -163,7 +162,6 @@ async function labelNodes(workbench, step) {
     await workbench.rowMenu('Services', /^util/, 'Restart All Tasks');
     await workbench.row('Services', /^web.*updating/);
     await workbench.rowMenu('Services', /^util/, 'Remove Service…');
-    await workbench.dialog('Remove the services util, web?', 'Remove');
     await workbench.until(async () => (await workbench.rowTexts('Services')).length === 1, 'one service');
   });
 
@@ -216,7 +214,7 @@ async function deployToRealSwarm(workbench, step) {
       async () => {
         await connect(workbench, socket, 'Read only');
         await workbench.until(
-          async () => (await workbench.lenses()).join() === 'Plan',
+          async () => (await workbench.lenses()).join() === 'Map,Plan',
           'no lens that changes something',
         );
         await (await workbench.statusItem('READ ONLY')).click();
@@ -267,7 +265,7 @@ async function closeLesson(workbench, step) {
   const { run } = editorActions(workbench);
 
   await step("closing a lesson restores the user's own swarm", async () => {
-    await run('Start a Lesson…', '1. Your first service');
+    await workbench.learn('1. Your first service');
     await workbench.page.getByText('Do It for Me').first().waitFor();
     await workbench.welcome('Services');
     await workbench.runCommand('View: Close All Editors');

@@ -29,7 +29,7 @@ export default async function walk(workbench, step) {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await workbench.openFile('rows-stack.yml');
-    await workbench.lens(/^Deploy/);
+    await workbench.runCommand('Swarmscope: Deploy Stack');
     await workbench.answer('Name of the stack', 'shop');
     await workbench.notification('After this change');
     await workbench.clearNotifications();

@@ -32,7 +32,7 @@ export default async function walk(workbench, step) {
     await workbench.openContainer('Swarmscope');
     await workbench.row('Nodes', 'swarm-1');
     await workbench.openFile('page-stack.yml');
-    await workbench.lens(/^Deploy/);
+    await workbench.runCommand('Swarmscope: Deploy Stack');
     await workbench.answer('Name of the stack', 'blog');
     await clickRow(/^site\s*1\/1 · port 8080 · nginx:1\.27$/);
 

@@ -119,15 +119,14 @@ export default async function walk(workbench, step) {
 
   await step("Remove Stack removes the stack's services after a confirmation", async () => {
     await workbench.rowMenu('Services', 'shop', 'Remove Stack');
-    await workbench.dialog('Remove the stack shop?', 'Remove');
     await workbench.notification('The stack shop is removed');
     await workbench.until(async () => (await workbench.rows('Services').count()) === 0, 'the services to go');
   });
 
   await step('Run It Here deploys a file with missing prerequisites after a single form', async () => {
     await workbench.openFile('own-stack.yml');
-    await workbench.until(async () => (await workbench.lenses()).includes('Deploy (as written)'), 'the lenses');
-    await workbench.lens('Run It Here (add what is missing)');
+    await workbench.until(async () => (await workbench.lenses()).join().startsWith('Map,Plan,Run'), 'the lenses');
+    await workbench.lens(/^Run$/);
     const form = await workbench.webview('#form');
     await form.locator('li', { hasText: 'shop.env' }).waitFor();
     assert.match(await form.locator('pre').innerText(), /network create .* edge\n.*--label-add disk=ssd/);

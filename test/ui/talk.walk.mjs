@@ -126,7 +126,6 @@ async function compareEndpointModes(workbench, step) {
     'TALK-10: the DNSRR service is removed, and created again with a virtual IP and a published port',
     async () => {
       await workbench.rowMenu('Services', 'wordpressapp', 'Remove Service…');
-      await workbench.dialog('wordpressapp', 'Remove');
       await workbench.until(
         async () => !(await workbench.rowTexts('Services')).some((text) => text.startsWith('wordpressapp')),
         'the service to go',

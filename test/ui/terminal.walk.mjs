@@ -167,7 +167,7 @@ async function useRealEngine(workbench, step) {
     await step('the rows are marked as stale when the engine stops, and recover when it restarts', async () => {
       server.kill('SIGKILL');
       await workbench.notification(/The data is .* old/);
-      await rowLike(workbench, 'Nodes', /^Engine unreachable .* old/);
+      await rowLike(workbench, 'Nodes', /^Engine unreachable/);
       await rowLike(workbench, 'Nodes', /^swarm-1/);
       await workbench.shot('lost');
       server = await serve(socket);

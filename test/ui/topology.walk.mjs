@@ -112,7 +112,6 @@ async function changeSwarm(workbench, step) {
     const rail = await middle('.here');
     await choose('web', 'Service');
     await drag(() => rail);
-    await workbench.dialog('Add web to the network frontend?', 'Add');
     await shows('#details-facts dd', 'frontend');
     await workbench.notification('web is on the network frontend');
     await workbench.clearNotifications();
@@ -225,7 +224,7 @@ async function showPast(workbench, step) {
       await workbench.shot('nobody-to-ask');
       const tab = (text) => workbench.page.locator('.tabs-container .tab', { hasText: text });
       await tab(/Map · PAST/).waitFor();
-      await workbench.runCommand('Swarmscope: Guided Experiments');
+      await workbench.learn('Guided Experiments');
       await timeline.locator('#now').click();
       await tab(/^Map$/).waitFor();
     },

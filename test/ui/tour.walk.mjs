@@ -71,9 +71,7 @@ async function createServicesAndNetworks(workbench, step) {
     await rowLike(workbench, 'Services', /^db 1\/1/);
     await workbench.clearNotifications();
     await workbench.rowMenu('Networks', 'backend', 'Remove Network…');
-    await workbench.shot('remove-network');
-    await workbench.dialog('backend', 'Remove');
-    await workbench.notification('is in use by service');
+    await workbench.notification('These services still use the network backend: db.');
     await workbench.shot('network-in-use');
     await workbench.clearNotifications();
   });

@@ -100,14 +100,23 @@ function paletteActions(workbench) {
       await workbench.pick('Choose the traffic to block', named('Gossip (port 7946)'));
       await workbench.row('Faults', `${node} is cut off`);
     },
-    async compareNodes() {
-      await run('Compare Nodes');
-      // The tutorial may be open too, and quotes this page.
-      return workbench.webview('body:has(h1:text-is("Compare nodes")) li:has-text("has no record of")');
+    /** The table has the drawing's texts, which a canvas doesn't show to a test. */
+    async showMissingRecords(node) {
+      await run('Show Map');
+      const map = await workbench.webview('[data-view=nodes]');
+      await map.locator('[data-view=table]').click();
+      await map.locator('tr', { hasText: node }).getByText('Gossip cut off · No record of').waitFor();
+      await map
+        .getByRole('button', { name: named('Nodes') })
+        .first()
+        .click();
+      return map;
     },
-    async heal(page) {
+    async heal(map) {
       await run('Heal Everything');
-      await page.getByText('All nodes have the same DNS records').waitFor({ timeout: 150_000 });
+      await map.locator('[data-view=table]').click();
+      await map.locator('td', { hasText: 'Ready' }).first().waitFor();
+      await map.getByText('No record of').first().waitFor({ state: 'hidden', timeout: 150_000 });
     },
     async setNetworks(service, networks) {
       await run('Update Service…', service);
@@ -199,7 +208,7 @@ async function connectServices(workbench, step, look) {
 }
 
 async function changeServices(workbench, step, look) {
-  const { run, updateImage, verdict, cutOffGossip, compareNodes, heal, setNetworks } = paletteActions(workbench);
+  const { run, updateImage, verdict, cutOffGossip, showMissingRecords, heal, setNetworks } = paletteActions(workbench);
 
   await step('6. an update and its rollback show their pictures, in two colours', async () => {
     const rollout = await updateImage('api', typed('traefik/whoami:v1.11'));
@@ -214,7 +223,8 @@ async function changeServices(workbench, step, look) {
 
   await step('7. a node without gossip has other records, until it is healed', async () => {
     await cutOffGossip(typed('swarm-3'));
-    const page = await compareNodes();
+    await workbench.row('Nodes', /^swarm-3\s*Gossip cut off/);
+    const page = await showMissingRecords('swarm-3');
     await workbench.webview('h1:has-text("Tutorial")');
     await look('gossip');
     await heal(page);
@@ -271,8 +281,7 @@ async function usePaletteAlone(workbench, step, look) {
   await step("an empty swarm's map shows the files, and switches to the swarm and back", async () => {
     await workbench.saveAll();
     await workbench.runCommand('View: Close All Editors');
-    await run('Start Over…');
-    await workbench.dialog('Start over with a new swarm?', 'Start Over');
+    await workbench.startOver();
     await workbench.welcome('Services');
     await run('Show Map');
     await (await workbench.webview(box('notes_web'))).getByRole('button', { name: named('Swarm') }).click();
@@ -324,7 +333,7 @@ async function usePaletteAlone(workbench, step, look) {
   await step('the palette cuts a node off, and heals it', async () => {
     await scale('site', '3');
     await actions.cutOffGossip('swarm-2');
-    await actions.heal(await actions.compareNodes());
+    await actions.heal(await actions.showMissingRecords('swarm-2'));
   });
 
   await step('the map shows that two services share no network, and marks only the members', async () => {

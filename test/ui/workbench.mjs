@@ -89,11 +89,9 @@ export class Workbench {
     await this.runCommand('View: Close All Editors');
     if (await this.page.locator('.part.panel').isVisible()) await this.runCommand('View: Toggle Panel Visibility');
     await this.openContainer('Swarmscope');
-    await this.runCommand('Swarmscope: Start Over…');
-    await this.dialog('Start over with a new swarm?', 'Start Over');
+    await this.startOver();
     await this.welcome('Services');
     if ((await this.#inTheme(theme).count()) === 0) await this.theme(theme);
-    await this.clearNotifications();
   }
 
   /**
@@ -533,6 +531,32 @@ export class Workbench {
       await this.quickRow(new RegExp(`^${loosely(title)}(\\s\\(.*\\))?$`)).click(options);
       if (row) await this.quickRow(row).click(options);
     });
+  }
+
+  /** Chooses an entry of the list *Learn*. */
+  async learn(label) {
+    await this.runCommand('Swarmscope: Learn…');
+    await this.learnRow(label);
+  }
+
+  /** The list is longer than the window, so this searches it. */
+  async learnRow(label) {
+    await this.question('Start with the tutorial');
+    await this.quickInput.fill(label);
+    await this.quickRow(label).click();
+  }
+
+  /** Runs *Start Over*, which asks only if the swarm isn't saved, and waits for the new swarm. */
+  async startOver() {
+    await this.runCommand('Swarmscope: Start Over…');
+    const question = this.page.locator('.monaco-dialog-box', { hasText: 'Start over with a new swarm?' });
+    await question
+      .or(this.page.locator('.notification-toast', { hasText: 'This is a new swarm' }))
+      .first()
+      .waitFor();
+    if (await question.isVisible()) await this.dialog('Start over with a new swarm?', 'Start Over');
+    await this.notification('This is a new swarm');
+    await this.clearNotifications();
   }
 
   /** Returns the titles of the commands that the palette offers for a search text. */

@@ -6,7 +6,7 @@ import { registryKeyOf } from '../../client/registry-login';
 import { isImageReference } from '../../formats/reference';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import { confirm } from '../ui/undo';
+import { confirm } from '../ui/buttons';
 
 const CHOICES = 'swarmscope.loginChoices';
 

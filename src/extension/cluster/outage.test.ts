@@ -116,7 +116,9 @@ function trees(): Row[][] {
   ];
   const below = (source: RowSource, rows: Row[]): Row[] =>
     rows.flatMap((row) => [row, ...(row.folding === 'none' ? [] : below(source, source.children(row)))]);
-  return sources.map((source) => new OutageRows(model, source)).map((source) => below(source, source.roots()));
+  return sources
+    .map((source) => new OutageRows(model, source, source instanceof NodeRows))
+    .map((source) => below(source, source.roots()));
 }
 
 const labels = () => trees().flatMap((rows) => rows.map(({ label }) => label));
@@ -170,14 +172,15 @@ describe.each(Object.entries(outages))('the views of a real swarm with %s', (_, 
     },
   );
 
-  it("during an outage every view keeps its rows and shows the cause and the data's age, then recovers", async () => {
+  it('during an outage every view keeps its rows, one row names the cause, and then all recover', async () => {
     await start();
     const banner = openTopology();
     await begin();
     await pass(130);
-    for (const [first] of trees()) expect(first).toMatchObject({ label: cause, description: '2 min old · Diagnose' });
+    expect(trees()[0]?.[0]).toMatchObject({ label: cause, description: 'Diagnose' });
+    expect(labels().filter((label) => label === cause)).toHaveLength(1);
     expect(labels()).toEqual(expect.arrayContaining(['swarm-3', 'web', 'Task 1', 'ingress', 'key']));
-    expect(statusText(model, 'prod')).toContain(`${cause} · 2 min old`);
+    expect(statusText(model, 'prod')).toContain('prod · data 2 min old');
     for (const text of [banner(), outageNote(model)]) expect(text).toMatch(/The data is 2 min old/);
     expect(banner()).not.toContain('rpc error');
 
@@ -197,7 +200,8 @@ describe.each(Object.entries(outages))('the views of a real swarm with %s', (_, 
     const started = expect(model.start()).rejects.toThrow(/^(?!rpc error)/);
     await pass(29);
     await started;
-    for (const rows of trees()) expect(rows).toMatchObject([{ label: cause, description: 'no data yet · Diagnose' }]);
+    expect(labels()).toEqual([cause, ...Array(3).fill('No current data')]);
+    expect(statusText(model, 'prod')).toContain('no data yet');
     await end();
     await pass(60);
     expect([model.state, model.connection.kind]).toEqual(['running', 'current']);

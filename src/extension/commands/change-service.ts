@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { Service, ServiceSpec } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
 import { isSameValue, repeatEdit } from '../../trials/run/prepared/edits';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { checkCount, checkImage } from '../../views/model/forms/checks';
@@ -7,18 +8,20 @@ import { mainSettings } from '../../views/model/forms/service-settings';
 import { isGlobal, replaceNetworks, replicas, withForceUpdate, withReplicaCount } from '../../views/model/forms/spec';
 import { t } from '../../views/model/l10n';
 import { previousImage } from '../../views/model/rollback';
+import type { RowObject } from '../../views/model/rows/rows';
 import { networkName } from '../../views/model/rows/service-rows';
 import type { App } from '../app';
 import { loginsFor } from '../cluster/logins';
 import { dockerCommand } from '../forms/docker-command';
 import { updateCommand } from '../forms/service-command';
+import { notifyChange } from '../timeline/undo';
 import type { ProgressOptions } from '../ui/convergence';
 import { converge, showProgress } from '../ui/convergence';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import type { CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
-import { sendWrite, undoWrite } from './confirm-write';
+import { revertWrite, sendWrite } from './confirm-write';
 import type { SendOptions } from './send-service';
 import { imageOfSpec, sendService } from './send-service';
 import { settingQuestion, settingsMenu, withFields } from './service-questions';
@@ -61,7 +64,7 @@ export async function trackChange(
   else if (input.flag('wait')) await converge(app, ids, how);
 }
 
-/** Runs `docker service scale`, with undo. Prompts for the count, or takes `{ service, replicas, wait? }`. */
+/** Runs `docker service scale`. Prompts for the count, or takes `{ service, replicas, wait? }`. */
 export async function scaleService(
   app: App,
   input: CommandInput,
@@ -69,7 +72,7 @@ export async function scaleService(
   const object = await commandTarget(app, 'service', input);
   if (!object) return undefined;
   const service = await app.client.services.inspect(object.id);
-  // Bind the client to this swarm, so that Undo applies to it even if the editor shows another swarm by then.
+  // Bind the client to this swarm, so that a revert applies to it even if the editor shows another swarm by then.
   const client = app.session.clientForCommand();
   const before = replicas(service.Spec);
   const track = (count: number, how?: ProgressOptions) =>
@@ -78,11 +81,9 @@ export async function scaleService(
     const edit = (spec: ServiceSpec) => withReplicaCount(spec, count);
     const after: SendOptions['after'] = (_, sent) => {
       const former = replicas((sent[0]?.before?.spec as ServiceSpec | undefined) ?? service.Spec) ?? 1;
-      const undo = {
-        text: t('{0} scaled to {1}', object.name, count),
-        run: () => undoWrite(app, client, sent, () => track(former)),
-      };
-      return track(count, former === count ? {} : { undo });
+      const done = t('{0} scaled to {1}', object.name, count);
+      const revert = () => revertWrite(app, client, sent, () => track(former));
+      return track(count, former === count ? {} : { done, revert });
     };
     await sendService(app, client, edit(service.Spec), { ...input.sender, service, edit, after });
     return count;
@@ -218,7 +219,15 @@ function forceQuestion() {
 export async function restartService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const client = app.session.clientForCommand();
   const objects = await commandTargets(app, 'service', input);
-  if (!objects) return undefined;
+  return objects && restartServices(app, client, input, objects);
+}
+
+export async function restartServices(
+  app: App,
+  client: EngineClient,
+  input: CommandInput,
+  objects: readonly [RowObject, ...RowObject[]],
+): Promise<{ service: string } | undefined> {
   const ids = objects.map(({ id }) => id);
   const seen = await Promise.all(ids.map((id) => client.services.inspect(id)));
   const loginOf = await loginsFor(
@@ -273,7 +282,7 @@ export async function rollbackService(app: App, input: CommandInput): Promise<{ 
   });
 }
 
-/** Runs `docker service rm`, after a confirmation unless a program is the caller. */
+/** Runs `docker service rm`. */
 export async function removeService(app: App, input: CommandInput): Promise<{ service: string } | undefined> {
   const client = app.session.clientForCommand();
   const objects = await commandTargets(app, 'service', input);
@@ -287,5 +296,8 @@ export async function removeService(app: App, input: CommandInput): Promise<{ se
     await actOnEach(objects, ({ id }) => services.remove(id));
     return { service: objects[0].id };
   };
-  return sendWrite(app, client, input.askingToRemove(question, detail), write, () => app.model.touch(objects[0].id));
+  return sendWrite(app, client, input.askingToRemove(question, detail), write, () => {
+    app.model.touch(objects[0].id);
+    if (!input.form) notifyChange(app, t('Removed: {0}.', joinObjectNames(objects)));
+  });
 }

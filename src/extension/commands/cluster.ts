@@ -1,23 +1,34 @@
+import type { EngineClient } from '../../client/engine-client';
+import { shortList } from '../../observation/finding';
+import { attachmentsOf } from '../../observation/observation';
 import type { Write } from '../../trials/run/prepared/prepare';
 import { prepareChange } from '../../trials/run/prepared/prepare';
 import { t } from '../../views/model/l10n';
+import type { RowObject } from '../../views/model/rows/rows';
+import { byName } from '../../views/model/rows/rows';
 import type { App } from '../app';
 import { setting } from '../cluster/settings';
+import { keepLeftSwarm, notifyChange } from '../timeline/undo';
+import { confirm, notifyWithButtons } from '../ui/buttons';
 import { notifyProgress } from '../ui/notify';
-import { confirm } from '../ui/undo';
 import { throwUnlessComplete } from './change-texts';
 import type { CommandInput } from './command';
 import { actOnEach, commandTargets, joinObjectNames } from './command';
 import { runChange, sendWrite } from './confirm-write';
 
-/** After a confirmation, replaces the simulation with a new one from the current settings. */
+/** Replaces the simulation with a new one from the current settings. It asks only if the present swarm would be lost. */
 export async function startOver(app: App, input: CommandInput): Promise<boolean> {
-  const detail =
-    setting('saveCluster') && !app.session.guest
-      ? t('Your current swarm is kept. You can return to it from the timeline.')
-      : t('This deletes all services, networks and nodes of the simulated swarm. You can’t undo it.');
-  if (!input.form && !(await confirm(t('Start over with a new swarm?'), t('Start Over'), detail))) return false;
+  const isKept = setting('saveCluster') && !app.session.guest;
+  const loss = t('This deletes all services, networks and nodes of the simulated swarm. You can’t undo it.');
+  if (!input.form && !isKept && !(await confirm(t('Start over with a new swarm?'), t('Start Over'), loss)))
+    return false;
+
+  // A simulation that doesn't run can't list its histories.
+  const before = app.model.state === 'running' && app.model.simulated ? await app.client.lab.branches() : undefined;
   await app.startOver();
+  const left = before && (await app.client.lab.branches()).find(({ id }) => !before.some((old) => old.id === id));
+  const undo = left && keepLeftSwarm(app, left.id);
+  if (!input.form) notifyWithButtons(app.log, 'information', t('This is a new swarm.'), [undo]);
   return true;
 }
 
@@ -55,18 +66,35 @@ export async function initSwarm(app: App, input: CommandInput): Promise<string |
   });
 }
 
-/** Runs `docker network rm`, after a confirmation unless a program is the caller. */
+/** Runs `docker network rm`. The engine's refusal names a service only by its ID, so a user gets the names first. */
 export async function removeNetwork(app: App, input: CommandInput): Promise<{ network: string } | undefined> {
   const client = app.session.clientForCommand();
   const objects = await commandTargets(app, 'network', input);
   if (!objects) return undefined;
-  const question =
-    objects.length > 1
-      ? t('Remove the networks {0}?', joinObjectNames(objects))
-      : t('Remove the network {0}?', joinObjectNames(objects));
+
+  const uses = input.form ? [] : await describeUses(client, objects);
+  if (uses.length > 0) throw new Error(uses.join(' '));
+
+  const names = joinObjectNames(objects);
+  const question = objects.length > 1 ? t('Remove the networks {0}?', names) : t('Remove the network {0}?', names);
   const confirmation = input.askingToRemove(question, t('The engine refuses to remove a network that is in use.'));
-  return sendWrite(app, client, confirmation, async ({ networks }) => {
+  const write: Write<{ network: string }> = async ({ networks }) => {
     await actOnEach(objects, ({ id }) => networks.remove(id));
     return { network: objects[0].id };
+  };
+  return sendWrite(app, client, confirmation, write, () => {
+    if (!input.form) notifyChange(app, t('Removed: {0}.', names));
+  });
+}
+
+async function describeUses(client: EngineClient, networks: readonly RowObject[]): Promise<string[]> {
+  const services = await client.services.list();
+
+  return networks.flatMap(({ id, name }) => {
+    const users = services.filter((service) => attachmentsOf(service).some(({ Target }) => Target === id));
+    const list = shortList(users.map(({ Spec }) => Spec.Name).sort(byName));
+    return users.length > 0
+      ? t('These services still use the network {0}: {1}. Take them off it, or remove them first.', name, list)
+      : [];
   });
 }

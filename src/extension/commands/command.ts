@@ -77,10 +77,7 @@ export class CommandInput {
     return { question, button, isProgram: this.form !== undefined };
   }
 
-  /**
-   * Builds the confirmation prompt for a removal. Unlike other changes, a removal needs confirmation in the simulation
-   * too.
-   */
+  /** Builds the confirmation prompt for a removal, which the simulation shows only if it can't be undone. */
   askingToRemove(question: string, warning: string): Confirmation {
     return { ...this.asking(question, t('Remove')), warning };
   }

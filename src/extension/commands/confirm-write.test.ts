@@ -37,7 +37,7 @@ const editor = vi.hoisted(() => ({
   /** The name of the object that the user picks. `fill` is the user's edit of a form. */
   name: '',
   fill: (state: never): unknown => state,
-  undo: undefined as (() => Promise<unknown>) | undefined,
+  revert: undefined as (() => Promise<unknown>) | undefined,
 }));
 
 vi.mock('vscode', () => ({
@@ -88,15 +88,21 @@ vi.mock('../ui/notify', () => ({
   notifyProgress: (_: unknown, work: (...args: unknown[]) => unknown) => work({ report() {} }, editor.progress.signal),
 }));
 vi.mock('../ui/errors', () => ({ showError: (_: unknown, error: Error) => editor.events.push(error.message) }));
-vi.mock('../ui/undo', async (original) => ({
+vi.mock('../ui/buttons', async (original) => ({
   ...(await original<object>()),
-  notifyWithUndo: (_: unknown, text: string, undo: never) => {
+  notifyWithButtons: (
+    _: unknown,
+    __: unknown,
+    text: string,
+    buttons: ({ label?: string; run: never } | undefined)[],
+  ) => {
     editor.notices.push(text);
-    editor.undo = undo;
+    expect(buttons.map((button) => button?.label)).not.toContain('Undo');
+    editor.revert = buttons.find((button) => button?.label === 'Revert…')?.run;
   },
 }));
 vi.mock('../ui/convergence', () => ({
-  showProgress: (...args: { undo?: { run: never } }[]) => (editor.undo = args[3]?.undo?.run),
+  showProgress: (...args: { revert?: never }[]) => (editor.revert = args[3]?.revert),
   showConvergence() {},
 }));
 vi.mock('../cluster/logins', () => ({ loginsFor: async () => () => undefined }));
@@ -169,6 +175,7 @@ const uses: Record<string, (id: string) => Promise<unknown>> = {
   updateService: command('web', withForceUpdate),
   restartService: command('web'),
   rollbackService: command('web'),
+  rebalanceTasks: (id) => crowdOneNode('web').then(() => command()(id)),
   'a drag onto a network': () => joinNetworks(app, [{ kind: 'network', service: 'web', network: 'back' }]),
   'a new network in the DNS panel': () =>
     joinNetworks(app, [{ kind: 'network', service: 'web', network: 'front', isNew: true }]),
@@ -230,6 +237,20 @@ async function edit(name: string, change: (spec: ServiceSpec) => ServiceSpec, op
   await engine.services.update(ID, Version.Index, change(Spec), options);
 }
 
+/** Restarts a service while only the first node accepts tasks. */
+async function crowdOneNode(service: string): Promise<void> {
+  const setOthers = async (Availability: 'pause' | 'active') => {
+    for (const name of ['swarm-2', 'swarm-3']) {
+      const { ID, Version, Spec } = await engine.nodes.inspect(name);
+      await engine.nodes.update(ID, Version.Index, { ...Spec, Availability });
+    }
+  };
+  await setOthers('pause');
+  await edit(service, withForceUpdate);
+  await lab.step({ milliseconds: 120_000 });
+  await setOthers('active');
+}
+
 /** A colleague's change. It may return a function that clears the way for the command again. */
 type Rival = () => Promise<(() => Promise<unknown>) | undefined>;
 
@@ -272,6 +293,7 @@ const rivals: Record<string, readonly [Rival, RegExp]> = {
   updateService: onWeb,
   restartService: onWeb,
   rollbackService: onWeb,
+  rebalanceTasks: onWeb,
   'a drag onto a network': onWeb,
   'a new network in the DNS panel': onWeb,
   removeService: onWeb,
@@ -297,7 +319,7 @@ const written = [...declined, 'write'];
 const stopped = [...declined, 'conflict'];
 
 it.each(Object.entries(uses))(
-  '%s and its Undo write only after the user accepts the forecast, and never after a conflicting change',
+  '%s and its Revert write only after the user accepts the forecast, and never after a conflicting change',
   async (id, use) => {
     expect(await eventsOf(() => use(id))).toEqual(declined);
     expect(editor.detail).toMatch(/goes down|is down for/);
@@ -313,12 +335,12 @@ it.each(Object.entries(uses))(
     expect(editor.detail).toMatch(words);
     await clear?.();
 
-    editor.undo = undefined;
+    editor.revert = undefined;
     expect(await eventsOf(() => use(id), accept)).toEqual(written);
-    // No service uses the rotated objects, so their Undo has nothing to send.
-    if (!editor.undo || id.startsWith('rotate')) return;
+    // No service uses the rotated objects, so their Revert has nothing to send.
+    if (!editor.revert || id.startsWith('rotate')) return;
     const later = id === 'deployStack' ? labels('services', 'shop_web') : rival;
-    expect(await eventsOf(editor.undo, acceptAfter(later))).toEqual(stopped);
+    expect(await eventsOf(editor.revert, acceptAfter(later))).toEqual(stopped);
   },
 );
 
@@ -382,10 +404,10 @@ it('a deployment checks all its services before the first write, and names what 
   expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.28', 'nginx:1.27']);
 });
 
-it('Undo of a deployment keeps later changes, to other services and to the same one', async () => {
+it('Revert of a deployment keeps later changes, to other services and to the same one', async () => {
   await edit('two_b', withImage('nginx:1.29'));
   await labels('services', 'two_a')();
-  expect(await eventsOf(editor.undo!, accept)).toEqual(written);
+  expect(await eventsOf(editor.revert!, accept)).toEqual(written);
   expect([await imageOf('two_a'), await imageOf('two_b')]).toEqual(['nginx:1.27', 'nginx:1.29']);
   expect((await specOf('two_a')).Labels?.turn).toBe(`${turn}`);
 });
@@ -426,10 +448,10 @@ it('Enter sends a harmless change, and opens the details of a harmful one, whose
   // The change of another service outdates the page's forecast.
   await labels('services', 'slow')();
   expect(await eventsOf(pressOnPage, showDetails)).toEqual(declined);
-  editor.undo = undefined;
+  editor.revert = undefined;
   expect(await eventsOf(pressOnPage)).toEqual(['write']);
   expect((await specOf('own')).Mode).toEqual({ Replicated: { Replicas: 0 } });
-  expect(editor.undo).toBeDefined();
+  expect(editor.revert).toBeDefined();
 });
 
 it('a registry without an answer costs one line of the forecast, and the services keep their digests', async () => {

@@ -11,9 +11,10 @@ import { prepareChange } from '../../trials/run/prepared/prepare';
 import { revertSteps } from '../../trials/run/prepared/revert';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { canUndo } from '../timeline/undo';
 import { reportingConnections } from '../ui/broken-connections';
+import { confirm } from '../ui/buttons';
 import { notify } from '../ui/notify';
-import { confirm } from '../ui/undo';
 import { showChangePage } from './change-page';
 import { conflictLines, knownObjects, throwUnlessComplete } from './change-texts';
 import type { Forecasted, Prepare, Proposal } from './forecast-change';
@@ -23,7 +24,7 @@ import { forecastText, isDangerous } from './forecast-text';
 export interface Confirmation {
   readonly question: string;
   readonly button?: string;
-  /** A warning shown with the forecast. A change with a warning needs confirmation in the simulation too. */
+  /** A warning shown with the forecast. The simulation asks about such a change only if it can't be undone. */
   readonly warning?: string;
   /** True if the warning says that content is deleted, which a copy of the swarm can't show. */
   readonly deletesData?: boolean;
@@ -80,7 +81,8 @@ class ChangeRun<T, R> {
     const proposal = unlessEmpty(await prepare());
     if (!proposal) return undefined;
     const warning = proposal.warning ?? this.intent.warning;
-    if (warning !== undefined && !(await confirm(this.intent.question, this.#button, warning))) return undefined;
+    const asks = warning !== undefined && !canUndo(this.app);
+    if (asks && !(await confirm(this.intent.question, this.#button, warning))) return undefined;
     return this.#send(proposal);
   }
 
@@ -180,14 +182,14 @@ export async function sendWrite<T>(
   });
 }
 
-/** Reverts what a change has sent, with a confirmation like any other change. `after` gets the changed services' IDs. */
-export function undoWrite(
+/** Reverts what a change has sent to a real swarm, with a confirmation like any other change. `after` gets the changed services' IDs. */
+export function revertWrite(
   app: App,
   client: EngineClient,
   sent: readonly SentStep[],
   after?: AfterWrite<string[]>,
   loginOf?: (image: string) => string | undefined,
 ): Promise<unknown> {
-  const confirmation = { question: t('Undo the change?'), button: t('Undo') };
+  const confirmation = { question: t('Revert the change?'), button: t('Revert') };
   return sendWrite(app, client, confirmation, (to) => revertSteps(to, sent, loginOf), after);
 }

@@ -7,7 +7,9 @@ import { subnetOf } from '../../views/model/rows/network-rows';
 import type { App } from '../app';
 import type { Flag } from '../forms/docker-command';
 import { dockerCommand } from '../forms/docker-command';
-import { notify } from '../ui/notify';
+import type { TypedNetwork } from '../forms/typed-network';
+import { readTypedNetwork } from '../forms/typed-network';
+import { notifyChange } from '../timeline/undo';
 import { quickInput } from '../wizard/quick-input';
 import type { WizardQuestion } from '../wizard/wizard';
 import { runWizard } from '../wizard/wizard';
@@ -18,6 +20,8 @@ import { sendWrite } from './confirm-write';
 interface Answers extends NetworkForm {
   /** True if the user wants the questions after the name. */
   readonly wantsMore?: boolean;
+  /** Set if the user has typed flags, which replace those questions. */
+  readonly typed?: TypedNetwork | undefined;
 }
 
 type Created = { readonly Id: string; readonly Warning: string };
@@ -28,17 +32,17 @@ type Created = { readonly Id: string; readonly Warning: string };
  */
 export async function createNetwork(app: App, input: CommandInput): Promise<Created | undefined> {
   const client = app.session.clientForCommand();
-  const create = (form: NetworkForm) =>
+  const create = (form: Answers) =>
     sendWrite(
       app,
       client,
       input.asking(t('Create {0}?', form.name), t('Create')),
-      ({ networks }) => networks.create(networkRequest(form)),
+      ({ networks }) => networks.create(form.typed?.request ?? networkRequest(form)),
       () => {
-        if (!input.form) void notify('information', t('Network {0} created.', form.name));
+        if (!input.form) notifyChange(app, t('Network {0} created.', form.name));
       },
     );
-  if (input.form) return create({ ...input.form, name: input.text('name') ?? '' } as NetworkForm);
+  if (input.form) return create({ ...input.form, name: input.text('name') ?? '', typed: undefined });
   return runWizard(quickInput, {
     title: formTitle(app, t('Create Network')),
     command,
@@ -48,7 +52,9 @@ export async function createNetwork(app: App, input: CommandInput): Promise<Crea
   });
 }
 
-function command({ name, driver, subnet, gateway, encrypted, attachable, internal }: NetworkForm) {
+function command({ name, driver, subnet, gateway, encrypted, attachable, internal, typed }: Answers) {
+  if (typed) return typed.command;
+
   const flags = Object.entries({ driver, subnet, gateway, opt: encrypted && 'encrypted', attachable, internal });
   return dockerCommand(
     'network create',
@@ -59,24 +65,31 @@ function command({ name, driver, subnet, gateway, encrypted, attachable, interna
 
 function nameQuestion(app: App): WizardQuestion<Answers> {
   const names = app.model.objects.networks.values().map((network) => network.Name);
+  const typedByText = new Map<string, TypedNetwork | undefined>();
+  const nameIn = (text: string) => typedByText.get(text.trim())?.request.Name ?? text.trim();
+
   return {
     kind: 'type',
     title: t('Name'),
-    prompt: t('Name of the network'),
+    prompt: t('Name of the network, and any flags such as --internal'),
     placeholder: 'collabnet',
-    value: (form) => form.name,
-    items: () => [
-      { label: t('Create an overlay network'), value: 'create', icon: 'check' },
-      {
-        label: t('More…'),
-        value: 'more',
-        icon: 'settings-gear',
-        description: t('driver, subnet, encryption, attachable, internal'),
-      },
-    ],
-    check: (text) => checkNetworkName(names)(text.trim()),
+    value: (form) => form.typed?.text ?? form.name,
+    async items(text) {
+      const typed = await readTypedNetwork(text.trim());
+      typedByText.set(text.trim(), typed);
+      if (typed) return [{ label: t('Create the network {0}', typed.request.Name), value: 'create', icon: 'check' }];
+
+      const more = t('driver, subnet, encryption, attachable, internal');
+      return [
+        { label: t('Create an overlay network'), value: 'create', icon: 'check' },
+        { label: t('More…'), value: 'more', icon: 'settings-gear', description: more },
+      ];
+    },
+    check: (text) => checkNetworkName(names)(nameIn(text)),
     write: (text, picked, form) =>
-      picked === 'more' ? { ...form, name: text.trim(), wantsMore: true } : { name: text.trim(), driver: 'overlay' },
+      picked === 'more'
+        ? { ...form, name: text.trim(), wantsMore: true, typed: undefined }
+        : { name: nameIn(text), driver: 'overlay', typed: typedByText.get(text.trim()) },
     blame: /name|already exists/,
   };
 }

@@ -14,13 +14,14 @@ import type { ContentForm, ContentKind } from '../forms/content';
 import { contentCommand, contentFormOf, contentQuestions, nameQuestion, readFormContent } from '../forms/content';
 import { chainCommands, dockerCommand } from '../forms/docker-command';
 import { updateCommand } from '../forms/service-command';
+import { notifyChange } from '../timeline/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import { trackChange } from './change-service';
 import type { Command, CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
 import type { AfterWrite } from './confirm-write';
-import { sendWrite, undoWrite } from './confirm-write';
+import { revertWrite, sendWrite } from './confirm-write';
 
 interface Version {
   readonly id: string;
@@ -101,9 +102,12 @@ const remove = (type: DataType) => async (app: App, input: CommandInput) => {
   const question =
     type === 'volume' ? t('Remove {0} from the node {1}?', names, app.model.nodeName) : t('Remove {0}?', names);
   const confirmation = input.askingToRemove(question, t('The stored data is deleted. You can’t undo this.'));
-  return sendWrite(app, client, { ...confirmation, deletesData: true }, async (to) => {
+  const write: Write<Record<string, string>> = async (to) => {
     await actOnEach(objects, ({ id }) => to[`${type}s`].remove(id));
     return { [type]: objects[0].id };
+  };
+  return sendWrite(app, client, { ...confirmation, deletesData: true }, write, () => {
+    if (!input.form) notifyChange(app, t('Removed: {0}.', names));
   });
 };
 
@@ -175,14 +179,13 @@ const rotate = (kind: ContentKind) => async (app: App, input: CommandInput) => {
     : '';
 
   const track: AfterWrite<Rotation> = ({ name, services }, sent) => {
-    // Undo keeps the new version, because a secret's content can't be read back.
+    // A revert keeps the new version, because a secret's content can't be read back.
     const updates = sent.filter(({ action }) => action === 'update');
-    const undo = {
-      text: `${t('The new version {0} replaces {1}. The old version is kept so that you can roll back.', name, old.name)} ${inStack}`.trim(),
-      run: () =>
-        undoWrite(app, client, updates, (ids) => trackChange(app, input, ids, t('Rolling back {0}', old.name))),
-    };
-    return trackChange(app, input, services, t('Rotating {0}', old.name), { undo });
+    const done =
+      `${t('The new version {0} replaces {1}. The old version is kept so that you can roll back.', name, old.name)} ${inStack}`.trim();
+    const revert = () =>
+      revertWrite(app, client, updates, (ids) => trackChange(app, input, ids, t('Rolling back {0}', old.name)));
+    return trackChange(app, input, services, t('Rotating {0}', old.name), { done, revert });
   };
   const finish = async (form: ContentForm) => {
     const { name } = form;

@@ -23,11 +23,13 @@ import { addNode, editNodeLabels, power, removeNode, setAvailability, setRole, s
 import { copyCommands } from './open-copy';
 import { openManual } from './open-manual';
 import { realCommands } from './real';
+import { offerRebalancing, rebalanceTasks } from './rebalance';
 import { applyRemedy } from './remedies';
 import { timeCommands } from './time';
 
 export function registerCommands(app: App): void {
   const events = new EventChannel(app);
+  app.context.subscriptions.push({ dispose: offerRebalancing(app) });
   registerAll(app, [
     { id: 'createNetwork', run: createNetwork },
     { id: 'removeNetwork', run: removeNetwork },
@@ -36,6 +38,7 @@ export function registerCommands(app: App): void {
     { id: 'updateImage', run: updateImage },
     { id: 'updateService', run: updateService },
     { id: 'restartService', run: restartService },
+    { id: 'rebalanceTasks', run: rebalanceTasks },
     { id: 'rollbackService', run: rollbackService },
     { id: 'removeService', run: removeService },
     { id: 'drainNode', run: setAvailability('drain') },

@@ -7,15 +7,16 @@ import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import { changedEntries, dockerCommand, toKeyValueStrings } from '../forms/docker-command';
 import { checkedPairs, listQuestion } from '../forms/list-question';
+import { notifyChange } from '../timeline/undo';
 import { notify } from '../ui/notify';
-import { notifyWithUndo } from '../ui/undo';
 import { quickInput } from '../wizard/quick-input';
 import { runWizard } from '../wizard/wizard';
 import { throwUnlessComplete } from './change-texts';
 import type { CommandInput } from './command';
 import { actOnEach, commandTarget, commandTargets, formTitle, joinObjectNames } from './command';
-import { runChange, sendWrite, undoWrite } from './confirm-write';
+import { revertWrite, runChange, sendWrite } from './confirm-write';
 import { requestsProposal } from './forecast-change';
+import { rebalanceButtons } from './rebalance';
 
 type Done = { readonly node: string };
 type Added = { readonly ID: string; readonly Hostname: string };
@@ -27,7 +28,7 @@ async function updateNode({ nodes }: EngineClient, id: string, change: (spec: No
   return Spec;
 }
 
-/** Runs `docker node update --availability`, with undo. */
+/** Runs `docker node update --availability`. */
 export function setAvailability(availability: NodeAvailability) {
   return async (app: App, input: CommandInput): Promise<Done | undefined> => {
     const client = app.session.clientForCommand();
@@ -50,7 +51,14 @@ export function setAvailability(availability: NodeAvailability) {
         changed.length > 1
           ? t('The availability of the nodes {0} is now "{1}".', names, availability)
           : availabilityText(availability, names);
-      notifyWithUndo(app.log, text, () => undoWrite(app, client, sent));
+      const spread =
+        availability === 'active'
+          ? rebalanceButtons(
+              app,
+              objects.map(({ id }) => id),
+            )
+          : [];
+      notifyChange(app, text, () => revertWrite(app, client, sent), ...spread);
     });
     return done && { node: objects[0].id };
   };
@@ -98,7 +106,7 @@ export async function editNodeLabels(app: App, input: CommandInput): Promise<Don
     async finish(labels) {
       if (changedEntries('label', before, labels).length === 0) return undefined;
       return sendWrite(app, client, confirmation, change(before, labels), (_, sent) =>
-        notifyWithUndo(app.log, t('The labels of {0} were changed.', object.name), () => undoWrite(app, client, sent)),
+        notifyChange(app, t('The labels of {0} were changed.', object.name), () => revertWrite(app, client, sent)),
       );
     },
   });
@@ -146,7 +154,7 @@ export function setRole(role: NodeRole) {
         ? t('Node {0} promoted to a manager in the swarm.', object.name)
         : t('Manager {0} demoted in the swarm.', object.name);
     const done = await sendWrite(app, client, input.asking(question), write, () => {
-      if (!input.form) void notify('information', text);
+      if (!input.form) notifyChange(app, text);
     });
     return done ? { node: object.id } : undefined;
   };
@@ -155,7 +163,7 @@ export function setRole(role: NodeRole) {
 /** Adds a simulated machine to the swarm. Prompts for its role and name, or takes `{ role?, name? }`. */
 export async function addNode(app: App, input: CommandInput): Promise<Added | undefined> {
   const add = async (options: { name?: string; role?: NodeRole }) => {
-    const added = await app.client.lab.addNode(options);
+    const added = await app.session.clientForCommand().lab.addNode(options);
     await app.model.refresh();
     return added;
   };
@@ -199,7 +207,7 @@ export async function addNode(app: App, input: CommandInput): Promise<Added | un
     command: ({ role }) => dockerCommand('swarm join', [['token', `${role.toUpperCase()}_TOKEN`]], manager),
     finish: ({ role, name }) => add({ role, ...(name && { name }) }),
   });
-  if (added) void notify('information', t('{0} joined the swarm.', added.Hostname));
+  if (added) notifyChange(app, t('{0} joined the swarm.', added.Hostname));
   return added;
 }
 
@@ -226,7 +234,11 @@ export async function removeNode(app: App, input: CommandInput): Promise<Done | 
   return runChange(app, client, {
     ...input.askingToRemove(question, detail),
     prepare: async () => requestsProposal(await prepareChange(client, write)),
-    done: (applied) => finish(applied.sent).finally(() => throwUnlessComplete(app, applied)),
+    async done(applied) {
+      const done = await finish(applied.sent).finally(() => throwUnlessComplete(app, applied));
+      notifyChange(app, t('Removed: {0}.', names));
+      return done;
+    },
   });
 }
 
@@ -235,23 +247,19 @@ export function power(to: 'off' | 'on') {
   return async (app: App, input: CommandInput): Promise<Done | undefined> => {
     const object = await commandTarget(app, 'node', input);
     if (!object) return undefined;
-    await app.client.lab.power(object.name, to);
-    if (!input.form) {
-      if (to === 'on') void notify('information', t('{0} is starting.', object.name));
-      else {
-        notifyWithUndo(
-          app.log,
-          t('The node {0} is off. The swarm notices this when the heartbeats stop.', object.name),
-          () => app.client.lab.power(object.name, 'on'),
-        );
-      }
-    }
+    await app.session.clientForCommand().lab.power(object.name, to);
+    const text =
+      to === 'on'
+        ? t('{0} is starting.', object.name)
+        : t('The node {0} is off. The swarm notices this when the heartbeats stop.', object.name);
+    if (!input.form) notifyChange(app, text);
     return { node: object.id };
   };
 }
 
 export async function startNodes(app: App): Promise<readonly string[]> {
-  const off = (await app.client.lab.nodes()).filter((machine) => machine.power === 'off');
-  for (const { Hostname } of off) await app.client.lab.power(Hostname, 'on');
+  const { lab } = app.session.clientForCommand();
+  const off = (await lab.nodes()).filter((machine) => machine.power === 'off');
+  for (const { Hostname } of off) await lab.power(Hostname, 'on');
   return off.map(({ Hostname }) => Hostname);
 }

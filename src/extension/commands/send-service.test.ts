@@ -3,6 +3,7 @@ import { EngineClient } from '../../client/engine-client';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { noConnections } from '../../views/connections/testing/no-connections';
+import { ClusterState } from '../../views/model/cluster-state';
 import { applyForm } from '../../views/model/forms/service-settings';
 import { emptyService } from '../../views/model/forms/spec';
 import type { App } from '../app';
@@ -41,8 +42,9 @@ const globalState = {
 async function send(real: string | undefined, answer: string | undefined, { isProgram = false, updates = false } = {}) {
   const app = {
     real,
+    session: {},
     context: { globalState },
-    model: { touch() {}, connection: {}, objects: { networks: { values: () => [] } } },
+    model: { touch() {}, connection: {}, objects: new ClusterState() },
     connections: noConnections,
     log: { warn() {} },
   } as unknown as App;

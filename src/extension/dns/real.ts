@@ -7,8 +7,8 @@ import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import { timers } from '../cluster/simulation';
 import { trials } from '../thread/trials';
+import { confirm } from '../ui/buttons';
 import { showError } from '../ui/errors';
-import { confirm } from '../ui/undo';
 
 /**
  * Returns the DNS panel's access to a real swarm. Real queries run as jobs, which the user confirms once per

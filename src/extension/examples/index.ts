@@ -10,6 +10,7 @@ import { showError } from '../ui/errors';
 import type { Example } from './catalogue';
 import { examples } from './catalogue';
 import { exampleUri, registerExampleFiles } from './files';
+import { learn } from './learn';
 import { nextSteps, offerSteps } from './next-steps';
 import { speedUpClock } from './speed-up';
 import { registerStepLenses } from './step-lenses';
@@ -21,7 +22,10 @@ export function registerExamples(app: App, documents: StackDocuments): void {
     const started = start(app, documents, input.text('example', 'id'), isProgram);
     return isProgram ? started : started.catch((error: unknown) => showError(app.log, error));
   };
-  registerAll(app, [{ id: 'startExample', opens: false, run }]);
+  registerAll(app, [
+    { id: 'startExample', opens: false, run },
+    { id: 'learn', opens: false, run: learn },
+  ]);
 }
 
 /** Starts the example that the user picks, or that a link (`'jobs'`) or a program (`{ example: 'jobs' }`) names. */

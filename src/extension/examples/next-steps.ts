@@ -17,7 +17,6 @@ export interface Step {
   /** The message shown after the step, which describes the swarm's reaction. Absent if the map describes it. */
   readonly done?: string;
   readonly run: () => Thenable<unknown>;
-  readonly undo?: () => Thenable<unknown>;
 }
 
 const call = (command: string, form: Readonly<Record<string, unknown>>) => () =>
@@ -38,7 +37,6 @@ export function nextSteps(app: App, example: Example): Step[] {
       label: t('Scale {0}', scale.service),
       done: t('{0} has {1} replicas now. The scheduler spreads them over the nodes.', scale.service, scale.replicas),
       run: call('scaleService', { service: service(scale.service), replicas: scale.replicas }),
-      undo: call('scaleService', { service: service(scale.service), replicas: before }),
     });
   }
   const worker = app.model.objects.nodes
@@ -52,7 +50,6 @@ export function nextSteps(app: App, example: Example): Step[] {
       label: t('Drain {0}', hostname(worker)),
       done: t('{0} is drained. Its tasks move to other nodes.', hostname(worker)),
       run: call('drainNode', { node: worker.ID }),
-      undo: call('activateNode', { node: worker.ID }),
     });
   }
   if (isUpdated) return steps;
@@ -64,7 +61,6 @@ export function nextSteps(app: App, example: Example): Step[] {
       update.image,
     ),
     run: call('updateImage', { service: service(update.service), image: update.image }),
-    undo: call('rollbackService', { service: service(update.service) }),
   });
   return steps;
 }
@@ -81,6 +77,7 @@ export async function takeStep(app: App, steps: readonly Step[], step: Step): Pr
 /** Offers steps in a notification, with Undo for the `last` step. */
 export async function offerSteps(app: App, text: string, steps: readonly Step[], last?: Step): Promise<void> {
   const undo = t('Undo');
+  const mark = app.session.lastCommand;
   const labels = [...(last ? [undo] : []), ...steps.map(({ label }) => label)];
   const chosen = await notify('information', text, ...labels.slice(0, maxButtons));
   const step = steps.find(({ label }) => label === chosen);
@@ -90,7 +87,7 @@ export async function offerSteps(app: App, text: string, steps: readonly Step[],
       throw new Error(t('Examples run on the simulated swarm. Disconnect from {0} first.', app.real));
     if (step) await takeStep(app, steps, step);
     else if (last && chosen === undo) {
-      await last.undo?.();
+      await app.travel.undo(mark);
       await offerSteps(app, t('Your last change to the example was undone. Try another action.'), [last, ...steps]);
     }
   } catch (error) {

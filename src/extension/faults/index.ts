@@ -7,9 +7,8 @@ import type { App } from '../app';
 import { setting } from '../cluster/settings';
 import type { Command, CommandInput } from '../commands/command';
 import { commandTarget, registerAll } from '../commands/command';
-import { notify } from '../ui/notify';
+import { notifyChange } from '../timeline/undo';
 import { oneTab } from '../ui/one-tab';
-import { notifyWithUndo } from '../ui/undo';
 import { chaosCommand } from './chaos';
 import { FaultList } from './fault-list';
 import { ExperimentsPanel } from './panel';
@@ -119,15 +118,14 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
   app.context.subscriptions.push(list);
 
   const add = async (request: LabFaultRequest, notifies: boolean): Promise<LabFault> => {
-    const fault = await app.client.lab.addFault(request);
+    const fault = await app.session.clientForCommand().lab.addFault(request);
     await list.read();
     if (!notifies) return fault;
     const ofTask = await list.isOfTask(fault);
     const { label, detail } = list.text(fault);
     const message = detail ? `${label}: ${detail}` : label;
-    if (fault.kind === 'crash' && ofTask) {
-      void notify('information', t('{0}. The swarm replaces the task with a new one', label));
-    } else notifyWithUndo(app.log, message, () => app.client.lab.removeFault(fault.id));
+    const isReplaced = fault.kind === 'crash' && ofTask;
+    notifyChange(app, isReplaced ? t('{0}. The swarm replaces the task with a new one', label) : message);
     return fault;
   };
   const commands: Command[] = Object.entries(prompts).map(([id, { kind, ask }]) => ({
@@ -160,7 +158,7 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
         const items = list.faults.map((fault) => ({ ...pickOf(list.text(fault)), id: fault.id }));
         id = (await vscode.window.showQuickPick(items, { placeHolder: t('Choose the simulated fault to end') }))?.id;
       }
-      if (id !== undefined) await app.client.lab.removeFault(id);
+      if (id !== undefined) await app.session.clientForCommand().lab.removeFault(id);
       await list.read();
       return id;
     },
@@ -168,8 +166,9 @@ export function registerFaults(app: App): { readonly faults: readonly LabFault[]
   commands.push({
     id: 'healAll',
     async run() {
-      const faults = await app.client.lab.faults();
-      for (const { id } of faults) await app.client.lab.removeFault(id);
+      const { lab } = app.session.clientForCommand();
+      const faults = await lab.faults();
+      for (const { id } of faults) await lab.removeFault(id);
       await list.read();
       return faults.map(({ id }) => id);
     },

@@ -89,7 +89,7 @@ export class ExperimentsPanel implements vscode.Disposable {
     this.#shown = undefined;
     this.#refusal = undefined;
     try {
-      const run = await ExperimentRun.start(this.#app.client, experiment);
+      const run = await ExperimentRun.start(this.#app.session.clientForCommand(), experiment);
       this.#run = run;
       const about = t('Node {0}, service {1}', run.about.node, run.about.service);
       this.#shown = { id, about, outcomes: run.outcomes, healed: false };

@@ -72,7 +72,7 @@ async function readFlags(words: string[], isCommand: boolean, place: FormPlace) 
  * Joins continued lines, whose line breaks a one-line input turns into spaces. Throws for text that a shell would
  * expand or run.
  */
-function withoutShell(text: string): string {
+export function withoutShell(text: string): string {
   const refuse = (part: string): never => {
     throw new Error(
       t(

@@ -38,7 +38,7 @@ export function registerLessons(app: App): void {
     vscode.workspace.onDidOpenNotebookDocument(resume),
     app.onDidChangeLab((path) => {
       // End the lesson if another swarm has replaced the lesson's swarm.
-      if (/^\/lab\/(reset$|branches\/.*\/return$)/.test(path)) void activeLesson.end();
+      if (/^\/lab\/(reset$|branches\/.*\/return$)/.test(path) && !app.travel.isRedoing) void activeLesson.end();
     }),
   );
   registerController(app);

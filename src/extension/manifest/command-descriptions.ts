@@ -4,6 +4,7 @@ import type { CommandName } from './commands';
 export const commandDescriptions: Readonly<Record<string, Partial<Record<CommandName, string>>>> = {
   'Getting started': {
     startExample: 'Deploys an example stack to the simulated swarm, and opens its file and the map.',
+    learn: 'Lists the tutorial, the lessons, the examples and the experiments.',
     openManual: 'Opens this manual in the editor. It needs no network.',
     startLesson: 'Opens a lesson, which gets a new simulated swarm.',
     leaveLesson: 'Closes the lesson, and brings your own swarm back.',
@@ -20,6 +21,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     updateService: 'Changes a service’s ports, variables, mounts, placement or other settings.',
     showRollout: 'Previews a rolling update task by task, or shows one that is running or has finished.',
     restartService: 'Replaces all tasks of a service, as `docker service update --force` does.',
+    rebalanceTasks: 'Restarts the services whose tasks are spread unevenly, as after a node has come back.',
     rollbackService: 'Returns a service to the settings that it had before its last update.',
     removeService: 'Removes a service and its tasks.',
     showService:
@@ -33,7 +35,8 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
     groupServices: 'Shows each service below its stack.',
   },
   'Networks and DNS': {
-    createNetwork: 'Creates an overlay network.',
+    createNetwork:
+      'Creates a network from a name and any flags of `docker network create`. Its driver is `overlay` by default.',
     removeNetwork: 'Removes a network that no service uses.',
     askDns: 'Opens the DNS panel, which looks up a name from a container and explains the answer.',
     repairConnection: 'Makes the edit that fixes a service’s failing connection, once a copy has shown that it works.',
@@ -169,6 +172,7 @@ export const commandDescriptions: Readonly<Record<string, Partial<Record<Command
       'Lets the swarm continue from the earlier moment that you are viewing. The later history is kept.',
     removeHistories: 'Deletes saved histories that you no longer need.',
     exportCluster: 'Saves the simulated swarm and its history as one file.',
+    undo: 'Takes back the last change of the simulated swarm, whether a command or a terminal made it.',
     startOver: 'Replaces the simulated swarm with a new one that uses your current settings.',
     takeOver: 'Lets this window change a simulated swarm that another window has opened.',
     openAgain: 'Restarts the simulation after it has stopped with an error.',

@@ -29,8 +29,13 @@ const whenStacksRun = 'swarmscope.stacks';
 
 /** The extension's commands, by their IDs without the prefix `swarmscope.`. */
 export const commands = {
+  learn: {
+    title: ['Learn… (Tutorial, Lessons, Examples, Experiments)', '学习…（教程、课程、示例、实验）'],
+    icon: 'mortar-board',
+  },
   startExample: {
     title: ['Start with an Example…', '从示例开始…'],
+    palette: false,
     icon: 'rocket',
     enablement: 'swarmscope.real != true && swarmscope.file != true',
     changes: 'swarm',
@@ -38,6 +43,7 @@ export const commands = {
   openManual: { title: ['Open the Manual', '打开手册'], icon: 'book' },
   startLesson: {
     title: ['Start a Lesson…', '开始课程…'],
+    palette: false,
     icon: 'mortar-board',
     enablement: 'swarmscope.real != true && swarmscope.file != true',
     changes: 'swarm',
@@ -72,6 +78,11 @@ export const commands = {
   restartService: {
     title: ['Restart All Tasks', '重启所有任务'],
     icon: 'debug-restart',
+    changes: 'swarm',
+  },
+  rebalanceTasks: {
+    title: ['Rebalance Tasks (Spread over the Nodes)', '重新均衡任务（分散到各节点）'],
+    icon: 'law',
     changes: 'swarm',
   },
   rollbackService: { title: ['Roll Back Service', '回滚服务'], icon: 'discard', changes: 'swarm' },
@@ -192,6 +203,12 @@ export const commands = {
   openAgain: {
     title: ['Open the Simulation Again', '重新打开模拟'],
     enablement: 'swarmscope.state == failed && swarmscope.real != true',
+  },
+  undo: {
+    title: ['Undo (Last Change of the Simulated Swarm)', '撤销（模拟集群的上一次更改）'],
+    icon: 'discard',
+    enablement: whenSimulated,
+    changes: 'swarm',
   },
   pauseTime: {
     title: ['Pause Time', '暂停时间'],
@@ -356,7 +373,12 @@ export const commands = {
     palette: 'swarmscope.swarm == off',
     changes: 'swarm',
   },
-  showExperiments: { title: ['Guided Experiments', '引导式实验'], icon: 'beaker', enablement: whenSimulated },
+  showExperiments: {
+    title: ['Guided Experiments', '引导式实验'],
+    icon: 'beaker',
+    enablement: whenSimulated,
+    palette: false,
+  },
   runChaos: { title: ['Run Chaos on a Copy…', '在模拟环境中制造混沌…'], icon: 'flame' },
   addFault: {
     title: ['Break Something… (Partition, Crash, Packet Loss)', '制造故障…（网络分区、崩溃、丢包）'],

@@ -74,7 +74,7 @@ function listLinks(...links: readonly (readonly [icon: string, label: Text, comm
   return [inLanguage(0), inLanguage(1)];
 }
 
-const tutorialLink = 'command:workbench.action.openWalkthrough?%22swarmscope.swarmscope%23start%22';
+const tutorialLink = 'command:swarmscope.learn?%22tutorial%22';
 
 const welcomes: readonly { readonly view: string; readonly when: string; readonly contents: Text }[] = [
   {
@@ -201,8 +201,8 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
   },
   {
     view: 'services',
-    when: `${isEmptySimulation} && swarmscope.foundStacks`,
-    contents: [`$(book) [Start the Tutorial](${tutorialLink})`, `$(book) [开始教程](${tutorialLink})`],
+    when: isEmptySimulation,
+    contents: listLinks(['mortar-board', ['Learn…', '学习…'], 'learn']),
   },
   {
     view: 'services',
@@ -217,19 +217,12 @@ const welcomes: readonly { readonly view: string; readonly when: string; readonl
   {
     view: 'services',
     when: `${isEmptySimulation} && swarmscope.foundStacks`,
-    contents: listLinks(
-      ['run-all', ['Run All Stacks', '运行所有堆栈'], 'runAllStacks'],
-      ['rocket', ['Start with an Example', '从示例开始'], 'startExample?%22demo%22'],
-    ),
+    contents: listLinks(['run-all', ['Run All Stacks', '运行所有堆栈'], 'runAllStacks']),
   },
   {
     view: 'services',
     when: `${isEmptySimulation} && !swarmscope.foundStacks`,
-    contents: listLinks(
-      ['rocket', ['Start with an Example', '从示例开始'], 'startExample?%22demo%22'],
-      ['mortar-board', ['Start a Lesson', '开始课程'], 'startLesson?%2201-first-service%22'],
-      ['new-file', ['New Stack File', '新建堆栈文件'], 'newStack'],
-    ),
+    contents: listLinks(['new-file', ['New Stack File', '新建堆栈文件'], 'newStack']),
   },
   {
     view: 'services',

@@ -2,11 +2,15 @@ import type { CommandName } from './commands';
 import { whenDesktop } from './commands';
 import type { Text, Texts } from './text';
 
+/** The ID by which the editor opens the walkthrough. */
+export const walkthroughID = 'swarmscope.swarmscope#start';
+
 interface Button {
   readonly label: Text;
   readonly command: CommandName | `workbench.${string}`;
   /** True if the command opens a tab, which then mustn't cover the walkthrough. */
   readonly opensTab?: boolean;
+  readonly argument?: object;
 }
 
 interface Step {
@@ -91,12 +95,12 @@ const steps: Readonly<Record<string, Step>> = {
   gossip: {
     title: ['Cut a node off', '切断一个节点'],
     description: [
-      'Nodes tell each other about their tasks by gossip. Block the gossip of ``swarm-3``, and compare the nodes: each side soon forgets the other’s tasks. After healing, they agree again within a minute or two.',
-      '节点通过 gossip 互相告知各自的任务。阻断 ``swarm-3`` 的 gossip，然后比较各节点：双方很快就会忘记对方的任务。恢复后，它们会在一两分钟内重新一致。',
+      'Nodes tell each other about their tasks by gossip. Block the gossip of ``swarm-3``, and watch the nodes: each side soon has no record of the other’s tasks. After healing, they agree again within a minute or two.',
+      '节点通过 gossip 互相告知各自的任务。阻断 ``swarm-3`` 的 gossip，然后观察各节点：双方很快就没有对方任务的记录了。恢复后，它们会在一两分钟内重新一致。',
     ],
     buttons: [
       { label: ['Cut Node Off', '切断节点'], command: 'cutNode' },
-      { label: ['Compare Nodes', '比较各节点'], command: 'compareNodes', opensTab: true },
+      { label: ['Show the Nodes', '显示节点'], command: 'showTopology', opensTab: true, argument: { view: 'nodes' } },
       { label: ['Heal Everything', '全部恢复'], command: 'healAll' },
     ],
     alt: ['A node that is cut off knows other tasks', '被切断的节点知道的任务不同'],
@@ -113,30 +117,20 @@ const steps: Readonly<Record<string, Step>> = {
     done: onCommand('updateService'),
   },
   lesson: {
-    title: ['Take a lesson', '学习课程'],
+    title: ['Learn more', '继续学习'],
     description: [
-      'Eleven short lessons explain swarms, starting with your first service. Each step is ticked when your swarm meets its goal.',
-      '十一个简短的课程从第一个服务开始讲解集群。当您的集群符合步骤的要求时，该步骤会打勾。',
+      'Short lessons explain health checks, quorum and secrets. Examples deploy a larger application, and experiments break the swarm for you.',
+      '简短的课程讲解健康检查、法定人数和机密。示例会部署更大的应用，实验会替您制造故障。',
     ],
-    buttons: [{ label: ['Start a Lesson', '开始课程'], command: 'startLesson' }],
+    buttons: [{ label: ['Learn', '学习'], command: 'learn' }],
     alt: ['A lesson whose first two steps are ticked', '前两个步骤已打勾的课程'],
-    done: onCommand('startLesson'),
-  },
-  break: {
-    title: ['Try an experiment', '尝试实验'],
-    description: [
-      'Lose a worker, stop the leader or roll out a bad image, and watch how the swarm recovers.',
-      '让工作节点掉线、停止领导节点或发布有问题的镜像，观察集群如何恢复。',
-    ],
-    buttons: [{ label: ['Guided Experiments', '引导式实验'], command: 'showExperiments' }],
-    alt: ['A node fails, and its tasks start on two others', '一个节点故障，其任务在另外两个节点上启动'],
-    done: onCommand('powerOffNode', 'showExperiments'),
+    done: onCommand('learn', 'startLesson'),
   },
   stack: {
     title: ['Check your own stack file', '检查您自己的堆栈文件'],
     description: [
-      'Open a Compose file. Swarmscope underlines everything that a swarm ignores or refuses. Press *Run It Here* above `services:` to start the stack on the simulated swarm.',
-      '打开一个 Compose 文件。Swarmscope 会标出集群忽略或拒绝的所有内容。按 `services:` 上方的*在此运行*，在模拟集群上启动该堆栈。',
+      'Open a Compose file. Swarmscope underlines everything that a swarm ignores or refuses. Press *Run* above `services:` to start the stack on the simulated swarm.',
+      '打开一个 Compose 文件。Swarmscope 会标出集群忽略或拒绝的所有内容。按 `services:` 上方的*运行*，在模拟集群上启动该堆栈。',
     ],
     buttons: [{ label: ['Open a Stack File', '打开堆栈文件'], command: 'workbench.action.files.openFile' }],
     alt: ['A stack file with a warning', '带有警告的堆栈文件'],
@@ -155,9 +149,10 @@ const steps: Readonly<Record<string, Step>> = {
   },
 };
 
-function buttonLink({ label, command, opensTab }: Button, language: 0 | 1): string {
+function buttonLink({ label, command, opensTab, argument }: Button, language: 0 | 1): string {
   const id = command.startsWith('workbench.') ? command : `swarmscope.${command}`;
-  return `[${label[language]}](command:${opensTab ? 'toSide:' : ''}${id})`;
+  const query = argument ? `?${encodeURIComponent(JSON.stringify(argument))}` : '';
+  return `[${label[language]}](command:${opensTab ? 'toSide:' : ''}${id}${query})`;
 }
 
 export function walkthroughs(texts: Texts) {

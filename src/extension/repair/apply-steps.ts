@@ -7,10 +7,10 @@ import { listChangedServices, sendSteps } from '../../views/connections/send-ste
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { Confirmation } from '../commands/confirm-write';
-import { sendWrite, undoWrite } from '../commands/confirm-write';
+import { revertWrite, sendWrite } from '../commands/confirm-write';
 import { showProgress } from '../ui/convergence';
 
-/** Updates the running services of a repair, with progress and undo. Returns false if the user declines. */
+/** Updates the running services of a repair, with progress. Returns false if the user declines. */
 export async function applySteps(
   app: App,
   client: EngineClient,
@@ -22,13 +22,12 @@ export async function applySteps(
   const write: Write<string[]> = (to) => sendSteps(to, steps);
 
   const updated = await sendWrite(app, client, { ...dialog, question }, write, (ids, sent) => {
-    const undo = { text: [...new Set(steps.map(describeResult))].join(' '), run: () => undoWrite(app, client, sent) };
-    showProgress(app, ids, t('Updating {0}', names.join(', ')), { undo });
+    const done = [...new Set(steps.map(describeResult))].join(' ');
+    showProgress(app, ids, t('Updating {0}', names.join(', ')), { done, revert: () => revertWrite(app, client, sent) });
   });
   return updated !== undefined;
 }
 
-/** Adds services to networks. Joining an existing network needs confirmation in the simulation too, as a drag may slip. */
 export function joinNetworks(app: App, steps: readonly NetworkStep[]): Promise<boolean> {
   const warning = t(
     'The swarm replaces the service’s tasks one after another, because running containers can’t change networks.',

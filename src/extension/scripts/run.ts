@@ -10,7 +10,7 @@ import type { CommandInput } from '../commands/command';
 import { registerAll } from '../commands/command';
 import type { SwarmTerminals } from '../terminals/swarm';
 import { bringFiles } from '../terminals/swarm/folder-files';
-import { confirm } from '../ui/undo';
+import { confirm } from '../ui/buttons';
 import { shellScripts, usesDocker } from './context';
 
 type Outcome = number | 'running';

@@ -216,10 +216,10 @@ export class StackLanguage
   async provideInlayHints(document: vscode.TextDocument, range: vscode.Range): Promise<vscode.InlayHint[]> {
     const symbols = await this.#symbols(document);
     if (!symbols) return [];
+    // The editor's own padding is too narrow to look like the space that YAML needs before a comment.
     return hints(symbols, this.app.model.connection.outage ? undefined : this.#cluster())
-      .map(({ offset, text }) => new vscode.InlayHint(document.positionAt(offset), editorText(text)))
-      .filter(({ position }) => range.contains(position))
-      .map((hint) => Object.assign(hint, { paddingLeft: true }));
+      .map(({ offset, text }) => new vscode.InlayHint(document.positionAt(offset), `  ${editorText(text)}`))
+      .filter(({ position }) => range.contains(position));
   }
 
   dispose(): void {

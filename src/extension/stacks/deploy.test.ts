@@ -10,6 +10,8 @@ import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { noConnections } from '../../views/connections/testing/no-connections';
 import { ClusterState } from '../../views/model/cluster-state';
+import { Session } from '../../views/session';
+import { TimeTravel } from '../../views/timeline/time-travel';
 import type { App } from '../app';
 import type { StackDocuments } from '../stack-files/documents';
 import type { Form } from './run-form/protocol';
@@ -144,7 +146,14 @@ const documents = {
 beforeAll(async () => {
   simulation = await openSimulation({ host: nodeTimers, speed: 60 });
   const log = { info() {}, warn() {}, error() {}, show() {} };
-  const client = new EngineClient(simulation.transportFor(simulation.cluster.engines[0]!.name));
+  const session = new Session(async () => ({
+    simulated: true,
+    nodeNames: () => simulation.cluster.engines.map(({ name }) => name),
+    transportFor: (node) => simulation.transportFor(node ?? 'swarm-1'),
+    close: () => simulation.close(),
+  }));
+  const client = session.client();
+  const travel = new TimeTravel({ session, client, refresh: async () => {}, restart: async () => {} });
   const kept = new Map<string, string>();
   const secrets = {
     get: async (key: string) => kept.get(key),
@@ -163,10 +172,10 @@ beforeAll(async () => {
     touchAll() {},
     onDidChange: () => () => {},
   };
-  const session = { client: () => client, clientForCommand: () => client, simulation: async () => simulation };
   app = {
     client,
     session,
+    travel,
     log,
     model,
     connections: noConnections,
@@ -215,10 +224,12 @@ it('Deploy changes nothing if the user cancels or the file is invalid', async ()
   expect(await services()).toEqual(before);
 });
 
-it('removing a stack asks for confirmation, then removes its services and networks', async () => {
-  expect(await remove(app, documents, { stack: 'shop', isProgram: false })).toBeUndefined();
+it('removing a stack needs no confirmation, and removes its services and networks', async () => {
+  await remove(app, documents, { stack: 'shop', isProgram: false });
+  expect(editor.asked).toEqual([]);
+  await app.travel.undo();
   expect(await services()).toHaveLength(2);
-  editor.press = 'Remove';
+
   await remove(app, documents, { stack: 'shop', isProgram: false });
   expect(await services()).toEqual([]);
   // A node keeps its copy of a network until the last task there has stopped.
@@ -263,7 +274,6 @@ networks: {edge: {external: true}}
   await deployOrUpdate(app, documents, byHand);
   expect(editor.form).toBeUndefined();
   expect(await services()).toEqual(['shop_web nginx:1.27']);
-  editor.press = 'Remove';
   await remove(app, documents, { stack: 'shop', isProgram: false });
 });
 
@@ -295,7 +305,7 @@ it('a form or example step opened for the simulation sends nothing to a real swa
   });
   await runHere(switching, documents, { ...byHand, stack: 'late' });
   editor.press = 'Scale';
-  const step = { label: 'Scale', done: '', run: vi.fn(), undo: vi.fn() };
+  const step = { label: 'Scale', done: '', run: vi.fn() };
   await offerSteps(switching, '', [step]);
   expect([request.mock.calls, step.run.mock.calls]).toEqual([[], []]);
 });
@@ -305,13 +315,18 @@ const on = (real: string) => ({ ...app, real }) as App;
 const passwordOf = async (stack: string) =>
   (await app.client.services.inspect(`${stack}_db`)).Spec.TaskTemplate.ContainerSpec?.Env?.join();
 
-it('Run It Here accepts another stack name, and on the simulation both it and Deploy read .env', async () => {
+it('Run It Here asks for a name only if it is taken, and on the simulation both it and Deploy read .env', async () => {
   editor.files.set('/here/vault.yml', 'services: {db: {image: nginx, environment: {DB_PASSWORD: $VAULT_PW}}}');
   editor.files.set('/here/.env', 'VAULT_PW=development');
   editor.type = { stack: 'mine' };
+  editor.form = undefined;
+  await runHere(app, documents, { ...vault, stack: 'free' });
+  expect(editor.form).toBeUndefined();
+
+  await deploy(app, documents, vault);
+  running = await app.client.services.list();
   await runHere(app, documents, vault);
   expect(editor.form).toMatchObject({ stack: 'vault', fields: [] });
-  await deploy(app, documents, vault);
   expect([await passwordOf('mine'), await passwordOf('vault')]).toEqual(Array(2).fill('DB_PASSWORD=development'));
 });
 

@@ -31,12 +31,12 @@ export interface PreparedStack {
   readonly env: Variables['env'];
   readonly read: StackHost['read'];
   readonly createsFolders: boolean;
-  /** Removes the objects that were added to the swarm for this stack. */
-  readonly undo: () => Promise<void>;
+  /** The client that has added objects for this stack, so that they are one change with its deployment. */
+  readonly client: EngineClient;
 }
 
 /**
- * Runs `docker stack deploy` on a file, with progress and undo. Programs pass `{ file, stack?, prune?, allowUnset?,
+ * Runs `docker stack deploy` on a file, with progress. Programs pass `{ file, stack?, prune?, allowUnset?,
  * wait? }`. If given, `ready` is called as soon as the services run, and replaces the success message.
  */
 export async function deploy(
@@ -51,7 +51,7 @@ export async function deploy(
   const { file, stack } = chosen;
   for (const part of chosen.files) await save(part);
 
-  const client = deploymentClient(app, chosen);
+  const client = deploymentClient(app, chosen, prepared?.client);
   const swarm = currentSwarm(app);
   const asks = swarm.name !== undefined && !call.isProgram;
   const store = documents.variables;
@@ -82,7 +82,6 @@ export async function deploy(
     createsFolders: prepared?.createsFolders,
     onSent: () => documents.names.remember(chosen, stack, swarm),
     onReady: ready,
-    onUndone: prepared?.undo,
   };
   if (call.isProgram) return deployForProgram(app, deployment, call.wait);
   return runChange(app, client, deploymentIntent(app, deployment));

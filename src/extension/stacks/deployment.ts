@@ -19,13 +19,14 @@ import type { App } from '../app';
 import { userFilesFor } from '../cluster/user-files';
 import { isComplete, stoppedText, throwUnlessComplete } from '../commands/change-texts';
 import type { Intent } from '../commands/confirm-write';
-import { undoWrite } from '../commands/confirm-write';
+import { revertWrite } from '../commands/confirm-write';
 import type { CopyOptions, Proposal } from '../commands/forecast-change';
 import type { Variables } from '../stack-files/variables';
 import { trials } from '../thread/trials';
+import { takeBackButton } from '../timeline/undo';
+import { notifyWithButtons } from '../ui/buttons';
 import { showProgress } from '../ui/convergence';
 import { notifyProgress } from '../ui/notify';
-import { notifyWithUndo } from '../ui/undo';
 import type { ChosenStack } from './choose-stack';
 import { baseName, usesVariables } from './files';
 
@@ -51,12 +52,14 @@ export interface Deployment extends StackInputs {
   readonly onSent: () => Promise<unknown>;
   /** Called as soon as the services run, in place of the success message. */
   readonly onReady?: () => void;
-  readonly onUndone?: () => Promise<void>;
 }
 
 /** Returns a client that is bound to this swarm: another one that is active later may run a stack of the same name. */
-export function deploymentClient(app: App, { files }: ChosenStack): EngineClient {
-  const client = app.session.clientForCommand();
+export function deploymentClient(
+  app: App,
+  { files }: ChosenStack,
+  client = app.session.clientForCommand(),
+): EngineClient {
   return app.real ? client : userFilesFor(app, [vscode.Uri.joinPath(files[0], '..').fsPath]).withFiles(client);
 }
 
@@ -140,10 +143,10 @@ export function stepReporter({ log }: App, progress: vscode.Progress<{ message: 
   };
 }
 
-/** Says what a stopped deployment has sent, or shows the progress until the services run. Both offer Undo. */
+/** Says what a stopped deployment has sent, or shows the progress until the services run. Both offer the way back. */
 async function reportDeployment(
   app: App,
-  { client, stack, registryAuth, onSent, onReady, onUndone }: Deployment,
+  { client, stack, registryAuth, onSent, onReady }: Deployment,
   applied: AppliedChange<DeployedService[]>,
   title: string,
 ): Promise<DeployResult> {
@@ -157,16 +160,16 @@ async function reportDeployment(
   app.model.touchAll();
   for (const warning of sent.flatMap(({ warnings }) => warnings)) app.log.warn(warning);
   await onSent();
-  const undo = async () => {
-    const where = { location: vscode.ProgressLocation.Window, title: t('Undoing the deployment of {0}', stack) };
-    await vscode.window.withProgress(where, () => undoWrite(app, client, sent, onUndone, registryAuth));
+  const revert = async () => {
+    const where = { location: vscode.ProgressLocation.Window, title: t('Reverting the deployment of {0}', stack) };
+    await vscode.window.withProgress(where, () => revertWrite(app, client, sent, undefined, registryAuth));
     app.model.touchAll();
   };
 
   if (!isComplete(applied)) {
     const text = `${t('The deployment of {0} was stopped.', stack)} ${stoppedText(app, applied)}`;
     app.log.warn(text);
-    notifyWithUndo(app.log, text, undo, isCancelled ? 'information' : 'error');
+    notifyWithButtons(app.log, isCancelled ? 'information' : 'error', text, [takeBackButton(app, revert)]);
     return { stack, services: [] };
   }
 
@@ -175,7 +178,7 @@ async function reportDeployment(
       ? t('The stack {0} is deployed: its service is ready.', stack)
       : t('The stack {0} is deployed: {1} services are ready.', stack, services.length);
   const ids = services.map(({ id }) => id);
-  showProgress(app, ids, title, { undo: { text, run: undo }, ready: onReady });
+  showProgress(app, ids, title, { done: text, revert, ready: onReady });
   return { stack, services: services.map(({ name }) => name) };
 }
 

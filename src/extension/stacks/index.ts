@@ -7,9 +7,9 @@ import type { App } from '../app';
 import { isExample } from '../examples/files';
 import type { StackDocuments } from '../stack-files/documents';
 import { currentSwarm } from '../stack-files/variables';
+import { notifyWithButtons } from '../ui/buttons';
 import { eachSecond } from '../ui/each-second';
 import { showError } from '../ui/errors';
-import { notifyWithUndo } from '../ui/undo';
 import type { StackCall } from './call';
 import { readCall } from './call';
 import { chooseFile, chooseStack, renameStack } from './choose-stack';
@@ -66,7 +66,8 @@ export function registerStacks(app: App, documents: StackDocuments): void {
         'Swarmscope no longer checks {0} in this workspace. Run "Treat as a Stack File" to undo that.',
         baseName(file),
       );
-      notifyWithUndo(app.log, text, () => documents.names.choose(file, before));
+      const run = () => documents.names.choose(file, before);
+      notifyWithButtons(app.log, 'information', text, [{ label: t('Undo'), run }]);
     };
   /** The last value of the context key `swarmscope.stacks`, which enables the Stacks view while there are stacks. */
   let had = false;
@@ -98,7 +99,7 @@ export function registerStacks(app: App, documents: StackDocuments): void {
     command('showDifferences', (call) => differences.show(call)),
     command('removeStack', async (call, selected) => {
       let removed = await remove(app, documents, call);
-      // Each stack gets its own confirmation, and declining one skips the rest.
+      // Each stack is a change of its own, and declining one skips the rest.
       for (const stack of selected)
         if (removed && stack !== call.stack) removed = await remove(app, documents, { ...call, stack });
       return removed;

@@ -61,22 +61,21 @@ export class StackLenses implements vscode.CodeLensProvider, vscode.Disposable {
     // A running example's next steps take this row.
     if (isThere && isExample(uri) && this.app.model.simulated) return [];
 
-    const here = lens(
-      t('Run It Here (add what is missing)'),
-      'runHere',
-      t(
-        'Deploy this file to the simulated swarm, after creating any networks, secrets and other resources that it needs',
-      ),
-    );
-    const deploy = this.app.real === undefined ? t('Deploy (as written)') : t('Deploy');
+    const asWritten = t('Deploy this file as a stack to the current swarm');
+    const run =
+      this.app.real === undefined
+        ? lens(
+            t('Run'),
+            'runHere',
+            t(
+              'Deploy this file to the simulated swarm, after creating any networks, secrets and other resources that it needs',
+            ),
+          )
+        : lens(t('Deploy'), 'deployStack', asWritten);
     return [
-      ...(isThere || this.app.real !== undefined ? [] : [here]),
-      lens(
-        isThere ? t('Update {0}', stack) : deploy,
-        'deployStack',
-        t('Deploy this file as a stack to the current swarm'),
-      ),
+      lens(t('Map'), 'previewConnections', t('Show the connections of this file, without deploying it')),
       lens(t('Plan'), 'planStack', t('Test the deployment on a copy of the swarm, and see the result')),
+      isThere ? lens(t('Update {0}', stack), 'deployStack', asWritten) : run,
       ...(usesVariables(read.stack)
         ? [
             lens(

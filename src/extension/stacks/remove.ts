@@ -9,7 +9,8 @@ import { throwUnlessComplete } from '../commands/change-texts';
 import { runChange } from '../commands/confirm-write';
 import { requestsProposal } from '../commands/forecast-change';
 import type { StackDocuments } from '../stack-files/documents';
-import { notify } from '../ui/notify';
+import { takeBackButton } from '../timeline/undo';
+import { notifyWithButtons } from '../ui/buttons';
 import type { StackCall } from './call';
 import { chooseStack } from './choose-stack';
 import { stepReporter } from './deployment';
@@ -21,7 +22,7 @@ import { snapshotStack } from './restore';
  */
 const retries = { most: 20, wait: 500 };
 
-/** Runs `docker stack rm`, after a confirmation unless a program passes `{ stack }` or `{ file }`. */
+/** Runs `docker stack rm`. A program passes `{ stack }` or `{ file }`. */
 export async function remove(
   app: App,
   documents: StackDocuments,
@@ -56,7 +57,7 @@ export async function remove(
     done(applied) {
       app.model.touchAll();
       throwUnlessComplete(app, applied);
-      void offerAgain(documents, stack);
+      reportRemoval(app, documents, stack);
       return { stack };
     },
   });
@@ -92,15 +93,10 @@ async function removeAll(
   }
 }
 
-/**
- * Offers to deploy a removed stack again if its file is known. A real Undo isn't possible, because secrets can't be
- * read back from a swarm.
- */
-async function offerAgain(documents: StackDocuments, stack: string): Promise<void> {
-  const file = documents.names.fileOf(stack);
-  const again = t('Deploy Again');
-  const text = t('The stack {0} is removed.', stack);
-  const chosen = await notify('information', text, ...(file ? [again] : []));
-  if (chosen === again)
-    await vscode.commands.executeCommand('swarmscope.deployStack', { file: file?.toString(), stack, asks: true });
+/** A real swarm doesn't give its secrets back, so there only the file can restore the stack. */
+function reportRemoval(app: App, documents: StackDocuments, stack: string): void {
+  const file = documents.names.fileOf(stack)?.toString();
+  const run = () => vscode.commands.executeCommand('swarmscope.deployStack', { file, stack, asks: true });
+  const back = takeBackButton(app) ?? (file !== undefined && { label: t('Deploy Again'), run });
+  notifyWithButtons(app.log, 'information', t('The stack {0} is removed.', stack), [back]);
 }

@@ -19,23 +19,3 @@ export async function snapshotStack(client: EngineClient, stack: string): Promis
   ]);
   return { services, networks, secrets, configs };
 }
-
-const halfSecond = () => new Promise((done) => setTimeout(done, 500));
-
-const maxRetries = 20;
-
-/** Retries a removal while the object is in use, such as a network whose last container hasn't left yet. */
-export async function removeWithRetry(
-  remove: () => Promise<unknown>,
-  wait: () => Promise<unknown> = halfSecond,
-): Promise<void> {
-  for (let left = maxRetries; ; left--) {
-    try {
-      await remove();
-      return;
-    } catch (error) {
-      if (left === 0) throw error;
-      await wait();
-    }
-  }
-}

@@ -12,7 +12,6 @@ import { confineToRepository } from '../../trials/analysis/node-paths';
 import { withExpandedPaths } from '../../trials/complete/fitting/path-templates';
 import { missingPrerequisites } from '../../trials/complete/fitting/prerequisites';
 import type { UnreadStack } from '../../trials/complete/repository/complete-stacks';
-import type { SentStep } from '../../trials/run/prepared/apply';
 import { applyChange } from '../../trials/run/prepared/apply';
 import { prepareDeployment } from '../../trials/run/prepared/deployment';
 import { t } from '../../views/model/l10n';
@@ -23,20 +22,19 @@ import type { App } from '../app';
 import { profileOf } from '../cluster/profile';
 import { userFilesFor } from '../cluster/user-files';
 import { throwUnlessComplete } from '../commands/change-texts';
-import { undoWrite } from '../commands/confirm-write';
 import { asRehearsed, assumeFolders, assumeServices } from '../preview/model/assumed-swarm';
 import type { Rehearsal } from '../preview/model/rehearse';
 import type { StackDocuments } from '../stack-files/documents';
 import { simulationIdentity } from '../stack-files/variables';
+import { takeBackButton } from '../timeline/undo';
+import { notifyWithButtons } from '../ui/buttons';
 import { converge, showProgress } from '../ui/convergence';
 import { notifyProgress } from '../ui/notify';
-import { notifyWithUndo } from '../ui/undo';
 import { rememberAnswers } from './answers';
 import type { StackCall } from './call';
 import type { ChosenStack } from './choose-stack';
 import { servicesOfStack } from './deployment';
 import { throwRefusal } from './files';
-import { removeWithRetry } from './restore';
 import { chooseVersion, rehearseStacks } from './run-all-rehearsal';
 import { askInForm } from './run-form/panel';
 import type { Field } from './run-form/protocol';
@@ -169,17 +167,14 @@ async function deployAll(
   const folders = vscode.workspace.workspaceFolders?.map(({ uri }) => uri.fsPath) ?? [];
   const client = userFilesFor(app, folders).withFiles(plain);
   const title = t('Deploying the stacks');
-  const removals: (() => Promise<unknown>)[] = [];
-  const sent: SentStep[] = [];
   const ids: string[] = [];
   const deployed: string[] = [];
   const failed = [...unread];
-  let assumed: readonly string[] = [];
 
   if (!call.isProgram) await vscode.commands.executeCommand('swarmscope.showTopology');
   await notifyProgress({ title, cancellable: true }, async (progress, signal) => {
-    for (const { add } of await additionsFor(plain, stacks)) removals.unshift(await add());
-    removals.unshift(await assumeFolders(plain, combinedConfig(stacks.map(withExpandedPaths)), disk));
+    for (const { add } of await additionsFor(plain, stacks)) await add();
+    await assumeFolders(plain, combinedConfig(stacks.map(withExpandedPaths)), disk);
 
     for (const source of stacks) {
       if (signal.aborted) break;
@@ -196,7 +191,6 @@ async function deployAll(
           createsFolders: true,
         });
         const applied = await applyChange(client, change, { stopsAtRefusal: true, pause: async () => {} });
-        sent.push(...applied.sent);
         throwUnlessComplete(app, applied);
 
         ids.push(...applied.result.map(({ id }) => id));
@@ -208,8 +202,8 @@ async function deployAll(
     }
 
     // A service of the swarm may hold the port of an assumed proxy. That service then takes its place.
-    if (!signal.aborted) assumed = await assumeServices(plain, services, (error) => app.log.warn(messageOf(error)));
-    ids.push(...assumed);
+    if (!signal.aborted)
+      ids.push(...(await assumeServices(plain, services, (error) => app.log.warn(messageOf(error)))));
   });
   app.model.touchAll();
   for (const failure of failed) app.log.error(failureText(failure));
@@ -218,21 +212,13 @@ async function deployAll(
   if (call.wait) await converge(app, ids);
   if (call.isProgram) return result;
 
-  const undo = async () => {
-    // The assumed services hold the stacks' networks. One that the user has removed meanwhile needs no undoing.
-    await Promise.allSettled(assumed.map((id) => plain.services.remove(id)));
-    await undoWrite(app, client, sent, async () => {
-      for (const remove of removals) await removeWithRetry(remove);
-    });
-    app.model.touchAll();
-  };
   const total = stacks.length + unread.length;
   const standing = [...services.map(({ Name }) => Name), ...standIns.keys()];
   const notes =
     standing.length > 0 ? [t('As in a plan, these services are only assumed to run: {0}.', shortList(standing))] : [];
   if (deployed.length === total) {
     const text = [t('All stacks are deployed, and their services are ready.'), ...notes].join(' ');
-    showProgress(app, ids, title, { undo: { text, run: undo } });
+    showProgress(app, ids, title, { done: text });
   } else {
     const lines = [
       deployed.length === 0
@@ -246,7 +232,7 @@ async function deployAll(
           shortList(failed.map(({ stack }) => stack)),
         ),
       );
-    notifyWithUndo(app.log, lines.join(' '), undo, failed.length > 0 ? 'error' : 'information');
+    notifyWithButtons(app.log, failed.length > 0 ? 'error' : 'information', lines.join(' '), [takeBackButton(app)]);
   }
   return result;
 }

@@ -16,13 +16,12 @@ import type { DeployResult } from './deploy';
 import { deploy } from './deploy';
 import type { StackOrigin } from './files';
 import { baseName, pathOfUri, readerFor, throwRefusal } from './files';
-import { removeWithRetry } from './restore';
 import { askInForm } from './run-form/panel';
 
 /**
  * *Run It Here*: deploys a stack file to the simulated swarm, and first supplies whatever the file needs but lacks. One
- * form shows the stack's name and the missing items, with an example for each variable. For a running stack, the form
- * shows only newly missing items.
+ * form shows the stack's name and the missing items, with an example for each variable. It opens only if something is
+ * missing, or another stack has the name. For a running stack, it shows only newly missing items.
  */
 export async function runHere(app: App, documents: StackDocuments, call: StackCall): Promise<DeployResult | undefined> {
   if (app.real !== undefined)
@@ -61,7 +60,8 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
       files: again ? files.filter((name) => !known.files.includes(name)) : files,
       commands: lacking.flatMap(({ commands }) => commands),
     };
-    if (form.stack !== undefined || form.fields.length + form.files.length + form.commands.length > 0) {
+    const isNameTaken = form.stack !== undefined && isRunning(app, stack) && documents.names.known(file) !== stack;
+    if (isNameTaken || form.fields.length + form.files.length + form.commands.length > 0) {
       const answer = await askInForm(context.extensionUri, form);
       if (!answer) return undefined;
       stack = answer.stack ?? stack;
@@ -76,17 +76,13 @@ export async function runHere(app: App, documents: StackDocuments, call: StackCa
       ...source,
       values: { ...source.values, ...values },
     });
-  const added: (() => Promise<unknown>)[] = [];
-  for (const { add } of lacking) added.unshift(await add());
-  const undo = async () => {
-    for (const remove of added) await removeWithRetry(remove);
-  };
+  for (const { add } of lacking) await add();
   await rememberAnswers(context, { stacks: [stack] });
   if (!call.isProgram) {
     await vscode.commands.executeCommand('swarmscope.showTopology', { beside: true });
     await vscode.window.showTextDocument(file, { viewColumn: vscode.ViewColumn.One });
   }
-  return deploy(app, documents, { ...call, file, stack }, undefined, { ...complete, createsFolders: true, undo });
+  return deploy(app, documents, { ...call, file, stack }, undefined, { ...complete, createsFolders: true, client });
 }
 
 const isRunning = ({ model }: App, stack: string): boolean =>

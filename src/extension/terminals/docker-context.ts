@@ -3,8 +3,8 @@ import { configuredContext, ownContextHost, removeContext, writeContext } from '
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
+import { confirm } from '../ui/buttons';
 import { notify } from '../ui/notify';
-import { confirm } from '../ui/undo';
 import type { Terminals } from './terminals';
 import { contextName } from './terminals';
 

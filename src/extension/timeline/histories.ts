@@ -3,8 +3,8 @@ import { t } from '../../views/model/l10n';
 import { historyText } from '../../views/timeline/model/texts';
 import type { App } from '../app';
 import type { CommandInput } from '../commands/command';
+import { confirm } from '../ui/buttons';
 import { notify } from '../ui/notify';
-import { confirm } from '../ui/undo';
 
 /** Removes the saved histories that the user picks, or the one that a program names. Returns their IDs. */
 export async function removeHistories(app: App, input: CommandInput): Promise<readonly string[] | undefined> {

@@ -11,6 +11,7 @@ import { notify } from '../ui/notify';
 import { removeHistories } from './histories';
 import { TimelinePanel } from './panel';
 import { showTravelProgress } from './travel-progress';
+import { undo } from './undo';
 
 export function registerTimeline(app: App): void {
   const panel = new TimelinePanel(app);
@@ -40,6 +41,7 @@ function commands(panel: TimelinePanel): readonly Command[] {
         return panel.open();
       },
     },
+    { id: 'undo', run: (app) => undo(app) },
     { id: 'continueFromHere', run: continueHere },
     { id: 'removeHistories', run: removeHistories },
     { id: 'showHistory', run: (app, input) => showHistory(app, panel, input) },

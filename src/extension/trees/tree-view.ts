@@ -46,7 +46,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeElement>, vscode
   constructor(app: App, id: string, source: RowSource, clicks: ClickCommands) {
     this.#app = app;
     this.#clicks = clicks;
-    this.source = new OutageRows(app.model, source);
+    this.source = new OutageRows(app.model, source, id === 'swarmscope.nodes');
     this.rows = new RowTree(this.source);
     this.view = vscode.window.createTreeView(id, {
       treeDataProvider: this,

@@ -4,8 +4,10 @@ import { brokenByChangeText, unsettledCode } from '../../views/connections/broke
 import type { ConnectionsState } from '../../views/connections/live-connections';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
+import { takeBackButton } from '../timeline/undo';
+import type { Button } from './buttons';
+import { notifyWithButtons } from './buttons';
 import { showError } from './errors';
-import { notify } from './notify';
 
 /** In wall milliseconds. */
 const settling = { timeout: 15_000, interval: 200 };
@@ -26,8 +28,9 @@ export async function reportingConnections<T>(app: App, send: (changed: string[]
     return await send(changed);
   } finally {
     if (unreported.delete(app) && changed.length > 0) {
+      const takeBack = takeBackButton(app);
       brokenSince(app, before, changed)
-        .then((broken) => (broken ? warnOfConnections(broken) : undefined))
+        .then((broken) => (broken ? warnOfConnections(app, broken, takeBack) : undefined))
         .catch((error: unknown) => showError(app.log, error));
     }
   }
@@ -66,11 +69,14 @@ async function settledConnections({ connections }: App): Promise<ConnectionsStat
   return connections.state;
 }
 
-export async function warnOfConnections(text: string, undo?: () => Promise<unknown>): Promise<void> {
-  const show = () => vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
-  const actions = new Map<string, () => Thenable<unknown>>([[t('Show Map'), show]]);
-  if (undo) actions.set(t('Undo'), undo);
-
-  const chosen = await notify('warning', text, ...actions.keys());
-  await actions.get(chosen ?? '')?.();
+export function warnOfConnections(app: App, text: string, takeBack: Button | undefined): void {
+  const run = () => vscode.commands.executeCommand('swarmscope.showTopology', { view: 'connections' });
+  notifyWithButtons(app.log, 'warning', text, [!isMapInView() && { label: t('Show Map'), run }, takeBack]);
 }
+
+/** The editor puts a prefix before a tab's type. */
+const isMapInView = (): boolean =>
+  vscode.window.tabGroups.all.some(
+    ({ activeTab }) =>
+      activeTab?.input instanceof vscode.TabInputWebview && activeTab.input.viewType.endsWith('swarmscope.topology'),
+  );

@@ -5,10 +5,11 @@ import { followServices } from '../../views/model/follow';
 import { t } from '../../views/model/l10n';
 import { rollbackLabel } from '../../views/model/rollback';
 import type { App } from '../app';
+import { takeBackButton } from '../timeline/undo';
 import { brokenSince, takeConnectionsBefore, warnOfConnections } from './broken-connections';
+import type { Button } from './buttons';
+import { notifyWithButtons } from './buttons';
 import { showError } from './errors';
-import { notify } from './notify';
-import { notifyWithUndo } from './undo';
 
 /**
  * The time to wait for an unhealthy service to recover, in milliseconds of the cluster's clock. It is shorter for a
@@ -30,14 +31,11 @@ export async function converge(app: App, ids: readonly string[], { isRollback }:
   if (ending.outcome === 'failed' || (ending.outcome === 'rolled back' && !isRollback)) throw new Error(ending.text);
 }
 
-/** A completed change's message, and the function that undoes it. */
-export interface Undo {
-  readonly text: string;
-  readonly run: () => Promise<unknown>;
-}
-
 export interface ProgressOptions {
-  readonly undo?: Undo | undefined;
+  /** The message for a complete change. Without one, its success causes no notification. */
+  readonly done?: string | undefined;
+  /** Takes the change back on a real swarm. */
+  readonly revert?: (() => Promise<unknown>) | undefined;
   /** True if the user requested the rollback, so that it doesn't count as a failure. */
   readonly isRollback?: boolean;
   /** Called as soon as all tasks run, in place of the success message. */
@@ -66,6 +64,7 @@ export function showProgress(app: App, ids: readonly string[], title: string, op
   const stop = app.model.onDidChange(() => app.model.state !== 'running' && own.abort.abort());
   activeChanges.add(own);
   const before = takeConnectionsBefore(app);
+  const takeBack = takeBackButton(app, options.revert);
   const client = app.session.clientForCommand();
 
   const ended = vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, async (progress) => {
@@ -101,7 +100,7 @@ export function showProgress(app: App, ids: readonly string[], title: string, op
       show();
     })
     .then(
-      (ending) => (signal.aborted ? undefined : reportOutcome(app, ending, options)),
+      (ending) => (signal.aborted ? undefined : reportOutcome(app, ending, options, takeBack)),
       (error: unknown) => {
         // Ignore the error if the service was removed or the editor switched swarms.
         if (!signal.aborted && !(isRefusal(error) && error.status === 404)) throw error;
@@ -113,26 +112,34 @@ export function showProgress(app: App, ids: readonly string[], title: string, op
 const isComplete = ({ outcome }: Pick<FollowResult, 'outcome'>, isRollback = false): boolean =>
   outcome === 'ready' || (outcome === 'rolled back' && isRollback);
 
-async function reportOutcome(
+function reportOutcome(
   app: App,
   { outcome, text = '', service, broken }: FollowResult & { readonly broken: string },
-  { undo, isRollback, ready }: ProgressOptions,
-): Promise<void> {
+  { done, isRollback, ready }: ProgressOptions,
+  takeBack: Button | undefined,
+): void {
   if (isComplete({ outcome }, isRollback)) {
-    if (broken) await warnOfConnections(broken, undo?.run);
-    else if (undo && !ready) notifyWithUndo(app.log, undo.text, undo.run);
+    if (broken) warnOfConnections(app, broken, takeBack);
+    else if (done && !ready) notifyWithButtons(app.log, 'information', done, [takeBack]);
     return;
   }
   if (!service) return;
+
   const row = { type: 'service', id: service.ID, name: service.Spec.Name };
-  const command = (name: string) => () =>
-    vscode.commands.executeCommand(`swarmscope.${name}`, { webview: 'progress', row });
-  const actions = new Map<string, () => Thenable<unknown>>();
-  if (app.model.objects.tasksOfService(service.ID).some(({ Status }) => Status.ContainerStatus?.ContainerID))
-    actions.set(t('Show Logs'), command('showLogs'));
-  actions.set(t('Update Service…'), command('updateService'));
-  if (undo) actions.set(t('Undo'), undo.run);
-  else if (service.PreviousSpec && outcome === 'failed')
-    actions.set(rollbackLabel(service), command('rollbackService'));
-  await actions.get((await notify('warning', text, ...actions.keys())) ?? '')?.();
+  const button = (label: string, command: string) => ({
+    label,
+    run: () => vscode.commands.executeCommand(`swarmscope.${command}`, { webview: 'progress', row }),
+  });
+  const hasLogs = app.model.objects
+    .tasksOfService(service.ID)
+    .some(({ Status }) => Status.ContainerStatus?.ContainerID);
+  // Docker's own rollback is the way back from a single update, also on a real swarm.
+  const rollsBack = done === undefined && service.PreviousSpec !== undefined && outcome === 'failed';
+  const meant = app.model.health.of(service.ID)?.suggestedImage;
+
+  notifyWithButtons(app.log, 'warning', text, [
+    hasLogs && button(t('Show Logs'), 'showLogs'),
+    meant ? button(t('Use {0}…', meant), 'updateImage') : button(t('Update Service…'), 'updateService'),
+    rollsBack ? button(rollbackLabel(service), 'rollbackService') : takeBack,
+  ]);
 }

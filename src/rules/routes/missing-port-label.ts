@@ -1,4 +1,5 @@
 import { say } from '../../stack/checks/diagnostic';
+import type { EffectiveService } from '../../stack/checks/effective-service';
 import { serviceFacts } from '../../stack/checks/effective-service';
 import { labelFix, namePortLabel } from '../../stack/fixes/labels';
 import type { Cause } from '../cause';
@@ -31,8 +32,22 @@ function checkPortLabels({ view }: FileFacts, report: Report): void {
       name,
     );
     const key = namePortLabel(labels, route);
-    const ports = serviceFacts(service).ports?.value ?? [];
-    const fixes = key ? ports.map((one) => labelFix(route.view, route.path.slice(0, -1), key, String(one))) : [];
+    const fixFor = (port: number) => (key ? [labelFix(route.view, route.path.slice(0, -1), key, String(port))] : []);
+    const known = listPorts(service);
+    // Most web servers listen on port 80, but that is a guess, which `--fix` never applies.
+    const fixes =
+      known.length > 0 ? known.flatMap(fixFor) : fixFor(80).map((fix) => ({ ...fix, isSecondChoice: true }));
     report.add(route.view, route.path, 'warning', message, { fixes });
   }
+}
+
+/** Returns the ports of a service's image, or else those that its file names. */
+function listPorts(service: EffectiveService): readonly number[] {
+  const ofImage = serviceFacts(service).ports?.value ?? [];
+  if (ofImage.length > 0) return ofImage;
+
+  const exposed = (service.expose ?? []).map((port) => Number.parseInt(String(port), 10));
+  return [...new Set([...exposed, ...(service.ports ?? []).map(({ target = 0 }) => target)])].filter(
+    (port) => port > 0,
+  );
 }

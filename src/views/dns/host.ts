@@ -102,10 +102,21 @@ export class DnsHost {
   changed(path = ''): void {
     // Clear the cached DNS answers when the simulation switches to another history.
     if (/^\/lab\/(reset|rewind|journal|fork|branches|moment)/.test(path)) this.#caches.clear();
+    if (path === '/lab/reset') this.#forgetSimulation();
     this.#watch?.touch();
     if (this.#environment.visible) this.#follower?.touch();
     else this.#unfollow();
     this.#refreshSoon();
+  }
+
+  /** A new swarm has none of the containers that have asked. */
+  #forgetSimulation(): void {
+    if (!this.#environment.real) {
+      this.leave();
+      this.#pending = [{ kind: 'fill', from: '', name: '' }];
+    }
+    void this.#environment.memory.update(askerKey, undefined);
+    void this.#saveHistory(this.#history.filter(({ expectedOn }) => expectedOn !== undefined));
   }
 
   /** Takes the names and the causes of a new trial. */

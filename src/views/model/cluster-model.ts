@@ -10,6 +10,7 @@ import { ConnectionWatch, describeOutage, outageOf, retryPause } from './connect
 import { DataListing, isDataType } from './data-listing';
 import { Health } from './health';
 import { changeOfAll, mergeChangeInto, removeSwarmObjects, storeLists, storeServices } from './list-changes';
+import { NodeFaults } from './node-faults';
 import { refreshDelays as delays } from './refresh-delays';
 import { RefreshTimer } from './refresh-timer';
 import { settlingServices } from './settling';
@@ -56,6 +57,7 @@ export class ClusterModel {
   readonly assumed: AssumedImages;
   readonly health: Health = new Health(this, (services) => this.#emit({ ...noChange(), services }));
   readonly data: DataListing;
+  readonly faults: NodeFaults;
   /** The time at which a refresh last found a change. */
   #changedAt = 0;
   readonly #unsure = new Set<string>();
@@ -86,6 +88,9 @@ export class ClusterModel {
       this.#emit({ ...noChange(), services: new Set(services) }),
     );
     this.data = new DataListing(client, () => this.redraw());
+    this.faults = new NodeFaults(client, () =>
+      this.#emit({ ...noChange(), nodes: new Set(this.objects.nodes.values().map(({ ID }) => ID)) }),
+    );
     this.#tasks = new TaskListing(client, this.objects, {
       onChange: (change) => this.#emitIfChanged(change),
       onOpened: () => this.#opened(),
@@ -251,6 +256,8 @@ export class ClusterModel {
   /** Schedules a full refresh, for changes that have no event. */
   touchAll(): void {
     if (!this.#abort) return;
+    // Without a leader, the refresh that is under way may hang for a long time.
+    if (this.#refreshing && this.#clock) void this.faults.read();
     this.#stale = StaleSet.everything();
     this.#refreshSoon();
   }
@@ -424,6 +431,8 @@ export class ClusterModel {
     const control = this.#swarm === 'active';
     const { services: staleServices, tasks: staleTasks } = stale;
     const clockRead = full || this.#clock ? this.#client.lab.clock().catch(() => undefined) : undefined;
+    if (stale.nodes && !this.#listsOnly)
+      void clockRead?.then((clock) => (clock && !abort.signal.aborted ? this.faults.read() : undefined));
     const [nodes, services, networks, containers, clock] = await Promise.all([
       stale.nodes && control ? this.#client.nodes.list() : undefined,
       control && hasStaleIds(staleServices)
@@ -576,6 +585,7 @@ export class ClusterModel {
     this.objects.clear();
     this.waits.clear();
     this.data.clear();
+    this.faults.clear();
     this.health.clear();
   }
 

@@ -73,7 +73,7 @@ export function describeOutage({ cause, error }: Outage): readonly [label: strin
 export interface OutageTexts {
   /** The cause in two words, such as "No quorum". */
   readonly cause: string;
-  /** The data's age, such as "45 s old" or "no data yet". */
+  /** The data's age, such as "data 45 s old" or "no data yet". */
   readonly age: string;
   /** The cause and the age in whole sentences. */
   readonly text: string;
@@ -87,7 +87,7 @@ export function outageTexts(connection: Connection): OutageTexts | undefined {
   if (connection.kind !== 'old')
     return { cause, age: t('no data yet'), text: `${sentence} ${t('Swarmscope hasn’t read the swarm yet.')}` };
   const age = durationText(Date.now() - connection.since);
-  return { cause, age: t('{0} old', age), text: `${sentence} ${t('The data is {0} old.', age)}` };
+  return { cause, age: t('data {0} old', age), text: `${sentence} ${t('The data is {0} old.', age)}` };
 }
 
 const stepOf = (age: number): number => (age < 60_000 ? delays.ageStep : 60_000);

@@ -38,10 +38,9 @@ function nodesText(model: ClusterModel): string {
   return nodes.length === 1 ? t('1 node') : t('{0} nodes', nodes.length);
 }
 
-/** Returns an outage's cause and the data's age in a few words, or undefined without an outage. */
+/** Returns the data's age during an outage. The first row of *Nodes* names the cause. */
 export function outageText({ connection }: Pick<ClusterModel, 'connection'>): string | undefined {
-  const texts = outageTexts(connection);
-  return texts && `${texts.cause} · ${texts.age}`;
+  return outageTexts(connection)?.age;
 }
 
 function realText(model: ClusterModel): string {
@@ -79,7 +78,7 @@ interface ShownSwarm {
   readonly model: Pick<ClusterModel, 'clock' | 'connection'>;
 }
 
-/** Lists an outage, and whether the swarm is a copy, a file, read-only or in the past. */
+/** Lists the age of old data, and whether the swarm is a copy, a file, read-only or in the past. */
 function listMarks({ file, copyOf, session, model }: ShownSwarm): string[] {
   const past = model.clock?.present && t('PAST: {0}', clockTime(model.clock.now));
   const guest = session.guest && t('READ ONLY');

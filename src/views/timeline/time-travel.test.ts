@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation, OpenSimulationOptions } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
@@ -198,5 +199,52 @@ describe('a past moment whose details load slowly', () => {
       ['2026-01-01T00:00:20Z', true],
       [undefined, false],
     ]);
+  });
+});
+
+describe('Undo', () => {
+  beforeEach(() => begin());
+  const names = () => shown().sort();
+
+  it('takes back the requests of one command at a time, also while the clock stands, and Redo brings them back', async () => {
+    const [first, other] = [session.clientForCommand(), session.clientForCommand()];
+    await first.services.create(service('a'));
+    await first.services.remove('one');
+    await other.services.create(service('b'));
+    await expect(session.clientForCommand().services.remove('nobody')).rejects.toThrow();
+    await session.client().lab.storeFiles('swarm-1', { '/home/me/mounted': 'text' });
+
+    expect((await travel.undo())?.changes.map(({ length }) => length)).toEqual([1]);
+    expect(names()).toEqual(['a', 'three', 'two']);
+    const undone = await travel.undo();
+    expect(names()).toEqual(['one', 'three', 'two']);
+
+    if (undone) await travel.redo(undone);
+    expect(names()).toEqual(['a', 'three', 'two']);
+  });
+
+  it("takes back a notification's own change with the later ones, and nothing the second time", async () => {
+    await session.clientForCommand().services.remove('two');
+    const mark = session.lastCommand;
+    await run(30);
+    await session.clientForCommand().lab.power('swarm-2', 'off');
+
+    expect((await travel.undo(mark))?.changes).toHaveLength(2);
+    expect((await session.client().lab.nodes()).map(({ power }) => power)).toEqual(['on', 'on', 'on']);
+    expect(await travel.undo(mark)).toBeUndefined();
+    expect(names()).toEqual(['one', 'three', 'two']);
+  });
+
+  it("takes another program's burst of requests for one change, and stops at the start of the history", async () => {
+    const program = new EngineClient(simulation.transportFor('swarm-1'));
+    await program.services.create(service('a'));
+    await program.services.create(service('b'));
+
+    await Promise.all([travel.undo(), travel.undo()]);
+    expect(names()).toEqual(['one', 'two']);
+    await travel.undo();
+    await travel.undo();
+    expect(await travel.undo()).toBeUndefined();
+    expect([names(), model.objects.nodes.size]).toEqual([[], 3]);
   });
 });

@@ -1,8 +1,10 @@
-import type { LabClock } from '../../api';
+import type { LabClock, LabEvent } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { readMoment, writeMoment } from '../../simulation/engine/past/moment';
 import { parseTimestamp } from '../../simulation/runtime';
 import type { Session } from '../session';
+import type { Change } from './model/changes';
+import { listChanges, momentBefore, readMark } from './model/changes';
 
 /** The wall milliseconds between two frames during playback of the past. */
 const frameInterval = 250;
@@ -14,6 +16,16 @@ const maxPlaybackSpeed = 600;
  * object lists, and the rest loads in the background.
  */
 const loadTimeout = 1_000;
+
+/** The most requests that one answer of the timeline has. */
+const mostRequests = 5_000;
+
+export interface Undone {
+  /** The wanted change, followed by the later ones, which went with it. */
+  readonly changes: readonly Change[];
+  /** The history that still has these changes. */
+  readonly branch: string;
+}
 
 interface TimeTravelOptions {
   /** The session. Time travel sets its `moment` and `listsOnly` fields. */
@@ -40,6 +52,7 @@ export class TimeTravel {
   #following = false;
   #changing: Promise<void> | undefined;
   #limit: string | undefined;
+  #isRedoing = false;
 
   constructor(options: TimeTravelOptions) {
     this.#options = options;
@@ -220,6 +233,43 @@ export class TimeTravel {
     if (moment === undefined) return undefined;
     this.pause();
     return this.#change(() => this.#options.client.lab.fork(moment));
+  }
+
+  /**
+   * Continues from the moment before a command's change, or before the last change. Returns undefined if the history
+   * has no such change.
+   */
+  async undo(mark?: string): Promise<Undone | undefined> {
+    // An earlier call must have ended, or both would take back the same change.
+    while (this.#changing) await this.#changing;
+    this.pause();
+
+    return this.#change(async () => {
+      const all = listChanges(await this.#readRequests());
+      const index = mark === undefined ? all.length - 1 : all.findIndex(([first]) => readMark(first) === mark);
+      const wanted = all[index];
+      if (!wanted) return undefined;
+
+      const { branch } = await this.#options.client.lab.fork(momentBefore(wanted));
+      return { changes: all.slice(index), branch };
+    });
+  }
+
+  async redo({ branch }: Undone): Promise<void> {
+    this.#isRedoing = true;
+    await this.returnTo(branch).finally(() => (this.#isRedoing = false));
+  }
+
+  /** Returns true while the switch to another history only brings back undone changes of the same swarm. */
+  get isRedoing(): boolean {
+    return this.#isRedoing;
+  }
+
+  async #readRequests(): Promise<readonly LabEvent[]> {
+    for (;;) {
+      const { events, read, now } = await this.#options.client.lab.timeline({ requests: true, limit: mostRequests });
+      if (parseTimestamp(read) >= parseTimestamp(now)) return events;
+    }
   }
 
   /** Switches back to a history that was left. */

@@ -13,6 +13,7 @@ import { hostname } from '../model/rows/node-rows';
 import type { Row } from '../model/rows/rows';
 import { modeOf, networkName, replicasOf } from '../model/rows/service-rows';
 import { nodeName, taskName } from '../model/rows/task-rows';
+import type { MissingOn } from './model/feed';
 import { serviceHealthFields } from './model/feed';
 import type { Keys } from './model/keys';
 import { treeRowForKey } from './object-rows';
@@ -21,7 +22,12 @@ import type { Action, Details, Fact } from './protocol';
 type Line = readonly [name: string, text: string | undefined | false, key?: number];
 
 /** Returns the facts and main actions for an object's details pane. Its menu has the other actions. */
-export function detailsOf(model: ClusterModel, keys: Keys, key: number): Details | undefined {
+export function detailsOf(
+  model: ClusterModel,
+  keys: Keys,
+  key: number,
+  missingOn: MissingOn = () => [],
+): Details | undefined {
   const row = treeRowForKey(model, keys, key);
   const { nodes, services, networks, tasks, containers } = model.objects;
   const id = keys.objectOf(key)?.id ?? '';
@@ -35,7 +41,7 @@ export function detailsOf(model: ClusterModel, keys: Keys, key: number): Details
   const task = tasks.get(id);
   if (task) return make(t('Task'), taskName(model, task), taskLines(model, keys, task));
   const node = nodes.get(id);
-  if (node) return make(t('Node'), hostname(node), nodeLines(model, node));
+  if (node) return make(t('Node'), hostname(node), nodeLines(model, node, missingOn));
   const service = services.get(id);
   if (service) return make(t('Service'), service.Spec.Name, serviceLines(model, keys, service));
   const container = containers.get(id);
@@ -99,10 +105,12 @@ function containerLines(model: ClusterModel, keys: Keys, container: ContainerSum
   ];
 }
 
-function nodeLines(model: ClusterModel, node: Node): Line[] {
+function nodeLines(model: ClusterModel, node: Node, missingOn: MissingOn): Line[] {
   const { Spec, Status, Description, ManagerStatus } = node;
   const labels = Object.entries(Spec.Labels ?? {}).map(([name, value]) => `${name}=${value}`);
   return [
+    [t('Fault'), model.faults.of(hostname(node))?.text],
+    [t('Missing DNS records'), missingOn(hostname(node)).join(', ')],
     [t('Role'), ManagerStatus?.Leader ? t('manager, leader') : Spec.Role === 'manager' ? t('manager') : t('worker')],
     [t('State'), capitalized(Status.State)],
     [t('Message'), Status.Message],

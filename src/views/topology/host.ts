@@ -4,6 +4,7 @@ import type { TriedConnection } from '../../trials/connections/connection';
 import type { MapService } from '../../trials/connections/map/connection-map';
 import type { RepairOffers } from '../connections/repair-offers';
 import type { ClusterModel } from '../model/cluster-model';
+import { noChange } from '../model/cluster-state';
 import { outageTexts } from '../model/connection';
 import { t } from '../model/l10n';
 import { menuContext } from '../model/rows/menu-row';
@@ -16,6 +17,7 @@ import { MapHost } from './map/map-host';
 import { ColorSchemes } from './model/color-schemes';
 import { Feed } from './model/feed';
 import { Keys } from './model/keys';
+import { MissingRecords } from './model/missing-records';
 import { dnsPath, httpPath, KeyLookup } from './model/trace';
 import { treeRowForKey } from './object-rows';
 import type { Action, Drop, EmptyState, FromPage, ToPage } from './protocol';
@@ -61,6 +63,7 @@ export class TopologyHost {
   readonly #feed: Feed;
   readonly #containers: ContainerFeed;
   readonly #map: MapHost;
+  readonly #missing: MissingRecords;
   readonly #stop: () => void;
   readonly #stopMap: () => void;
   /** True once it is known whether the topology opens with the map. */
@@ -87,7 +90,12 @@ export class TopologyHost {
     this.#map = new MapHost((message) => environment.post(message), environment.repairs);
     const { model } = context;
     this.#colorSchemes = new ColorSchemes(environment.colorSchemes);
-    this.#feed = new Feed(model, this.#keys, this.#colorSchemes);
+    const redrawNodes = () => {
+      this.#feed.changed({ ...noChange(), nodes: new Set(model.objects.nodes.values().map(({ ID }) => ID)) });
+      this.sendSoon();
+    };
+    this.#missing = new MissingRecords(context, redrawNodes, () => this.sendSoon());
+    this.#feed = new Feed(model, this.#keys, this.#colorSchemes, (node) => this.#missing.of(node));
     this.#containers = new ContainerFeed(model, this.#keys);
     this.#stopMap = context.connections.onDidChange(() => this.sendSoon());
     this.#stop = model.onDidChange((change) => {
@@ -103,6 +111,7 @@ export class TopologyHost {
     clearTimeout(this.#timer);
     this.#stop();
     this.#stopMap();
+    this.#missing.dispose();
     this.#map.dispose();
   }
 
@@ -178,6 +187,7 @@ export class TopologyHost {
     this.#sendMoment();
     this.#sendOutage();
     this.#sendMap();
+    this.#missing.follow();
     while (this.#inFlight < maxInFlight) {
       const message = this.#containers.next(!this.#feed.isEmpty) ?? this.#feed.next(objectsPerMessage);
       if (!message) break;
@@ -260,7 +270,7 @@ export class TopologyHost {
 
   #showDetails(): void {
     if (this.#selected === 0) return;
-    const details = detailsOf(this.#context.model, this.#keys, this.#selected);
+    const details = detailsOf(this.#context.model, this.#keys, this.#selected, (node) => this.#missing.of(node));
     const actions = this.#environment.offer(details?.actions ?? []);
     this.#environment.post({ kind: 'details', ...(details && { details: { ...details, actions } }) });
   }

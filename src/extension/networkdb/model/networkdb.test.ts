@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { KnownEntry, NodeDatabase } from '../../../views/model/network-db';
+import { compareNetworkDbs } from '../../../views/model/network-db';
 import { networkDbPage } from './page';
-import type { KnownEntry, NodeDatabase } from './read';
-import { compareNetworkDbs } from './read';
 
 const start = 1_767_225_600_000_000;
 const entry = (key: string, seconds: number, change: Partial<KnownEntry> = {}): KnownEntry => ({

@@ -3,9 +3,8 @@ import { timestamp } from '../../../simulation/runtime';
 import { formatDateTime } from '../../../views/model/age';
 import { t } from '../../../views/model/l10n';
 import { escapeMarkdown, escapeTableCell } from '../../../views/model/markdown';
-import { byName } from '../../../views/model/rows/rows';
-import type { ComparedEntry, ComparedNetwork, KnownEntry, NodeDatabase } from './read';
-import { compareNetworkDbs } from './read';
+import type { ComparedEntry, ComparedNetwork, KnownEntry, NodeDatabase } from '../../../views/model/network-db';
+import { compareNetworkDbs, listMissingRecords, withoutTaskID } from '../../../views/model/network-db';
 
 /** The mark of a row on which the nodes disagree. */
 const DIFFERENT = '≠';
@@ -28,7 +27,7 @@ export function networkDbPage(nodes: readonly NodeDatabase[], options: PageOptio
     `# ${escapeMarkdown(options.title)}`,
     t('Nodes share their DNS records through gossip. Each entry shows when the node received it.'),
     nodes.length > 1 && networks.length > 0 && verdict(differing),
-    [missingText(nodes, networks), deadText(nodes)].filter(Boolean).join('\n'),
+    [missingText(nodes), deadText(nodes)].filter(Boolean).join('\n'),
     networks.length === 0 && t('No overlay network has entries yet. Run a service on one.'),
     ...networks
       .map((network) => ({ network, name: options.networkName(network.id) }))
@@ -46,19 +45,12 @@ function verdict(differing: number): string {
   return `**${DIFFERENT} ${t('Entries that differ between nodes: {0}. They are marked with {1}.', differing, DIFFERENT)}**`;
 }
 
-/** Names for each node the tasks on its networks that only other nodes know. */
-function missingText(nodes: readonly NodeDatabase[], networks: readonly ComparedNetwork[]): string {
-  const lines = nodes.flatMap(({ node }, index) => {
-    const entries = networks.flatMap((network) => (network.members[index] ? network.entries : []));
-    const missing = entries.filter(({ service, known }) => service !== '' && !known[index]?.record);
-    const names = [...new Set(missing.map(({ name }) => withoutTaskID(name)))].sort(byName);
-    return names.length > 0 ? `- ${escapeMarkdown(t('{0} has no record of {1}', node, shortList(names)))}` : [];
-  });
-  return lines.join('\n');
+function missingText(nodes: readonly NodeDatabase[]): string {
+  const lines = [...listMissingRecords(nodes)].map(([node, names]) =>
+    t('{0} has no record of {1}', node, shortList(names)),
+  );
+  return lines.map((line) => `- ${escapeMarkdown(line)}`).join('\n');
 }
-
-/** A task's ID means nothing to the user. */
-const withoutTaskID = (name: string): string => name.replace(/\.[0-9a-z]{25}$/, '');
 
 function deadText(nodes: readonly NodeDatabase[]): string {
   const lines = nodes.flatMap(({ node, failed }) =>

@@ -11,8 +11,6 @@ import { descriptionKey } from '../../../stack/deploy/describe';
 import { nonSystemFolders } from '../../../trials/complete/fitting/fitting-cluster';
 import type { Rehearsal } from './rehearse';
 
-type Removal = () => Promise<unknown>;
-
 /** A plan reads neither an empty folder nor hidden files. */
 function hasFiles(disk: Files | undefined, path: string): boolean {
   const kind = disk?.stat(path)?.kind;
@@ -24,7 +22,7 @@ export async function assumeFolders(
   client: EngineClient,
   config: ComposeConfig,
   disk: Files | undefined,
-): Promise<Removal> {
+): Promise<void> {
   const paths = nonSystemFolders(config).filter((path) => path.startsWith('/') && !hasFiles(disk, path));
   const nodes = paths.length > 0 ? await client.nodes.list() : [];
   const store = async (files: LabFiles) => {
@@ -35,7 +33,6 @@ export async function assumeFolders(
   const devices = new Set(Object.values(config.volumes).map(({ driver_opts: options }) => options?.device));
   const folders = paths.filter((path) => devices.has(path)).map((path) => [path, true]);
   await store(Object.fromEntries([...folders, ...paths.map((path) => [assumedPathMark(path), ''])]));
-  return () => store(Object.fromEntries(paths.map((path) => [assumedPathMark(path), null])));
 }
 
 /** Creates the services that a plan has added, unless the swarm has them or refuses them. Returns their IDs. */

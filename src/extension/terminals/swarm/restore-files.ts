@@ -11,8 +11,8 @@ import { isAtOrBelow, relativeIfInside } from '../../../formats/paths';
 import { withoutLinks } from '../../../simulation/unix/files/paths';
 import { t } from '../../../views/model/l10n';
 import type { CommandInput } from '../../commands/command';
+import { confirm } from '../../ui/buttons';
 import { notify } from '../../ui/notify';
-import { confirm } from '../../ui/undo';
 
 /** Wraps a terminal's access to real files, so that their originals are backed up. */
 export function backupIn(folder: string, name: string): Pick<Backup, 'files' | 'end'> {

@@ -27,6 +27,7 @@ export const timelineRoutes: readonly NodeRoute[] = [
       limit: count(query, 'limit', 200),
       parts: count(query, 'parts', 0),
       detail: readFlag(query, 'detail'),
+      requests: readFlag(query, 'requests'),
     };
     return ok(await requireClusterControl(engine).past.timeline(chosen));
   }),

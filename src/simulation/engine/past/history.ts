@@ -41,6 +41,8 @@ export interface TimelineQuery {
   readonly of?: string;
   /** If true, minor events are included. */
   readonly detail?: boolean;
+  /** If true, only the clients' requests are included. */
+  readonly requests?: boolean;
 }
 
 interface ServiceHistory {
@@ -148,11 +150,13 @@ export class History {
       around,
       of,
       detail = false,
+      requests = false,
     } = query;
     const events = this.#events;
     const first = this.#firstAfter(since - 1);
     const end = this.#firstAfter(until);
-    const wanted = (event: RecordedEvent) => (detail || !isDetail(event)) && (of === undefined || isAbout(event, of));
+    const wanted = (event: RecordedEvent) =>
+      (detail || !isDetail(event)) && (!requests || isRequest(event)) && (of === undefined || isAbout(event, of));
     const from = Number.isFinite(since) ? since : this.#cluster.config.start;
     const counts = Array.from({ length: parts }, () => ({ requests: 0, failures: 0, others: 0 }));
     const span = Math.max(1, until - from);

@@ -14,9 +14,8 @@ import { chosenFormat, expandFormat, printRows } from '../listing';
 import { requireNameOrId } from '../names';
 import { confirmed } from '../prompt';
 import { pruneFilters } from '../prune';
-import { pairsToMap } from '../service/parts';
 import { toGoValue } from '../types/schema';
-import { addressPools } from './pools';
+import { buildNetworkRequest } from './request';
 
 const listing: Listing = {
   type: '*network.networkContext',
@@ -68,25 +67,7 @@ const create: Handler = async ({ cli, command, flags, operands }) => {
     const why = `invalid string being converted to IP address: ${wrong}`;
     throw flagError(command, `invalid argument ${JSON.stringify(wrong)} for "--gateway" flag: ${why}`);
   }
-  const body = {
-    Name: operands[0],
-    Driver: flags.changed('driver') ? flags.text('driver') : 'bridge',
-    Scope: flags.text('scope'),
-    ...(flags.changed('ipv4') && { EnableIPv4: flags.is('ipv4') }),
-    ...(flags.changed('ipv6') && { EnableIPv6: flags.is('ipv6') }),
-    IPAM: {
-      Driver: flags.changed('ipam-driver') ? flags.text('ipam-driver') : 'default',
-      Options: pairsToMap(flags.all('ipam-opt')),
-      Config: addressPools(flags, isNewer),
-    },
-    Internal: flags.is('internal'),
-    Attachable: flags.is('attachable'),
-    Ingress: flags.is('ingress'),
-    ConfigOnly: flags.is('config-only'),
-    ConfigFrom: flags.text('config-from') === '' ? null : { Network: flags.text('config-from') },
-    Options: pairsToMap(flags.all('opt')),
-    Labels: pairsToMap(flags.all('label')),
-  };
+  const body = buildNetworkRequest(operands[0] ?? '', flags, isNewer);
   // Engines before API 1.44 allow a duplicate network name unless `CheckDuplicate` is set.
   const CheckDuplicate = (await cli.kind()).api < 44 ? { CheckDuplicate: true } : {};
   const { Id } = await (await cli.api()).post<{ readonly Id: string }>('/networks/create', {

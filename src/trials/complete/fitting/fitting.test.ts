@@ -287,21 +287,11 @@ secrets: {key: {external: true}}
         'ssh swarm-4 docker plugin install --grant-all-permissions loki',
       ],
     ]);
-    const before = (await trial.client.nodes.list()).map(({ Spec }) => Spec);
-    const ways: (() => Promise<unknown>)[] = [];
-    for (const { add } of additions) ways.unshift(await add());
+    for (const { add } of additions) await add();
     const silent = { read: missing, out: () => {}, err: () => {} };
     await deployStack(trial.client, config, { stack: 'shop' }, silent);
     expect(await settle(trial, 120_000)).toBeGreaterThan(0);
     expect(await missingPrerequisites(trial.client, config, 'shop')).toEqual([]);
-
-    for (const { ID } of await trial.client.services.list()) await trial.client.services.remove(ID);
-    await trial.pass(60_000);
-    for (const remove of ways) await remove();
-    expect((await trial.client.nodes.list()).map(({ Spec }) => Spec)).toEqual(before);
-    expect((await missingPrerequisites(trial.client, config, 'shop')).map(({ commands }) => commands)).toEqual(
-      additions.map(({ commands }) => commands),
-    );
     await trial.close();
   });
 });

@@ -1,4 +1,4 @@
-import type { EnginePlugin, Node, NodeSpec, Task } from '../../../api';
+import type { EnginePlugin, Node, Task } from '../../../api';
 import { architectureOf, assumedText } from '../../../api';
 import type { EngineClient } from '../../../client/engine-client';
 import { quoteIfNeeded } from '../../../formats/words';
@@ -15,8 +15,7 @@ import { adaptToConstraints, commandsFor, defaultMachine, machineMeetsConstraint
 export interface Addition {
   /** The equivalent commands for a real swarm. */
   readonly commands: readonly string[];
-  /** Applies the addition, and returns an undo function that rejects while the object is in use. */
-  add(): Promise<() => Promise<unknown>>;
+  add(): Promise<unknown>;
 }
 
 /**
@@ -47,10 +46,9 @@ export async function missingPrerequisites(
       .filter(({ Name }) => !networks.some((network) => network.Name === Name))
       .map((network) => ({
         commands: [networkCommand(network)],
-        add: async () => {
+        add: () => {
           const { Name, Driver, IPAM } = network;
-          const { Id } = await client.networks.create({ Name, Driver, ...(IPAM.Config?.length ? { IPAM } : {}) });
-          return () => client.networks.remove(Id);
+          return client.networks.create({ Name, Driver, ...(IPAM.Config?.length ? { IPAM } : {}) });
         },
       })),
     ...(['secret', 'config'] as const).flatMap((kind) => {
@@ -60,10 +58,7 @@ export async function missingPrerequisites(
         .filter(({ Spec }) => !there.has(Spec.Name))
         .map(({ Spec }) => ({
           commands: [`docker ${kind} create ${quoteIfNeeded(Spec.Name)} FILE`],
-          add: async () => {
-            const { ID } = await client[`${kind}s`].create({ ...Spec, Data });
-            return () => client[`${kind}s`].remove(ID);
-          },
+          add: () => client[`${kind}s`].create({ ...Spec, Data }),
         }));
     }),
     ...machinesToChange(config, nodes, others).map((host) => ({
@@ -214,7 +209,7 @@ function commandsForRoom({ machine: { hostname }, services }: Host): string[] {
   ];
 }
 
-async function provide(client: EngineClient, { machine, services }: Host): Promise<() => Promise<unknown>> {
+async function provide(client: EngineClient, { machine, services }: Host): Promise<void> {
   const { hostname, role, labels, engineLabels, architecture, id, address } = machine;
   if (services) {
     const { cpus, memory, generic, plugins } = resourcesFor(services);
@@ -232,18 +227,7 @@ async function provide(client: EngineClient, { machine, services }: Host): Promi
       plugins,
     });
   }
-  const find = async () => (await client.nodes.list()).find(({ Description }) => Description.Hostname === hostname);
-  const change = async (edit: (spec: NodeSpec) => NodeSpec) => {
-    const node = await find();
-    if (node) await client.nodes.update(node.ID, node.Version.Index, edit(node.Spec));
-    return node;
-  };
-  const before = (await change((spec) => ({ ...spec, Labels: labels })))?.Spec;
-  if (!services) return () => change((spec) => ({ ...spec, Labels: before?.Labels ?? {} }));
-  return async () => {
-    const node = await change((spec) => ({ ...spec, Role: 'worker' }));
-    if (!node) return;
-    await client.nodes.remove(node.ID, true);
-    await client.lab.power(hostname, 'remove');
-  };
+
+  const node = (await client.nodes.list()).find(({ Description }) => Description.Hostname === hostname);
+  if (node) await client.nodes.update(node.ID, node.Version.Index, { ...node.Spec, Labels: labels });
 }

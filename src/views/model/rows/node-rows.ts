@@ -54,6 +54,7 @@ export class NodeRows implements RowSource {
     const { Description, Status, Spec, ManagerStatus } = node;
     return factsMarkdown(hostname(node), [
       [t('Node'), node.ID],
+      [t('Fault'), this.#model.faults.of(hostname(node))?.text],
       [t('Role'), roleOf(node)],
       [t('Availability'), capitalized(Spec.Availability)],
       [t('State'), joinDescription(capitalized(Status.State), Status.Message)],
@@ -73,7 +74,10 @@ export class NodeRows implements RowSource {
   #node(node: Node): Row {
     const { all, live } = this.#model.objects.countOfNode(node.ID);
     const { Availability, Role } = node.Spec;
-    const leader = node.ManagerStatus?.Leader ? 'leader ' : '';
+    const fault = this.#model.faults.of(hostname(node));
+    // The lists of a swarm that has lost its leader still name it.
+    const isLeader = node.ManagerStatus?.Leader && !fault?.isOff;
+    const state = fault?.isOff ? 'down' : node.Status.State;
     return {
       id: `node:${node.ID}`,
       kind: 'node',
@@ -81,14 +85,15 @@ export class NodeRows implements RowSource {
       label: hostname(node),
       // Show only unusual states, and show them first, since a narrow side bar truncates the end.
       description: joinDescription(
+        fault?.text,
         node.Status.State !== 'ready' && capitalized(node.Status.State),
         Availability !== 'active' && capitalized(Availability),
         node.ManagerStatus?.Reachability === 'unreachable' && node.Status.State === 'ready' && t('unreachable'),
         live === 1 ? t('1 task') : t('{0} tasks', live),
-        node.ManagerStatus?.Leader ? t('leader') : roleOf(node),
+        isLeader ? t('leader') : Role === 'manager' ? t('manager') : t('worker'),
       ),
-      icon: nodeIcon(node),
-      context: ` node ${Role} ${Availability} ${node.Status.State} ${leader}`,
+      icon: { ...nodeIcon(node), ...(fault && { color: colors.bad }) },
+      context: ` node ${Role} ${Availability} ${state} ${isLeader ? 'leader ' : ''}`,
       folding: all + this.#containers(hostname(node)).length > 0 ? 'folded' : 'none',
     };
   }

@@ -3,7 +3,7 @@ import { outageTexts } from '../connection';
 import { t } from '../l10n';
 import { escapeMarkdown } from '../markdown';
 import type { Row, RowSource } from './rows';
-import { colors, joinDescription } from './rows';
+import { colors } from './rows';
 
 export const outageRowID = 'outage';
 
@@ -20,11 +20,12 @@ function faded(row: Row): Row {
   return { ...row, icon: { name: name.replace('~spin', ''), color: colors.off } };
 }
 
-/** Wraps a tree's rows. During an outage, a first row names the cause and the data's age, and no row is green. */
+/** Wraps a tree's rows. During an outage no row is green, and one tree's first row names the cause. */
 export class OutageRows implements RowSource {
   constructor(
     private readonly model: Pick<ClusterModel, 'connection'>,
     private readonly source: RowSource,
+    private readonly namesCause: boolean,
   ) {}
 
   /** Skips loading during an outage, because a hanging request would block the tree. */
@@ -36,16 +37,21 @@ export class OutageRows implements RowSource {
     const { connection } = this.model;
     const texts = outageTexts(connection);
     if (!texts) return this.source.roots();
+
+    const old = connection.kind === 'old' ? this.source.roots().map(faded) : [];
+    // An empty tree would show its welcome text, as if the swarm were empty.
+    if (!this.namesCause && old.length > 0) return old;
+
     const first: Row = {
       id: outageRowID,
       kind: 'fact',
-      label: texts.cause,
-      description: joinDescription(texts.age, t('Diagnose')),
-      icon: { name: 'error', color: colors.bad },
+      label: this.namesCause ? texts.cause : t('No current data'),
+      description: t('Diagnose'),
+      icon: { name: 'error', color: this.namesCause ? colors.bad : colors.off },
       context: ' outage ',
       folding: 'none',
     };
-    return connection.kind === 'old' ? [first, ...this.source.roots().map(faded)] : [first];
+    return [first, ...old];
   }
 
   children(row: Row): Row[] {

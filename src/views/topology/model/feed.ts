@@ -1,5 +1,6 @@
 import type { NetworkResource, Node, Service, Task } from '../../../api';
 import { formatMessage } from '../../../formats/message';
+import { shortList } from '../../../observation/finding';
 import { stackLabel } from '../../../stack/convert/namespace';
 import type { ClusterModel } from '../../model/cluster-model';
 import type { Change, ClusterState } from '../../model/cluster-state';
@@ -28,6 +29,9 @@ export function serviceHealthFields(
   return { running, desired: wanted, sickness, isLooping: kind !== 'well' && looping > 0, isCompleted };
 }
 
+/** Returns the tasks of which a node has no DNS record. */
+export type MissingOn = (hostname: string) => readonly string[];
+
 type Kind = 'nodes' | 'services' | 'networks' | 'tasks';
 
 /**
@@ -39,7 +43,7 @@ export class Feed {
   readonly #objects: ClusterState;
   readonly #keys: Keys;
   readonly #colorSchemes: ColorSchemes;
-  /** The services' health and the nodes' reservations as last sent, in JSON. */
+  /** The services' health and the nodes' conditions as last sent, in JSON. */
   readonly #sentConditions = new Map<string, string>();
   #slots = new Slots();
   readonly #dirty: Readonly<Record<Kind, Set<string>>> = {
@@ -58,7 +62,12 @@ export class Feed {
   #backlog: readonly Task[] = [];
   #at = 0;
 
-  constructor(model: ClusterModel, keys: Keys, colorSchemes: ColorSchemes) {
+  constructor(
+    model: ClusterModel,
+    keys: Keys,
+    colorSchemes: ColorSchemes,
+    private readonly missingOn: MissingOn = () => [],
+  ) {
     this.#model = model;
     this.#objects = model.objects;
     this.#keys = keys;
@@ -91,8 +100,7 @@ export class Feed {
         this.#dirty.services.add(id);
     for (const id of change.nodes) {
       const node = this.#objects.nodes.get(id);
-      if (node && this.#sentConditions.get(id) !== JSON.stringify(nodeReservations(this.#objects, node)))
-        this.#dirty.nodes.add(id);
+      if (node && this.#sentConditions.get(id) !== JSON.stringify(this.#nodeCondition(node))) this.#dirty.nodes.add(id);
     }
     for (const id of change.tasks) this.#dirty.tasks.add(id);
   }
@@ -206,19 +214,30 @@ export class Feed {
     };
   }
 
+  /** Returns the fields that can change while Docker's object stays the same. */
+  #nodeCondition(node: Node): Pick<NodeItem, 'cpu' | 'memory' | 'leader' | 'fault' | 'missing'> {
+    const fault = this.#model.faults.of(hostname(node));
+    const missing = this.missingOn(hostname(node));
+    return {
+      ...nodeReservations(this.#objects, node),
+      leader: node.ManagerStatus?.Leader === true && !fault?.isOff,
+      ...(fault && { fault: fault.text }),
+      ...(missing.length > 0 && { missing: t('No record of {0}', shortList(missing)) }),
+    };
+  }
+
   #nodeItem(node: Node, key: number): NodeItem {
-    const shares = nodeReservations(this.#objects, node);
-    this.#sentConditions.set(node.ID, JSON.stringify(shares));
+    const condition = this.#nodeCondition(node);
+    this.#sentConditions.set(node.ID, JSON.stringify(condition));
     return {
       key,
       name: hostname(node),
       role: node.Spec.Role,
-      leader: node.ManagerStatus?.Leader === true,
       reachable: node.ManagerStatus?.Reachability !== 'unreachable',
       availability: node.Spec.Availability,
       state: node.Status.State,
       address: node.Status.Addr ?? '',
-      ...shares,
+      ...condition,
     };
   }
 

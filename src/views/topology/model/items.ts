@@ -19,6 +19,10 @@ export interface NodeItem {
   readonly address: string;
   readonly cpu: Share;
   readonly memory: Share;
+  /** Says that a simulated node is off or cut off. */
+  readonly fault?: string;
+  /** Names the tasks whose DNS records only other nodes have. */
+  readonly missing?: string;
 }
 
 export interface PortItem {

@@ -39,8 +39,9 @@ function drawBackground({ theme, selected, hovered }: Scene, pen: Pen, { key, ..
   });
 }
 
-/** Returns a node's abnormal status: its state if it isn't ready, else its availability if it isn't active. */
+/** Returns a node's abnormal status: its simulated fault, its state if it isn't ready, else its availability if it isn't active. */
 export function nodeTrouble(node: NodeItem): { readonly word: string; readonly bad: boolean } | undefined {
+  if (node.fault) return { word: node.fault, bad: true };
   if (node.state !== 'ready') return { word: capitalized(node.state), bad: node.state === 'down' };
   if (node.availability !== 'active') return { word: capitalized(node.availability), bad: false };
   return node.reachable ? undefined : { word: 'Unreachable', bad: true };
@@ -89,11 +90,13 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
   if (trouble) {
     pen.shape(trouble.bad ? 'failed' : 'shutdown', left + 5, below, 10, colour);
     pen.text(trouble.word, left + 14, below, room - 14, { color: colour, size: 11, bold: true });
-    if (width > 150) pen.text(counted, x + width - 10, below, 60, { color: theme.quiet, size: 11, align: 'right' });
+    if (width > Math.max(150, (trouble.word.length + counted.length) * letterWidth + 34))
+      pen.text(counted, x + width - 10, below, 60, { color: theme.quiet, size: 11, align: 'right' });
   } else {
     pen.text(width > 150 ? `${role} · ${counted}` : counted, left, below, room, { color: theme.quiet, size: 11 });
   }
-  drawReservations(scene, pen, node, { x: left, y: below + 15, width: room });
+  if (node.missing) pen.text(node.missing, left, below + 17, room, { color: theme.bad, size: 11 });
+  else drawReservations(scene, pen, node, { x: left, y: below + 15, width: room });
 }
 
 /** Returns a node's reserved and total CPUs and memory in short, as `0.5/2 CPU` and `1/7.8 GiB`. */

@@ -16,7 +16,7 @@ export function roleText(node: NodeItem): string {
 }
 
 export function nodeStateText(node: NodeItem): string {
-  return nodeTrouble(node)?.word ?? 'Ready';
+  return [nodeTrouble(node)?.word ?? 'Ready', node.missing].filter(Boolean).join(' · ');
 }
 
 export function reservedText(node: NodeItem): string {

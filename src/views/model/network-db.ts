@@ -1,3 +1,6 @@
+import type { EngineClient } from '../../client/engine-client';
+import { byName } from './rows/rows';
+
 /** The response of `GET /lab/nodes/{id}/networkdb`. Times are microseconds since the epoch. */
 export interface NodeDatabase {
   readonly node: string;
@@ -91,3 +94,36 @@ function entryOf(key: string, known: readonly (KnownEntry | undefined)[], member
 
 const collator = new Intl.Collator('en', { numeric: true });
 const order = (a: string, b: string): number => collator.compare(a, b);
+
+/** A task's ID means nothing to the user. */
+export const withoutTaskID = (name: string): string => name.replace(/\.[0-9a-z]{25}$/, '');
+
+/** Returns for each node the tasks on its networks that only other nodes know. */
+export function listMissingRecords(nodes: readonly NodeDatabase[]): Map<string, string[]> {
+  const networks = compareNetworkDbs(nodes);
+  const missing = new Map<string, string[]>();
+
+  for (const [index, { node }] of nodes.entries()) {
+    const entries = networks.flatMap((network) => (network.members[index] ? network.entries : []));
+    const unknown = entries.filter(({ service, known }) => service !== '' && !known[index]?.record);
+    if (unknown.length > 0)
+      missing.set(node, [...new Set(unknown.map(({ name }) => withoutTaskID(name)))].sort(byName));
+  }
+  return missing;
+}
+
+/** Reads the NetworkDB of one node, or of all swarm nodes if `only` is empty. */
+export async function readNetworkDbs({ lab }: EngineClient, only = ''): Promise<NodeDatabase[]> {
+  const chosen = (await lab.nodes())
+    .filter(({ Hostname, ID }) => (only === '' ? ID !== undefined : Hostname === only))
+    .sort((a, b) => byName(a.Hostname, b.Hostname));
+
+  return Promise.all(
+    chosen.map(async ({ Hostname: node, power }) =>
+      power === 'off' ? { node, entries: [], failed: [], off: true } : ((await lab.networkdb(node)) as NodeDatabase),
+    ),
+  );
+}
+
+/** Gossip has no events, so a view reads the nodes again after this many milliseconds. A large swarm gets more. */
+export const pauseAfterRead = (milliseconds: number): number => Math.max(2_000, 10 * milliseconds);

@@ -1,0 +1,70 @@
+import type { LabFault, LabPlane } from '../../api';
+import type { EngineClient } from '../../client/engine-client';
+import { t } from './l10n';
+
+export interface NodeFault {
+  /** The state in a word or two. */
+  readonly text: string;
+  readonly isOff: boolean;
+}
+
+/**
+ * The simulated nodes that are off or cut off. The managers learn of that late or never, so Docker's lists don't show
+ * it.
+ */
+export class NodeFaults {
+  #byName: ReadonlyMap<string, NodeFault> = new Map();
+  #turn = 0;
+
+  constructor(
+    private readonly client: EngineClient,
+    private readonly onChange: () => void,
+  ) {}
+
+  of(hostname: string): NodeFault | undefined {
+    return this.#byName.get(hostname);
+  }
+
+  get isEmpty(): boolean {
+    return this.#byName.size === 0;
+  }
+
+  /** Keeps the last faults if the simulation doesn't answer. */
+  async read(): Promise<void> {
+    const turn = ++this.#turn;
+    const { lab } = this.client;
+    const [faults, machines] = await Promise.all([lab.faults(), lab.nodes()]).catch(() => []);
+    if (!faults || !machines || turn !== this.#turn) return;
+
+    const cut = new Map(faults.flatMap(describeCut));
+    const byName = new Map<string, NodeFault>();
+    for (const { Hostname, renamed = Hostname, power, engine } of machines) {
+      const offText = engine ? t('Engine off') : t('Off');
+      const text = power === 'off' ? offText : cut.get(Hostname);
+      if (text !== undefined) byName.set(renamed, { text, isOff: power === 'off' });
+    }
+    if (JSON.stringify([...byName]) === JSON.stringify([...this.#byName])) return;
+
+    this.#byName = byName;
+    this.onChange();
+  }
+
+  clear(): void {
+    this.#turn++;
+    this.#byName = new Map();
+  }
+}
+
+function describeCut(fault: LabFault): [hostname: string, text: string][] {
+  if (fault.kind === 'cut') return [[fault.node, fault.from ? t('Partly cut off') : cutText(fault.plane)]];
+  if (fault.kind !== 'partition') return [];
+
+  const [, ...smaller] = fault.groups.toSorted((a, b) => b.length - a.length);
+  return smaller.flat().map((node) => [node, cutText(fault.plane)]);
+}
+
+function cutText(plane: LabPlane | undefined): string {
+  if (plane === 'control') return t('Cut off from managers');
+  if (plane === 'gossip') return t('Gossip cut off');
+  return plane === undefined ? t('Cut off') : t('Data cut off');
+}
