@@ -33,11 +33,8 @@ export default async function test(swarm, step, workbench) {
     const failedAt = await nodeLsFails();
     const isShown = async () => {
       for (const view of views)
-        assert.match((await workbench.rowTexts(view)).join('\n'), new RegExp(`(${cause}) .* old`));
-      assert.match(
-        (await workbench.ownStatusItems()).join().replace(/\s+/g, ' '),
-        new RegExp(`(${cause}) .* old.*Diagnose`, 's'),
-      );
+        assert.equal(new RegExp(cause).test((await workbench.rowTexts(view)).join()), view === 'Nodes');
+      assert.match((await workbench.ownStatusItems()).join().replace(/\s+/g, ' '), /data .* old.*Diagnose/s);
       assert.match(await (await banner()).textContent(), /The data is .* old/);
       return (await healthyThings()) === 0;
     };
@@ -100,7 +97,7 @@ export default async function test(swarm, step, workbench) {
   await step('the views show stale data after the quorum is lost, and Refresh explains why', async () => {
     await Promise.all(others.map((node) => node.powerOff()));
     await showsOldData('No quorum|No leader|Manager not responding');
-    await workbench.statusItem('No quorum');
+    await workbench.row('Nodes', 'No quorum');
     await workbench.clearNotifications();
     await workbench.runCommand('Swarmscope: Refresh');
     assert.doesNotMatch(await (await workbench.notification('too few managers')).textContent(), /rpc error/);
@@ -112,12 +109,12 @@ export default async function test(swarm, step, workbench) {
 
   await step('a window reloaded without quorum offers Diagnose, and recovers when the quorum returns', async () => {
     await workbench.reload();
-    await workbench.statusItem('No quorum · no data yet');
-    await workbench.row('Nodes', 'no data yet');
+    await workbench.statusItem('no data yet');
+    await workbench.row('Nodes', 'No quorum');
     await workbench.runCommand('Swarmscope: Show Map');
     await (await banner()).waitFor();
     await workbench.shot('reloaded-dark');
-    await (await workbench.row('Services', 'No quorum')).click();
+    await (await workbench.row('Services', 'No current data')).click();
     await (await workbench.webview('#report'))
       .getByText(/quorum|leader/)
       .first()

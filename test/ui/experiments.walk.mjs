@@ -64,7 +64,8 @@ export default async function walk(workbench, step) {
         await shows('#refusal', 'is a real swarm. Experiments run only on the simulated swarm');
         assert.ok(await (await page()).locator('#break').isDisabled());
         await workbench.shot('real');
-        assert.ok(!(await workbench.commands('Swarmscope: ')).includes('Swarmscope: Guided Experiments'));
+        await workbench.learn('Guided Experiments');
+        await workbench.notification('Return to the simulation first');
         await workbench.runCommand('Swarmscope: Disconnect and Return to the Simulation');
         await (await page()).locator('#break:enabled').waitFor();
       } finally {

@@ -61,14 +61,7 @@ export default async function walk(workbench, step) {
     const choices = await workbench.page
       .locator('.pane:has([aria-label^="Services"]) .welcome-view-content a')
       .allInnerTexts();
-    assert.deepEqual(choices, [
-      'Show Map',
-      'Start the Tutorial',
-      'Connect to a Real Swarm',
-      'Run All Stacks',
-      'Start with an Example',
-      'Create Service',
-    ]);
+    assert.deepEqual(choices, ['Show Map', 'Learn…', 'Connect to a Real Swarm', 'Run All Stacks', 'Create Service']);
     assert.equal(await workbench.page.locator('.welcome-view-content .monaco-button:visible').count(), 1);
   });
 

@@ -33,6 +33,8 @@ async function findCommands(workbench, step) {
       gossip: 'Show NetworkDB',
       'round robin': 'Update Service',
       snippet: 'New Stack File',
+      rebalance: 'Rebalance Tasks',
+      lesson: 'Learn',
     };
     for (const [word, title] of Object.entries(wanted))
       await workbench.until(

@@ -1,6 +1,6 @@
 // Tests all node states, the time controls and Start Over, in the light theme.
 import { makeWeb } from './web-service.mjs';
-export const options = { theme: 'light', settings: { 'swarmscope.speed': 10 } };
+export const options = { theme: 'light', viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 10 } };
 export const follows = 'scenarios';
 
 const rowLike = (workbench, view, text) =>

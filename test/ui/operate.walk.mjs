@@ -262,8 +262,6 @@ async function deployToRealSwarm(workbench, step) {
 }
 
 async function closeLesson(workbench, step) {
-  const { run } = editorActions(workbench);
-
   await step("closing a lesson restores the user's own swarm", async () => {
     await workbench.learn('1. Your first service');
     await workbench.page.getByText('Do It for Me').first().waitFor();

@@ -117,7 +117,7 @@ export default async function walk(workbench, step) {
     await workbench.press('Mod+Z', 'Mod+S');
   });
 
-  await step("Remove Stack removes the stack's services after a confirmation", async () => {
+  await step("Remove Stack removes the stack's services", async () => {
     await workbench.rowMenu('Services', 'shop', 'Remove Stack');
     await workbench.notification('The stack shop is removed');
     await workbench.until(async () => (await workbench.rows('Services').count()) === 0, 'the services to go');

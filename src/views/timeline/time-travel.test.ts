@@ -1,11 +1,17 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { EngineClient } from '../../client/engine-client';
 import type { OpenSimulation, OpenSimulationOptions } from '../../client/simulation';
 import { openSimulation } from '../../client/simulation';
+import { BranchFiles } from '../../simulation/engine/listeners/branch-files';
+import { FileSink } from '../../simulation/engine/listeners/file-sink';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { second } from '../../simulation/runtime';
 import { ClusterModel } from '../model/cluster-model';
 import { Session } from '../session';
+import { eventText } from './model/texts';
 import { TimeTravel } from './time-travel';
 
 let simulation: OpenSimulation;
@@ -17,7 +23,10 @@ const service = (Name: string) => ({ Name, TaskTemplate: { ContainerSpec: { Imag
 const shown = () => model.objects.services.values().map(({ Spec }) => Spec.Name);
 const run = (seconds: number) => simulation.live.pacer.advanceTo(simulation.cluster.sim.now + seconds * second);
 
-async function begin(options: Partial<OpenSimulationOptions> = {}): Promise<() => Promise<void>> {
+async function begin(
+  options: Partial<OpenSimulationOptions> = {},
+  names = ['one', 'two', 'three'],
+): Promise<() => Promise<void>> {
   simulation = await openSimulation({ host: nodeTimers, paused: true, ...options });
   session = new Session(async () => ({
     simulated: true,
@@ -33,7 +42,7 @@ async function begin(options: Partial<OpenSimulationOptions> = {}): Promise<() =
     restart: () => model.reload(),
   });
   await model.start();
-  for (const name of ['one', 'two', 'three']) {
+  for (const name of names) {
     await run(10);
     await session.client().services.create(service(name));
   }
@@ -247,4 +256,34 @@ describe('Undo', () => {
     expect(await travel.undo()).toBeUndefined();
     expect([names(), model.objects.nodes.size]).toEqual([[], 3]);
   });
+});
+
+it('Undo finds the changes of a saved swarm after Redo, after another Undo, and after a restart', async () => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'undo-'));
+  onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }));
+  const file = path.join(folder, 'journal');
+  const stored = () => ({ sink: new FileSink(file), branches: new BranchFiles(file), remembers: true });
+  const undoneText = async () => (await travel.undo())?.changes.flat().map(eventText);
+
+  const end = await begin(stored());
+  await session.clientForCommand().services.remove('two');
+  await run(30);
+  const undone = await travel.undo();
+  if (undone) await travel.redo(undone);
+  expect(shown().sort()).toEqual(['one', 'three']);
+  expect(await undoneText()).toEqual(['Remove service two']);
+  expect(await undoneText()).toEqual(['Create service three']);
+  await end();
+
+  const endAgain = await begin(stored(), []);
+  expect(await undoneText()).toEqual(['Create service two']);
+  expect(shown()).toEqual(['one']);
+
+  // The clock stands, so only their order tells these changes apart.
+  for (const name of ['a', 'b']) {
+    await session.clientForCommand().services.create(service(name));
+    await session.clientForCommand().services.remove('one');
+    expect([await undoneText(), await undoneText()]).toEqual([['Remove service one'], [`Create service ${name}`]]);
+  }
+  await endAgain();
 });

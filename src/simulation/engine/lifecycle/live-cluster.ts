@@ -192,7 +192,8 @@ export class LiveCluster implements ClusterControl {
     return this.#past;
   }
 
-  #createPast(recorder?: Recorder): Past {
+  /** With `isComplete`, the recorder knows more than the stored timeline. */
+  #createPast(recorder?: Recorder, isComplete = false): Past {
     const { lines, origin } = this.#journal;
     if (recorder) recorder.entries = () => origin.entries + lines.length - 1;
     return new Past({
@@ -202,7 +203,8 @@ export class LiveCluster implements ClusterControl {
       lines,
       clusterControl: this,
       now: () => this.cluster.sim.now,
-      ...(this.#memory && { loadRecorder: () => this.#loadRecorder(), earlier: (t) => this.#earlier(t) }),
+      ...(this.#memory &&
+        !isComplete && { loadRecorder: () => this.#loadRecorder(), earlier: (t) => this.#earlier(t) }),
       size: () => sizeOf(this.cluster),
       memory: this.#options.memory,
       recorder,
@@ -469,6 +471,8 @@ export class LiveCluster implements ClusterControl {
     const t = Math.max(to.t, config.start);
     // Reuse a replica that is already at that moment, or else replay the journal up to it.
     const { run, entries, remember, chapter } = await this.past.take({ ...to, t });
+    // The next run gets a new writer of the timeline. A failed write only shortens the timeline.
+    await this.#memory?.write().catch(() => {});
     const { lines, header, origin } = chapter ?? this.#journal;
     this.#retire(why);
     const kept = [...lines.slice(1, entries - origin.entries + 1), JSON.stringify({ t })];
@@ -536,8 +540,9 @@ export class LiveCluster implements ClusterControl {
     this.#retire(why);
     await this.#journal.replace(header, origin, entries, end, { anew: true });
     await this.#keepSeen(played);
-    await this.#install(run, pace);
-    this.#past = this.#createPast(recorder);
+    // The stored timeline starts anew, so it needs the loaded requests. Earlier formats bring their own timeline.
+    await this.#install(run, pace, played.seen?.length ? [] : entries);
+    this.#past = this.#createPast(recorder, recorder !== undefined && !played.seen?.length);
   }
 
   /** Makes a `ClusterRun` the current cluster, and disconnects the clients left over from its replay. */

@@ -58,14 +58,14 @@ export class TimelineReader {
     }
     const { sim } = this.#cluster;
     const { t, n } = note;
-    // The cluster was rewound, so another history starts here.
-    if (t < sim.now && 'picture' in note) this.#requests = n;
+    // The cluster was rewound, so another history starts here. While the clock stands, only the entries show that.
+    const isBack = 'picture' in note && (t < sim.now || (t === sim.now && n < this.#requests));
+    if (isBack) this.#requests = n;
     // Skip duplicates: after a crash, the last requests are written again.
     if ('event' in note && note.event.kind === 'request') {
       if (n <= this.#requests) return;
       this.#requests = n;
     }
-    const isBack = t < sim.now && 'picture' in note;
     if (isBack) this.recorder.history.continueFrom(this.#cluster as unknown as Cluster, { t, entries: n });
     sim.now = t;
     this.#entries = n;

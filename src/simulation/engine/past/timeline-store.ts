@@ -42,11 +42,13 @@ export class TimelineStore {
     this.#isUsed = first > 0 || played.length > 0;
     this.#run = run;
     this.#fresh = true;
-    this.#writer = new TimelineWriter(run.cluster, this.#entries, () => void this.#write().catch(() => {}));
+
+    const earlier = new Map<number, RequestEntry>();
     for (const [index, line] of played.entries()) {
       const entry = JSON.parse(line) as JournalEntry;
-      if (isRequest(entry)) this.#writer.request(entry, first + index + 1);
+      if (isRequest(entry)) earlier.set(first + index + 1, entry);
     }
+    this.#writer = new TimelineWriter(run.cluster, this.#entries, () => void this.#write().catch(() => {}), earlier);
   }
 
   /** Records a request that is about to run. Pass its response to the returned function. */

@@ -79,11 +79,20 @@ export class TimelineWriter {
   #numbers = new WeakMap<object, number>();
   #last = 0;
 
-  /** `tooMany` is called when the buffer should be written. A fast-running swarm produces many lines per second. */
-  constructor(cluster: Cluster, entries: () => number, tooMany: () => void = () => {}) {
+  /**
+   * `tooMany` is called when the buffer should be written. A fast-running swarm produces many lines per second. `earlier`
+   * has the requests that led to the cluster's state, by their entry numbers.
+   */
+  constructor(
+    cluster: Cluster,
+    entries: () => number,
+    tooMany: () => void = () => {},
+    earlier: ReadonlyMap<number, RequestEntry> = new Map(),
+  ) {
     this.#tooMany = tooMany;
     this.#cluster = cluster;
     this.#entries = entries;
+    for (const [n, entry] of earlier) this.request(entry, n);
     this.findNewSwarms();
   }
 
