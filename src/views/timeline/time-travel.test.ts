@@ -275,7 +275,7 @@ it('Undo finds the changes of a saved swarm after Redo, after another Undo, and 
   expect(await undoneText()).toEqual(['Create service three']);
   await end();
 
-  const endAgain = await begin(stored(), []);
+  const endAgain = await begin({ ...stored(), reopen: true }, []);
   expect(await undoneText()).toEqual(['Create service two']);
   expect(shown()).toEqual(['one']);
 

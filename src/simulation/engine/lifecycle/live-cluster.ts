@@ -479,7 +479,7 @@ export class LiveCluster implements ClusterControl {
     await this.#journal.replace(header, origin, kept, t);
     if (chapter && !this.trouble) await this.#readFromSink(kept, t);
     this.#past = this.#createPast(remember());
-    await this.#install(run, pace);
+    await this.#install(run, pace, [], entries);
   }
 
   /**
@@ -550,12 +550,13 @@ export class LiveCluster implements ClusterControl {
     run: ClusterRun,
     pace: { readonly speed: number; readonly paused: boolean },
     played: readonly string[] = [],
+    rewoundTo?: number,
   ): Promise<void> {
     this.#touches++;
     this.#run = run;
     this.#eventsAtOrigin = 0;
     this.#ownIds.follow(run);
-    this.#memory?.follow(run, played, this.#journal.origin.entries);
+    this.#memory?.follow(run, played, this.#journal.origin.entries, rewoundTo);
     run.cluster.clusterControl = this;
     const { listening } = run.requestRunner;
     const end = (): void => {

@@ -36,10 +36,11 @@ export class TimelineStore {
 
   /**
    * Starts recording another run. `played` holds its replayed entries, and `first` is the number of the first of them.
+   * `rewoundTo` is the number of entries that a rewind has kept.
    */
-  follow(run: ClusterRun, played: readonly string[] = [], first = 0): void {
+  follow(run: ClusterRun, played: readonly string[] = [], first = 0, rewoundTo?: number): void {
     this.#writer?.stop();
-    this.#isUsed = first > 0 || played.length > 0;
+    this.#isUsed = first > 0 || played.length > 0 || rewoundTo !== undefined;
     this.#run = run;
     this.#fresh = true;
 
@@ -48,7 +49,12 @@ export class TimelineStore {
       const entry = JSON.parse(line) as JournalEntry;
       if (isRequest(entry)) earlier.set(first + index + 1, entry);
     }
-    this.#writer = new TimelineWriter(run.cluster, this.#entries, () => void this.#write().catch(() => {}), earlier);
+
+    // A rewind ends the journal with a line of its own, which has the number of the first entry that it has dropped.
+    let position = rewoundTo;
+    const entries = () => position ?? this.#entries();
+    this.#writer = new TimelineWriter(run.cluster, entries, () => void this.#write().catch(() => {}), earlier);
+    position = undefined;
   }
 
   /** Records a request that is about to run. Pass its response to the returned function. */
