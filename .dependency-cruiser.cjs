@@ -56,6 +56,7 @@ const trialFloors = [
   'connections',
   'plan',
   'run',
+  'judge',
   'analysis',
   'compare',
   'conversion',

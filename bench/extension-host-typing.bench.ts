@@ -29,7 +29,8 @@ async function applyRules(opened: OpenedProject, folder: string, text: string): 
   const files = { disk, folder, documents, variablesOf: () => ({}) };
 
   const { stacks } = await analyse(opened, { files, runSteps });
-  if (!stacks[0]?.diagnostics.some(({ code }) => code === 'no-shared-network')) throw new Error('No rule objects.');
+  if (!stacks[0]?.judgements.some(({ problem }) => problem.code === 'no-shared-network'))
+    throw new Error('No rule objects.');
 }
 
 async function tryConnections({ stacks, neighbours }: OpenedProject, thread: TrialThread): Promise<void> {

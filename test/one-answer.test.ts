@@ -18,7 +18,9 @@ import { readCluster } from '../src/stack/snapshot/read-swarm';
 import { analyse } from '../src/trials/analysis/analyse';
 import type { TrialCluster } from '../src/trials/copy/trial-cluster';
 import { connectionsIn } from '../src/trials/doctor/examine';
+import { planOf, presentMistakes } from '../src/trials/judge/present';
 import { isBrokenConnection } from '../src/trials/plan/connection-problem';
+import { listedProblems } from '../src/trials/plan/verdict';
 import { planData, planReport } from '../src/trials/report/plan-json';
 
 const project = {
@@ -162,8 +164,8 @@ async function answersFor(from: string, to: string) {
   const preview = (await tryPreview({ ...editor, afterTrial })).connections.filter(isFailing);
 
   const [opened, request] = requestFor(editor);
-  const underlines = (await analyse(opened, { ...request, trial: undefined })).stacks.flatMap(
-    ({ problems }) => problems,
+  const underlines = (await analyse(opened, { ...request, trial: undefined })).stacks.flatMap(({ judgements }) =>
+    presentMistakes(judgements),
   );
   const checked = async (target: string) =>
     ((await jsonOf(check, target)).diagnostics as { severity: string; code: string; line: number }[])
@@ -191,7 +193,7 @@ async function answersFor(from: string, to: string) {
         .map(({ code, places }) => `${code} stack.yml:${places?.[0]?.line}`),
     },
     codes: (await analyse(opened, request)).stacks
-      .flatMap(({ problems }) => problems.filter(isBrokenConnection))
+      .flatMap((stack) => listedProblems(planOf(stack)!).filter(isBrokenConnection))
       .flatMap(codesOf),
     runAll: [...(await rehearse(editor)).faults.keys()],
     doctor: (await connectionsIn({ cluster, host: nodeTimers })).tried.filter(isFailing).map(({ code }) => code),

@@ -7,13 +7,19 @@ const indentation = /^ */;
 /** People search a log for a tag such as `[harm: CODE]`, so it stays on one line. */
 const breakableSpace = /(?<!\[\w{1,10}:) /;
 
+/** People copy such a line, and a break would spoil it. */
+const commandOrComment = /^ +(?:# swarmscope-|docker |mkdir )/;
+
 /** Breaks longer lines between words, and indents their rest. Colours take no room, and a longer word stays whole. */
-export function breakLongLines(text: string): string {
-  return text.split('\n').flatMap(breakLine).join('\n');
+export function breakLongLines(text: string, width = maxLineLength): string {
+  return text
+    .split('\n')
+    .flatMap((line) => breakLine(line, width))
+    .join('\n');
 }
 
-function breakLine(line: string): string[] {
-  if (line.length <= maxLineLength) return [line];
+function breakLine(line: string, width: number): string[] {
+  if (line.length <= width || commandOrComment.test(line)) return [line];
 
   const [indent = ''] = indentation.exec(line) ?? [];
   const [first = '', ...words] = line.slice(indent.length).split(breakableSpace);
@@ -21,7 +27,7 @@ function breakLine(line: string): string[] {
   let current = indent + first;
   for (const word of words) {
     const longer = `${current} ${word}`;
-    const fits = longer.replace(escapeSequences, '').length <= maxLineLength;
+    const fits = longer.replace(escapeSequences, '').length <= width;
     if (!fits && word) lines.push(current.trimEnd());
     current = fits || !word ? longer : `${indent}    ${word}`;
   }

@@ -1,4 +1,4 @@
-// The one form in which rules report what is wrong, and in which every command and view merges, compares and gates it.
+// The one form in which rules report what is wrong, to every command and view. Nothing changes it afterwards.
 import type { FileLine } from '../formats/file-line';
 import type { Message } from '../formats/message';
 
@@ -7,10 +7,6 @@ export type Severity = 'error' | 'warning' | 'note';
 
 /** The formats of `check` and `plan` were released with another word for a note. */
 export const releasedSeverity = (severity: Severity) => (severity === 'note' ? 'information' : severity);
-
-/** The levels of problems, worst first. `failure` and `harm` rest on evidence, and `doubt` on its lack. */
-export const levels = ['failure', 'harm', 'doubt'] as const;
-export type Level = (typeof levels)[number];
 
 /**
  * What shows a problem. A problem of a running swarm has no kind.
@@ -22,6 +18,9 @@ export type Level = (typeof levels)[number];
  */
 export type ProblemKind = 'file' | 'refusal' | 'task' | 'data' | 'connection' | 'effect' | 'doubt' | 'limit';
 
+/** A task finds no node, or gets no container, or fails its health check, or its program ends. */
+export type Symptom = 'no-node' | 'no-container' | 'unhealthy' | 'exit';
+
 /** One cause, at one subject. It is plain data, because it crosses threads. */
 export interface Problem {
   readonly kind?: ProblemKind;
@@ -29,10 +28,12 @@ export interface Problem {
   /** The codes of the more precise causes that are known for this problem. */
   readonly otherCodes?: readonly string[] | undefined;
   readonly severity: Severity;
-  /** A problem without a level stops a deployment only with `--fail-on warning`. */
-  readonly level?: Level | undefined;
-  /** True if it breaks nothing here, although its cause can. It then gets no level. */
+  /** True if it breaks nothing here, although its cause can. */
   readonly isAdvice?: boolean | undefined;
+  /** True if its rule lacks the evidence to be sure of it. */
+  readonly isUncertain?: boolean | undefined;
+  /** How far the tasks got, if a copy has seen them fail. */
+  readonly symptom?: Symptom | undefined;
 
   readonly stack?: string | undefined;
   /** The full names of the affected services. */
@@ -54,10 +55,6 @@ export interface Problem {
 
   /** Equal for the problems that a report joins, because they share a cause. */
   readonly cause?: string | undefined;
-  /** True if the earlier side has it too. */
-  readonly isOld?: boolean | undefined;
-  /** True if another problem reports it, with deeper evidence. Only underlines and the released JSON still show it. */
-  readonly isMerged?: boolean | undefined;
 }
 
 export const codesOf = ({ code, otherCodes = [] }: Problem): string[] => [code, ...otherCodes];
@@ -68,8 +65,4 @@ export const firstService = ({ services = [] }: Problem): string | undefined => 
 export const identityOf = ({ stack, code, services = [], host }: Problem): string =>
   JSON.stringify([stack, code, services.toSorted(), host]);
 
-/** Sorts by level, and keeps the order within one. The problems without a level come last. */
-export function worstLevelFirst<One extends Problem>(problems: readonly One[]): One[] {
-  const rankOf = ({ level }: Problem) => (level ? levels.indexOf(level) : levels.length);
-  return problems.toSorted((a, b) => rankOf(a) - rankOf(b));
-}
+export const clauseOf = ({ clause = 'the plan has a warning' }: Pick<Problem, 'clause'>): string => clause;

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Problem } from '../problems/problem';
+import type { Level } from '../problems/judgement';
 import { loadStack } from '../stack/compose/load';
 import { deployStack } from '../stack/deploy/deploy';
 import { plan } from './plan';
@@ -69,9 +69,9 @@ it.each(someSettings(4, 5).map((changed) => [changed]))(
   },
 );
 
-function listProblems(output: string, levels: readonly Problem['level'][]): string[] {
+function listProblems(output: string, levels: readonly Level[]): string[] {
   const report = JSON.parse(output.slice(output.indexOf('{\n')));
-  const problems: (Problem & { service: string })[] = report.stacks[0].objections;
+  const problems: { code: string; level: Level; service: string }[] = report.stacks[0].objections;
   return problems.filter(({ level }) => levels.includes(level)).map(({ code, service }) => `${code}:${service}`);
 }
 

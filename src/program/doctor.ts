@@ -11,7 +11,6 @@ import { english } from '../formats/message';
 import { formatJson, oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
 import type { Gate } from '../problems/gate';
-import { isAccepted } from '../problems/gate';
 import { dataLeftBehind } from '../rules/data/data-left-behind';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
@@ -33,6 +32,7 @@ import {
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { whatIf } from '../trials/doctor/what-if';
+import { isAccepted } from '../trials/judge/acceptance';
 import { reportOfSwarm } from '../trials/report/of-swarm';
 import { swarmData, swarmMarkdown, swarmText } from '../trials/report/swarm-formats';
 import { parseDurationOption } from './arguments';
@@ -119,7 +119,7 @@ async function wait(
 ): Promise<Report> {
   const isSilenced = await readProjectSilences(stack);
   const excuses: Excuse = async (finding, wasFailing) =>
-    isAccepted({ ...finding, severity: 'error', stack }, gate) || (wasFailing && isSilenced(finding));
+    isAccepted({ ...finding, stack }, gate.accept) || (wasFailing && isSilenced(finding));
 
   const report = await waitWithProgress(values, stack, { ...limits, excuses }, urls);
   return dropSilenced(

@@ -1,6 +1,5 @@
 // Reads the options that decide the exit status of `check`, `plan` and `doctor`.
 import type { Gate } from '../problems/gate';
-import { codesMeantBy } from '../rules/codes';
 import { dataLeftBehind } from '../rules/data/data-left-behind';
 import { refusedDeployment } from '../rules/syntax/refused';
 import { UsageError } from './usage';
@@ -38,5 +37,5 @@ export function readGate(options: GateOptions): Gate {
       throw new UsageError("--accept can't accept a deployment that Docker refuses");
   }
 
-  return { failOn: thresholds[word], accept, codesMeantBy, option: strict ? '--strict' : `--fail-on ${word}` };
+  return { failOn: thresholds[word], accept, option: strict ? '--strict' : `--fail-on ${word}` };
 }

@@ -1,3 +1,4 @@
+import { maxLineLength } from '../formats/long-lines';
 import type { Palette } from '../formats/palette';
 import { colourPalette, plainPalette } from '../formats/palette';
 
@@ -9,4 +10,12 @@ export function paletteOf(stream: { readonly isTTY?: boolean } = process.stdout,
   if (env.NO_COLOR || env.TERM === 'dumb') return plainPalette;
 
   return stream.isTTY ? colourPalette : plainPalette;
+}
+
+/** A narrower terminal breaks the lines itself. */
+const minLineLength = 60;
+
+/** Returns the length at which a report's lines break. */
+export function lineWidth({ isTTY, columns = maxLineLength }: Partial<NodeJS.WriteStream> = process.stdout): number {
+  return isTTY && columns >= minLineLength ? Math.min(columns, maxLineLength) : maxLineLength;
 }

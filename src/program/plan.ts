@@ -1,13 +1,13 @@
 import { english } from '../formats/message';
 import type { Gate } from '../problems/gate';
-import { gateMessages, isBlocking } from '../problems/gate';
-import { worstLevelFirst } from '../problems/problem';
+import { stops } from '../problems/judgement';
 import { refusalProblem } from '../rules/syntax/refused';
-import { uncheckedProblem } from '../rules/unchecked/unchecked-change';
 import { stackLabel } from '../stack/convert/namespace';
 import type { OpenedProject } from '../stack/project/open';
 import { isUnchecked } from '../trials/compare/account';
 import type { UnreadStack } from '../trials/complete/repository/complete-stacks';
+import { gateMessages } from '../trials/judge/gate-messages';
+import { judge } from '../trials/judge/judge';
 import type { JudgedPlan } from '../trials/plan/plan';
 import { emptyPlan } from '../trials/plan/plan';
 import { hasChanges, planSucceeds } from '../trials/plan/verdict';
@@ -58,13 +58,17 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
   const paths = await skipOtherFiles(positionals, values.matches);
   const attempt = async () => {
     const opened = usesProject ? await openForTrial(values, paths) : openAsDocker(values.stack, paths);
-    const result = await tryOpened(opened, values, {
-      prune: values.prune,
-      resolveImage: values['resolve-image'],
-      withRegistryAuth: values['with-registry-auth'],
-      showValues: values['show-values'],
-      askRegistries: (stacks, cluster) => askRegistries(stacks, values, cluster),
-    });
+    const result = await tryOpened(
+      opened,
+      { ...values, gate },
+      {
+        prune: values.prune,
+        resolveImage: values['resolve-image'],
+        withRegistryAuth: values['with-registry-auth'],
+        showValues: values['show-values'],
+        askRegistries: (stacks, cluster) => askRegistries(stacks, values, cluster),
+      },
+    );
 
     const call = { ...result, values, gate };
     const [only] = isSeveral(opened, values) || result.base ? [] : result.plans;
@@ -74,10 +78,10 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
 }
 
 function reportOne(found: JudgedPlan, call: Call): Outcome {
-  const { gate, plans, basis, isOneNode } = call;
+  const { plans, basis, isOneNode } = call;
   return {
-    report: planReport(found, gate),
-    ...drawn((isVerbose) => reportOfPlan(found, { gate, basis, isOneNode, isVerbose }), plans, call),
+    report: planReport(found),
+    ...drawn((isVerbose) => reportOfPlan(found, { basis, isOneNode, isVerbose, givesReasons: isVerbose }), plans, call),
     status: passGate(plans, call),
   };
 }
@@ -92,23 +96,29 @@ function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly Judge
 }
 
 function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outcome {
-  const { values, gate, plans, unread, basis, cluster, base, difference, isOneNode, unsure, correction } = call;
+  const { values, plans, unread, basis, cluster, base, difference, isOneNode, unsure, correction } = call;
   const filesAt = (index: number) => basis.stacks[index]?.files ?? [];
   const all = [...plans, ...unread.map((stack, index) => refusedPlan(stack, filesAt(plans.length + index)[0]))];
   const stacks = all.map((plan, index) => ({ plan, files: filesAt(index), swarm: basis.stacks[index]?.swarm }));
   const toJson = ({ plan, ...place }: UnsurePlan) => ({
-    ...planReport({ ...plan, assumed: undefined }, gate),
+    ...planReport({ ...plan, assumed: undefined }),
     ...place,
   });
 
   const withFile = new Set([...all.map(({ stack }) => stack), ...neighbours.map(({ name }) => name)]);
   const running = new Set(cluster?.services?.flatMap(({ Spec }) => Spec.Labels?.[stackLabel] ?? []));
   const runningWithoutFile = [...running].filter((name) => !withFile.has(name)).sort();
-  const options = { gate, basis, isOneNode, unsure, correction };
+  const options = { basis, isOneNode, unsure, correction };
   const reportWith = (isVerbose: boolean) =>
     base && difference
-      ? reportOfChange(all, { ...options, difference, isVerbose })
-      : reportOfFolder(all, { ...options, skipped: skippedFiles(folders), runningWithoutFile, isVerbose });
+      ? reportOfChange(all, { ...options, difference, isVerbose, givesReasons: isVerbose })
+      : reportOfFolder(all, {
+          ...options,
+          skipped: skippedFiles(folders),
+          runningWithoutFile,
+          isVerbose,
+          givesReasons: isVerbose,
+        });
 
   const repaired = difference?.repaired.map(({ code, message }) => ({ code, message: english(message) }));
   const changed = difference?.files.map((file) =>
@@ -137,6 +147,7 @@ function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outco
         repaired,
         files: changed,
         assumptions: undefined,
+        unchecked: undefined,
       },
     },
     ...drawn(reportWith, plans, call),
@@ -146,18 +157,18 @@ function reportFolder({ folders, neighbours }: OpenedProject, call: Call): Outco
 
 function refusedPlan({ stack, error }: UnreadStack, file: string | undefined): JudgedPlan {
   const places = { stack: file ? { file, line: 1 } : undefined, services: new Map(), connections: new Map() };
-  return { ...emptyPlan(stack), refusal: error, places, problems: [{ ...refusalProblem(error), stack }] };
+  return { ...emptyPlan(stack), refusal: error, places, judgements: judge([{ ...refusalProblem(error), stack }]) };
 }
 
 const unreadableStatus = (values: Values): number => (values['detailed-exitcode'] ? 1 : 2);
 
 /** Prints why the gate stops the plans, and returns the exit status. */
 function passGate(plans: readonly JudgedPlan[], { values, gate, difference }: Call): number {
-  const problems = plans.flatMap((plan) => worstLevelFirst(plan.problems));
-  const unchecked = difference?.files.filter(isUnchecked).map(uncheckedProblem) ?? [];
-  for (const message of gateMessages([...problems, ...unchecked], gate)) printError(message);
+  const judgements = plans.flatMap((plan) => plan.judgements);
+  const unchecked = difference?.unchecked ?? [];
+  for (const message of gateMessages([...judgements, ...unchecked], gate)) printError(message);
 
-  if (problems.some((problem) => isBlocking(problem, gate))) return 1;
-  if (unchecked.some((problem) => isBlocking(problem, gate))) return unreadableStatus(values);
+  if (judgements.some(stops)) return 1;
+  if (unchecked.some(stops)) return unreadableStatus(values);
   return values['detailed-exitcode'] && plans.some(hasChanges) ? 2 : 0;
 }

@@ -15,6 +15,7 @@ import { isUnsure } from '../stack/project/open';
 import { leftOutLines } from '../stack/project/text';
 import type { LeftOut, Project } from '../stack/project/types';
 import { unknownSwarm } from '../stack/project/types';
+import { lineWidth } from './palette';
 import { stackFiles } from './stack-files';
 
 function kindOf(entry: Dirent | Stats): FolderEntry['kind'] {
@@ -103,7 +104,10 @@ export function foundText(project: Project, all: readonly OpenedStack[] = projec
 
   const unsure = all.filter(isUnsure).map(({ files }) => files.map(shownPath).join(' + '));
   const doubt = unsure.length > 0 ? [oneLineIn(`Unsure, so never an error: ${shortList(unsure, 3)}.`)] : [];
-  return breakLongLines(`${[found, ...doubt, ...leftOutText(project), ...convertAdvice(project)].join('\n')}\n`);
+  return breakLongLines(
+    `${[found, ...doubt, ...leftOutText(project), ...convertAdvice(project)].join('\n')}\n`,
+    lineWidth(),
+  );
 }
 
 function describeStack({ name, files, swarm }: OpenedStack): string {

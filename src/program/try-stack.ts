@@ -3,7 +3,7 @@
 import { breakLongLines } from '../formats/long-lines';
 import { english } from '../formats/message';
 import { escapeCiCommands, formatJson } from '../formats/one-line';
-import { defaultGate } from '../problems/gate';
+import type { Gate } from '../problems/gate';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import { isUnsure } from '../stack/project/open';
@@ -15,6 +15,8 @@ import type { CompleteStack } from '../trials/complete/fitting/complete-stack';
 import { hasMissingInputs } from '../trials/complete/fitting/complete-stack';
 import { readClusterForTrial } from '../trials/connections/manager/read';
 import { reachesProxyFiles } from '../trials/connections/manager/stand-ins';
+import { planOf } from '../trials/judge/present';
+import type { JudgedPlan } from '../trials/plan/plan';
 import type { GuessedStack } from '../trials/report/correction';
 import { adviseCorrection } from '../trials/report/correction';
 import { isTroubled } from '../trials/report/unsure';
@@ -26,6 +28,7 @@ import { machineFiles } from './open';
 import type { OptionValues } from './options/read';
 import type { trial } from './options/shared';
 import { OutsideFiles } from './outside-files';
+import { lineWidth } from './palette';
 import { swarmSentences } from './plans/basis';
 import { Progress } from './plans/progress';
 import { shownPath, swarmNote, withProjectCluster } from './project';
@@ -37,6 +40,7 @@ export type TrialValues = Pick<OptionValues<'plan'>, keyof typeof trial> & {
   readonly 'show-values'?: boolean;
   readonly base?: string;
   readonly ignore?: readonly string[];
+  readonly gate?: Gate;
 };
 
 export interface Outcome {
@@ -62,6 +66,7 @@ export async function readRequest({ stacks, shownPath }: OpenedArguments, values
     imagesFile: values.images === undefined ? undefined : readImagesFile(values.images),
     engine: engineVersionOf(values),
     ignore: readIgnoredCodes(values.ignore),
+    gate: values.gate,
     trial: { profile, host: nodeTimers, disk: outside.disk, onOutput: outside.onOutput, assumesAll: values.assume },
   };
   return { request, outside };
@@ -83,14 +88,15 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
   const [unreadable] = analysis.unread;
   if (unreadable && !isSeveral(opened, values)) throw new Error(unreadable.error);
 
-  const sure = analysis.stacks.filter((stack) => !stack.isUnsure);
+  const presented = analysis.stacks.map((stack) => ({ ...stack, plan: planOf(stack) }));
+  const sure = presented.filter((stack) => !stack.isUnsure);
   const unread = analysis.unread.filter((one) => !isUnsure(one.opened));
   for (const one of analysis.unread) if (!unread.includes(one)) printError(one.error);
 
   const filesOf = ({ written }: AnalysedStack) => written.sources.map(({ name }) => name);
   const result = {
     plans: sure.flatMap(({ plan }) => plan ?? []),
-    unsure: analysis.stacks.flatMap((stack) =>
+    unsure: presented.flatMap((stack) =>
       stack.isUnsure && stack.plan ? { plan: stack.plan, files: filesOf(stack) } : [],
     ),
     unread: unread.map(({ stack, error }) => ({ stack, error })),
@@ -120,19 +126,16 @@ export async function tryOpened(opened: OpenedArguments, values: TrialValues, mo
     isOneNode: analysis.isOneNode,
     base: change?.base,
     // An edit shows that the owner cares for a stack, so a comparison asks only about the unsure ones.
-    correction: adviseCorrection(
-      analysis.stacks.filter((stack) => stack.isUnsure || !change).map(withTrouble),
-      shownPath,
-    ),
+    correction: adviseCorrection(presented.filter((stack) => stack.isUnsure || !change).map(withTrouble), shownPath),
     tried: completed,
     /** Lists the stacks of `plans` in their order, and then those of `unread`. */
     basis: { swarm: await swarmSentences(withProjectCluster(values, project), copy), stacks },
   };
 }
 
-const withTrouble = (stack: AnalysedStack): GuessedStack => ({
+const withTrouble = (stack: AnalysedStack & { readonly plan: JudgedPlan | undefined }): GuessedStack => ({
   ...stack,
-  hasProblem: stack.isUnsure && stack.plan !== undefined && isTroubled(stack.plan, defaultGate),
+  hasProblem: stack.isUnsure && stack.plan !== undefined && isTroubled(stack.plan),
 });
 
 /** True if the report has the form for a folder, even if that has only one stack. */
@@ -144,7 +147,7 @@ export async function printTrial({ format }: TrialValues, attempt: () => Promise
   useShellLibrary();
   try {
     const { report, text, status, tried = [] } = await attempt();
-    const shown = format === 'text' ? breakLongLines(text) : text;
+    const shown = format === 'text' ? breakLongLines(text, lineWidth()) : text;
     process.stdout.write(format === 'json' ? formatJson(report) : escapeCiCommands(shown));
     if (tried.some(({ missing }) => hasMissingInputs(missing))) process.stderr.write(missingHelp);
     return status;

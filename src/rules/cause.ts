@@ -1,7 +1,9 @@
 // Everything that Swarmscope knows about one thing that can be wrong.
 import type { Trouble } from '../api';
 import type { Message } from '../formats/message';
-import type { Level } from '../problems/problem';
+import type { Level } from '../problems/judgement';
+import type { Symptom } from '../problems/problem';
+import type { FileProblem } from '../stack/checks/diagnostic';
 import type { FileRules } from './in-files';
 import type { SwarmRules } from './in-swarm';
 import type { CopyRules } from './on-copy';
@@ -62,19 +64,23 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
 
   /** True for a mistake in the form of a file, for which Docker may refuse it. */
   readonly isAboutFile?: true;
+  /** True for a mistake in how a file writes a setting. A running service shows at most the value that came of it. */
+  readonly isMissingFromSpecs?: true;
   /** True if `convert` resolves it. */
   readonly isConvertible?: true;
   /** True if the engine refuses the deployment because of an object that the swarm has. */
   readonly clashesWithSwarm?: true;
   /** True if two findings are repeats only if they quote the same value, as for unknown keys. */
   readonly differsByValue?: true;
+  /** Words several problems of one file in a sentence that lists their `names`. */
+  readonly sumUp?: (names: readonly string[], same: readonly FileProblem[]) => Message;
   /** True if the data of a mount stays on one node. People decide that once for a whole project. */
   readonly isAboutNodeData?: true;
   /**
    * Set if the error can keep a task from starting. A trial decides that, unless the simulation can't show the fault.
    * Then `keys` lists the service's keys whose change brings it in.
    */
-  readonly stopsTasks?: { readonly keys?: readonly string[] };
+  readonly stopsTasks?: { readonly symptom: Symptom; readonly keys?: readonly string[] };
   /** True for a mistake in a spec that may be why a running service fails. */
   readonly mayExplainFailure?: true;
   /** True if tasks end, or don't become ready. */

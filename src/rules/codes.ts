@@ -3,7 +3,8 @@ import type { Trouble } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
 import { closestSpelling } from '../formats/spelling';
-import type { Level, Problem } from '../problems/problem';
+import type { Level } from '../problems/judgement';
+import type { Problem } from '../problems/problem';
 import type { Cause } from './cause';
 import { releasedCodes } from './cause';
 import { causes } from './list';
@@ -40,13 +41,17 @@ export function describeTrouble(trouble: Trouble): { readonly cause: Message; re
   return { cause: words.explain(trouble as never), fix: words.fix(trouble as never) };
 }
 
-/** Returns the level of a problem that no change is compared for: an error is a failure, and a warning may be harm. */
+/** Returns the level that a problem has unless the judge makes an exception. */
 export function levelOf(problem: Problem): Level | undefined {
-  if (problem.severity === 'error') return 'failure';
-  return isHarm(problem) ? 'harm' : undefined;
-}
+  const { kind, severity, isAdvice, isUncertain } = problem;
+  if (severity === 'error') return 'failure';
+  if (severity === 'note' || isAdvice) return undefined;
+  if (kind === 'doubt' || isUncertain) return 'doubt';
 
-export const withLevel = <One extends Problem>(problem: One): One => ({ ...problem, level: levelOf(problem) });
+  // Files and running swarms leave no question open, so their other warnings are advice.
+  if (kind === undefined || kind === 'file') return isHarm(problem) ? 'harm' : undefined;
+  return causeOf(problem)?.level;
+}
 
 /** True for a problem that makes steady tasks useless: requests that fail or go astray, or data that is out of reach. */
 export const isHarm = (problem: Problem): boolean =>

@@ -20,6 +20,8 @@ export interface CopyRules {
   readonly onCopy?: (facts: ChangeFacts) => Iterable<Problem>;
   /** True for a doubt behind which outages and lost data may be missing from the plan. */
   readonly hidesEffects?: true;
+  /** Set if each update of a service has this doubt or advice, as long as these of its keys stay as they are. */
+  readonly decidedBy?: readonly string[];
   /** True for a doubt about existing data, which is too serious for the list "Not checked". */
   readonly isAboutExistingData?: true;
 }
@@ -114,7 +116,6 @@ export const doubtOf = ({ code }: Pick<Cause, 'code'>, services: readonly string
   kind: 'doubt',
   code,
   severity: 'warning',
-  level: 'doubt',
   clause: 'the plan has a specific doubt',
   services,
   message,
@@ -132,7 +133,7 @@ export const limitOf = ({ code }: Cause, services: readonly string[], message: M
 export function effectOf(cause: Cause, services: readonly string[], message: Message, fix?: Message): Problem {
   const { code, level } = cause;
   const clause = clauseOfCause(cause);
-  return { kind: 'effect', code, severity: level ? 'warning' : 'note', level, clause, services, message, fix };
+  return { kind: 'effect', code, severity: level ? 'warning' : 'note', clause, services, message, fix };
 }
 
 const maxImages = 12;

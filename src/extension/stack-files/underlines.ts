@@ -8,6 +8,7 @@ import type { FileProblem } from '../../stack/checks/diagnostic';
 import type { Analysis } from '../../trials/analysis/analysis';
 import type { DeclaredConnection } from '../../trials/analysis/connections';
 import { connectionLine } from '../../trials/connections/words';
+import { presentMistakes } from '../../trials/judge/present';
 import type { RepairOffers } from '../../views/connections/repair-offers';
 import { editorText } from '../../views/model/editor-text';
 import type { FileOffer } from '../repair/file-offer';
@@ -61,7 +62,7 @@ export class StackUnderlines implements vscode.Disposable {
   #repairs: TriedProject['repairs'] | undefined;
 
   showProblems(document: vscode.TextDocument, { stacks }: Analysis, isSimulated: boolean): void {
-    const found = distinctFindings(stacks.flatMap(({ diagnostics }) => diagnostics));
+    const found = distinctFindings(presentMistakes(stacks.flatMap(({ judgements }) => judgements)));
     const texts = new Map(stacks.flatMap(({ written }) => written.sources.map((one) => [one.name, one.document.text])));
     const isDoubled = composeLinters.some((id) => vscode.extensions.getExtension(id) !== undefined);
     // Omit a base file's problems, which appear when that file is open.

@@ -89,7 +89,7 @@ export class StackPlans implements vscode.Disposable {
     if (!planned || call.isProgram) return planned && planData(planned.plan, editorText);
 
     const { plan } = planned;
-    if (plan.problems.some(({ code }) => code === defaultedValue.code)) {
+    if (plan.judgements.some(({ problem, isListed }) => isListed && problem.code === defaultedValue.code)) {
       const defaulted = findDefaultedValues(target.cluster, loaded, stack, variables.env).map(
         ({ variable }) => variable,
       );

@@ -1,5 +1,5 @@
 import { openProject } from '../../stack/project/open';
-import { forecastRequests } from '../../trials/analysis/judge';
+import { forecastRequests } from '../../trials/analysis/on-copy';
 import { silenceConnections } from '../../trials/analysis/project-silences';
 import { recordImages } from '../../trials/analysis/recording/record-images';
 import { copySwarm } from '../../trials/copy/copy-swarm';

@@ -1,14 +1,17 @@
 import { messageOf } from '../../api/errors';
+import { fileLineText } from '../../formats/file-line';
 import { breakLongLines } from '../../formats/long-lines';
 import { english } from '../../formats/message';
 import { escapeCiCommands, oneLineIn } from '../../formats/one-line';
-import { isBlocking } from '../../problems/gate';
+import { stops } from '../../problems/judgement';
 import { distinctFindings } from '../../rules/check/check';
+import { isFileProblem } from '../../stack/checks/diagnostic';
 import { isSafeFix } from '../../stack/fixes/fix-all';
 import type { OpenedProject, OpenRequest } from '../../stack/project/open';
 import { isUnsure, openProject } from '../../stack/project/open';
 import { analyse } from '../../trials/analysis/analyse';
 import type { AnalysedStack } from '../../trials/analysis/analysis';
+import { presentMistakes } from '../../trials/judge/present';
 import { findFixable, fixFiles } from '../../trials/repair/fix-files';
 import { adviseCorrection } from '../../trials/report/correction';
 import { fileEntryOf } from '../../trials/report/of-files';
@@ -22,7 +25,7 @@ import { printHelp } from '../options/help';
 import type { OptionValues } from '../options/read';
 import { readCommandLine } from '../options/read';
 import { OutsideFiles } from '../outside-files';
-import { paletteOf } from '../palette';
+import { lineWidth, paletteOf } from '../palette';
 import { skipOtherFiles } from '../patterns';
 import { foundText, noStackText, projectDisk, shownPath } from '../project';
 import { variablesOf } from '../stack-files';
@@ -59,7 +62,7 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
 
   const outside = new OutsideFiles(values['show-values']);
   const files = machineFiles(variablesOf(values), { read: outside.read, shownPath });
-  const settings = { files, cluster: await clusterOf(values), engine, ignore };
+  const settings = { files, cluster: await clusterOf(values), engine, ignore, gate: readGate(values) };
   const remarks = values.format === 'text' ? process.stdout : process.stderr;
 
   const accepts = values['unsafe-fixes'] ? () => true : isSafeFix;
@@ -83,7 +86,9 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
   }
 
   const shown = { stacks: analysis.loaded, project: opened.stacks[0]?.project, known: analysis.cluster };
-  const found = await outside.hiddenIn(distinctFindings(stacks.flatMap(({ diagnostics }) => diagnostics)), shown);
+  const judgements = stacks.flatMap((stack) => stack.judgements);
+  const found = await outside.hiddenIn(distinctFindings(presentMistakes(judgements)), shown);
+  const silenced = judgements.filter(({ outcome }) => outcome === 'silenced').map(({ problem }) => problem);
   const sources = stacks.flatMap(({ written }) => written.sources);
   const documents = new Map(sources.map(({ name, document }) => [name, document]));
 
@@ -93,7 +98,7 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
     showsLines: isTTY && !outside.hasOutsideStack,
     foldsWarnings: isTTY && !values.notes,
     isOneNode: values['fail-on'] !== 'warning' && analysis.isOneNode,
-    silenced: isTTY ? distinctFindings(stacks.flatMap(({ silenced }) => silenced)).length : 0,
+    silenced: isTTY ? distinctFindings(silenced.filter(isFileProblem)).length : 0,
     palette: paletteOf(),
   };
   const summary = change ? `${change.base.summary}\n` : searchSummary(opened);
@@ -102,28 +107,28 @@ async function checkPaths(values: Values, positionals: readonly string[]): Promi
     annotateReport({ problems: found.filter(({ severity }) => severity !== 'note').map(fileEntryOf), sections: [] });
   const printed = checkFormats[values.format](found, documents, style);
   // In a pipe, each entry keeps its one line.
-  process.stdout.write(isTTY && values.format === 'text' ? breakLongLines(printed) : printed);
+  process.stdout.write(isTTY && values.format === 'text' ? breakLongLines(printed, lineWidth()) : printed);
   // Scripts may read the last line in a pipe.
   if (values.format === 'text') {
     const closing = countFixes(await findFixable(analysis, files)) + correctionText(stacks, change !== undefined);
     (isTTY ? process.stdout : process.stderr).write(closing);
   }
-  if (hasFailed) return 2;
+  for (const { problem, acceptedAt } of judgements)
+    if (acceptedAt) printError(`the comment at ${fileLineText(acceptedAt)} accepts ${problem.code}`);
 
-  const gate = readGate(values);
-  return Number(stacks.some(({ problems }) => problems.some((problem) => isBlocking(problem, gate))));
+  return hasFailed ? 2 : Number(judgements.some(stops));
 }
 
 /** A comparison is only about the stacks with a new problem. */
 function correctionText(stacks: readonly AnalysedStack[], isComparison: boolean): string {
   const guessed = stacks.map((stack) => ({
     ...stack,
-    hasProblem: stack.problems.some(({ level }) => level !== undefined),
+    hasProblem: stack.judgements.some(({ level }) => level !== undefined),
   }));
   const relevant = guessed.filter(({ hasProblem, isUnsure }) => !isComparison || (hasProblem && isUnsure));
 
   return adviseCorrection(relevant, shownPath)
-    .map((line) => `${escapeCiCommands(breakLongLines(oneLineIn(line)))}\n`)
+    .map((line) => `${escapeCiCommands(breakLongLines(oneLineIn(line), lineWidth()))}\n`)
     .join('');
 }
 

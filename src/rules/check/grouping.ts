@@ -1,7 +1,7 @@
 import { groupBy } from '../../formats/collections';
 import type { Fix } from '../../problems/fix';
 import { findFileStep } from '../../problems/fix';
-import type { FileProblem } from '../../stack/checks/diagnostic';
+import type { FileProblem, Message } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import { causeOf } from '../codes';
 
@@ -22,8 +22,13 @@ export function groupDiagnostics(found: readonly FileProblem[]): MergedDiagnosti
 
 function reasonOf({ code, group, message, entry }: FileProblem): string {
   if (group) return group.key;
-  if (!causeOf({ code })?.differsByValue) return message.text;
-  return JSON.stringify([message.text, message.values.map((value) => (value === entry ? '' : value))]);
+
+  const differsByValue = causeOf({ code })?.differsByValue;
+  const formOf = ({ text, values }: Message): unknown => [
+    text,
+    values.map((value) => (typeof value === 'object' ? value.map(formOf) : differsByValue && value !== entry && value)),
+  ];
+  return JSON.stringify(formOf(message));
 }
 
 function mergeDiagnostics(first: FileProblem, repeats: readonly FileProblem[]): MergedDiagnostic {
@@ -31,7 +36,7 @@ function mergeDiagnostics(first: FileProblem, repeats: readonly FileProblem[]): 
   const names = [...new Set(all.flatMap(({ group }) => group?.name ?? []))];
   const places = [...new Set(repeats.map((repeat) => placeOf(repeat, first)))];
   const some = places.slice(0, 5).join(', ') + (places.length > 5 ? ', …' : '');
-  const sum = names.length > 1 ? first.group?.sum?.(names) : undefined;
+  const sum = names.length > 1 ? causeOf(first)?.sumUp?.(names, all) : undefined;
   return {
     ...first,
     message: sum ?? say('{0} The same applies to {1} more: {2}.', [first.message], repeats.length, some),

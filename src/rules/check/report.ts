@@ -52,6 +52,16 @@ function spellAsWritten(message: Message, { loaded }: StackView, path: Path): Me
   return spell(message);
 }
 
+/** Returns the keys below a service. An item `NAME=VALUE` of variables or labels goes by its name. */
+function nameSetting(view: StackView, path: Path): string[] {
+  const index = path.findIndex((key) => typeof key === 'number');
+  if (index < 0) return path.slice(2).map(String);
+
+  const keys = path.slice(2, index).map(String);
+  const [name = ''] = String(view.at(path.slice(0, index + 1))).split('=');
+  return keys.at(-1) === 'environment' || keys.at(-1) === 'labels' ? [...keys, name] : keys;
+}
+
 /** Adds the findings of one cause to those of a stack. */
 export class Report {
   constructor(
@@ -85,6 +95,7 @@ export class Report {
       code,
       message: { ...shown, values: shown.values.map(redacted) },
       ...(path.length > 1 && { entry: String(path[1]) }),
+      ...(this.cause.isMissingFromSpecs && path[0] === 'services' && { setting: nameSetting(view, path) }),
       ...(details.isAdvice && { isAdvice: true }),
       ...(details.host && { host: details.host }),
       ...(details.group && { group: details.group }),

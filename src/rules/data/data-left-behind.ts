@@ -31,6 +31,7 @@ import { findLeftData } from './left-data';
 export const dataLeftBehind: Cause = {
   code: 'data-left-behind',
   level: 'harm',
+  decidedBy: ['mode', 'placement', 'replicas', 'volume', 'volumes'],
   page: {
     title: 'A new task would start without its data',
     what: 'A new task would not, or might not, get the volume or folder that the service has written to. For example, the task moves to another node, or the volume gets another name. This is only a doubt if Swarmscope can’t tell whether the nodes share the storage.',

@@ -33,8 +33,8 @@ function leftBy(before: Service, change: Partial<Succession>, tasks?: Task[], in
   const service = { name: 'db', before, wanted: before.Spec, stopped, kept, started: [], isReplaced: true, ...change };
   const cluster = clusterOf(before, tasks ?? [...stopped, ...kept]);
 
-  return findLeftData({ cluster, ...inputs }, [service]).map(({ level, isCertain }) =>
-    level ? `${isCertain ? 'sure' : 'possible'} ${level}` : 'unused',
+  return findLeftData({ cluster, ...inputs }, [service]).map(({ severity, isUncertain, isCertain }) =>
+    severity === 'warning' ? `${isCertain ? 'sure' : 'possible'} ${isUncertain ? 'doubt' : 'harm'}` : 'unused',
   );
 }
 

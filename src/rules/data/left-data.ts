@@ -10,6 +10,7 @@ import { runsDatabaseServer } from '../../observation/data/servers';
 import { hostnameOf } from '../../observation/finding';
 import { isJob, isRunning, stackOf } from '../../observation/observation';
 import { isLive } from '../../observation/slots';
+import type { Level } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { TrialService } from '../../stack/change/changed-service';
@@ -26,8 +27,8 @@ import type { Separation } from './separation';
 import { dependsOnPlace, separationFix, separationMessage, separationSummary } from './separation';
 
 /**
- * Its level is `harm` if a new task starts, or may start, without the data, and `doubt` if the swarm doesn't show where
- * the data is. Without a level, no new task needs the data.
+ * It is a warning if a new task starts, or may start, without the data, and uncertain if the swarm doesn't show where
+ * the data is. It is a note if no new task needs the data.
  */
 export interface DataProblem extends Problem {
   readonly kind: 'data';
@@ -52,18 +53,17 @@ export interface Move {
 
 const constraintsOf = ({ Placement }: TaskSpec) => Placement?.Constraints ?? [];
 
-/** Turns a problem into a doubt. The words for a move name no node, because the real one is unknown. */
+/** Words a move without its nodes, because the real ones are unknown. */
 export function doubtPlace(problem: DataProblem): DataProblem {
   const {
     services: [service],
     volume,
     move,
   } = problem;
-  if (!move) return { ...problem, level: 'doubt' };
+  if (!move) return problem;
 
   return {
     ...problem,
-    level: 'doubt',
     isCertain: false,
     clause: 'data may stay behind',
     message: say(
@@ -262,7 +262,7 @@ function splitData({ name, wanted, stopped, kept, started }: Succession, cluster
   return [leftData(name, data, { kind: 'split', nodes }, data.place === 'node' ? 'harm' : 'doubt')];
 }
 
-function levelOf({ before }: Succession, data: HeldData, separation: Separation): LeftData['level'] {
+function levelOf({ before }: Succession, data: HeldData, separation: Separation): Level | undefined {
   if (separation.kind === 'unused') return undefined;
   if (data.place === 'unknown' && dependsOnPlace(separation)) return 'doubt';
 
@@ -272,7 +272,7 @@ function levelOf({ before }: Succession, data: HeldData, separation: Separation)
   return separation.kind === 'forgotten' && separation.choices === 1 ? 'doubt' : 'harm';
 }
 
-function leftData(service: string, data: StoredData, separation: Separation, level: LeftData['level']): LeftData {
+function leftData(service: string, data: StoredData, separation: Separation, level: Level | undefined): LeftData {
   const isCertain = level !== 'doubt' && !['may-move', 'forgotten', 'split'].includes(separation.kind);
   return {
     kind: 'data',
@@ -282,7 +282,7 @@ function leftData(service: string, data: StoredData, separation: Separation, lev
     volume: data.name,
     storage: data.mount.Source ? data.place : 'anonymous',
     isCertain,
-    level,
+    isUncertain: level === 'doubt',
     message: separationMessage(service, data, separation),
     summary: separationSummary(service, data, separation),
     fix: separationFix(data, separation),

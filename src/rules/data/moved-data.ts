@@ -14,9 +14,10 @@ import type { FileFacts } from '../in-files';
 
 export const movedData: Cause = {
   code: 'moved-data',
-  stopsTasks: { keys: ['image', 'volumes'] },
+  stopsTasks: { symptom: 'exit', keys: ['image', 'volumes'] },
   mayExplainFailure: true,
   inFiles: checkMovedData,
+  errorTexts: [/in 18\+, these Docker images are configured|there appears to be PostgreSQL data in/],
   page: {
     title: 'A newer version of the image stores its data in a different folder',
     what: 'The container exits immediately, and the swarm starts another one again and again.',

@@ -16,7 +16,7 @@ import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
 import type { ChangeFacts } from '../on-copy';
-import { doubtOf, startingServices } from '../on-copy';
+import { doubtOf, effectOf, startingServices } from '../on-copy';
 import type { LocatedMount } from './service-data';
 import { listServiceData } from './service-data';
 
@@ -25,11 +25,13 @@ export const sharedData: Cause = {
   level: 'harm',
   mayExplainFailure: true,
   inFiles: checkWriters,
+  decidedBy: ['mode', 'placement', 'replicas', 'update_config', 'volume', 'volumes'],
   page: {
     title: 'Two tasks write to the same data',
     what: 'If two database servers open the same files, they corrupt the data, or the second server doesn’t start.',
     rule: 'All tasks of a service on a node use the same volume or folder. With `start-first`, the old task still runs when the new task opens the same files.',
     details: [
+      'Each update of such a database with `start-first` is harm, however long it has had that setting.',
       'A plan also reports a doubt for any other service that writes to a local volume, if it is updated with `start-first` or gets another replica. Setting `max_replicas_per_node` to 1 keeps replicas apart.',
     ],
     fix: 'Run one task with `order: stop-first`. If you need several servers, give each one its own service or volume, and let the database replicate its data.',
@@ -77,11 +79,11 @@ function checkConcurrentWriters(
 const unlockedTarget = /^\/etc\/|\.\w+$/;
 
 function* findSecondWriters(facts: ChangeFacts): Generator<Problem> {
-  for (const service of startingServices(facts)) yield* doubtSecondWriter(service, facts);
+  for (const service of startingServices(facts)) yield* findSecondWriter(service, facts);
 }
 
-/** Yields a doubt if the change lets two tasks write to the same files, which a database doesn't allow. */
-function* doubtSecondWriter(
+/** Reports a change that lets two tasks write to the same files. Only of a database do we know that this does harm. */
+function* findSecondWriter(
   { name, before, running, wanted, rollout }: TrialService,
   { cluster, images }: ChangeFacts,
 ): Generator<Problem> {
@@ -107,6 +109,17 @@ function* doubtSecondWriter(
   if (contested.length === 0) return;
 
   const sources = shortList(contested.map((data) => data.name));
+  const isServer = isDatabase(container, withImageRecords(images, cluster.images));
+  if (overlaps && isServer && contested.some(({ mount }) => mayHoldDatabase(mount))) {
+    const message = say(
+      'With start-first, the new task of {0} can open {1} while the old one still writes to it. That corrupts a database.',
+      name,
+      sources,
+    );
+    yield effectOf(sharedData, [name], message, say('Set update_config.order to stop-first.'));
+    return;
+  }
+
   const message = overlaps
     ? say(
         'With start-first, the old and the new task run at the same time. Swarmscope doesn’t know whether the new task of {0} can use {1} while the old one still does.',

@@ -7,7 +7,7 @@ import type { FileFacts } from '../in-files';
 
 export const badNameServer: Cause = {
   code: 'bad-name-server',
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-container' },
   mayExplainFailure: true,
   inFiles: checkNameServers,
   page: {

@@ -10,7 +10,7 @@ export const badSubnet: Cause = {
     /ipam configuration: |invalid CIDR address|no matching subnet for |must have a corresponding subnet/i,
     /multiple overlapping subnet configuration|cannot configure multiple (?:ranges|gateways)|invalid gateway address|ipv4 pool is empty/i,
   ],
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-container' },
   whileRunning: 'settled',
   inFiles: checkSubnets,
   page: {

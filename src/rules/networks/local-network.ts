@@ -9,7 +9,7 @@ import { hasLocalDriver } from './declared-networks';
 export const localNetwork: Cause = {
   code: 'local-network',
   errorTexts: [/cannot be used with services|is declared as external, but it is not in the right scope/i],
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-container' },
   whileRunning: 'settled',
   inFiles: checkNetworkDrivers,
   page: {

@@ -12,7 +12,7 @@ import { listCreatedNetworks, listRunningSubnets, listSwarmNetworks } from './de
 export const subnetOverlap: Cause = {
   code: 'subnet-overlap',
   errorTexts: [/Pool overlaps with other one/i],
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-container' },
   whileRunning: 'settled',
   inFiles: checkOverlaps,
   page: {

@@ -10,7 +10,7 @@ import { subnetFull } from './subnet-full';
 export const subnetTooSmall: Cause = {
   code: 'subnet-too-small',
   isCaseOf: subnetFull,
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-container' },
   inFiles: checkSizes,
   page: {
     title: 'The network has too few addresses',

@@ -16,7 +16,7 @@ import { noSuitableNode } from './no-suitable-node';
 export const impossibleConstraint: Cause = {
   code: 'impossible-constraint',
   isCaseOf: noSuitableNode,
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-node' },
   differsByValue: true,
   whileRunning: 'settled',
   inFiles: checkConstraints,

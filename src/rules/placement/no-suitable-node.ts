@@ -30,7 +30,7 @@ import { findShortages } from './room';
 export const noSuitableNode: Cause = {
   code: 'no-suitable-node',
   errorTexts: [/no suitable node/i],
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-node' },
   differsByValue: true,
   whileRunning: 'settled',
   inFiles: checkNodes,

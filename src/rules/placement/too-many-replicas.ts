@@ -14,7 +14,7 @@ import { cpusOf, findShortages, isJob } from './room';
 export const tooManyReplicas: Cause = {
   code: 'too-many-replicas',
   isCaseOf: noSuitableNode,
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-node' },
   whileRunning: 'settled',
   inFiles: checkReplicas,
   page: {

@@ -17,6 +17,7 @@ export const lostInMerge: Cause = {
   code: 'lost-in-merge',
   isAboutFile: true,
   inFiles: checkMerge,
+  isMissingFromSpecs: true,
   page: {
     title: 'Merging the stack files drops a setting',
     what: 'Docker deploys the stack without the setting, and prints no warning. `docker stack config` shows the result of the merge.',

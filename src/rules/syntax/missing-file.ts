@@ -9,6 +9,9 @@ export const missingFile: Cause = {
   errorTexts: [/data must be larger than 0/i],
   level: 'harm',
   inFiles: checkFiles,
+  sumUp: (names) =>
+    say('{0} files don’t exist here. Create them before you deploy the stack: {1}.', names.length, names.join(', ')),
+  isMissingFromSpecs: true,
   page: {
     title: 'A file that the stack needs is missing or empty',
     what: 'docker stack deploy stops with an error. It doesn’t remove the networks that it has already created.',
@@ -16,9 +19,6 @@ export const missingFile: Cause = {
     fix: 'Create the file, or correct its path, which is relative to the folder of the stack file.',
   },
 };
-
-const missingFiles = (names: readonly string[]) =>
-  say('{0} files don’t exist here. Create them before you deploy the stack: {1}.', names.length, names.join(', '));
 
 /** Reports missing or empty files that would stop a deployment. */
 function checkFiles(facts: FileFacts, report: Report): void {
@@ -28,7 +28,7 @@ function checkFiles(facts: FileFacts, report: Report): void {
       const message = say('The file "{0}" doesn’t exist here. Create it before you deploy the stack.', name);
       // A file that git ignores is meant to be absent from a checkout.
       const severity = gitIgnored?.has(file) ? 'note' : 'warning';
-      report.add(view, path, severity, message, { group: { key: '', name, sum: missingFiles } });
+      report.add(view, path, severity, message, { group: { key: '', name } });
     } else if (data === '' && !isEnvFile) {
       const message = say('The file "{0}" is empty, and the engine refuses empty secrets and configs.', name);
       report.add(view, path, 'error', message);

@@ -22,7 +22,6 @@ export const refusalProblem = (refusal: string): Problem => ({
   kind: 'refusal',
   code: refusedDeployment.code,
   severity: 'error',
-  level: 'failure',
   clause: 'the deployment would be refused',
   services: [],
   message: verbatim(refusal),

@@ -12,7 +12,7 @@ import type { FileFacts } from '../in-files';
 
 export const badHealthCheck: Cause = {
   code: 'bad-health-check',
-  stopsTasks: { keys: ['healthcheck'] },
+  stopsTasks: { symptom: 'unhealthy', keys: ['healthcheck'] },
   mayExplainFailure: true,
   inFiles: checkHealthCommands,
   page: {

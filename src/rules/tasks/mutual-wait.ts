@@ -21,7 +21,7 @@ import { taskFailed } from './task-failed';
 export const mutualWait: Cause = {
   code: 'mutual-wait',
   codeIn: { check: 'health-check-cycle' },
-  stopsTasks: { keys: [] },
+  stopsTasks: { symptom: 'unhealthy', keys: [] },
   mayExplainFailure: true,
   isTaskFailure: true,
   inFiles: checkHealth,

@@ -29,7 +29,7 @@ interface UncheckedInput {
 }
 
 export function uncheckedProblem({ path, stack, reason, step, isDeployed }: UncheckedInput): Problem {
-  const { code, level, clause } = uncheckedChange;
-  const weight = isDeployed ? ({ severity: 'warning', level, clause } as const) : ({ severity: 'note' } as const);
-  return { kind: 'doubt', code, ...weight, stack, message: say('{0} wasn’t checked: {1}.', path, [reason]), fix: step };
+  const { code, clause } = uncheckedChange;
+  const message = say('{0} wasn’t checked: {1}.', path, [reason]);
+  return { kind: 'effect', code, severity: isDeployed ? 'warning' : 'note', clause, stack, message, fix: step };
 }

@@ -13,8 +13,9 @@ import { updateStuck } from './update-stuck';
 export const updateDeadlock: Cause = {
   code: 'update-deadlock',
   isCaseOf: updateStuck,
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-node' },
   inFiles: checkUpdates,
+  decidedBy: ['mode', 'placement', 'ports', 'replicas', 'resources', 'update_config'],
   page: {
     title: 'An update of this service can wait forever',
     what: 'The first new task finds no node with enough capacity and stays pending. The update waits for it, and neither continues nor rolls back.',

@@ -11,6 +11,7 @@ import { listTemplates, passwordHash, rangeInTemplate } from './uses';
 export const lostDollar: Cause = {
   code: 'lost-dollar',
   inFiles: checkDollars,
+  isMissingFromSpecs: true,
   page: {
     title: 'Docker removes a dollar sign from this value when you deploy',
     what: 'The command gets the text without the dollar sign: `$?` becomes `?`, and a password hash such as `$apr1$…` no longer matches its password.',

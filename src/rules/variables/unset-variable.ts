@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
 
-import type { Message } from '../../stack/checks/diagnostic';
+import type { FileProblem, Message } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
 import { valueAt } from '../../stack/checks/stack-view';
@@ -16,6 +16,8 @@ export const unsetVariable: Cause = {
   isAboutFile: true,
   whileRunning: 'settled',
   inFiles: checkVariables,
+  sumUp: sumUpVariables,
+  isMissingFromSpecs: true,
   page: {
     title: 'A variable in the stack file has no value',
     what: 'docker stack deploy replaces the variable with an empty string and continues, so you may not notice that an image tag or a password is empty.',
@@ -28,37 +30,54 @@ export const unsetVariable: Cause = {
 function checkVariables({ view, dotEnv }: FileFacts, report: Report): void {
   const variables = dotEnv?.variables ?? {};
   const required = new Set<string>();
-  const sum = (names: readonly string[]): Message => {
-    const all = names.join(', ');
-    const unset = names.some((name) => Object.hasOwn(variables, name))
-      ? say(
-          'docker stack deploy doesn’t read .env. Set these variables in its environment, or they are empty: {0}.',
-          all,
-        )
-      : say('Set these variables in the environment of docker stack deploy, or they are empty: {0}.', all);
-    const needed = names.filter((name) => required.has(name)).join(', ');
-    return needed ? say('{0} Docker refuses the file unless you set {1}.', [unset], needed) : unset;
-  };
 
   for (const { name, path, filledBy } of listUnsetUses(view)) {
     if (filledBy === 'container') continue;
     if (filledBy === 'tool') {
-      const group = { key: 'placeholder', name, sum: describePlaceholders };
+      const group = { key: placeholderKey, name };
       report.add(view, path, 'note', describePlaceholders([name]), { group });
       continue;
     }
 
     if (isRequired(view, path, name)) required.add(name);
-    const message = required.has(name)
-      ? say('docker stack deploy refuses the file unless its environment sets "{0}".', name)
-      : Object.hasOwn(variables, name)
-        ? say(
-            'docker stack deploy doesn’t read .env. Set "{0}" in the shell that you deploy from, or the variable is empty.',
-            name,
-          )
-        : say('"{0}" has no default. Set it in the environment of docker stack deploy, or the value is empty.', name);
-    report.add(view, path, 'note', message, { group: { key: '', name, sum } });
+    const describe = Object.hasOwn(variables, name) ? describeInDotEnv : describeEmpty;
+    const message = required.has(name) ? describeRequired(name) : describe(name);
+    report.add(view, path, 'note', message, { group: { key: '', name } });
   }
+}
+
+const placeholderKey = 'placeholder';
+
+const describeRequired = (name: string) =>
+  say('docker stack deploy refuses the file unless its environment sets "{0}".', name);
+
+const describeInDotEnv = (name: string) =>
+  say(
+    'docker stack deploy doesn’t read .env. Set "{0}" in the shell that you deploy from, or the variable is empty.',
+    name,
+  );
+
+const describeEmpty = (name: string) =>
+  say('"{0}" has no default. Set it in the environment of docker stack deploy, or the value is empty.', name);
+
+function sumUpVariables(names: readonly string[], same: readonly FileProblem[]): Message {
+  if (same[0]?.group?.key === placeholderKey) return describePlaceholders(names);
+
+  const namesWith = (describe: (name: string) => Message) =>
+    names.filter((name) =>
+      same.some(({ group, message }) => group?.name === name && message.text === describe(name).text),
+    );
+  const all = names.join(', ');
+  const unset =
+    namesWith(describeInDotEnv).length > 0
+      ? say(
+          'docker stack deploy doesn’t read .env. Set these variables in its environment, or they are empty: {0}.',
+          all,
+        )
+      : say('Set these variables in the environment of docker stack deploy, or they are empty: {0}.', all);
+
+  const needed = namesWith(describeRequired).join(', ');
+  return needed ? say('{0} Docker refuses the file unless you set {1}.', [unset], needed) : unset;
 }
 
 const describePlaceholders = (placeholders: readonly string[]): Message =>

@@ -34,17 +34,15 @@ export interface FileProblem extends Problem {
   }[];
   /** The key of the service, network, volume, secret or config that the finding concerns. */
   readonly entry?: string;
+  /** The keys of its setting within a service, if its cause `isMissingFromSpecs`. */
+  readonly setting?: readonly string[];
   /** The host name that the finding concerns, as the file spells it. */
   readonly host?: string;
   /**
-   * Findings with the same code and `key` share a cause, and are shown as one message. The default key is the message.
-   * `sum` builds the combined message for several values of `name`.
+   * Problems with the same code and `key` share a cause, and are shown as one message. The default key is the message.
+   * `name` is the file or variable that the cause's `sumUp` lists.
    */
-  readonly group?: {
-    readonly key: string;
-    readonly name?: string;
-    readonly sum?: (names: readonly string[]) => Message;
-  };
+  readonly group?: { readonly key: string; readonly name?: string };
   /** True if an editor's own YAML or Compose support reports the same problem. */
   readonly isGeneral: boolean;
   /** True if Docker refuses the file for it, so that no comment can silence it. */

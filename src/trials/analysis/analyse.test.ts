@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { isBlocking } from '../../problems/gate';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
 import type { OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { readCluster } from '../../stack/snapshot/read-swarm';
+import { planOf, presentMistakes } from '../judge/present';
 import { planData } from '../report/plan-json';
 import { analyse } from './analyse';
 import type { Analysis, AnalysisRequest } from './analysis';
@@ -39,9 +39,9 @@ async function swarmWith(texts: Files) {
 
 const blocking = ({ stacks }: Analysis) =>
   stacks
-    .flatMap(({ plan }) => plan!.problems)
-    .filter((problem) => isBlocking(problem, { failOn: 'harm', accept: [] }))
-    .map(({ code }) => code);
+    .flatMap(({ judgements }) => judgements)
+    .filter(({ level, isListed }) => isListed && (level === 'failure' || level === 'harm'))
+    .map(({ problem }) => problem.code);
 
 const shop = (network: string, comment = '') => ({
   'shop/stack.yml': `services:
@@ -79,7 +79,7 @@ describe('silencing', () => {
   it('another code silences nothing', async () => {
     const result = await analysed(shop('front', '# swarmscope-ignore-line port-not-served'));
     expect(blocking(result)).toEqual(['broken-connection']);
-    expect(planData(result.stacks[0]!.plan!).silencedCount).toBeUndefined();
+    expect(planData(planOf(result.stacks[0]!)!).silencedCount).toBeUndefined();
   });
 
   it('never hides harm to a connection that works today', async () => {
@@ -89,7 +89,7 @@ describe('silencing', () => {
     ]);
 
     const { stacks } = await analysed(edited, { cluster: await swarmWith(shop('front')) });
-    expect(planData(stacks[0]!.plan!)).toMatchObject({ brokenConnections: [], silencedCount: 1 });
+    expect(planData(planOf(stacks[0]!)!)).toMatchObject({ brokenConnections: [], silencedCount: 1 });
   });
 
   it('passes a new service that fails, but not a running one that the change stops', async () => {
@@ -109,7 +109,7 @@ describe('silencing', () => {
   it('never hides data that stays behind', async () => {
     const cluster = await swarmWith({ 'shop/stack.yml': ledger('rows') });
     const result = await analysed({ 'shop/stack.yml': ledger('fresh') }, { cluster, ignore: ['data-left-behind'] });
-    expect(planData(result.stacks[0]!.plan!).leftData?.[0]?.fix).toContain('Keep mounting shop_rows');
+    expect(planData(planOf(result.stacks[0]!)!).leftData?.[0]?.fix).toContain('Keep mounting shop_rows');
     expect(blocking(result)).toEqual(['data-left-behind']);
   });
 });
@@ -159,7 +159,9 @@ it('an internal error costs only the result of its own stack', async () => {
   };
   const { stacks, unread } = await analysed(texts, { cluster: { secrets: [broken as never] }, trial: undefined });
 
-  expect(stacks.flatMap(({ diagnostics }) => diagnostics.map(({ code }) => code))).toContain('no-shared-network');
+  expect(stacks.flatMap(({ judgements }) => presentMistakes(judgements).map(({ code }) => code))).toContain(
+    'no-shared-network',
+  );
   expect(unread).toMatchObject([{ stack: 'vault', error: expect.stringMatching(/internal error.*out of order/) }]);
 });
 
@@ -199,7 +201,7 @@ describe('a mounted path of Windows', () => {
     'shop/stack.yml': `services: {app: {image: "nginx:1.27", volumes: ['${path}:/srv'], deploy: {replicas: 1}}}`,
   });
   const doubtsOf = ({ stacks }: Analysis) =>
-    planData(stacks[0]!.plan!)
+    planData(planOf(stacks[0]!)!)
       .notChecked?.map(({ message }) => message)
       .join();
 
@@ -247,7 +249,7 @@ it('only the connection to a container’s name fails for it', async () => {
   const app = 'app: {image: nginx, environment: [A_URL=http://store:80, B_URL=http://other:80]}';
   const { stacks } = await analysed({ 'stack.yml': file(`${app}, db: {image: nginx, container_name: store}`) });
 
-  expect(planData(stacks[0]!.plan!).brokenConnections?.map(({ host }) => host)).toEqual(['store']);
+  expect(planData(planOf(stacks[0]!)!).brokenConnections?.map(({ host }) => host)).toEqual(['store']);
 });
 
 it('a wrong port is reported in the line of its own variable', async () => {
@@ -282,7 +284,9 @@ describe('the rules alone', () => {
   it('find no error in a stack that is only a guess', async () => {
     const guess = file('a: {image: x, container_name: a, deploy: {}, secrets: [s]}', joins('edge'));
     const { stacks } = await check({ 'a/compose.yml': guess, 'b/stack.yml': file('b: {image: x, secrets: [s]}') });
-    const severities = stacks.map(({ diagnostics }) => diagnostics.find(({ code }) => code === 'undeclared')?.severity);
+    const severities = stacks.map(
+      ({ judgements }) => presentMistakes(judgements).find(({ code }) => code === 'undeclared')?.severity,
+    );
 
     expect(severities.sort()).toEqual(['error', 'warning']);
   });
@@ -313,7 +317,7 @@ describe('a missing config', () => {
 
   it('is only a note for the rules if Git ignores it in a searched folder', async () => {
     const severityOf = async (more: Files, asked?: OpenRequest) =>
-      (await analysed({ ...texts, ...more }, { trial: undefined }, asked)).stacks[0]?.diagnostics.find(
+      presentMistakes((await analysed({ ...texts, ...more }, { trial: undefined }, asked)).stacks[0]!.judgements).find(
         ({ code }) => code === 'missing-file',
       )?.severity;
     const ignored = { '.gitignore': 'c.txt' };
@@ -336,7 +340,10 @@ it('two stacks with one port get a warning as alternatives', async () => {
   const publishing = (name: string) => file(`${name}: {image: nginx, ports: ["80:80"]}`);
   const { stacks } = await analysed({ 'a/stack.yml': publishing('a'), 'b/stack.yml': publishing('b') });
 
-  expect(stacks.map(({ plan }) => planData(plan!).warnings.map(({ code }) => code))).toEqual([[], ['rival-stacks']]);
+  expect(stacks.map((stack) => planData(planOf(stack)!).warnings.map(({ code }) => code))).toEqual([
+    [],
+    ['rival-stacks'],
+  ]);
 });
 
 it('a neighbour whose variables can’t be read is absent, and a reported stack is unread', async () => {

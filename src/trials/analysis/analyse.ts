@@ -6,7 +6,8 @@ import { confineToRepository } from './node-paths';
 import type { ReadStacks } from './read-stacks';
 import { readStacks } from './read-stacks';
 import { divideIntoRounds } from './rounds';
-import { applyRules } from './rules';
+import type { Checked } from './rules';
+import { applyRules, judgeStack } from './rules';
 import { readSettings } from './settings';
 
 /** Throws if the project's description of its swarm or images is wrong. An unreadable stack costs only its own result. */
@@ -19,7 +20,7 @@ export async function analyse(opened: OpenedProject, request: AnalysisRequest): 
   const trial = request.trial && (await confineToRepository(request.trial, opened, settings));
   const result = trial
     ? await (await import('./trial')).tryRounds(rounds, read.absent, { ...settings, trial })
-    : await applyRules(rounds, request);
+    : judgeFiles(await applyRules(rounds, request), request);
 
   return {
     ...result,
@@ -27,6 +28,11 @@ export async function analyse(opened: OpenedProject, request: AnalysisRequest): 
     ...describeInputs(read, settings.cluster),
   };
 }
+
+const judgeFiles = ({ stacks, unread }: Checked, { gate }: AnalysisRequest) => ({
+  stacks: stacks.map((stack) => judgeStack(stack, { gate })),
+  unread,
+});
 
 /** Returns what an analysis says about its inputs. */
 export function describeInputs(

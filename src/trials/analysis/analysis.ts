@@ -1,15 +1,16 @@
 // What a command or view asks of the analysis, and what it gets.
 
 import type { Message } from '../../formats/message';
-import type { Problem } from '../../problems/problem';
-import type { ClusterView, FileProblem } from '../../stack/checks';
+import type { Gate } from '../../problems/gate';
+import type { Judgement } from '../../problems/judgement';
+import type { ClusterView } from '../../stack/checks';
 import type { LoadedStack } from '../../stack/compose/load';
 import type { ProjectDisk } from '../../stack/project/disk';
 import type { OpenedStack } from '../../stack/project/open';
 import type { SourceDocument } from '../../stack/yaml/source';
 import type { CompleteStack } from '../complete/fitting/complete-stack';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
-import type { JudgedPlan, PlanOptions } from '../plan/plan';
+import type { Plan, PlanOptions } from '../plan/plan';
 import type { StackConnections } from './connections';
 import type { CopyContents } from './deploy';
 import type { TrialMemory } from './memory';
@@ -43,6 +44,8 @@ export interface AnalysisRequest {
   readonly engine?: string | undefined;
   /** The codes to silence, besides those of the project file. */
   readonly ignore?: readonly string[];
+  /** The problems that stop a deployment. By default, only failures do. */
+  readonly gate?: Gate | undefined;
   /** Runs the steps of the rules, for a caller whose thread must not stall. */
   readonly runSteps?: <Result>(steps: Generator<void, Result>) => Promise<Result>;
   /** Without this, the analysis stops after the rules. */
@@ -71,13 +74,10 @@ export interface TrialRequest extends Omit<PlanOptions, keyof CompletedStack | '
 export interface AnalysedStack extends Pick<ReadStack, 'opened' | 'stack' | 'isUnsure' | 'swarm'> {
   /** The files as they are written, with unset variables left open. */
   readonly written: LoadedStack;
-  /** The findings of the rules, without the silenced ones. */
-  readonly diagnostics: readonly FileProblem[];
-  readonly silenced: readonly FileProblem[];
-  /** Those findings, merged with what the trial shows. */
-  readonly problems: readonly Problem[];
-  /** The result of the trial, with the same problems as a report and a gate need them. */
-  readonly plan?: JudgedPlan;
+  /** All problems of its files and of its trial, also the old and the silenced ones. */
+  readonly judgements: readonly Judgement[];
+  /** The facts of the trial. */
+  readonly plan?: Plan;
 }
 
 export interface Analysis {

@@ -5,19 +5,21 @@ import type { Message } from '../../formats/message';
 import { english } from '../../formats/message';
 import type { Problem } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
+import { isFileProblem } from '../../stack/checks/diagnostic';
 import type { Assumption } from '../complete/fitting/assumption';
 import { distinctAssumptions } from '../complete/fitting/assumption';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { MapService } from '../connections/map/connection-map';
+import { describeFix, explainsConnection } from '../judge/links';
+import { planOf } from '../judge/present';
 import type { JudgedPlan, PlanOptions } from '../plan/plan';
-import { countSilenced, doubtsAndLimits } from '../plan/verdict';
+import { countSilenced, doubtsAndLimits, listedProblems } from '../plan/verdict';
 import { unreadInputDoubts } from '../run/change/unread-inputs';
 import type { AnalysedStack } from './analysis';
 import type { Declaration } from './declaration';
 import { declarationAt, declarationOf } from './declaration';
-import { describeFix, explainsConnection } from './merge';
 import { ownersOfServices, PlaceFinder } from './places';
 import type { Silencer } from './silence';
 
@@ -52,7 +54,7 @@ export async function listConnections(
   stacks: readonly PlanOptions[],
   silencer: Silencer,
 ): Promise<StackConnections> {
-  const plans = analysed.flatMap(({ plan }) => plan ?? []);
+  const plans = analysed.flatMap((stack) => planOf(stack) ?? []);
   const compared = plans.flatMap((plan) => plan.compared ?? []);
   const services = new Map(compared.flatMap((part) => part.services).map((service) => [service.name, service]));
   const tried = compared.flatMap((part) => part.connections);
@@ -69,7 +71,7 @@ export async function listConnections(
     connections.push({ ...connection, ...ofRule, declaration });
   }
 
-  const failures = plans.flatMap(({ problems }) => problems).filter(({ kind }) => kind === 'task');
+  const failures = plans.flatMap(listedProblems).filter(({ kind }) => kind === 'task');
   const culprits = [...failures.map(firstService), ...tried.map(({ fault }) => fault?.service)];
   const places = new PlaceFinder(stacks);
 
@@ -91,12 +93,13 @@ export async function listConnections(
 }
 
 /** Returns the place at which a rule reports the same failure, so that all commands point to one line. */
-function placeAndFixOfFinding(connection: TriedConnection, { diagnostics, written }: AnalysedStack) {
+function placeAndFixOfFinding(connection: TriedConnection, { judgements, written }: AnalysedStack) {
   if (connection.result !== 'fails') return undefined;
 
-  const [finding, another] = diagnostics.filter(
-    (one) => firstService(one) === connection.service && explainsConnection(one, connection),
-  );
+  const heard = judgements.filter(({ outcome }) => outcome !== 'silenced').map(({ problem }) => problem);
+  const [finding, another] = heard
+    .filter(isFileProblem)
+    .filter((one) => firstService(one) === connection.service && explainsConnection(one, connection));
   const source = written.sources.find(({ name }) => name === finding?.file);
   if (!finding || another || !source) return finding && { isExplained: true };
 

@@ -5,9 +5,10 @@ import { groupBy } from '../../formats/collections';
 import type { TriedConnection } from '../connections/connection';
 import type { ServiceState } from '../connections/map/connection-map';
 import type { TrialCluster } from '../copy/trial-cluster';
-import type { JudgedPlan, PlanOptions } from '../plan/plan';
+import type { PlanOptions, TriedPlan } from '../plan/plan';
+import { tryDeployment } from '../run/stacks/plan-stacks';
 import { connectionsOfCrashed } from './crashed-clients';
-import { planStacks } from './judge';
+import { applyCopyRules } from './on-copy';
 import { ownersOfServices } from './places';
 
 /** The copy at the trial's end. A network's name is its ID here, so that the parts of several trials fit together. */
@@ -22,7 +23,7 @@ export interface CopyContents {
 }
 
 export interface Deployment extends CopyContents {
-  readonly plans: readonly JudgedPlan[];
+  readonly plans: readonly TriedPlan[];
   readonly ofCrashed: readonly TriedConnection[];
   /** Undefined if no stack got as far as the copy. */
   readonly nodeCount: number | undefined;
@@ -43,8 +44,8 @@ export async function deployStacks(stacks: readonly PlanOptions[], listsConnecti
     ofCrashed = await connectionsOfCrashed(copy, ownersOfServices(stacks));
   };
 
-  const plans = await planStacks(stacks.map((stack) => ({ ...stack, afterTrial })));
-  return { ...contents, plans, ofCrashed, nodeCount };
+  const changes = await tryDeployment(stacks.map((stack) => ({ ...stack, afterTrial })));
+  return { ...contents, plans: changes.map(applyCopyRules), ofCrashed, nodeCount };
 }
 
 /** Joins the copies of several swarms. Of two objects with one name, the first counts. */

@@ -6,6 +6,7 @@ import { matchItems } from '../../problems/compare';
 import type { Problem } from '../../problems/problem';
 import { firstService, identityOf } from '../../problems/problem';
 import { checkStacks } from '../../rules/check/check';
+import { levelOf } from '../../rules/codes';
 import { withFileValues } from '../../stack/change/file-values';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { isFileProblem } from '../../stack/checks/diagnostic';
@@ -30,8 +31,8 @@ export function readRunningSide(files: Pick<PlanOptions, 'loaded' | 'stack'>, cl
 
   // Docker drops these keys, so the specs can't show them. What we can't know counts as unchanged.
   const services = Object.entries(config.services).map(([key, service]) => {
-    const { container_name, links } = loaded.config.services[key] ?? {};
-    return [key, { ...service, container_name, links }];
+    const { container_name, expose, links } = loaded.config.services[key] ?? {};
+    return [key, { ...service, container_name, expose, links }];
   });
   const text = stackText({ ...config, services: Object.fromEntries(services) });
   const written = loadStack({
@@ -71,11 +72,10 @@ function keysOfTried(problem: Problem, plan: Plan | undefined): { close: string;
   // A connection's code says what a change does to it, and so differs between the sides.
   const code = isBrokenConnection(problem) ? String(problem.connection.code) : problem.code;
   // One service can raise many doubts with one code, which only their texts tell apart.
-  const close = identityOf({ ...problem, code }) + (problem.level === 'doubt' ? english(problem.message) : '');
+  const close = identityOf({ ...problem, code }) + (levelOf(problem) === 'doubt' ? english(problem.message) : '');
 
   // One fault has another code in an update, but the same error.
-  const task =
-    problem.kind === 'task' ? plan?.pending.find(({ service }) => service === firstService(problem)) : undefined;
+  const task = problem.symptom ? plan?.pending.find(({ service }) => service === firstService(problem)) : undefined;
   return { close, rough: task ? `${task.service} ${task.message}` : close };
 }
 

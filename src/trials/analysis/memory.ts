@@ -92,7 +92,7 @@ class SwarmMemory {
     const swarm = describeSwarm(deployment);
     for (const [index, key] of keys.entries()) {
       this.#results.delete(key);
-      this.#results.set(key, { swarm, part: cutOutStack(deployment, deployment.plans[index]?.stack) });
+      this.#results.set(key, { swarm, part: cutOutStack(deployment, deployment.plans[index]?.plan.stack) });
     }
 
     for (const key of [...this.#results.keys()].slice(0, -resultsPerStack * keys.length)) this.#results.delete(key);
@@ -140,9 +140,10 @@ async function deployChanged(
   return {
     nodeCount: fresh.nodeCount,
     // The assumptions cover the whole project, so only the new ones are right.
-    plans: fresh.plans.map((plan, index) => {
+    plans: fresh.plans.map((tried, index) => {
+      const { assumed, assumptions } = tried.plan;
       const earlier = kept[index]?.part.plans[0];
-      return earlier ? { ...earlier, assumed: plan.assumed, assumptions: plan.assumptions } : plan;
+      return earlier ? { ...earlier, plan: { ...earlier.plan, assumed, assumptions } } : tried;
     }),
     services: parts.flatMap(({ services }) => services),
     networks: parts.flatMap(({ networks }) => networks),
@@ -154,7 +155,7 @@ async function deployChanged(
 const sharedKinds: readonly AssumptionKind[] = ['node', 'neighbour', 'ordinary-proxy'];
 
 function describeSwarm({ plans, nodeCount }: Deployment): string {
-  const shared = plans.flatMap(({ assumptions = [] }) => assumptions.filter(({ kind }) => sharedKinds.includes(kind)));
+  const shared = plans.flatMap(({ plan }) => plan.assumptions ?? []).filter(({ kind }) => sharedKinds.includes(kind));
   return [nodeCount, ...new Set(shared.map(({ line }) => line))].join('\n');
 }
 
@@ -164,7 +165,7 @@ function cutOutStack(deployment: Deployment, stack: string | undefined): Deploym
 
   return {
     nodeCount: deployment.nodeCount,
-    plans: deployment.plans.filter((plan) => plan.stack === stack),
+    plans: deployment.plans.filter(({ plan }) => plan.stack === stack),
     services,
     networks: deployment.networks.filter(({ Labels }) => Labels?.[stackLabel] === stack),
     ofCrashed: deployment.ofCrashed.filter(({ service }) => names.has(service)),

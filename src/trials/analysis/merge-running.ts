@@ -12,7 +12,7 @@ import { firstService } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
 import { unknownName } from '../../rules/names/unknown-name';
 import type { TriedConnection } from '../connections/connection';
-import { explainsConnection, isAboutHost } from './merge';
+import { explainsConnection, isAboutHost } from '../judge/links';
 
 /** Returns the findings about failing tasks, by the ID of their service. */
 export function failuresByService(findings: readonly SwarmProblem[]): Map<string, SwarmProblem> {

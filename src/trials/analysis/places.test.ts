@@ -5,6 +5,7 @@ import { nodeTimers as host } from '../../simulation/engine/listeners/host-timer
 import { loadStack } from '../../stack/compose/load';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import type { TriedConnection } from '../connections/connection';
+import { listedProblems } from '../plan/verdict';
 import { planData } from '../report/plan-json';
 import type { Sketch } from '../report/testing/plans';
 import { broken, connection, failing, failure, line, planWith, withConnections } from '../report/testing/plans';
@@ -32,7 +33,13 @@ const stacks = [
   filesOf('gate', 'gate.yml', '\nservices:\n  proxy: {image: traefik}'),
 ];
 const finder = new PlaceFinder(stacks, (path) => `shown/${path.split('/').at(-1)}`);
-const placed = (more: Sketch) => finder.withPlaces(planWith(more));
+
+async function placed(more: Sketch) {
+  const plan = planWith(more);
+  const places = await finder.findPlanPlaces(plan, listedProblems(plan));
+  const shown = planWith({ ...more, places });
+  return { ...shown, problems: listedProblems(shown) };
+}
 
 const toDb = broken('shop_web', 'db');
 const toCache = broken('shop_web', 'cache', { declaredIn: inVariable('CACHE') });

@@ -10,9 +10,8 @@ import { scopedName, shortName } from '../../stack/convert/namespace';
 import type { NamedStack } from '../../stack/project/together';
 import type { Connection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
-import { isBrokenConnection, isConnectionProblem } from '../plan/connection-problem';
 import { outagesOf } from '../plan/outages';
-import type { MountedLine } from '../plan/places';
+import type { MountedLine, PlanPlaces } from '../plan/places';
 import type { JudgedPlan, Plan, PlanOptions } from '../plan/plan';
 import { allOfKind, triedConnections } from '../plan/verdict';
 import { declarationOf } from './declaration';
@@ -82,8 +81,8 @@ export class PlaceFinder {
     return line;
   }
 
-  /** Gives each problem of a plan its line, unless a finding of `check` has done so. */
-  async withPlaces(plan: JudgedPlan): Promise<JudgedPlan> {
+  /** Finds the lines of a trial's problems, outages and connections. */
+  async findPlanPlaces(plan: Plan, problems: readonly Problem[]): Promise<PlanPlaces> {
     const { connections = [], changes = [] } = plan.compared ?? {};
     const failing = connections.filter(({ result }) => result === 'fails');
 
@@ -94,24 +93,13 @@ export class PlaceFinder {
     }
 
     const services = this.serviceLines([
-      ...plan.problems.filter(({ kind, severity }) => kind !== 'file' || severity !== 'note').map(firstService),
+      ...problems
+        .filter(({ kind, severity }) => (kind === 'file' ? severity !== 'note' : kind !== 'limit'))
+        .map(firstService),
       ...outagesOf(plan).map(({ service }) => service),
       ...failing.map(({ fault }) => fault?.service),
     ]);
-    const lineOf = (problem: Problem) => {
-      const own = isConnectionProblem(problem) ? declared.get(connectionKey(problem.connection)) : undefined;
-      return own ?? (isBrokenConnection(problem) ? undefined : services.get(firstService(problem) ?? ''));
-    };
-    const problems = plan.problems.map((problem) => {
-      const line = lineOf(problem);
-      return problem.places || !line ? problem : { ...problem, places: [line] };
-    });
-
-    return {
-      ...plan,
-      problems,
-      places: { stack: this.stackLines([plan]).get(plan.stack), services, connections: declared },
-    };
+    return { stack: this.stackLines([plan]).get(plan.stack), services, connections: declared };
   }
 
   /** Finds the mounted lines that connections and failures mention. */

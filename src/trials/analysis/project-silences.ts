@@ -27,7 +27,11 @@ export async function readSilences(opened: OpenedProject, request: AnalysisReque
   const stacks = texts.some((text) => silencingComment.test(text)) ? (await analyse(opened, request)).stacks : [];
 
   const finder = new PlaceFinder(stacks.map(({ stack, written }) => ({ stack, loaded: written, read })));
-  const silencer = new Silencer(stacks, finder, { ...request, ignore });
+  const marked = stacks.map(({ written, judgements }) => ({
+    written,
+    silenced: judgements.filter(({ outcome }) => outcome === 'silenced').map(({ problem }) => problem),
+  }));
+  const silencer = new Silencer(marked, finder, { ...request, ignore });
 
   return (problem) => silencer.silencesRunning(problem);
 }

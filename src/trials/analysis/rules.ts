@@ -3,27 +3,47 @@
 import { messageOf } from '../../api/errors';
 import { groupBy } from '../../formats/collections';
 import { runToCompletion } from '../../formats/steps';
-import type { CheckOptions, StackToCheck } from '../../rules/check/check';
+import type { Problem } from '../../problems/problem';
+import { readAcceptingComments } from '../../rules/check/accepting';
+import type { CheckOptions, StackFindings, StackToCheck } from '../../rules/check/check';
 import { checkEachStack } from '../../rules/check/check';
-import { levelOf, withLevel } from '../../rules/codes';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
-import type { FileProblem } from '../../stack/checks';
 import { readContents } from '../../stack/checks';
 import { folderOf } from '../../stack/compose/paths';
 import { repositoryOf } from '../../stack/project/disk';
 import { isIgnoredByGit } from '../../stack/project/git-ignore';
 import type { Project } from '../../stack/project/types';
-import type { Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
+import type { Facts } from '../judge/facts';
+import { judge } from '../judge/judge';
+import type { AnalysedStack, Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
 import type { ReadStack } from './read-stacks';
 import type { Round } from './rounds';
 import { readSettings } from './settings';
 
-export type Checked = Pick<Analysis, 'stacks' | 'unread'>;
+/** A stack with the problems of its files, before the judge has seen them. */
+export type CheckedStack = Omit<AnalysedStack, 'judgements' | 'plan'> & StackFindings;
 
-export const joinResults = (parts: readonly Checked[]): Checked => ({
+export interface Checked<Stack = CheckedStack> {
+  readonly stacks: readonly Stack[];
+  readonly unread: Analysis['unread'];
+}
+
+export const joinResults = <Stack>(parts: readonly Checked<Stack>[]): Checked<Stack> => ({
   stacks: parts.flatMap(({ stacks }) => stacks),
   unread: parts.flatMap(({ unread }) => unread),
 });
+
+/** Judges the problems of a stack's files together with those of its trial. */
+export function judgeStack(checked: CheckedStack, facts: Facts, ofTrial: readonly Problem[] = []): AnalysedStack {
+  const { diagnostics, silenced, ...stack } = checked;
+  const judgements = judge([...ofTrial, ...diagnostics, ...silenced], {
+    ...facts,
+    silenced: new Set([...silenced, ...(facts.silenced ?? [])]),
+    comments: readAcceptingComments(stack.written),
+    isUnsure: stack.isUnsure,
+  });
+  return { ...stack, judgements, plan: facts.plan };
+}
 
 /** Checks each stack with the settings of its own project file. */
 export async function applyRules(rounds: readonly Round[], request: AnalysisRequest): Promise<Checked> {
@@ -58,8 +78,7 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   if (typeof found !== 'string') {
     const results = stacks.map(({ opened, stack, written, isUnsure, swarm }, index) => {
       const { diagnostics = [], silenced = [] } = found[index] ?? {};
-      const problems = diagnostics.map(isUnsure ? asDoubt : withLevel);
-      return { opened, stack, isUnsure, swarm, written, diagnostics: problems, problems, silenced };
+      return { opened, stack, isUnsure, swarm, written, diagnostics, silenced };
     });
     return { stacks: results, unread: [] };
   }
@@ -77,10 +96,6 @@ async function checkSafely(round: Round, options: CheckOptions, request: Analysi
   });
   return { stacks: [], unread };
 }
-
-/** The problems of an unsure file are at most doubts. */
-const asDoubt = (finding: FileProblem): FileProblem =>
-  levelOf(finding) ? { ...finding, severity: 'warning', level: 'doubt' } : finding;
 
 /** Returns the message of an error in the steps. An error of their runner, such as a cancellation, passes. */
 function* catching<Result>(steps: Generator<void, Result>): Generator<void, Result | string> {

@@ -1,19 +1,21 @@
-// Applies `ignore` and the comments in stack files to a trial's result. They never hide harm to what works today.
+// Says which problems of a trial `ignore` and the comments in stack files silence. They never hide harm to what works today.
 import type { FileLine } from '../../formats/file-line';
 import { runToCompletion } from '../../formats/steps';
 import type { Problem } from '../../problems/problem';
 import { codesOf, firstService } from '../../problems/problem';
 import { silencedCodes, silencerOf } from '../../rules/check/silencing';
+import { levelOf } from '../../rules/codes';
 import { brokenConnection } from '../../rules/connections/broken-connection';
 import { revertedChange } from '../../rules/updates/reverted-change';
-import type { FileProblem } from '../../stack/checks';
+import type { LoadedStack } from '../../stack/compose/load';
 import { causeKey } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
 import { connectionCodes } from '../connections/words';
+import { explainsConnection } from '../judge/links';
 import { brokenProblem } from '../plan/connection-problem';
-import type { JudgedPlan, Plan } from '../plan/plan';
-import type { AnalysedStack, AnalysisRequest } from './analysis';
-import { explainsConnection, replaceConnections } from './merge';
+import type { Plan } from '../plan/plan';
+import { changeOf } from '../plan/verdict';
+import type { AnalysisRequest } from './analysis';
 import type { PlaceFinder } from './places';
 
 type LineTest = (code: string, line: number) => boolean;
@@ -25,10 +27,10 @@ export class Silencer {
   readonly #texts = new Map<string, string>();
   readonly #tests = new Map<string, LineTest>();
   /** The silenced findings of the rules. */
-  readonly #findings: readonly FileProblem[];
+  readonly #findings: readonly Problem[];
 
   constructor(
-    stacks: readonly AnalysedStack[],
+    stacks: readonly { readonly written: LoadedStack; readonly silenced: readonly Problem[] }[],
     private readonly finder: PlaceFinder,
     request: Pick<AnalysisRequest, 'ignore'>,
   ) {
@@ -38,33 +40,21 @@ export class Silencer {
       this.#texts.set(name, document.text);
   }
 
-  /** Moves a plan's silenced problems to their own list, with the silenced `findings` of its files. */
-  async silencePlan(plan: JudgedPlan, findings: readonly FileProblem[]): Promise<JudgedPlan> {
-    const { compared } = plan;
-    const dropped: TriedConnection[] = [];
-    for (const connection of compared?.connections ?? []) if (await this.silences(connection)) dropped.push(connection);
+  /** Takes the silenced connections out of a trial's list, and returns one problem for each of their causes. */
+  async splitConnections(compared: Plan['compared']): Promise<{ heard: Plan['compared']; silenced: Problem[] }> {
+    const dropped = new Set<TriedConnection>();
+    for (const connection of compared?.connections ?? []) if (await this.silences(connection)) dropped.add(connection);
+    if (!compared || dropped.size === 0) return { heard: compared, silenced: [] };
 
-    const kept =
-      compared && dropped.length > 0
-        ? replaceConnections(plan, {
-            ...compared,
-            connections: compared.connections.filter((connection) => !dropped.includes(connection)),
-            changes: compared.changes.filter(({ connection }) => !dropped.includes(connection)),
-          })
-        : plan;
-    const standing = kept.problems.filter(
-      (problem) =>
-        isStanding(problem, plan) && this.#isMarked(codesOf(problem), this.#linesOf([firstService(problem)])),
-    );
+    const connections = compared.connections.filter((connection) => !dropped.has(connection));
+    const changes = compared.changes.filter(({ connection }) => !dropped.has(connection));
+    const byCause = new Map([...dropped].map((connection) => [causeKey(connection), brokenProblem(connection)]));
+    return { heard: { ...compared, connections, changes }, silenced: [...byCause.values()] };
+  }
 
-    const isCounted = (finding: FileProblem) =>
-      finding.severity !== 'note' && !dropped.some((connection) => explainsConnection(finding, connection));
-    const byCause = new Map(dropped.map((connection) => [causeKey(connection), brokenProblem(connection)]));
-    return {
-      ...kept,
-      problems: kept.problems.filter((problem) => !standing.includes(problem)),
-      silenced: [...byCause.values(), ...findings.filter(isCounted), ...standing],
-    };
+  /** Only a problem of services that are new or stay as they are can be silenced. */
+  silencesTried(problem: Problem, plan: Plan): boolean {
+    return isStanding(problem, plan) && this.#isMarked(codesOf(problem), this.#linesOf([firstService(problem)]));
   }
 
   /** A connection whose earlier state is unknown may work today, so only a new or failing one can be silenced. */
@@ -118,11 +108,11 @@ function lineTestOf(text: string): LineTest {
   };
 }
 
-/** True for a problem of services that are new or stay as they are, unless it is about their data or connections. */
-function isStanding({ kind, code, level, services = [] }: Problem, plan: Plan): boolean {
-  if (kind === 'data' || kind === 'connection' || (!level && code !== revertedChange.code)) return false;
+/** Data and connections belong to what works today. */
+function isStanding(problem: Problem, plan: Plan): boolean {
+  const { kind, code, services = [] } = problem;
+  if (kind === 'data' || kind === 'connection' || (!levelOf(problem) && code !== revertedChange.code)) return false;
 
-  const isUntouched = (name: string) =>
-    plan.services?.some(({ service, change }) => service === name && (change === 'create' || change === 'none'));
+  const isUntouched = (name: string) => changeOf(plan, name) === 'create' || changeOf(plan, name) === 'none';
   return services.length > 0 && services.every(isUntouched);
 }

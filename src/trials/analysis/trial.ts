@@ -1,27 +1,29 @@
-// Deploys the stacks to a copy of the swarm, and joins that result with the findings of the rules.
+// Deploys the stacks to a copy of the swarm, and hands the problems of the files and of that trial to the judge.
 
 import type { ProfileName } from '../../api';
 import { defaultProfile, profileFor } from '../../api';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
-import type { JudgedPlan, PlanOptions } from '../plan/plan';
+import type { EarlierSide } from '../judge/facts';
+import { findConnectionProblems } from '../plan/connection-problem';
+import type { Plan, PlanOptions } from '../plan/plan';
 import type { AnalysedStack, AnalysisRequest, CompletedStack, TrialResult } from './analysis';
 import { assumedHosts } from './assumed-hosts';
 import type { Completion, RequestWithTrial } from './complete';
 import { absentStack, completeOne, completeRound, dropDistantNeighbours } from './complete';
 import { joinConnections, listConnections } from './connections';
 import { deployStacks, joinCopies } from './deploy';
+import type { Side } from './earlier';
 import { compareSides, readRunningSide } from './earlier';
-import { planStack } from './judge';
-import { decideConnections, mergeMistakes } from './merge';
+import { decideConnections, findHiddenFailures } from './from-files';
+import { planStack } from './on-copy';
 import { PlaceFinder } from './places';
-import { ratePlan } from './rate';
 import type { ReadStack } from './read-stacks';
 import type { Round } from './rounds';
 import { doubtRivals } from './rounds';
 import type { Checked } from './rules';
-import { applyRules, joinResults } from './rules';
+import { applyRules, joinResults, judgeStack } from './rules';
 import { Silencer } from './silence';
 
 /** By default, a trial simulates the version of Docker that the swarm runs. */
@@ -33,7 +35,7 @@ export async function tryRounds(
   rounds: readonly Round[],
   absent: readonly UnreadStack[],
   request: RequestWithTrial,
-): Promise<Checked & { readonly trial: TrialResult }> {
+): Promise<Checked<AnalysedStack> & { readonly trial: TrialResult }> {
   const parts: Awaited<ReturnType<typeof tryRound>>[] = [];
   for (const round of rounds) parts.push(await tryRound(round, request.cluster?.services ? [] : absent, request));
 
@@ -51,17 +53,7 @@ export async function tryRounds(
     connections: joinAll(false),
     unsureConnections: joinAll(true),
   };
-  const { stacks, unread } = joinResults(parts);
-  return { stacks: stacks.map(doubtIfUnsure), unread, trial };
-}
-
-/** The problems of an unsure file are at most doubts. */
-export function doubtIfUnsure<Stack extends AnalysedStack>(stack: Stack): Stack {
-  const { plan, isUnsure } = stack;
-  if (!plan || !isUnsure) return stack;
-
-  const problems = plan.problems.map((problem) => (problem.level ? { ...problem, level: 'doubt' as const } : problem));
-  return { ...stack, plan: { ...plan, problems } };
+  return { ...joinResults(parts), trial };
 }
 
 async function tryRound(round: Round, absent: readonly UnreadStack[], request: RequestWithTrial) {
@@ -70,17 +62,14 @@ async function tryRound(round: Round, absent: readonly UnreadStack[], request: R
   return tryCompleted(round, { ...completion, assumptions }, request);
 }
 
-/** Judges a stack's merged problems against an earlier side. */
-export type Comparer = (stack: AnalysedStack, plan: JudgedPlan, files: CompletedStack) => JudgedPlan;
+/** Pairs the problems of a tried stack with those of its earlier side, if it has one. */
+export type Comparer = (after: Side & { readonly plan: Plan }, files: CompletedStack) => EarlierSide | undefined;
 
-/** Marks the mistakes in the files that the running stack has too. */
 function compareWithSwarm(cluster: ClusterView | undefined): Comparer {
-  return ({ written, diagnostics }, plan, files) => {
-    const hasMistake = diagnostics.some(({ severity }) => severity !== 'note');
+  return (after, files) => {
+    const hasMistake = after.problems.some(({ kind, severity }) => kind === 'file' && severity !== 'note');
     const running = cluster && hasMistake ? readRunningSide(files, cluster) : undefined;
-    const { added } = compareSides(running, { written, problems: plan.problems });
-    const problems = plan.problems.map((problem) => (added.includes(problem) ? problem : { ...problem, isOld: true }));
-    return ratePlan({ ...plan, problems });
+    return running && { kind: 'swarm', ...compareSides(running, after) };
   };
 }
 
@@ -90,7 +79,7 @@ export async function tryCompleted(
   request: RequestWithTrial,
   compare = compareWithSwarm(request.cluster),
 ) {
-  const { cluster, files, trial } = request;
+  const { cluster, files, gate, trial } = request;
   const { plans, options, ofCrashed, nodeCount, ...copy } = await deploy(completed, round, request);
 
   const reported = completed.filter(({ isNeighbour }) => !isNeighbour);
@@ -110,20 +99,28 @@ export async function tryCompleted(
 
     const { written, diagnostics } = result;
     const clashes = cluster?.services ? [] : doubtRivals(stack.source, round);
-    const hosts = isAlone && !cluster ? assumedHosts(written, tried) : [];
-    const examples = reported.length === 1 && tried.missing && (await completeOne(stack.source, request, allExamples));
-    const whole: JudgedPlan = {
-      ...tried,
-      problems: [...clashes, ...tried.problems],
+    const hosts = isAlone && !cluster ? assumedHosts(written, tried.plan) : [];
+    const lacksInputs = reported.length === 1 && tried.plan.missing;
+    const examples = lacksInputs && (await completeOne(stack.source, request, allExamples));
+
+    // The silenced connections go first, so that none takes the place of another one with the same cause.
+    const { heard, silenced } = await silencer.splitConnections(decideConnections(tried.plan, diagnostics));
+    const facts: Plan = {
+      ...tried.plan,
+      compared: heard,
       ...(examples && { withExamples: await planStack({ ...options, ...stack, ...examples }) }),
-      assumed: [...(tried.assumed ?? []), ...hosts, ...assumedLines(ofNeighbours)],
-      assumptions: [...(tried.assumptions ?? []), ...ofNeighbours],
+      assumed: [...(tried.plan.assumed ?? []), ...hosts, ...assumedLines(ofNeighbours)],
+      assumptions: [...(tried.plan.assumptions ?? []), ...ofNeighbours],
     };
 
-    // Silencing comes first, so that a silenced problem doesn't take the place of one that isn't silenced.
-    const audible = await silencer.silencePlan(decideConnections(whole, diagnostics), result.silenced);
-    const merged = await finder.withPlaces(mergeMistakes(audible, diagnostics));
-    stacks.push({ ...result, problems: merged.problems, plan: compare(result, merged, stack) });
+    const shown = [...findConnectionProblems(facts), ...clashes, ...tried.problems];
+    const ofTrial = [...shown, ...findHiddenFailures(facts, shown, diagnostics)];
+    const quiet = new Set([...silenced, ...shown.filter((problem) => silencer.silencesTried(problem, facts))]);
+    const problems = [...ofTrial.filter((problem) => !quiet.has(problem)), ...diagnostics];
+
+    const plan = { ...facts, places: await finder.findPlanPlaces(facts, [...ofTrial, ...diagnostics]) };
+    const earlier = compare({ written, problems, plan }, stack);
+    stacks.push(judgeStack(result, { gate, plan, earlier, silenced: quiet }, [...ofTrial, ...silenced]));
   }
 
   const inputs = completed.map((stack) => ({ ...options, ...stack }));

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { worstLevelFirst } from '../../problems/problem';
+import { worstLevelFirst } from '../../problems/judgement';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { OpenRequest } from '../../stack/project/open';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
+import { planOf } from '../judge/present';
+import { listedIn } from '../plan/verdict';
 import { planData } from '../report/plan-json';
 import { compareWithBase } from './compare';
 
@@ -24,9 +26,10 @@ async function compare(before: Files, edits: Files, asked: OpenRequest = { folde
   const result = await compareWithBase(await openProject(asked, files.disk), request, base);
 
   const { olderCount, repaired, removed, assumptions } = result.difference;
-  const plans = result.stacks.flatMap(({ plan }) => plan ?? []);
-  const problems = plans.flatMap((plan) => worstLevelFirst(plan.problems)).filter(({ isMerged }) => !isMerged);
-  const codesAt = (...levels: unknown[]) => problems.flatMap(({ level, code }) => (levels.includes(level) ? code : []));
+  const plans = result.stacks.flatMap((stack) => planOf(stack) ?? []);
+  const problems = plans.flatMap((plan) => worstLevelFirst(listedIn(plan)));
+  const codesAt = (...levels: unknown[]) =>
+    problems.flatMap(({ level, problem }) => (levels.includes(level) ? problem.code : []));
   return {
     planned: plans.map(({ stack }) => stack),
     deployed: result.trial?.completed.map(({ stack }) => stack).sort(),

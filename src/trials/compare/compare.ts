@@ -1,18 +1,22 @@
 // Judges a change: the base is presumed to work, so only the problems that it lacks count.
 
-import { isFileProblem } from '../../stack/checks/diagnostic';
+import { uncheckedProblem } from '../../rules/unchecked/unchecked-change';
 import type { OpenedProject } from '../../stack/project/open';
 import { describeInputs } from '../analysis/analyse';
 import type { AnalysisRequest } from '../analysis/analysis';
-import { compareSides } from '../analysis/earlier';
 import { confineToRepository } from '../analysis/node-paths';
 import { divideIntoRounds } from '../analysis/rounds';
-import { applyRules } from '../analysis/rules';
+import type { CheckedStack } from '../analysis/rules';
+import { applyRules, judgeStack } from '../analysis/rules';
 import { readSettings } from '../analysis/settings';
-import { accountForChanges } from './account';
+import { judge } from '../judge/judge';
+import { accountForChanges, isUnchecked } from './account';
+import { compareWithBaseSide } from './base-side';
 import type { Base, Comparison } from './comparison';
 import { findEarlierRound, readSides } from './sides';
 import { listStackAccounts } from './stack-accounts';
+
+const sideOf = ({ written, diagnostics }: CheckedStack) => ({ written, problems: diagnostics });
 
 /** Works as `analyse` does. Both sides get the swarm, the images file and the silenced codes that the project has now. */
 export async function compareWithBase(
@@ -35,8 +39,8 @@ export async function compareWithBase(
 
   const checked = after.stacks.map((stack) => {
     const old = before.stacks.find(({ opened }) => opened === sides.earlier.get(stack.opened)?.opened);
-    const findings = compareSides(old, stack);
-    return { ...stack, findings, problems: findings.added, diagnostics: findings.added.filter(isFileProblem) };
+    const earlier = compareWithBaseSide(old && sideOf(old), sideOf(stack));
+    return { ...judgeStack(stack, { gate: request.gate, earlier }), findings: earlier };
   });
   const list = (part: 'kept' | 'gone') =>
     checked.flatMap(({ findings }) => findings[part]).filter(({ severity }) => severity !== 'note');
@@ -73,6 +77,7 @@ export async function compareWithBase(
     disks,
   });
   const { shownPath = String } = request.files;
+  const files = changed.map((file) => ({ ...file, path: shownPath(file.path) }));
 
   return {
     ...result,
@@ -85,7 +90,8 @@ export async function compareWithBase(
       repaired: repaired.map(({ code, severity, message }) => ({ code, severity, message })),
       removed: sides.removed.map(({ stack }) => stack),
       removedServices,
-      files: changed.map((file) => ({ ...file, path: shownPath(file.path) })),
+      files,
+      unchecked: judge(files.filter(isUnchecked).map(uncheckedProblem), { gate: request.gate }),
       assumptions,
     },
   };

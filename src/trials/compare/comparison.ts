@@ -1,12 +1,13 @@
 // What a comparison with an earlier state of the files needs, and what it gives.
 
 import type { History } from '../../client/revision';
+import type { Judgement } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import type { Files } from '../../simulation/unix/files';
 import type { Analysis, AnalysisFiles } from '../analysis/analysis';
 import type { Assumption } from '../complete/fitting/assumption';
+import type { RemovedService } from '../plan/removed-services';
 import type { ChangedFile } from './account';
-import type { RemovedService } from './removed-services';
 
 /** The project before the change. Its files have the same paths as now. */
 export interface Base {
@@ -27,11 +28,13 @@ export interface Difference {
   readonly removedServices: readonly RemovedService[];
   /** The changed files that are a stack, may be one, or are read by one, under the names that results use. */
   readonly files: readonly ChangedFile[];
+  /** The problems of those files that weren't checked. */
+  readonly unchecked: readonly Judgement[];
   /** What a trial assumes only for the change. */
   readonly assumptions: readonly Assumption[];
 }
 
-/** An analysis with only the new problems. After a trial, it has only the stacks that the change affects. */
+/** After a trial, a comparison has only the stacks that the change affects. */
 export interface Comparison extends Analysis {
   readonly difference: Difference;
 }

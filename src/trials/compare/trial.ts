@@ -8,21 +8,23 @@ import { findObjectsOfCircles } from '../../stack/project/together';
 import type { AnalysedStack, CompletedStack, TrialResult } from '../analysis/analysis';
 import type { Completion, RequestWithTrial } from '../analysis/complete';
 import { completeRound, findNear } from '../analysis/complete';
+import type { Side } from '../analysis/earlier';
 import type { ReadStack } from '../analysis/read-stacks';
 import type { Round } from '../analysis/rounds';
 import { joinResults } from '../analysis/rules';
-import { doubtIfUnsure, profileOf, tryCompleted } from '../analysis/trial';
+import { profileOf, tryCompleted } from '../analysis/trial';
 import type { Assumption } from '../complete/fitting/assumption';
 import { distinctAssumptions } from '../complete/fitting/assumption';
 import { hasMissingInputs } from '../complete/fitting/complete-stack';
 import { ordinaryTraefik } from '../complete/repository/ordinary-traefik';
 import { oversizedMounts } from '../copy/mounted-files';
+import { planOf } from '../judge/present';
 import type { Plan } from '../plan/plan';
+import { listRemovedServices } from '../plan/removed-services';
 import type { Gap } from './account';
+import type { Counts } from './base-side';
+import { compareWithBaseSide, countEarlier, isError } from './base-side';
 import { describeInputs, renameVersionedObjects, retagRebuiltImages } from './changes';
-import type { ComparedPlan } from './plans';
-import { compareWithBasePlan, discountInventedNodes, isError, markUntried } from './plans';
-import { excuseLeftoverNames, listRemovedServices } from './removed-services';
 import type { Sides } from './sides';
 import { findEarlierRound } from './sides';
 import type { TriedInputs } from './stack-accounts';
@@ -49,7 +51,7 @@ export async function tryChangedStacks(rounds: readonly Round[], change: Change)
   };
 
   return {
-    stacks: stacks.map(doubtIfUnsure),
+    stacks,
     unread,
     trial,
     olderCount: compared.reduce((sum, { olderCount }) => sum + olderCount, errors('kept').length),
@@ -85,7 +87,6 @@ async function tryRound(round: Round, change: Change) {
   });
 
   const old = await tryCompleted(focus(oldRound), narrow(before), past);
-  const oldFormOf = ({ stack }: AnalysedStack) => old.stacks.find((other) => other.stack === stack);
 
   const records = after.stacks.flatMap(({ imageRecords = [] }) => imageRecords);
   const running: CompletedStack[] = [];
@@ -98,25 +99,26 @@ async function tryRound(round: Round, change: Change) {
   const renamed = new Map(round.stacks.map(({ stack, opened }) => [stack, sides.renamed.get(opened)?.stack]));
   const earlier = { stacks: running, changed, renamed, proxyNetworks, disk: past.trial.disk };
   const trial = { ...now.trial, earlier, isPresumedWorking: true };
-  const counts = new Map<string, Omit<ComparedPlan, 'plan'>>();
+  const counts = new Map<string, Counts>();
   const doubts = new Map<string, Gap>();
-  const tried = await tryCompleted(focus(round), narrow(after), { ...now, trial }, (stack, whole) => {
-    const discounted = now.cluster ? whole : discountInventedNodes(whole);
-    const { plan, ...older } = compareWithBasePlan(oldFormOf(stack), stack.written, excuseLeftoverNames(discounted));
-    counts.set(stack.stack, older);
+  const tried = await tryCompleted(focus(round), narrow(after), { ...now, trial }, (side, { stack }) => {
+    const former = old.stacks.find((other) => other.stack === stack);
+    const base = compareWithBaseSide(former && sideOf(former), side);
+    counts.set(stack, countEarlier(base, former?.judgements ?? [], side));
 
-    const doubt = doubtOwnerOfNetwork(plan, before.stacks);
-    if (doubt) doubts.set(stack.stack, doubt);
-    return doubt ? markUntried(plan) : plan;
+    const doubt = base.isStillRefused ? undefined : doubtOwnerOfNetwork(side.plan, before.stacks);
+    if (doubt) doubts.set(stack, doubt);
+    return { ...base, isRefusedByGuess: doubt !== undefined, hasInventedNodes: !now.cluster };
   });
 
   const stacks = tried.stacks.map((stack) => ({ olderCount: 0, repaired: [], ...stack, ...counts.get(stack.stack) }));
   const inputs = round.stacks.map(({ opened, stack: name }) => {
     const isOwn = ({ stack }: { readonly stack: string }) => stack === name;
     const forms = [...after.stacks, ...before.stacks].filter(isOwn);
+    const own = stacks.find(isOwn);
     const found: TriedInputs = {
       isAffected: affected.has(name),
-      gap: doubts.get(name) ?? findGap(old.stacks.find(isOwn)?.plan, stacks.find(isOwn)?.plan),
+      gap: doubts.get(name) ?? findGap(old.stacks.find(isOwn)?.plan, own && planOf(own)),
       oversized: now.trial.disk && forms.flatMap(({ loaded }) => oversizedMounts(loaded.config, now.trial.disk)),
       forms: forms.map(({ loaded }) => loaded),
       dockerfiles: forms.flatMap(({ imageRecords = [] }) =>
@@ -127,6 +129,12 @@ async function tryRound(round: Round, change: Change) {
   });
   return { ...tried, stacks, inputs, assumptions: findNewAssumptions(old.stacks, stacks) };
 }
+
+const sideOf = ({ written, plan, judgements }: AnalysedStack): Side => ({
+  written,
+  plan,
+  problems: judgements.filter(({ outcome }) => outcome !== 'silenced').map(({ problem }) => problem),
+});
 
 /** The base was deployed somehow, so it gets examples for all that it lacks. The change gets those that both lack. */
 async function completeSides(round: Round, change: Change) {

@@ -4,7 +4,7 @@ import { say } from '../../formats/message';
 import type { Conversion, ConvertOptions } from '../../from-compose/convert';
 import { convertCompose } from '../../from-compose/convert';
 import type { TriedConversion } from '../../from-compose/summary';
-import type { Problem } from '../../problems/problem';
+import type { Judgement } from '../../problems/judgement';
 import { codesOf } from '../../problems/problem';
 import { noSharedNetwork } from '../../rules/names/no-shared-network';
 import { refusalProblem } from '../../rules/syntax/refused';
@@ -15,6 +15,8 @@ import { relativePath } from '../../stack/project/disk';
 import type { OpenedStack } from '../../stack/project/open';
 import { analyse } from '../analysis/analyse';
 import type { TrialRequest } from '../analysis/analysis';
+import { judge } from '../judge/judge';
+import { planOf } from '../judge/present';
 import type { DrainResult } from './drain';
 import { drainEachNode } from './drain';
 
@@ -24,8 +26,8 @@ export interface ConversionRequest extends ConvertOptions {
 }
 
 /** Two services without a common network had none under Compose either, so the project works without one. */
-const isFailure = (problem: Problem): boolean =>
-  (problem.level === 'failure' || problem.level === 'harm') && !codesOf(problem).includes(noSharedNetwork.code);
+const isFailure = ({ problem, level }: Judgement): boolean =>
+  (level === 'failure' || level === 'harm') && !codesOf(problem).includes(noSharedNetwork.code);
 
 /** Throws if the project can't be read. */
 export async function tryConversion(request: ConversionRequest): Promise<TriedConversion> {
@@ -34,18 +36,19 @@ export async function tryConversion(request: ConversionRequest): Promise<TriedCo
   const planned = await planConversion(conversion, request, async (copy) => {
     drained = await drainEachNode(copy);
   });
-  const found = planned.filter(({ isMerged }) => !isMerged);
+  const found = planned.filter(({ isListed }) => isListed);
 
   // A service that another one merely starts after counts as a server, until the trial shows that it ends.
   const oneOffs = found
-    .flatMap((problem) => (codesOf(problem).includes(exitLoop.code) && problem.services) || [])
+    .flatMap(({ problem }) => (codesOf(problem).includes(exitLoop.code) && problem.services) || [])
     .map((name) => shortName(conversion.stack, name))
     .filter((name) => !conversion.called.includes(name));
   if (oneOffs.length > 0 && !request.oneOffs) return tryConversion({ ...request, oneOffs });
 
-  const failures = found.filter(isFailure);
-  const doubts = found.filter(({ level }) => level === 'doubt');
-  const problems = found.filter((one) => !isFailure(one) && one.level !== 'doubt' && one.severity !== 'note');
+  const problemsWith = (test: (judgement: Judgement) => boolean) => found.filter(test).map(({ problem }) => problem);
+  const failures = problemsWith(isFailure);
+  const doubts = problemsWith(({ level }) => level === 'doubt');
+  const problems = problemsWith((one) => !isFailure(one) && one.level !== 'doubt' && one.problem.severity !== 'note');
 
   const { env: _, literalFiles: __, called: ___, ...shown } = conversion;
   const remarks = addDrainRemarks(conversion, drained);
@@ -87,7 +90,7 @@ async function planConversion(
   { text, stack, output, folder, env, literalFiles }: Conversion,
   { disk, trial }: ConversionRequest,
   afterTrial: TrialRequest['afterTrial'],
-): Promise<readonly Problem[]> {
+): Promise<readonly Judgement[]> {
   const evidence = { level: 'stated', source: 'argument', isVerbatim: true } as const;
   const opened: OpenedStack = { name: stack, evidence, files: [output], variables: [] };
   const texts = new Map([...literalFiles, [output, text]]);
@@ -104,5 +107,5 @@ async function planConversion(
     { stacks: [opened], neighbours: [], folders: [] },
     { files, trial: { ...trial, afterTrial, assumesAll: true, readsDotEnv: false } },
   );
-  return stacks[0]?.plan?.problems ?? [refusalProblem(unread[0]?.error ?? '')];
+  return (stacks[0] && planOf(stacks[0])?.judgements) ?? judge([refusalProblem(unread[0]?.error ?? '')]);
 }

@@ -11,9 +11,9 @@ import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../
 import { attachmentsOf, byID, stackOf } from '../../observation/observation';
 import { probeLabel } from '../../observation/probed';
 import type { Gate } from '../../problems/gate';
-import { idleAcceptances, isBlocking } from '../../problems/gate';
+import { stops } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
-import { codesMeantBy, withLevel } from '../../rules/codes';
+import { codesMeantBy } from '../../rules/codes';
 import type { ExaminedSwarm, ReportScope } from '../../rules/in-swarm';
 import { tasksMissing } from '../../rules/tasks/tasks-missing';
 import { describeProbeFailed } from '../../rules/unchecked/probe-failed';
@@ -27,6 +27,8 @@ import { checkRunningSpecs, runningStacks } from '../analysis/running';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
+import { idleAcceptances } from '../judge/acceptance';
+import { judge } from '../judge/judge';
 import { uncheckedConnections, withBrokenConnections } from './broken';
 import { findEdgeProxies, readDeclaredWaits } from './report-scope';
 import type { PowerLoss, WhatIf } from './what-if';
@@ -200,17 +202,20 @@ export function hideFindings(
 
 /** Returns the report in which just the findings that the gate stops are errors, and the acceptances that match nothing. */
 export function applyGate(report: Report, gate: Gate, stack: string | undefined) {
-  const judged = report.findings.map((finding) => ({ ...withLevel(finding), stack }));
-  const findings = judged.map(
-    (finding): SwarmProblem =>
-      finding.severity === 'note' ? finding : { ...finding, severity: isBlocking(finding, gate) ? 'error' : 'warning' },
+  const judged = judge(
+    report.findings.map((finding) => ({ ...finding, stack })),
+    { gate },
   );
+  const findings = judged.map((one): SwarmProblem => {
+    const { problem } = one;
+    return problem.severity === 'note' ? problem : { ...problem, severity: stops(one) ? 'error' : 'warning' };
+  });
 
   const passes = findings.every(({ severity }) => severity !== 'error');
   const unchecked = report.unchecked.filter((line) => passes || line !== report.steady?.basis);
   return {
     report: { ...report, findings: findings.sort(bySeverity), unchecked },
-    idle: idleAcceptances(judged, gate),
+    idle: idleAcceptances(judged, gate.accept),
   };
 }
 

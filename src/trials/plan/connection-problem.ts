@@ -4,9 +4,10 @@ import type { Problem } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
 import { brokenConnection } from '../../rules/connections/broken-connection';
 import { causeKey } from '../connections/causes';
-import type { ComparedConnections, ConnectionChange } from '../connections/compare';
+import type { ConnectionChange } from '../connections/compare';
 import type { TriedConnection } from '../connections/connection';
-import { connectionCodes, connectionLine, distinctBrokenConnections, isNewlyBroken } from '../connections/words';
+import { connectionCodes, connectionLine, distinctBrokenConnections } from '../connections/words';
+import type { Plan } from './plan';
 
 /** A connection that fails, or that a change affects in another way. */
 export interface ConnectionProblem extends Problem {
@@ -22,10 +23,8 @@ export const isBrokenConnection = (problem: Problem): problem is ConnectionProbl
   isConnectionProblem(problem) && problem.connection.result === 'fails';
 
 /** Returns one problem for each service and cause. Those of the change come first. */
-export function findConnectionProblems({
-  connections = [],
-  changes = [],
-}: Partial<ComparedConnections> = {}): ConnectionProblem[] {
+export function findConnectionProblems({ stack, compared }: Pick<Plan, 'stack' | 'compared'>): ConnectionProblem[] {
+  const { connections = [], changes = [] } = compared ?? {};
   const changesByConnection = new Map(changes.map((change) => [change.connection, change]));
   const failing = distinctBrokenConnections([...changesByConnection.keys(), ...connections]);
   const others = changes.filter(({ connection }) => connection.result !== 'fails');
@@ -33,7 +32,7 @@ export function findConnectionProblems({
   return [
     ...failing.map((connection) => brokenProblem(connection, changesByConnection.get(connection))),
     ...others.map(changeProblem),
-  ];
+  ].map((problem) => ({ ...problem, stack }));
 }
 
 function changeProblem(change: ConnectionChange): ConnectionProblem {
@@ -42,7 +41,7 @@ function changeProblem(change: ConnectionChange): ConnectionProblem {
     kind: 'connection',
     code,
     severity: level ? 'warning' : 'note',
-    level,
+    isUncertain: level === 'doubt',
     clause: causeOf(change)?.clause,
     services: [connection.service],
     host: connection.host,
@@ -55,15 +54,12 @@ function changeProblem(change: ConnectionChange): ConnectionProblem {
 
 export function brokenProblem(connection: TriedConnection, change?: ConnectionChange): ConnectionProblem {
   const culprit = connection.fault?.service;
-  const isOld = !isNewlyBroken(connection);
   return {
     kind: 'connection',
     code: change?.code ?? brokenConnection.code,
     otherCodes: connectionCodes(connection),
     severity: 'warning',
-    level: isOld ? undefined : (change?.level ?? brokenConnection.level),
     clause: 'a connection would fail',
-    isOld,
     services: [connection.service],
     subject: culprit === undefined ? undefined : { name: culprit },
     host: connection.host,

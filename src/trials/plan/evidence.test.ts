@@ -8,9 +8,10 @@ import { readCluster as readSnapshot } from '../../stack/checks';
 import { loadStack } from '../../stack/compose/load';
 import { deployStack } from '../../stack/deploy/deploy';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { mergeMistakes } from '../analysis/merge';
-import { ratePlan } from '../analysis/rate';
+import { findHiddenFailures } from '../analysis/from-files';
 import { TrialCluster } from '../copy/trial-cluster';
+import { judge } from '../judge/judge';
+import { presentPlan } from '../judge/present';
 import { objectionsTo } from '../report/plan-json';
 import { planText } from '../report/plan-text';
 import { headlineOf, planMarkdown } from '../report/testing/drawn';
@@ -36,14 +37,10 @@ async function plan(stack: object, cluster: ClusterView, more: Partial<PlanOptio
   const loaded = load(stack);
   const tried = await planStack({ stack: 'shop', loaded, cluster, host: nodeTimers, read, ...more });
   const mistakes = checkStacks([{ stack: loaded, name: 'shop' }], { cluster });
-  return withLists(
-    ratePlan(
-      mergeMistakes(
-        tried,
-        mistakes.map((mistake) => ({ ...mistake, isOld: true })),
-      ),
-    ),
-  );
+  const shown = tried.judgements.map(({ problem }) => problem);
+  const added = [...shown, ...findHiddenFailures(tried, shown, mistakes)];
+  const earlier = { kind: 'swarm', added, kept: mistakes, gone: [] } as const;
+  return withLists(presentPlan(tried, judge([...added, ...mistakes], { plan: tried, earlier })));
 }
 
 /**
@@ -175,8 +172,8 @@ describe("plan's verdict agrees with its details", () => {
     };
     const unlinked = await plan(apart, cluster);
     expect(headlineOf(unlinked)).toMatch(/^the tasks would start, .*but a connection would fail$/);
-    const flaws = unlinked.problems.flatMap((one) => (one.kind === 'file' ? { ...one, isMerged: false } : []));
-    expect(headlineOf({ ...unlinked, problems: flaws })).toMatch(/but the files have an error$/);
+    const flaws = unlinked.judgements.flatMap((one) => (one.problem.kind === 'file' ? { ...one, isListed: true } : []));
+    expect(headlineOf({ ...unlinked, judgements: flaws })).toMatch(/but the files have an error$/);
     const guess = await plan(web({ environment: { DB_URL: 'postgres://legacy:5432/x' } }), cluster);
     expect(planText(guess)).toMatch(/would work.*Warnings:\n.*"legacy".*This may be no problem/s);
     const deploy = { mode: 'global', update_config: { order: 'start-first' } };

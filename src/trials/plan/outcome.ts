@@ -7,7 +7,7 @@ import { say } from '../../formats/message';
 import { verbatim } from '../../observation/finding';
 import { isJob } from '../../observation/observation';
 import type { Rollout } from '../../observation/rollout';
-import type { Problem } from '../../problems/problem';
+import type { Problem, Symptom } from '../../problems/problem';
 import { tasksMissing } from '../../rules/tasks/tasks-missing';
 import { rolledBack } from '../../rules/updates/rolled-back';
 import { updatePaused } from '../../rules/updates/update-paused';
@@ -23,6 +23,7 @@ import { containerExitOf, stripRuntimePrefix } from '../copy/waiting-tasks';
 export interface Failure extends Pick<ServiceProblem, 'code' | 'message' | 'evidence'> {
   readonly service: string;
   readonly fix?: Message;
+  readonly symptom?: Symptom;
   /** The end of a new task. `isProven` is true if the real swarm's tasks ended the same way. */
   readonly end?: TaskEnd & { readonly isProven: boolean };
 }
@@ -75,10 +76,29 @@ export async function outcomeOf(
       message,
       evidence: cause === undefined ? evidence : [cause, ...(waiting?.remedies ?? [])].map(verbatim),
       fix: fixOf(service, finding, end),
+      symptom: end ? symptomsOfEnds[end.reason] : symptomOfWaiting(rollout, waiting),
       end,
     });
   }
   return { failures: [...failures, ...unfinished], warnings };
+}
+
+const symptomsOfEnds: Readonly<Record<TaskEnd['reason'], Symptom>> = {
+  'engine-error': 'no-container',
+  unhealthy: 'unhealthy',
+  exit: 'exit',
+  'out-of-memory': 'exit',
+};
+
+const symptomsOfStates: Readonly<Record<string, Symptom>> = {
+  new: 'no-container',
+  pending: 'no-node',
+  starting: 'unhealthy',
+};
+
+function symptomOfWaiting(rollout: Rollout | undefined, waiting: WaitingTask | undefined): Symptom | undefined {
+  const states = [waiting?.state, ...(rollout?.tasks ?? []).map((task) => task.states.at(-1)?.state)];
+  return states.map((state) => symptomsOfStates[state ?? '']).find(Boolean);
 }
 
 function unready({ Spec: { Name }, UpdateStatus }: Service, { reason }: ServiceState): Omit<Failure, 'service'> {
@@ -122,7 +142,6 @@ export const failureOf = (service: string, code: string, message: Message): Prob
   kind: 'task',
   code,
   severity: 'error',
-  level: 'failure',
   clause: 'the deployment would fail',
   services: [service],
   message,

@@ -2,6 +2,7 @@ import type { DnsHop, ProfileName } from '../../api';
 import type { QuotedOutput } from '../../formats/credentials/private-texts';
 import type { Quorum } from '../../observation/quorum';
 import type { PlannedRollout } from '../../observation/rollout';
+import type { Judgement } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
@@ -48,7 +49,7 @@ export interface Plan {
   readonly pending: readonly WaitingTask[];
   /** Names that the stack's containers can resolve before the deployment but not after it. */
   readonly lostNames: readonly LostName[];
-  /** The time at which all services settled; undefined if the deployment fails. Only `planSucceeds` tells success. */
+  /** The time at which all services settled, if they did. */
   readonly settledAt?: number;
   /**
    * The assumed prerequisites, as commands for a real swarm. Nothing is assumed for a cluster that the caller passed.
@@ -67,22 +68,24 @@ export interface Plan {
   /** The answers of *Ask DNS* and the targets of links, for the editor's page. */
   readonly lookups?: readonly PlannedLookup[];
   readonly places?: PlanPlaces;
-}
-
-/** The facts of a trial, with what the rules have made of them. */
-export interface JudgedPlan extends Plan {
-  readonly problems: readonly Problem[];
-  /** The general limits of the simulation that apply to this change. */
-  readonly limits: readonly Problem[];
-  /** The problems that comments or `ignore` have silenced. */
-  readonly silenced?: readonly Problem[];
   /** The plan that results from using examples for the missing inputs. */
   readonly withExamples?: JudgedPlan;
 }
 
+/** The facts of a trial, with the problems of its tasks and its change. Those of its connections follow from the facts. */
+export interface TriedPlan {
+  readonly plan: Plan;
+  readonly problems: readonly Problem[];
+}
+
+/** The facts of a trial and its judged problems, as reports and pages draw them. */
+export interface JudgedPlan extends Plan {
+  readonly judgements: readonly Judgement[];
+}
+
 export const emptyFacts = (stack: string): Plan => ({ stack, objects: [], rollouts: [], pending: [], lostNames: [] });
 
-export const emptyPlan = (stack: string): JudgedPlan => ({ ...emptyFacts(stack), problems: [], limits: [] });
+export const emptyPlan = (stack: string): JudgedPlan => ({ ...emptyFacts(stack), judgements: [] });
 
 export interface PlannedLookup {
   /** The client's service. */

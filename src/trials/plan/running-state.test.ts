@@ -7,6 +7,7 @@ import { planStack } from '../report/testing/planned';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
 import { outagesOf } from './outages';
 import type { PlanOptions } from './plan';
+import { listedIn, listedProblems } from './verdict';
 
 useShellLibrary();
 
@@ -15,7 +16,9 @@ async function planChange(before: object, after: object, more: Partial<PlanOptio
 }
 
 const problemsIn = (plan: ListedPlan, ...codes: string[]) =>
-  plan.problems.filter(({ code = '' }) => codes.includes(code)).map(({ level, services }) => `${level} ${services}`);
+  listedIn(plan)
+    .filter(({ problem }) => codes.includes(problem.code))
+    .map(({ level, problem }) => `${level} ${problem.services}`);
 
 it('a new name for an existing database is a doubt, and its client is only partly checked', async () => {
   const stack = (name: string) => ({
@@ -76,7 +79,7 @@ it('a host name is lost only if its service stays and no route takes it', async 
   };
   const plan = await planChange(before, after, { prune: true });
 
-  expect(plan.problems.flatMap(({ code, message }) => (code === 'lost-host' ? english(message) : []))).toEqual([
+  expect(listedProblems(plan).flatMap(({ code, message }) => (code === 'lost-host' ? english(message) : []))).toEqual([
     'Requests for typo.test no longer reach shop_typo.',
     'Requests for bare.test no longer reach shop_bare.',
   ]);

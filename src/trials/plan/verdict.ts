@@ -1,8 +1,10 @@
 // Questions about a plan that several reports ask.
 
+import type { Judgement } from '../../problems/judgement';
+import { stops } from '../../problems/judgement';
 import type { Problem, ProblemKind, Severity } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
-import { causeOf } from '../../rules/codes';
+import { causeOf, levelOf } from '../../rules/codes';
 import type { DataProblem } from '../../rules/data/left-data';
 import { isDataProblem } from '../../rules/data/left-data';
 import { serviceOrder } from '../../rules/ports/service-order';
@@ -10,18 +12,41 @@ import type { TriedConnection } from '../connections/connection';
 import type { ConnectionProblem } from './connection-problem';
 import { isBrokenConnection, isConnectionProblem } from './connection-problem';
 import type { JudgedPlan, Plan } from './plan';
+import type { ServicePlan } from './services';
+
+/** Returns the judgements that a report gives an entry. */
+export const listedIn = ({ judgements }: JudgedPlan): Judgement[] => judgements.filter(({ isListed }) => isListed);
+
+export const listedProblems = (plan: JudgedPlan): Problem[] => listedIn(plan).map(({ problem }) => problem);
+
+/** Returns the problems that count against a change, even if the user doesn't want to hear of them. */
+const standingProblems = ({ judgements }: JudgedPlan): Problem[] =>
+  judgements.filter(({ isListed, excuse }) => isListed || excuse === 'silenced').map(({ problem }) => problem);
 
 /**
  * True if the engine refuses the deployment, an update doesn't complete, a task doesn't run, or another stack's service
- * answers in place of its own.
+ * answers in place of its own. The user may have accepted or silenced that.
  */
-export const planFails = ({ refusal, settledAt, compared }: Plan): boolean =>
-  refusal !== undefined ||
-  settledAt === undefined ||
-  (compared?.changes ?? []).some(({ level }) => level === 'failure');
+export const hasFailure = (plan: JudgedPlan): boolean =>
+  standingProblems(plan).some((problem) => problem.kind !== 'file' && levelOf(problem) === 'failure');
 
-/** True if the deployment was tried and didn't fail. An untried plan neither succeeds nor fails. */
-export const planSucceeds = (plan: Plan): boolean => !plan.isUntried && !planFails(plan);
+/** True if a failure stops the deployment at any gate. */
+export const planFails = ({ judgements }: JudgedPlan): boolean =>
+  judgements.some((judgement) => judgement.level === 'failure' && stops(judgement));
+
+/** True if the deployment was tried and has no failure. An untried plan neither succeeds nor fails. */
+export const planSucceeds = (plan: JudgedPlan): boolean => !plan.isUntried && !hasFailure(plan);
+
+const findService = ({ services = [] }: Plan, name: string) => services.find(({ service }) => service === name);
+
+export const changeOf = (plan: Plan, service: string): ServicePlan['change'] | undefined =>
+  findService(plan, service)?.change;
+
+/** True if a change touches one of these keys of a service, or of its `deploy`. */
+export const changesKey = (plan: Plan, service: string, keys: readonly string[]): boolean =>
+  (findService(plan, service)?.fields ?? []).some(({ path: [key, next] }) =>
+    keys.includes(String(key === 'deploy' ? next : key)),
+  );
 
 export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
   objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');
@@ -31,14 +56,17 @@ export const losesQuorum = ({ quorum }: Plan): boolean => quorum !== undefined &
 export const triedConnections = ({ compared }: Plan): readonly TriedConnection[] => compared?.connections ?? [];
 
 /** Returns the problems of one kind, also the silenced ones. */
-export const allOfKind = ({ problems, silenced = [] }: JudgedPlan, kind: ProblemKind): Problem[] =>
-  [...problems, ...silenced].filter((problem) => problem.kind === kind);
+export const allOfKind = (plan: JudgedPlan, kind: ProblemKind): Problem[] =>
+  standingProblems(plan).filter((problem) => problem.kind === kind);
 
 export const failingServices = (plan: JudgedPlan): Set<string | undefined> =>
   new Set(allOfKind(plan, 'task').map(firstService));
 
 /** Returns the open questions about the change, and then the simulation's general limits. */
-export const doubtsAndLimits = (plan: JudgedPlan): Problem[] => [...allOfKind(plan, 'doubt'), ...plan.limits];
+export const doubtsAndLimits = (plan: JudgedPlan): Problem[] => [
+  ...allOfKind(plan, 'doubt'),
+  ...allOfKind(plan, 'limit'),
+];
 
 /** True if the copy can't show what happens to a service, so that outages and lost data may be missing. */
 export const isPartial = (plan: JudgedPlan): boolean =>
@@ -49,8 +77,8 @@ export const isRefusedByChance = (plan: JudgedPlan): boolean =>
   doubtsAndLimits(plan).some(({ code }) => code === serviceOrder.code);
 
 /** Returns the problems of the stack files with one severity that no other problem reports. */
-export const fileProblemsOf = ({ problems }: JudgedPlan, severity: Severity): Problem[] =>
-  problems.filter((problem) => problem.kind === 'file' && problem.severity === severity && !problem.isMerged);
+export const fileProblemsOf = (plan: JudgedPlan, severity: Severity): Problem[] =>
+  listedProblems(plan).filter((problem) => problem.kind === 'file' && problem.severity === severity);
 
 /** Returns the waiting tasks of services that have no reported failure. */
 export function unexplainedTasks(plan: JudgedPlan): Plan['pending'] {
@@ -59,21 +87,29 @@ export function unexplainedTasks(plan: JudgedPlan): Plan['pending'] {
 }
 
 /** Returns the connections that the deployment breaks or adds broken, or else those that already fail. */
-export const brokenConnectionsOf = ({ problems }: JudgedPlan, areNew: boolean): ConnectionProblem[] =>
-  problems.filter(isBrokenConnection).filter(({ isOld }) => !isOld === areNew);
+export const brokenConnectionsOf = (plan: JudgedPlan, areNew: boolean): ConnectionProblem[] =>
+  listedIn(plan)
+    .filter(({ age }) => (age !== 'old') === areNew)
+    .map(({ problem }) => problem)
+    .filter(isBrokenConnection);
 
 /** Returns the changes of connections that do no harm and leave no doubt. */
-export const harmlessConnectionChanges = ({ problems }: JudgedPlan): ConnectionProblem[] =>
-  problems.filter(isConnectionProblem).filter(({ severity }) => severity === 'note');
+export const harmlessConnectionChanges = (plan: JudgedPlan): ConnectionProblem[] =>
+  listedProblems(plan)
+    .filter(isConnectionProblem)
+    .filter(({ severity }) => severity === 'note');
 
 /** Returns the data that stays on a node while no new task needs it, as after a removal. */
-export const unusedDataOf = ({ problems }: JudgedPlan): DataProblem[] =>
-  problems.filter(isDataProblem).filter(({ level }) => level === undefined);
+export const unusedDataOf = (plan: JudgedPlan): DataProblem[] =>
+  listedProblems(plan)
+    .filter(isDataProblem)
+    .filter(({ severity }) => severity === 'note');
 
 /** Returns the lost names that no broken connection reports. */
-export function unexplainedNames({ lostNames, problems }: JudgedPlan): Plan['lostNames'] {
-  const reported = new Set(problems.filter(isBrokenConnection).map(({ services, host }) => `${services} ${host}`));
-  return lostNames.filter(({ from, name }) => !reported.has(`${from} ${name}`));
+export function unexplainedNames(plan: JudgedPlan): Plan['lostNames'] {
+  const broken = listedProblems(plan).filter(isBrokenConnection);
+  const reported = new Set(broken.map(({ services, host }) => `${services} ${host}`));
+  return plan.lostNames.filter(({ from, name }) => !reported.has(`${from} ${name}`));
 }
 
 /** Takes the tasks of services out of a plan, because their failure doesn't count against the change. */
@@ -82,5 +118,6 @@ export function excuseServices<Facts extends Plan>(plan: Facts, names: ReadonlyS
   return { ...plan, pending: plan.pending.filter(counts), rollouts: plan.rollouts.filter(counts) };
 }
 
+/** A silenced mistake and its effect are one problem. */
 export const countSilenced = (plans: readonly JudgedPlan[]): number =>
-  plans.reduce((sum, { silenced = [] }) => sum + silenced.length, 0);
+  plans.flatMap(({ judgements }) => judgements).filter(({ excuse }) => excuse === 'silenced').length;

@@ -10,6 +10,7 @@ import type { SourceDocument } from '../../stack/yaml/source';
 import { analyse } from '../analysis/analyse';
 import type { AnalysedStack, Analysis, AnalysisFiles, AnalysisRequest } from '../analysis/analysis';
 import { readingOnce } from '../analysis/read-stacks';
+import { presentMistakes } from '../judge/present';
 
 export function fixFiles(
   opened: OpenedProject,
@@ -31,7 +32,9 @@ export function fixFiles(
 
 /** Templates, suspected stacks and files outside their project are never edited. */
 export async function findFixable({ stacks }: Analysis, files: AnalysisFiles): Promise<Checked> {
-  const sure = stacks.filter(({ isUnsure, diagnostics }) => !isUnsure && diagnostics.some(({ fixes }) => fixes[0]));
+  const sure = stacks.filter(
+    ({ isUnsure, judgements }) => !isUnsure && presentMistakes(judgements).some(({ fixes }) => fixes[0]),
+  );
   const editable = new Map<string, SourceDocument>();
 
   for (const stack of sure) {
@@ -41,7 +44,7 @@ export async function findFixable({ stacks }: Analysis, files: AnalysisFiles): P
         editable.set(name, document);
     }
   }
-  return { found: distinctFindings(sure.flatMap(({ diagnostics }) => diagnostics)), editable };
+  return { found: distinctFindings(presentMistakes(sure.flatMap(({ judgements }) => judgements))), editable };
 }
 
 function isTemplate({ opened }: AnalysedStack, path: string, document: SourceDocument): boolean {

@@ -44,7 +44,7 @@ describe('the reassurance', () => {
   });
 
   it('leaves out the data if some is no longer used', () => {
-    expect(consequences({ leftData: [leftData({ level: undefined, severity: 'note' })] })).toEqual([
+    expect(consequences({ leftData: [leftData({ severity: 'note' })] })).toEqual([
       'warn: Data that is no longer used: the volume data',
       'good: No service goes down.',
     ]);
@@ -72,7 +72,7 @@ describe('many cases of one kind', () => {
   });
 
   it('are only counted within one service', () => {
-    expect(consequences({ leftData: [leftData(), leftData()] })).toEqual([
+    expect(consequences({ leftData: [leftData(), leftData({ message: verbatim('The logs stay behind.') })] })).toEqual([
       'bad: Data stays behind: the volume data There is 1 more like it.',
     ]);
   });

@@ -4,12 +4,11 @@ import { groupBy } from '../../formats/collections';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
-import { defaultGate } from '../../problems/gate';
 import { wrongService } from '../../rules/routes/wrong-service';
 import { imitatedPrograms } from '../../rules/unchecked/programs';
 import { outagesOf } from '../plan/outages';
 import type { JudgedPlan } from '../plan/plan';
-import { harmlessConnectionChanges, isPartial, losesQuorum, unusedDataOf } from '../plan/verdict';
+import { allOfKind, harmlessConnectionChanges, isPartial, losesQuorum, unusedDataOf } from '../plan/verdict';
 import { briefOutages, quorumTexts, taskCountText } from './effects';
 import type { PlanReport } from './of-plan';
 import { specificDoubts } from './open-questions';
@@ -51,8 +50,10 @@ export function consequencesOf(plan: JudgedPlan, { problems, verdict }: PlanRepo
   }));
   const changed = harmlessConnectionChanges(plan).map((change) => entryOf(change, words));
   // No forecast runs the real applications, so that is no news.
-  const limits = plan.limits.filter(({ code }) => code !== imitatedPrograms.code).map((limit) => entryOf(limit, words));
-  const doubts = [...specificDoubts(plan, defaultGate, words), ...limits].map(({ message }) => ({
+  const limits = allOfKind(plan, 'limit')
+    .filter(({ code }) => code !== imitatedPrograms.code)
+    .map((limit) => entryOf(limit, words));
+  const doubts = [...specificDoubts(plan.judgements, words), ...limits].map(({ message }) => ({
     text: words(say('Not checked: {0}', shownText(message))),
   }));
   const counts = rollouts.flatMap((rollout) => {

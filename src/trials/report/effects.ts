@@ -5,8 +5,10 @@ import type { PlannedRollout } from '../../observation/rollout';
 import type { Problem } from '../../problems/problem';
 import { staleProxy } from '../../rules/updates/stale-proxy';
 import { updateOutage } from '../../rules/updates/update-outage';
+import type { Outage } from '../plan/outages';
 import { describeBriefOutage, outagesOf } from '../plan/outages';
 import type { JudgedPlan, Plan } from '../plan/plan';
+import { listedProblems } from '../plan/verdict';
 
 const startsTasks = ({ tasks }: PlannedRollout): boolean =>
   tasks.some(({ states }) => states.length > 1 && states[0]?.state !== 'running');
@@ -33,13 +35,15 @@ function lastingOutageText(service: string, { rollouts }: Plan): Message {
 interface BriefOutage {
   readonly service: string;
   readonly text: Message;
+  /** The same in a few words, for the line of the service's change. */
+  readonly summary: string;
   /** The plan's warning that names the next step towards no outage. */
   readonly advice: Problem | undefined;
 }
 
 /** Returns the outages that end by themselves, the longest first. */
 export function briefOutages(plan: JudgedPlan): BriefOutage[] {
-  const steps = plan.problems.filter(({ code }) => code === staleProxy.code || code === updateOutage.code);
+  const steps = listedProblems(plan).filter(({ code }) => code === staleProxy.code || code === updateOutage.code);
 
   return outagesOf(plan)
     .filter(({ milliseconds }) => milliseconds !== undefined)
@@ -47,8 +51,14 @@ export function briefOutages(plan: JudgedPlan): BriefOutage[] {
     .map((outage) => ({
       service: outage.service,
       text: describeBriefOutage(outage),
+      summary: summarizeOutage(outage),
       advice: steps.find(({ services }) => services?.includes(outage.service)),
     }));
+}
+
+function summarizeOutage({ minMilliseconds = 0, maxMilliseconds = 0, addsStartTime }: Outage): string {
+  const range = `${minMilliseconds / 1_000} to ${maxMilliseconds / 1_000} s`;
+  return addsStartTime ? `Down for ${range}, plus its start.` : `Down for ${range}.`;
 }
 
 /** Says how many tasks a service keeps, unless nothing happens to them. */

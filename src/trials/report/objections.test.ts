@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { verbatim } from '../../observation/finding';
 import type { Gate } from '../../problems/gate';
-import { gateMessages } from '../../problems/gate';
-import type { Level } from '../../problems/problem';
-import { levels } from '../../problems/problem';
+import type { Level } from '../../problems/judgement';
+import { levels } from '../../problems/judgement';
 import { readGate } from '../../program/gate';
 import { planAndCheck } from '../analysis/testing/loaded';
 import type { TriedConnection } from '../connections/connection';
+import { gateMessages } from '../judge/gate-messages';
 import { stackOptions, swarmAfter } from '../run/change/testing/swarm';
 import { objectionsTo, planReport } from './plan-json';
 import { planText } from './plan-text';
@@ -44,22 +44,21 @@ describe.each<[Level, string, Sketch]>([
   ['harm', 'broken-connection', withConnections(toDb)],
   ['harm', 'lost-server', changed('lost', 'lost-server', 'harm', connection('shop_db', 'db'))],
   ['harm', 'emptied-value', { warnings: [effect('emptied-value')] }],
-  ['harm', 'update-deadlock', { flaws: [flaw('update-deadlock', { severity: 'warning', isNew: true })] }],
-  ['doubt', 'data-left-behind', { leftData: [leftData({ level: 'doubt' })] }],
+  ['harm', 'shared-data', { flaws: [flaw('shared-data', { severity: 'warning', isNew: true })] }],
+  ['doubt', 'data-left-behind', { leftData: [leftData({ isUncertain: true })] }],
   ['doubt', 'job', { notChecked: [doubt('job', '')] }],
 ])('the %s %s', (level, code, sketch) => {
-  const sketched = planWith({ ...sound, ...sketch });
-  const plan = { ...sketched, problems: sketched.problems.map((problem) => ({ ...problem, ...about })) };
+  const planAt = (gate: Gate) => planWith({ ...sound, ...sketch, gate }, about);
 
   it.each(levels)('is marked under --fail-on %s exactly if it decides the status', (failOn) => {
-    const gate = gateOf(failOn);
+    const plan = planAt(gateOf(failOn));
     const isBlocking = levels.indexOf(level) <= levels.indexOf(failOn);
     const mark = `[${level}: ${code}:shop_db]`;
 
-    expect(planText(plan, gate).includes(`The trouble.  ${mark}`)).toBe(isBlocking);
-    expect(planMarkdown(plan, gate).includes(`The trouble. **\`${mark}\`**`)).toBe(isBlocking);
-    expect(headlineOf(plan, gate).includes('would work') && isBlocking).toBe(false);
-    expect(planReport(plan, gate)).toMatchObject({
+    expect(planText(plan).includes(`The trouble.  ${mark}`)).toBe(isBlocking);
+    expect(planMarkdown(plan).includes(`The trouble. **\`${mark}\`**`)).toBe(isBlocking);
+    expect(headlineOf(plan).includes('would work') && isBlocking).toBe(false);
+    expect(planReport(plan)).toMatchObject({
       verdict: level === 'failure' ? 'fails' : 'works',
       objections: [{ code, level, service: 'shop_db', isBlocking }],
     });
@@ -68,32 +67,34 @@ describe.each<[Level, string, Sketch]>([
   it('is accepted only by its own code and service', () => {
     for (const text of [code, `${code}:db`, `${code}:shop_db`]) {
       const gate = gateOf('doubt', text);
-      expect([blockingObjections(plan, gate), gateMessages(plan.problems, gate)]).toEqual([[], []]);
-      expect(planText(plan, gate)).toContain(`The trouble.  [accepted: ${code}:shop_db]`);
+      const plan = planAt(gate);
+      expect([blockingObjections(plan), gateMessages(plan.judgements, gate)]).toEqual([[], []]);
+      expect(planText(plan)).toContain(`The trouble.  [accepted: ${code}:shop_db]`);
     }
 
     for (const text of [`${code}:api`, 'host-port:db']) {
       const gate = gateOf('doubt', text);
-      expect(blockingObjections(plan, gate)).toHaveLength(1);
-      expect(gateMessages(plan.problems, gate)).toContain(`--accept ${text} matches no problem`);
+      const plan = planAt(gate);
+      expect(blockingObjections(plan)).toHaveLength(1);
+      expect(gateMessages(plan.judgements, gate)).toContain(`--accept ${text} matches no problem`);
     }
   });
 });
 
 it('old faults, unused data and standing doubts are no objections', () => {
   const plan = planWith({
+    gate: gateOf('warning'),
     flaws: [flaw('update-deadlock')],
     ...withConnections({ ...toDb, before: 'fails' }),
-    leftData: [leftData({ level: undefined, severity: 'note' })],
+    leftData: [leftData({ severity: 'note' })],
     notChecked: [doubt('programs', '', 'standing')],
   });
-  expect(objectionsTo(plan, gateOf('warning'))).toEqual([]);
   expect(objectionsTo(plan)).toEqual([]);
 });
 
 it("an objection about two services must be accepted for both, under any of its cause's codes", () => {
-  const plan = planWith({ flaws: [flaw('update-deadlock', { isNew: true, services: ['shop_a', 'shop_b'] })] });
-  const blocking = (text: string) => blockingObjections(plan, gateOf('harm', text)).length;
+  const flaws = [flaw('update-deadlock', { isNew: true, services: ['shop_a', 'shop_b'] })];
+  const blocking = (text: string) => blockingObjections(planWith({ flaws, gate: gateOf('harm', text) })).length;
 
   expect([blocking('update-deadlock:a'), blocking('update-deadlock:a,update-stuck:b')]).toEqual([1, 0]);
 });
@@ -126,10 +127,10 @@ function blockingObjections(...args: Parameters<typeof objectionsTo>) {
 }
 
 it('--fail-on warning also stops a new warning that has no level, and the report says so', () => {
-  const plan = planWith({ flaws: [flaw('local-data', { severity: 'warning', isOld: false, services: ['shop_db'] })] });
+  const flaws = [flaw('local-data', { severity: 'warning', isNew: true, services: ['shop_db'] })];
 
-  expect(blockingObjections(plan, gateOf('doubt'))).toEqual([]);
-  expect(blockingObjections(plan, gateOf('warning'))).toHaveLength(1);
-  expect(planText(plan, gateOf('warning'))).toContain('[warning: local-data:shop_db]');
-  expect(blockingObjections(plan, gateOf('warning', 'local-data:db'))).toEqual([]);
+  expect(blockingObjections(planWith({ flaws, gate: gateOf('doubt') }))).toEqual([]);
+  expect(blockingObjections(planWith({ flaws, gate: gateOf('warning') }))).toHaveLength(1);
+  expect(planText(planWith({ flaws, gate: gateOf('warning') }))).toContain('[warning: local-data:shop_db]');
+  expect(blockingObjections(planWith({ flaws, gate: gateOf('warning', 'local-data:db') }))).toEqual([]);
 });

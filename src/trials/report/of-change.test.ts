@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
+import { uncheckedProblem } from '../../rules/unchecked/unchecked-change';
 import type { FieldChange } from '../../stack/compare/compare-stack';
-import { unrendered } from '../compare/account';
+import { isUnchecked, unrendered } from '../compare/account';
 import type { Difference } from '../compare/comparison';
+import { judge } from '../judge/judge';
+import { presentPlan } from '../judge/present';
 import type { ChangeReportOptions } from './of-change';
 import { reportOfChange } from './of-change';
 import { reportOfPlan } from './of-plan';
@@ -9,8 +12,8 @@ import type { Sketch } from './testing/plans';
 import { briefOutage, doubt, effect, failing, failure, flaw, gate, leftData, planWith, service } from './testing/plans';
 import { reportText } from './text';
 
-function report(plans: Sketch[], more: Partial<Difference> = {}, options: Partial<ChangeReportOptions> = {}) {
-  const difference = {
+function differenceWith(more: Partial<Difference>): Difference {
+  return {
     stackCount: 2,
     olderCount: 0,
     repaired: [],
@@ -18,13 +21,21 @@ function report(plans: Sketch[], more: Partial<Difference> = {}, options: Partia
     removedServices: [],
     files: [],
     assumptions: [],
+    unchecked: judge((more.files ?? []).filter(isUnchecked).map(uncheckedProblem)),
     ...more,
   };
-  return reportOfChange(plans.map(planWith), { difference, ...options });
+}
+
+function report(plans: Sketch[], more: Partial<Difference> = {}, options: Partial<ChangeReportOptions> = {}) {
+  const difference = differenceWith(more);
+  return reportOfChange(
+    plans.map((plan) => planWith(plan)),
+    { difference, ...options },
+  );
 }
 const titlesOf = ({ sections }: ReturnType<typeof report>) =>
   sections.map(({ title }) => title).filter((title) => title !== 'What changes');
-const mayMove = { leftData: [leftData({ level: 'doubt' })], services: [service('db')] };
+const mayMove = { leftData: [leftData({ isUncertain: true })], services: [service('db')] };
 const unchecked = { path: 'a.yml', outcome: 'not-checked', ...unrendered, isDeployed: false } as const;
 const unchanged = { services: [service('web', 'none')] };
 
@@ -62,31 +73,57 @@ it('the counts leave out what is zero', () => {
 
 it('data that may move is a problem only if it stops the change', () => {
   expect(titlesOf(report([mayMove]))).toEqual(['Not checked']);
-  expect(report([mayMove], {}, { gate: gate('doubt') }).problems).toHaveLength(1);
+  expect(report([{ ...mayMove, gate: gate('doubt') }]).problems).toHaveLength(1);
 });
 
-it('general limits, the changes and many assumptions need --verbose', () => {
+it('general limits and the changes need --verbose', () => {
   const plan = { notChecked: [doubt('uncopied', 'Unknown.', 'standing')] };
-  const assumptions = [...'abcdef'].map((name) => ({ kind: 'secret' as const, name, line: name }));
-  const short = report([plan], { assumptions });
-  const long = report([plan], { assumptions }, { isVerbose: true });
+  const short = report([plan]);
+  const long = report([plan], {}, { isVerbose: true });
 
-  expect([titlesOf(short), short.changes, short.advice.length]).toEqual([[], undefined, 1]);
-  expect([titlesOf(long).length, long.changes?.rows.length, long.advice]).toEqual([2, 1, []]);
-  expect(titlesOf(report([plan], { files: [unchecked], assumptions: assumptions.slice(1) }))).toHaveLength(2);
+  expect([titlesOf(short), short.changes]).toEqual([[], undefined]);
+  expect([titlesOf(long), long.changes?.rows.length]).toEqual([['Not checked'], 1]);
+});
+
+it('the commands that the owner must run come first, and only a long list is cut', () => {
+  const commandsOf = (names: string, isVerbose = false) => {
+    const assumptions = [...names].map((name) => ({ kind: 'secret' as const, name, line: name }));
+    return report([{}], { assumptions }, { isVerbose }).sections[0]?.entries.map(({ message }) => message);
+  };
+
+  expect(commandsOf('abcdef')).toEqual([...'abcdef']);
+  expect(commandsOf('abcdefg')).toEqual([...'abcde', '# --verbose lists 2 more.']);
+  expect(commandsOf('abcdefg', true)).toEqual([...'abcdefg']);
 });
 
 it('the command and the editor both show a new note', () => {
-  const plan = { flaws: [flaw('restart-gives-up', { severity: 'note' })] };
-  expect([report([plan]), reportOfPlan(planWith(plan))].map(titlesOf)).toEqual([['Notes'], ['Notes']]);
+  const note = flaw('restart-gives-up', { severity: 'note' });
+  const facts = planWith();
+  const earlier = { kind: 'base', added: [note], kept: [], gone: [] } as const;
+  const plan = presentPlan(facts, judge([note], { plan: facts, earlier }));
+
+  const difference = differenceWith({});
+  expect([reportOfChange([plan], { difference }), reportOfPlan(plan)].map(titlesOf)).toEqual([['Notes'], ['Notes']]);
 });
 
-it('an ordinary new image takes at most eight lines, because advice that held before is only counted', () => {
+it('--verbose says why each problem passes', () => {
+  const plan = { flaws: [flaw('bad-image')], silenced: [flaw('no-image')], leftData: [leftData()] };
+  const reasons = report([plan], {}, { givesReasons: true }).sections.at(-1);
+
+  expect(reasons?.entries.map(({ message, affects }) => `${affects?.[0]?.message} ${message}`)).toEqual([
+    'data-left-behind:db --fail-on harm would stop it, but the gate is at failure.',
+    'bad-image:shop The swarm has it already.',
+    'no-image A comment or "ignore" silences it.',
+  ]);
+  expect(titlesOf(report([plan]))).not.toContain(reasons?.title);
+});
+
+it('an ordinary new image takes at most eight lines, because advice that held before is left out', () => {
   const withFields = (...fields: FieldChange[]) => {
     const plan = {
       services: [{ service: 'db', change: 'replace', fields } as const],
       rollouts: [briefOutage('db')],
-      leftData: [leftData({ level: 'doubt' })],
+      leftData: [leftData({ isUncertain: true })],
       warnings: [{ ...effect('update-outage', 'Start first.'), services: ['db'] }],
     };
     return reportText(report([plan], {}, { basis: { swarm: ['Compared with main.'], stacks: [] } }));
@@ -94,6 +131,7 @@ it('an ordinary new image takes at most eight lines, because advice that held be
 
   const ordinary = withFields({ path: ['image'], old: 'db:1.4', new: 'db:1.5' });
   expect(ordinary.trimEnd().split('\n').length).toBeLessThanOrEqual(8);
-  expect(ordinary).toMatch(/2 pieces of advice.*db: image 1.4 → 1.5. db is down for about/s);
+  expect(ordinary).toContain('db: image 1.4 → 1.5. Down for 2 to 4 s.');
+  expect(ordinary).not.toMatch(/advice|Start first|another node/);
   expect(withFields({ path: ['deploy', 'replicas'], old: 2, new: 1 })).toMatch(/Start first.*another node/s);
 });

@@ -2,122 +2,108 @@
 
 import { english } from '../../formats/message';
 import { shortList } from '../../observation/finding';
-import type { Gate } from '../../problems/gate';
-import { acceptanceOf, defaultGate, isAccepted, isBlocking } from '../../problems/gate';
-import { uncheckedProblem } from '../../rules/unchecked/unchecked-change';
-import type { UncheckedFile } from '../compare/account';
+import type { Judgement } from '../../problems/judgement';
+import { causeOf } from '../../rules/codes';
 import { isUnchecked } from '../compare/account';
 import type { Difference } from '../compare/comparison';
-import type { RemovedService } from '../compare/removed-services';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { JudgedPlan } from '../plan/plan';
-import { countSilenced, hasChanges, planFails } from '../plan/verdict';
+import type { RemovedService } from '../plan/removed-services';
+import { changeOf, changesKey, countSilenced, hasChanges, hasFailure, listedIn } from '../plan/verdict';
 import { changesOf } from './changes';
-import { assumptionSentences, counted, olderSentence, silencedSentence } from './counts';
+import { counted, olderSentence, silencedSentence } from './counts';
 import { briefOutages } from './effects';
 import type { ProjectReportOptions } from './of-plan';
 import { acceptAdvice, adviceSections, assumedSection, effectSections, maxAffectedFor } from './of-plan';
 import { openQuestions, specificDoubts } from './open-questions';
-import { problemsOf } from './problems';
+import { isOpenQuestion, markGate, problemsOf } from './problems';
+import { reasonSection } from './reasons';
 import type { Report, ReportedProblem, Verdict } from './report';
 import { entriesOf, entryOf, noBasis, withEntries } from './report';
 import { serviceLines } from './service-lines';
 import { addUnsure, unsureSection } from './unsure';
+import { failureVerdict, isStopping } from './verdict';
 
 export interface ChangeReportOptions extends ProjectReportOptions {
   readonly difference: Difference;
 }
 
-/** More new assumptions than these are only counted. */
-const maxAssumptions = 5;
+/** The most commands that a report lists for the owner to run first. */
+const maxCommands = 5;
 
-export function reportOfChange(plans: readonly JudgedPlan[], options: ChangeReportOptions): Report {
-  const { gate = defaultGate, basis = noBasis, isVerbose, difference, unsure = [], correction = [] } = options;
+export function reportOfChange(whole: readonly JudgedPlan[], options: ChangeReportOptions): Report {
+  const { basis = noBasis, isVerbose, difference, unsure = [], correction = [] } = options;
+  const plans = isVerbose ? whole : whole.map(hideUsualDoubts);
   const all = [...plans, ...unsure.map(({ plan }) => plan)];
   const { stackCount, removed, removedServices, repaired, assumptions } = difference;
-  const unchecked = difference.files.filter(isUnchecked).map((file) => describeUnchecked(file, gate));
-  const found = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
-  // Most updates could move a task away from its data, so that doubt doesn't make the headline.
-  const moves = found.filter((problem) => problem.rank === 'data' && problem.level === 'doubt' && !problem.gate);
-  const problems = found.filter((problem) => !moves.includes(problem));
+  const unchecked = difference.unchecked.map(describeUnchecked);
 
-  // How a service is updated, and where its data is, are news only if the change touches those settings.
-  const isAsBefore = (service = '') => !isVerbose && !plans.some((plan) => touchesRollout(plan, service));
-  const usualOutages = plans.flatMap(briefOutages).filter(({ service }) => isAsBefore(service));
-  const newMoves = moves.filter(({ service }) => !isAsBefore(service));
-  const oldAdvice = usualOutages.filter(({ advice }) => advice).length + moves.length - newMoves.length;
-  const outages = new Map(usualOutages.map(({ service, text }) => [service, english(text)]));
+  // Most updates could move a task away from its data, so that doubt doesn't make the headline.
+  const isMove = ({ problem, level, outcome }: Judgement) =>
+    problem.kind === 'data' && level === 'doubt' && outcome === 'passes';
+  const takes = (judgement: Judgement) => !isMove(judgement) && !isOpenQuestion(judgement);
+  const problems = problemsOf(plans, { takes, words: english, maxAffected: maxAffectedFor(isVerbose) });
+  const moves = plans
+    .flatMap(listedIn)
+    .filter(isMove)
+    .map(({ problem }) => entryOf(problem, english));
+
+  const outages = plans.flatMap(briefOutages);
+  const summaries = new Map(outages.map(({ service, summary }) => [service, summary]));
+  const hasAdvice = (name: string) => outages.some(({ service, advice }) => service === name && advice);
 
   const tried = plans.filter(({ isUntried }) => !isUntried);
   const doubts = isVerbose
-    ? openQuestions(tried, gate, english)
-    : plans.flatMap((plan) => specificDoubts(plan, gate, english));
+    ? openQuestions(tried, english)
+    : plans.flatMap(({ judgements }) => specificDoubts(judgements, english));
   const removals = [...removed.map(removalSentence), ...removedServices.flatMap(describeDependents)];
-  const listsAssumptions = isVerbose || assumptions.length <= maxAssumptions;
+  const commands = assumedLines(assumptions);
+  const listed = isVerbose || commands.length <= maxCommands + 1 ? commands : commands.slice(0, maxCommands);
+  const rest = commands.length - listed.length;
   const sections = [
+    assumedSection(rest > 0 ? [...listed, `# --verbose lists ${rest} more.`] : listed),
     { title: 'Removed', entries: entriesOf(removals) },
-    { title: 'What changes', entries: isVerbose ? [] : all.flatMap((plan) => serviceLines(plan, outages)) },
-    unsureSection(unsure, gate, isVerbose),
-    ...effectSections(plans, english, (service) => !outages.has(service)),
+    { title: 'What changes', entries: isVerbose ? [] : all.flatMap((plan) => serviceLines(plan, summaries)) },
+    unsureSection(unsure, isVerbose),
+    ...effectSections(plans, english, (service) => isVerbose === true || hasAdvice(service)),
     ...adviceSections(plans, options),
-    { title: 'Not checked', entries: [...unchecked, ...newMoves, ...doubts] },
-    assumedSection(listsAssumptions ? assumedLines(assumptions) : []),
+    { title: 'Not checked', entries: [...unchecked, ...moves, ...doubts] },
     { title: 'Fixed', entries: repaired.map((problem) => entryOf(problem, english)) },
+    reasonSection(
+      options.givesReasons ? [...all.flatMap(({ judgements }) => judgements), ...difference.unchecked] : [],
+    ),
   ];
 
   const isRealUnchanged = plans.length + removed.length + repaired.length + unchecked.length === 0;
   const isUnchanged = isRealUnchanged && unsure.length === 0;
   const real = isRealUnchanged ? undefined : changeVerdict(plans, problems, difference);
-  const counts = [
-    serviceSentence(all),
-    olderSentence(difference),
-    oldAdviceSentence(oldAdvice),
-    silencedSentence(countSilenced(plans)),
-  ];
+  const counts = [serviceSentence(all), olderSentence(difference), silencedSentence(countSilenced(plans))];
   const rows = isVerbose ? all.flatMap((plan) => changesOf(plan, english)?.rows ?? []) : [];
   const share = plans.length > 0 && plans.length < stackCount ? `${plans.length} of ` : '';
   return {
     title: `Plan for ${isRealUnchanged && !isUnchanged ? counted(unsure.length, 'unsure file') : share + counted(stackCount, 'stack')}`,
-    verdict: isUnchanged ? unchangedVerdict(difference) : addUnsure(real, unsure, gate, 'the change would work'),
+    verdict: isUnchanged ? unchangedVerdict(difference) : addUnsure(real, unsure, 'the change would work'),
     basis: { swarm: basis.swarm, stacks: isVerbose ? basis.stacks : [] },
     problems,
     counts: isUnchanged ? [] : [counts.filter(Boolean).join(' ')].filter(Boolean),
     sections: withEntries(sections),
     changes: rows.length > 0 ? { rows, note: undefined } : undefined,
-    advice: [
-      ...(listsAssumptions ? [] : assumptionSentences(assumptions)),
-      ...acceptAdvice([...problems, ...unchecked]),
-      ...correction,
-    ],
+    advice: [...acceptAdvice([...problems, ...unchecked], true), ...correction],
   };
 }
 
-const rolloutSettings = new Set<unknown>([
-  'endpoint_mode',
-  'healthcheck',
-  'labels',
-  'mode',
-  'placement',
-  'ports',
-  'replicas',
-  'stop_grace_period',
-  'update_config',
-  'volume',
-  'volumes',
-]);
+/** A doubt or advice that any edit of a service would get is no news, unless the gate stops it. */
+function hideUsualDoubts(plan: JudgedPlan): JudgedPlan {
+  const isUsual = ({ problem, level, outcome }: Judgement) => {
+    const { kind, severity, services = [] } = problem;
+    const keys = causeOf(problem)?.decidedBy;
+    const isMild = outcome === 'passes' && (level === 'doubt' || (kind === 'effect' && severity === 'note'));
+    if (!keys || !isMild || kind === 'file') return false;
 
-const touchesRollout = ({ services = [] }: JudgedPlan, name: string): boolean =>
-  services.some(
-    ({ service, change, fields }) =>
-      service === name &&
-      (change === 'create' ||
-        fields.some(({ path: [key, next] }) => rolloutSettings.has(key === 'deploy' ? next : key))),
-  );
-
-const oldAdviceSentence = (count: number): string | undefined =>
-  count > 0
-    ? `--verbose has ${counted(count, 'piece', 'pieces')} of advice that also applied before the change.`
-    : undefined;
+    return services.every((name) => changeOf(plan, name) !== 'create' && !changesKey(plan, name, keys));
+  };
+  return { ...plan, judgements: plan.judgements.filter((judgement) => !isUsual(judgement)) };
+}
 
 const removalSentence = (stack: string): string =>
   `The stack ${stack} is no longer in the project. It runs until you remove it, and its data stays in its volumes.`;
@@ -130,21 +116,14 @@ function describeDependents({ service, isPruned, clients }: RemovedService): str
   return [`${service} is no longer in the files, but ${shortList(names)} still ${verb} on it. Don’t remove it yet.`];
 }
 
-function describeUnchecked(file: UncheckedFile, gate: Gate): ReportedProblem {
-  const problem = uncheckedProblem(file);
-  const isPassed = isAccepted(problem, gate);
-  const isDecided = isPassed || isBlocking(problem, gate);
-  const decision = isDecided ? { isAccepted: isPassed, acceptance: acceptanceOf([problem]) } : undefined;
-
-  return {
-    ...entryOf(problem, english),
-    rank: 'doubt',
-    level: problem.level,
-    mood: 'warn',
-    services: [],
-    gate: decision,
-  };
-}
+const describeUnchecked = (judgement: Judgement): ReportedProblem => ({
+  ...entryOf(judgement.problem, english),
+  rank: 'doubt',
+  level: judgement.level,
+  mood: 'warn',
+  services: [],
+  gate: markGate([judgement]),
+});
 
 function unchangedVerdict({ olderCount }: Difference): Verdict {
   const older = olderCount > 0 ? `, and ${counted(olderCount, 'older problem remains', 'older problems remain')}` : '';
@@ -183,11 +162,14 @@ function findTrouble(
   problems: readonly ReportedProblem[],
   { removed }: Difference,
 ): Verdict | undefined {
-  const [worst] = problems;
+  const worst = problems.find(isStopping) ?? problems[0];
   if (worst?.rank === 'refusal') return { mood: 'bad', headline: 'the deployment would be refused' };
-  if (plans.some(planFails)) return { mood: 'bad', headline: 'the deployment would fail' };
-  if (worst)
-    return { mood: worst.mood, headline: `the tasks would start, but ${worst.clause ?? 'the change needs attention'}` };
+  if (plans.some(hasFailure)) return failureVerdict(plans, problems);
+  if (worst) {
+    const clause = worst.clause ?? 'the change needs attention';
+    const accepted = worst.gate?.isAccepted ? ', which you accept' : '';
+    return { mood: worst.mood, headline: `the tasks would start, but ${clause}${accepted}` };
+  }
 
   if (removed.length === 0) return undefined;
   return { mood: 'warn', headline: `${counted(removed.length, 'stack is', 'stacks are')} removed` };

@@ -5,9 +5,9 @@ import { english } from '../../formats/message';
 import type { Severity } from '../../problems/problem';
 import { groupDiagnostics } from '../../rules/check/grouping';
 import type { FileProblem } from '../../stack/checks';
+import { foldProblems } from './fold';
 import type { Report, ReportedProblem } from './report';
 import { noBasis } from './report';
-import { foldWarnings } from './warnings';
 
 export interface FileEntry extends ReportedProblem {
   readonly severity: Severity;
@@ -22,7 +22,7 @@ export interface FilesReport extends Report {
 }
 
 export interface FilesReportOptions {
-  /** If true, each cause of warnings has one entry for the whole project. Otherwise it has one for each file. */
+  /** If true, warnings that are alike have one entry for the whole project. Otherwise they have one for each file. */
   readonly foldsWarnings?: boolean;
   /** If true, notes are only counted by their code. */
   readonly countsNotes?: boolean;
@@ -66,7 +66,9 @@ function foldEntries(found: readonly FileProblem[], { isOneNode }: FilesReportOp
   const entriesOf = (wanted: Severity) =>
     groupDiagnostics(found.filter(({ severity }) => severity === wanted)).map(fileEntryOf);
 
-  return [...entriesOf('error'), ...foldWarnings(entriesOf('warning'), english, isOneNode), ...entriesOf('note')];
+  const warnings = found.filter(({ severity }) => severity === 'warning');
+  const folded = foldProblems(warnings, fileEntryOf, { words: english, isOneNode });
+  return [...entriesOf('error'), ...folded, ...entriesOf('note')];
 }
 
 function countNotes(notes: readonly FileEntry[]): string[] {

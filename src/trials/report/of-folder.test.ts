@@ -19,7 +19,7 @@ const needsAttention = 'the tasks would start, but 1 stack needs attention';
 it.each<[string, string, Sketch[]]>([
   [works, 'good', [{}, {}]],
   [works, 'good', [{ warnings: [effect('reverted-change', '')] }]],
-  [works, 'good', [{ leftData: [leftData({ level: 'doubt' })] }]],
+  [works, 'good', [{ leftData: [leftData({ isUncertain: true })] }]],
   [needsAttention, 'bad', [{}, harms]],
   [needsAttention, 'warn', [{ rollouts: [briefOutage('web')] }]],
   ['the tasks would start, but 2 stacks need attention', 'bad', [harms, harms]],
@@ -31,7 +31,7 @@ it.each<[string, string, Sketch[]]>([
 });
 
 it('asks for attention to a doubt that the gate stops', () => {
-  expect(report([{ notChecked: [doubt('job', '')] }], { gate: gate('doubt') }).verdict?.headline).toBe(needsAttention);
+  expect(report([{ notChecked: [doubt('job', '')], gate: gate('doubt') }]).verdict?.headline).toBe(needsAttention);
 });
 
 it('gives each stack a note, the worst first', () => {

@@ -2,11 +2,9 @@
 
 import { groupBy } from '../../formats/collections';
 import { english } from '../../formats/message';
-import type { Gate } from '../../problems/gate';
-import { defaultGate } from '../../problems/gate';
 import { distinctAssumptions } from '../complete/fitting/assumption';
 import type { JudgedPlan } from '../plan/plan';
-import { countSilenced, failingServices, planFails, triedConnections } from '../plan/verdict';
+import { countSilenced, failingServices, hasFailure, planFails, triedConnections } from '../plan/verdict';
 import { rolloutLines } from './changes';
 import { assumptionSentences, connectionCount, counted, silencedSentence, withFirstStacks } from './counts';
 import { briefOutages } from './effects';
@@ -14,9 +12,11 @@ import type { ProjectReportOptions } from './of-plan';
 import { acceptAdvice, adviceSections, assumedSection, effectSections, maxAffectedFor } from './of-plan';
 import { openQuestionSummary, openQuestions } from './open-questions';
 import { problemsOf } from './problems';
+import { reasonSection } from './reasons';
 import type { Report, ReportedProblem, Section, Verdict } from './report';
 import { entriesOf, noBasis, withEntries } from './report';
 import { addUnsure, unsureSection } from './unsure';
+import { failureVerdict, isStopping } from './verdict';
 
 /** What a search has found beside the stacks. */
 export interface SkippedFiles {
@@ -39,20 +39,12 @@ export const assumedIn = (plans: readonly JudgedPlan[]): string[] => [
 
 /** The basis lists the stacks in the order of the plans. */
 export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderReportOptions): Report {
-  const {
-    gate = defaultGate,
-    basis = noBasis,
-    isVerbose,
-    skipped,
-    runningWithoutFile,
-    unsure = [],
-    correction = [],
-  } = options;
-  const problems = problemsOf(plans, { gate, words: english, maxAffected: maxAffectedFor(isVerbose) });
-  const troubled = plans.filter((plan) => needsAttention(plan, gate));
+  const { basis = noBasis, isVerbose, skipped, runningWithoutFile, unsure = [], correction = [] } = options;
+  const problems = problemsOf(plans, { words: english, maxAffected: maxAffectedFor(isVerbose) });
+  const troubled = plans.filter((plan) => needsAttention(plan));
 
   const rows = new Map(plans.map((plan, index) => [plan, basis.stacks[index]]));
-  const stacks = [...new Set([...plans.filter(planFails), ...troubled, ...plans])].flatMap((plan) => {
+  const stacks = [...new Set([...plans.filter(hasFailure), ...troubled, ...plans])].flatMap((plan) => {
     const row = rows.get(plan);
     return row ? { ...row, note: [noteOn(plan, troubled.includes(plan)), row.note].filter(Boolean).join(', ') } : [];
   });
@@ -69,19 +61,24 @@ export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderRepo
   const verdict = isOnlyUnsure ? undefined : folderVerdict(plans, troubled.length, problems);
   const report = {
     title: `Plan for ${isOnlyUnsure ? counted(unsure.length, 'unsure file') : counted(plans.length, 'stack')}`,
-    verdict: addUnsure(verdict, unsure, gate, 'the deployment would work'),
+    verdict: addUnsure(verdict, unsure, 'the deployment would work'),
     problems,
     counts: counts.filter(Boolean),
   };
-  const effects = [...effectSections(plans, english), unsureSection(unsure, gate, isVerbose)];
+  const effects = [...effectSections(plans, english), unsureSection(unsure, isVerbose)];
 
   if (isVerbose) {
     const sections = [
       ...effects,
-      { title: 'Not checked', entries: openQuestions(plans, gate, english) },
+      { title: 'Not checked', entries: openQuestions(plans, english) },
       assumedSection(assumedIn(plans)),
       ...adviceSections(plans, options),
       skippedSection(skipped),
+      reasonSection(
+        options.givesReasons
+          ? [...plans, ...unsure.map(({ plan }) => plan)].flatMap(({ judgements }) => judgements)
+          : [],
+      ),
     ];
     const steps = plans.flatMap((plan) => plan.rollouts.flatMap((rollout) => rolloutLines(rollout, plan)));
     return {
@@ -104,7 +101,7 @@ export function reportOfFolder(plans: readonly JudgedPlan[], options: FolderRepo
     sections: withEntries([...effects, ...adviceSections(plans, options)]),
     advice: [
       ...(skipped.undecided ?? []),
-      ...openQuestionSummary(plans, gate),
+      ...openQuestionSummary(plans),
       ...assumptionSentences(assumptions),
       more.join(' '),
       ...acceptAdvice(problems),
@@ -119,8 +116,8 @@ export const skippedSection = ({ lines }: SkippedFiles): Section => ({ title: 'S
 export const foldedSentence = ({ stacks }: SkippedFiles): string[] =>
   stacks > 0 ? [`--verbose lists ${counted(stacks, 'skipped stack file')}.`] : [];
 
-function needsAttention(plan: JudgedPlan, gate: Gate): boolean {
-  const problems = problemsOf([plan], { gate, words: english, maxAffected: 0 });
+function needsAttention(plan: JudgedPlan): boolean {
+  const problems = problemsOf([plan], { words: english, maxAffected: 0 });
   const isMinor = ({ rank, level, gate }: ReportedProblem) => rank === 'revert' || (level === 'doubt' && !gate);
 
   return !problems.every(isMinor) || briefOutages(plan).length > 0;
@@ -137,12 +134,18 @@ function folderVerdict(plans: readonly JudgedPlan[], troubled: number, problems:
     return { mood: 'bad', headline: `${failing} would fail${more}` };
   }
 
+  if (plans.some(hasFailure)) return failureVerdict(plans, problems);
+
   const untried = plans.filter(({ isUntried }) => isUntried).length;
-  if (untried > 0) return { mood: 'warn', headline: `${counted(untried, 'stack')} couldn’t be checked` };
+  if (untried > 0) {
+    const stopping = problems.find(isStopping);
+    const more = stopping?.clause ? `, and ${stopping.clause}` : '';
+    return { mood: stopping?.mood ?? 'warn', headline: `${counted(untried, 'stack')} couldn’t be checked${more}` };
+  }
   if (others === 0) return { mood: 'good', headline: 'the deployment would work, as far as it was checked' };
 
   return {
-    mood: problems[0]?.mood ?? 'warn',
+    mood: (problems.find(isStopping) ?? problems[0])?.mood ?? 'warn',
     headline: `the tasks would start, but ${counted(others, 'stack')} ${attention}`,
   };
 }
@@ -151,7 +154,7 @@ const changeWords = { create: 'new', replace: 'replaced', update: 'updated', rem
 
 function noteOn(plan: JudgedPlan, isTroubled: boolean): string {
   if (plan.isUntried) return 'not checked';
-  if (planFails(plan)) return 'would fail';
+  if (hasFailure(plan)) return 'would fail';
 
   const services = groupBy(plan.services ?? [], ({ change }): string => change);
   const counts = Object.entries(changeWords).flatMap(([change, word]) => {

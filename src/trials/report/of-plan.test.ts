@@ -46,7 +46,7 @@ it.each<[string, Sketch]>([
   ['Docker refuses the examples.', { isUntried: true, refusal: 'no' }],
   ['Docker would still refuse the stack.', { refusal: 'no' }],
   ['All services would be ready after 2s.', {}],
-  ['These tasks would not run:', { settledAt: undefined }],
+  ['These tasks would not run:', failing(failure('web'))],
 ])('says "%s" about examples for missing inputs, and lists no changes', (text, tried) => {
   const found = report({ refusal: 'TAG is missing', withExamples: planWith(tried) });
   expect(reportText(found)).toContain(`With examples in place of the missing inputs:\n  ${text}`);
@@ -57,8 +57,8 @@ describe('the advice to accept a problem', () => {
   const harmful = { leftData: [leftData()], notChecked: [doubt('job', '')] };
 
   it('names the worst problem that still stops the deployment', () => {
-    expect(report(harmful, { gate: gate('doubt') }).advice.join()).toMatch(/--accept data-left-behind:db$/);
-    expect(report(harmful, { gate: gate('doubt', 'data-left-behind') }).advice.join()).toMatch(/--accept job:web$/);
+    expect(report({ ...harmful, gate: gate('doubt') }).advice.join()).toMatch(/--accept data-left-behind:db$/);
+    expect(report({ ...harmful, gate: gate('doubt', 'data-left-behind') }).advice.join()).toMatch(/--accept job:web$/);
   });
 
   it.each<[string, Sketch, string[]]>([
@@ -66,24 +66,23 @@ describe('the advice to accept a problem', () => {
     ['fails', failing(failure('web')), []],
     ['may go on', {}, ['data-left-behind']],
   ])('is missing if the deployment %s', (_, more, accepted) => {
-    expect(report({ ...harmful, ...more }, { gate: gate('harm', ...accepted) }).advice).toEqual([]);
+    expect(report({ ...harmful, ...more, gate: gate('harm', ...accepted) }).advice).toEqual([]);
   });
 });
 
 describe('the open questions', () => {
-  const summary = (...notChecked: ReturnType<typeof doubt>[]) =>
-    openQuestionSummary([planWith({ notChecked })], gate('harm'));
+  const summary = (...notChecked: ReturnType<typeof doubt>[]) => openQuestionSummary([planWith({ notChecked })]);
 
   it('have the doubts that are no problems', () => {
-    const plans = [planWith({ notChecked: [doubt('job', 'The job may fail.')] })];
-    expect(openQuestions(plans, gate('harm'), english)).toMatchObject([{ code: 'job' }]);
-    expect(openQuestions(plans, gate('doubt'), english)).toEqual([]);
-    expect(openQuestions(plans, gate('doubt', 'job'), english)).toEqual([]);
+    const plansAt = (gate: Sketch['gate']) => [planWith({ gate, notChecked: [doubt('job', 'The job may fail.')] })];
+    expect(openQuestions(plansAt(gate('harm')), english)).toMatchObject([{ code: 'job' }]);
+    expect(openQuestions(plansAt(gate('doubt')), english)).toEqual([]);
+    expect(openQuestions(plansAt(gate('doubt', 'job')), english)).toEqual([]);
   });
 
   it('have the partly checked connections, and none that works', () => {
     const plan = planWith(withConnections(connection('web', 'db'), connection('web', 'api', { isPartial: true })));
-    expect(openQuestions([plan], gate('harm'), english)).toEqual([{ message: expect.stringMatching(/^web → api/) }]);
+    expect(openQuestions([plan], english)).toEqual([{ message: expect.stringMatching(/^web → api/) }]);
   });
 
   it('take one line in a summary, without those of every plan', () => {

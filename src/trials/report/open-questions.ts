@@ -1,22 +1,25 @@
 // Lists what plans couldn't check.
 
 import { english } from '../../formats/message';
-import type { Gate } from '../../problems/gate';
+import type { Judgement } from '../../problems/judgement';
 import { causeOf } from '../../rules/codes';
 import type { NextStep } from '../connections/connection';
 import { reasonLines } from '../connections/words';
 import type { JudgedPlan } from '../plan/plan';
+import { allOfKind } from '../plan/verdict';
 import { counted } from './counts';
 import { isOpenQuestion } from './problems';
 import type { Entry, Words } from './report';
 import { entryOf, remarkOf } from './report';
 
-/** Returns the doubts about this change that the gate neither stops nor accepts. Those are problems. */
-export function specificDoubts(plan: JudgedPlan, gate: Gate, words: Words): Entry[] {
-  return plan.problems
-    .filter((problem) => isOpenQuestion(problem, gate))
-    .map((problem) => ({ ...remarkOf(problem, words), evidence: undefined, question: undefined }));
+/** Returns the doubts about this change that pass. Those that stop it or are accepted are problems. */
+export function specificDoubts(judgements: readonly Judgement[], words: Words): Entry[] {
+  return judgements
+    .filter((judgement) => judgement.isListed && isOpenQuestion(judgement))
+    .map(({ problem }) => ({ ...remarkOf(problem, words), evidence: undefined, question: undefined }));
 }
+
+const limitsOf = (plans: readonly JudgedPlan[]) => plans.flatMap((plan) => allOfKind(plan, 'limit'));
 
 const connectionsOf = (plans: readonly JudgedPlan[]) => plans.flatMap(({ compared }) => compared?.connections ?? []);
 
@@ -34,22 +37,22 @@ export const nextStepsOf = (plans: readonly JudgedPlan[]): NextStep[] => [
 ];
 
 /** Lists the open questions about the change first, and then the simulation's general limits. */
-export function openQuestions(plans: readonly JudgedPlan[], gate: Gate, words: Words): Entry[] {
-  const standing = new Set(plans.flatMap(({ limits }) => limits).map(({ message }) => words(message)));
+export function openQuestions(plans: readonly JudgedPlan[], words: Words): Entry[] {
+  const standing = new Set(limitsOf(plans).map(({ message }) => words(message)));
 
   return [
-    ...plans.flatMap((plan) => specificDoubts(plan, gate, words)),
+    ...plans.flatMap((plan) => specificDoubts(plan.judgements, words)),
     ...openConnections(plans, words),
     ...[...standing].map((message) => ({ message })),
   ];
 }
 
 /** Returns one line with the first open question and the number of the others, or none. */
-export function openQuestionSummary(plans: readonly JudgedPlan[], gate: Gate): string[] {
+export function openQuestionSummary(plans: readonly JudgedPlan[]): string[] {
   const questions: Entry[] = [
-    ...plans.flatMap((plan) => specificDoubts(plan, gate, english)),
+    ...plans.flatMap((plan) => specificDoubts(plan.judgements, english)),
     ...openConnections(plans, english),
-    ...plans.flatMap(({ limits }) => limits).map((limit) => entryOf(limit, english)),
+    ...limitsOf(plans).map((limit) => entryOf(limit, english)),
   ];
   const unusual = questions.filter(({ code }) => !causeOf({ code })?.isUsualDoubt);
   const [first, ...others] = new Set(unusual.map(({ message }) => message));

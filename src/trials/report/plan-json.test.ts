@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { isAccepted } from '../../problems/gate';
+import { isAccepted } from '../judge/acceptance';
 import { losesQuorum } from '../plan/verdict';
 import { stackOptions } from '../run/change/testing/swarm';
 import { planData } from './plan-json';
 import { planStack, planStacks } from './testing/planned';
-import { doubt, failing, failure, gate, line, planWith, quorum } from './testing/plans';
+import { doubt, failing, failure, line, planWith, quorum } from './testing/plans';
 
 it('gives programs each place as text, also in the plan with examples', () => {
   const plan = planWith(failing({ ...failure('web'), places: [line(3)] }));
@@ -18,7 +18,7 @@ it.each([
   ['job:web', undefined, false],
   ['job:db', 'shop', false],
 ])('--accept %s with the stack %s accepts a doubt about shop_web: %s', (text, stack, expected) => {
-  expect(isAccepted({ ...doubt('job', ''), services: ['shop_web'], stack }, gate('doubt', text))).toBe(expected);
+  expect(isAccepted({ ...doubt('job', ''), services: ['shop_web'], stack }, [text])).toBe(expected);
 });
 
 it('loses the quorum only with fewer managers than it needs', () => {

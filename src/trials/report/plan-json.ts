@@ -1,19 +1,30 @@
 // Writes a plan in its released JSON form, which has a list for each kind of problem.
 
+import { groupBy } from '../../formats/collections';
 import { fileLineText } from '../../formats/file-line';
 import { english } from '../../formats/message';
-import type { Gate } from '../../problems/gate';
-import { defaultGate, isAccepted, isBlocking } from '../../problems/gate';
+import type { Judgement } from '../../problems/judgement';
+import { stops, worstLevelFirst } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
-import { firstService, releasedSeverity, worstLevelFirst } from '../../problems/problem';
+import { firstService, releasedSeverity } from '../../problems/problem';
+import { groupDiagnostics } from '../../rules/check/grouping';
 import type { DataProblem } from '../../rules/data/left-data';
 import { isDataProblem } from '../../rules/data/left-data';
+import { isFileProblem } from '../../stack/checks/diagnostic';
 import { connectionData, connectionNotes } from '../connections/words';
 import type { ConnectionProblem } from '../plan/connection-problem';
 import { isBrokenConnection, isConnectionProblem } from '../plan/connection-problem';
 import { outagesOf } from '../plan/outages';
 import type { JudgedPlan } from '../plan/plan';
-import { allOfKind, doubtsAndLimits, planFails, planSucceeds } from '../plan/verdict';
+import {
+  allOfKind,
+  countSilenced,
+  doubtsAndLimits,
+  hasFailure,
+  listedIn,
+  listedProblems,
+  planSucceeds,
+} from '../plan/verdict';
 import type { Words } from './report';
 
 const placeOf = ({ places: [place] = [] }: Problem): string | undefined => place && fileLineText(place);
@@ -27,13 +38,12 @@ export const failureData = (failure: Problem, words: Words = english) => ({
   place: placeOf(failure),
 });
 
-function dataData(problem: DataProblem, words: Words) {
+function dataData(problem: DataProblem, level: string, words: Words) {
   const {
     services: [service],
     volume,
     storage,
     isCertain,
-    level = 'note',
     message,
     summary,
     fix,
@@ -55,23 +65,47 @@ function doubtData({ kind, code, services = [], message }: Problem, words: Words
   return { kind: kind === 'limit' ? 'standing' : 'specific', code, services, message: words(message) };
 }
 
-function mistakeData({ places = [], severity, code, message, fix, isMerged, level, services }: Problem, words: Words) {
+/** The repeats of a mistake in one file are one entry, if they have the same judgement. */
+function groupMistakes(judgements: readonly Judgement[]): Judgement[] {
+  const alike = groupBy(judgements, ({ level, outcome, excuse }) => `${level} ${outcome} ${excuse === 'covered'}`);
+
+  return [...alike.values()].flatMap((same) => {
+    const [first] = same;
+    if (!first) return [];
+
+    return groupDiagnostics(same.map(({ problem }) => problem).filter(isFileProblem)).map((group) => {
+      const services = [...new Set([group, ...group.repeats].flatMap((one) => one.services))];
+      return { ...first, problem: { ...group, services } };
+    });
+  });
+}
+
+function mistakeData({ problem, level, age, excuse }: Judgement, words: Words) {
+  const { places = [], severity, code, message, fix, services } = problem;
   return {
     ...places[0],
     severity: releasedSeverity(severity),
     code,
     message: words(message),
     fix: fix && words(fix),
-    isRepeated: isMerged,
-    ...(level && { isNew: true, services }),
+    isRepeated: excuse === 'covered' || undefined,
+    ...(level && age === 'new' && { isNew: true, services }),
   };
 }
 
-function brokenData(problem: ConnectionProblem, words: Words) {
-  const { connection, change, cause, isOld, message, fix, otherCodes = [] } = problem;
+function brokenData({ problem, age }: Judgement, words: Words) {
+  if (!isBrokenConnection(problem)) return [];
+
+  const { connection, change, cause, message, fix, otherCodes = [] } = problem;
   const { kind, service, host, leadsTo, fault, question } = connection;
   const texts = { message: words(message), fix: fix ? words(fix) : '' };
-  const verdict = { causeKey: cause, isNew: !isOld, level: change?.level, code: change?.code, codes: otherCodes };
+  const verdict = {
+    causeKey: cause,
+    isNew: age !== 'old',
+    level: change?.level,
+    code: change?.code,
+    codes: otherCodes,
+  };
   return { kind, service, host, leadsTo, fault, question, ...texts, ...verdict, place: placeOf(problem) };
 }
 
@@ -83,47 +117,57 @@ function changeData(problem: ConnectionProblem, words: Words) {
   return { ...change, message: words(message), fix: fix && words(fix), place };
 }
 
-function connectionLists({ compared, problems }: JudgedPlan, words: Words) {
+function connectionLists(plan: JudgedPlan, words: Words) {
+  const { compared } = plan;
   if (!compared) return { connectionChanges: [] };
 
   return {
     connections: compared.connections.map((connection) => connectionData(connection, words)),
-    brokenConnections: problems.filter(isBrokenConnection).map((problem) => brokenData(problem, words)),
-    connectionChanges: problems.filter(isConnectionProblem).flatMap((problem) => changeData(problem, words)),
+    brokenConnections: listedIn(plan).flatMap((judgement) => brokenData(judgement, words)),
+    connectionChanges: listedProblems(plan)
+      .filter(isConnectionProblem)
+      .flatMap((problem) => changeData(problem, words)),
     connectionNotes: connectionNotes(compared.connections).map(words),
   };
 }
 
 /** Returns a plan as programs get it: with places as text, and without the fields that only reports and maps need. */
 export function planData(plan: JudgedPlan, words: Words = english) {
-  const { compared: _, lookups: __, places: ___, assumptions: ____, limits: _____, ...judged } = plan;
-  const { problems, silenced = [], withExamples, ...facts } = judged;
+  const { compared: _, lookups: __, places: ___, assumptions: ____, ...judged } = plan;
+  const { judgements, withExamples, ...facts } = judged;
   const examples: { withExamples?: object } = withExamples ? { withExamples: planData(withExamples, words) } : {};
 
-  const data = problems.filter(isDataProblem);
+  const data = listedIn(plan).flatMap(({ problem, level = 'note' }) =>
+    isDataProblem(problem) ? dataData(problem, level, words) : [],
+  );
+  const mistakes = judgements.filter(
+    ({ isListed, excuse, outcome }) => isListed || (excuse === 'covered' && outcome === 'passes'),
+  );
   const notChecked = doubtsAndLimits(plan).map((doubt) => doubtData(doubt, words));
   return {
     ...facts,
     ...examples,
     ...connectionLists(plan, words),
     failures: allOfKind(plan, 'task').map((failure) => failureData(failure, words)),
-    leftData: data.filter(({ level }) => level).map((problem) => dataData(problem, words)),
-    unusedData: data.filter(({ level }) => !level).map((problem) => dataData(problem, words)),
+    leftData: data.filter(({ level }) => level !== 'note'),
+    unusedData: data.filter(({ level }) => level === 'note'),
     warnings: allOfKind(plan, 'effect').map((effect) => effectData(effect, words)),
-    flaws: problems.filter(({ kind }) => kind === 'file').map((mistake) => mistakeData(mistake, words)),
+    flaws: groupMistakes(mistakes).map((mistake) => mistakeData(mistake, words)),
     doubts: notChecked.map(({ message }) => message),
     notChecked,
-    silencedCount: silenced.length || undefined,
+    silencedCount: countSilenced([plan]) || undefined,
   };
 }
 
 /** Returns the problems that have a level or that the gate stops, the worst first. */
-export function objectionsTo({ problems }: JudgedPlan, gate: Gate = defaultGate) {
-  const objections = problems.filter((one) => !one.isMerged && (one.level || isBlocking(one, { ...gate, accept: [] })));
+export function objectionsTo(plan: JudgedPlan) {
+  const objections = listedIn(plan).filter(({ level, outcome }) => level || outcome !== 'passes');
+  const ofTrial = objections.filter(({ problem }) => problem.kind !== 'file');
 
-  return worstLevelFirst(objections).map((problem) => {
-    const { code, level = 'warning', services = [], message, fix } = problem;
-    const decision = { isAccepted: isAccepted(problem, gate), isBlocking: isBlocking(problem, gate) };
+  return worstLevelFirst([...ofTrial, ...groupMistakes(objections)]).map((judgement) => {
+    const { problem, level = 'warning', outcome } = judgement;
+    const { code, services = [], message, fix } = problem;
+    const decision = { isAccepted: outcome === 'accepted', isBlocking: stops(judgement) };
     const texts = { message: english(message), fix: fix && english(fix) };
     return { code, level, service: services[0], services, place: placeOf(problem), ...texts, ...decision };
   });
@@ -131,18 +175,18 @@ export function objectionsTo({ problems }: JudgedPlan, gate: Gate = defaultGate)
 
 /** Returns the `verdict` of one plan's JSON, or of a folder's. */
 export function jsonVerdict(plans: readonly JudgedPlan[]): 'works' | 'fails' | 'not checked' {
-  if (plans.some(planFails)) return 'fails';
+  if (plans.some(hasFailure)) return 'fails';
 
   return plans.every(planSucceeds) ? 'works' : 'not checked';
 }
 
 /** Returns a plan's JSON form, with the verdict, outages and assumptions first. */
-export function planReport(plan: JudgedPlan, gate: Gate = defaultGate): object {
+export function planReport(plan: JudgedPlan): object {
   const { stack, refusal, failures, leftData, doubts, notChecked, assumed, assumedImages, ...rest } = planData(plan);
   const { connections = [], brokenConnections: _, connectionNotes: __, ...details } = rest;
   const verdict = jsonVerdict([plan]);
   const outages = outagesOf(plan);
-  const objections = objectionsTo(plan, gate);
+  const objections = objectionsTo(plan);
 
   return {
     stack,

@@ -1,11 +1,9 @@
-import type { Gate } from '../../problems/gate';
 import type { JudgedPlan, Plan } from '../plan/plan';
 import { reportOfPlan } from './of-plan';
 import { reportText } from './text';
 
 /** Formats the whole report of a plan, with nothing folded. */
-export const planText = (plan: JudgedPlan, gate?: Gate): string =>
-  reportText(reportOfPlan(plan, { gate, isVerbose: true }));
+export const planText = (plan: JudgedPlan): string => reportText(reportOfPlan(plan, { isVerbose: true }));
 
 /** Formats a plan's assumptions for the top of a report. */
 export function assumptionLines({

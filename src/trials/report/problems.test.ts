@@ -24,7 +24,7 @@ import {
 } from './testing/plans';
 
 const problems = (more: Sketch, own = defaultGate) =>
-  problemsOf([planWith(more)], { gate: own, words: english, maxAffected: 2 });
+  problemsOf([planWith({ ...more, gate: own })], { words: english, maxAffected: 2 });
 
 it('ranks every kind of problem, and marks the mild ones', () => {
   const found = problems({
@@ -66,7 +66,7 @@ describe('the gate', () => {
   });
 
   it('need not stop data that may stay behind for it to be a problem', () => {
-    const found = problems({ leftData: [leftData({ level: 'doubt' })] });
+    const found = problems({ leftData: [leftData({ isUncertain: true })] });
     expect(found).toMatchObject([{ rank: 'data', mood: 'warn', gate: undefined }]);
   });
 
@@ -95,7 +95,7 @@ describe('failing services', () => {
       ...failing(failure('a', 'log'), failure('b', 'log'), failure('c', 'other log'), failure('d'), failure('e')),
       ...linesOf({ a: 3, b: 9 }),
     });
-    expect(found.map(({ services }) => services.join())).toEqual(['a,b', 'c', 'd', 'e']);
+    expect(found.map(({ services }) => services.join())).toEqual(['a,b', 'c', 'd,e']);
     expect(found[0]).toMatchObject({ evidence: ['log'], places: [line(3)], affects: [{ places: [line(9)] }] });
   });
 
@@ -184,15 +184,15 @@ describe('broken connections', () => {
   });
 
   it.each([
-    ['another service', fault, [line(30)]],
-    ['the client', { ...fault, service: 'web' }, []],
-    ['the networks of both', { ...fault, kind: 'networks' }, []],
+    ['another service', fault, [line(11), line(30)]],
+    ['the client', { ...fault, service: 'web' }, [line(11)]],
+    ['the networks of both', { ...fault, kind: 'networks' }, [line(11)]],
   ] as const)('get a second place only for a fault elsewhere: %s', (_, own, places) => {
     expect(problemsAmong(broken('web', 'db', { fault: own }))[0]?.places).toEqual(places);
   });
 
   it("keep their own line and level, also without the connections' results", () => {
-    const own = { ...brokenProblem(broken('web', 'db')), places: [line(4)], level: 'failure' } as const;
+    const own = { ...brokenProblem(broken('web', 'db')), places: [line(4)], code: 'wrong-service' } as const;
     expect(problems({ problems: [own] })).toMatchObject([{ rank: 'failure', places: [line(4)] }]);
   });
 });

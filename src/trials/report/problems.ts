@@ -3,28 +3,32 @@
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
-import type { Gate } from '../../problems/gate';
-import { acceptanceOf, clauseOf, isAccepted, isBlocking } from '../../problems/gate';
-import type { Problem } from '../../problems/problem';
-import { firstService, worstLevelFirst } from '../../problems/problem';
+import type { Judgement } from '../../problems/judgement';
+import { stops, worstLevelFirst } from '../../problems/judgement';
+import { clauseOf, firstService } from '../../problems/problem';
+import { groupDiagnostics } from '../../rules/check/grouping';
 import { causeOf } from '../../rules/codes';
 import { isDataProblem } from '../../rules/data/left-data';
 import { revertedChange } from '../../rules/updates/reverted-change';
 import { defaultedValue } from '../../rules/variables/defaulted-value';
 import { emptiedValue } from '../../rules/variables/emptied-value';
+import { isFileProblem } from '../../stack/checks/diagnostic';
 import { causeKey, groupByCause } from '../connections/causes';
 import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
+import { acceptanceOf } from '../judge/acceptance';
 import { isBrokenConnection } from '../plan/connection-problem';
 import { lineOfConnection, lineOfService } from '../plan/places';
 import type { JudgedPlan, Plan } from '../plan/plan';
-import { failingServices, fileProblemsOf, losesQuorum } from '../plan/verdict';
+import { failingServices, listedIn, losesQuorum } from '../plan/verdict';
 import { lastingOutages, quorumTexts } from './effects';
-import type { Entry, Rank, ReportedProblem, Words } from './report';
-import { entryOf, ranks } from './report';
+import { countPlaces, likenessOf } from './fold';
+import type { Entry, GateMark, Rank, ReportedProblem, Words } from './report';
+import { entriesOf, entryOf, ranks } from './report';
 
 export interface ProblemOptions {
-  readonly gate: Gate;
+  /** Chooses the judgements that get an entry. By default, these are all but the open questions. */
+  readonly takes?: (judgement: Judgement) => boolean;
   readonly words: Words;
   /** The most connections or services that a problem lists. */
   readonly maxAffected: number;
@@ -33,19 +37,21 @@ export interface ProblemOptions {
 /** A problem of a plan, with the words that only the rest of that plan can give it. */
 interface Found {
   readonly plan: JudgedPlan;
-  readonly problem: Problem;
+  readonly judgement: Judgement;
   readonly entry: Omit<ReportedProblem, 'mood'>;
 }
 
 const mildRanks: readonly Rank[] = ['revert', 'doubt', 'error', 'old-connection'];
 
-/** Returns the problems, the worst first. A doubt is a problem only if the gate stops it or accepts it. */
+/** Returns the problems, the worst first. Problems fold only if they have the same judgement. */
 export function problemsOf(plans: readonly JudgedPlan[], options: ProblemOptions): ReportedProblem[] {
-  const { gate, words } = options;
+  const { words } = options;
   const found = plans.flatMap((plan) => findIn(plan, options));
   const sameCause = groupBy(found, (one) => {
-    const cause = sharedCauseOf(one.problem);
-    return cause ? `${one.entry.rank} ${isAccepted(one.problem, gate)} ${cause}` : one;
+    const { problem, level, outcome } = one.judgement;
+    return problem.kind === 'refusal'
+      ? one
+      : [one.entry.rank, level, outcome, problem.cause ?? likenessOf(problem)].join();
   });
 
   const joinedProblems = [...sameCause.values()].flatMap(([first, ...rest]) =>
@@ -59,18 +65,15 @@ export function worstFirst(problems: readonly ReportedProblem[]): ReportedProble
   return problems.toSorted((a, b) => positionOf(a) - positionOf(b));
 }
 
-/** Services that fail with the same evidence have one cause. */
-const sharedCauseOf = ({ kind, code, cause, evidence = [], fix }: Problem): string | undefined =>
-  kind === 'task' && evidence.length > 0 ? JSON.stringify([code, evidence, fix]) : cause;
-
 /** Returns a problem's rank, or undefined if a report lists it among its warnings, notes or effects. */
-export function rankOf(problem: Problem, gate: Gate): Rank | undefined {
-  const { kind, code, level, severity, isMerged } = problem;
-  if (isMerged) return undefined;
+export function rankOf({ problem, level, outcome, excuse }: Judgement): Rank | undefined {
+  const { kind, code, severity } = problem;
   if (isBrokenConnection(problem) && !level) return 'old-connection';
   if (code === revertedChange.code) return 'revert';
-  if (!level && severity === 'error') return 'error';
-  if (!level) return isBlocking(problem, { ...gate, accept: [] }) ? 'doubt' : undefined;
+  if (!level || (excuse === 'unknown-age' && outcome === 'passes')) {
+    if (severity === 'error') return 'error';
+    return outcome === 'passes' ? undefined : 'doubt';
+  }
 
   if (kind === 'refusal' || kind === 'data') return kind;
   if (kind === 'task' || level === 'failure') return 'failure';
@@ -79,16 +82,16 @@ export function rankOf(problem: Problem, gate: Gate): Rank | undefined {
   return code === emptiedValue.code || code === defaultedValue.code ? 'value' : level;
 }
 
-function findIn(plan: JudgedPlan, { gate, words }: ProblemOptions): Found[] {
+function findIn(plan: JudgedPlan, { takes = (one) => !isOpenQuestion(one), words }: ProblemOptions): Found[] {
   const outages = lastingOutages(plan);
-  const refusing = refusingErrors(plan);
 
-  return worstLevelFirst(plan.problems).flatMap((problem) => {
-    const rank = rankOf(problem, gate);
-    if (!rank || isOpenQuestion(problem, gate) || refusing.includes(problem)) return [];
+  return worstLevelFirst(listedIn(plan).filter(takes)).flatMap((judgement) => {
+    const rank = rankOf(judgement);
+    if (!rank) return [];
 
     // A failing service's outage has the same cause, and so is no problem of its own.
-    const { kind, level, services = [], message } = problem;
+    const { problem, level } = judgement;
+    const { kind, services = [], message } = problem;
     const outage = kind === 'task' && outages.get(firstService(problem) ?? '');
     const entry = {
       ...entryOf(problem, words),
@@ -97,10 +100,10 @@ function findIn(plan: JudgedPlan, { gate, words }: ProblemOptions): Found[] {
       services,
       clause: level || rank === 'doubt' ? clauseOf(problem) : undefined,
       ...(outage && { message: `${words(message)} ${words(outage)}` }),
-      ...(kind === 'refusal' && refusalFacts(plan, words)),
+      ...(kind === 'refusal' && refusalFacts(judgement, plan, words)),
       ...(isDataProblem(problem) && { summary: words(say('Data stays behind: {0}', [problem.summary])) }),
     };
-    return { plan, problem, entry };
+    return { plan, judgement, entry };
   });
 }
 
@@ -119,25 +122,18 @@ function* lossesOf(plan: JudgedPlan, words: Words): Generator<ReportedProblem> {
   }
 }
 
-/** True for a doubt that the gate neither stops nor accepts. A doubt about existing data is too serious for that list. */
-export const isOpenQuestion = (problem: Problem, gate: Gate): boolean =>
-  problem.level === 'doubt' &&
-  !problem.isMerged &&
+/** True for a doubt of a trial that passes. A doubt about existing data is too serious for that list. */
+export const isOpenQuestion = ({ problem, level, outcome }: Judgement): boolean =>
+  level === 'doubt' &&
+  outcome === 'passes' &&
   problem.kind !== 'data' &&
-  !causeOf(problem)?.isAboutExistingData &&
-  !isBlocking(problem, gate) &&
-  !isAccepted(problem, gate);
+  problem.kind !== 'file' &&
+  !causeOf(problem)?.isAboutExistingData;
 
-/** Returns the errors of `check` that explain a refusal: those in the files themselves, or the only one. */
-function refusingErrors(plan: JudgedPlan): Problem[] {
-  const errors = plan.refusal === undefined ? [] : fileProblemsOf(plan, 'error');
-  return errors.filter((error) => errors.length === 1 || causeOf(error)?.isAboutFile);
-}
-
-function refusalFacts(plan: JudgedPlan, words: Words) {
+function refusalFacts({ problem, mistakes = [] }: Judgement, plan: JudgedPlan, words: Words) {
   const { stack, refusal = '', refusalNotes = [] } = plan;
   const lines = refusal.split('\n').filter((line) => line.trim() !== '');
-  const errors = refusingErrors(plan).map((error) => entryOf(error, words));
+  const errors = groupDiagnostics(mistakes.filter(isFileProblem)).map((error) => entryOf(error, words));
   const start = plan.places?.stack;
 
   return {
@@ -145,7 +141,7 @@ function refusalFacts(plan: JudgedPlan, words: Words) {
     summary: words(say('Docker would refuse the change: {0}', lines.join(' '))),
     evidence: [...lines, ...refusalNotes],
     affects: errors,
-    places: errors[0]?.places ?? (start ? [start] : []),
+    places: problem.places ?? (start ? [start] : []),
   };
 }
 
@@ -156,32 +152,44 @@ const connectionsBehind = (cause: string | undefined, service: string | undefine
   );
 
 function joined(first: Found, rest: readonly Found[], options: ProblemOptions): ReportedProblem {
-  const { problem, entry: own } = first;
+  const { judgement, entry: own } = first;
   const all = [first, ...rest];
   const services = [...new Set(all.flatMap(({ entry }) => entry.services))];
-  const others = rest.map(({ entry: { message, places, service } }) => ({ message, places, service }));
+  const repeats = rest.map(({ entry: { message, places, service } }) => ({ message, places, service }));
+  const isSameText = repeats.every(({ message }) => message === own.message);
+  const others = isSameText ? countPlaces(repeats, options.words, options.maxAffected) : repeats;
 
   const whole = { ...own, services, affects: [...(own.affects ?? []), ...others] };
-  const entry = isBrokenConnection(problem) ? { ...whole, ...sharedCause(first, all, options.words) } : whole;
-  const isStopped = isBlocking(problem, options.gate);
-  const isPassed =
-    !isStopped && (problem.level !== undefined || own.rank === 'doubt') && isAccepted(problem, options.gate);
-  const isMild = mildRanks.includes(own.rank) || problem.level === 'doubt';
-  const isDecided = (isStopped || isPassed) && own.rank !== 'refusal';
+  const entry = isBrokenConnection(judgement.problem) ? { ...whole, ...sharedCause(first, all, options.words) } : whole;
+  const isMild = mildRanks.includes(own.rank) || judgement.level === 'doubt' || judgement.outcome === 'accepted';
+  const comments = all.flatMap(({ judgement: { acceptedAt, reason } }) =>
+    acceptedAt && reason ? options.words(reason) : [],
+  );
 
   return {
     ...entry,
     message: own.rank === 'old-connection' ? options.words(say('Already failing: {0}', entry.message)) : entry.message,
-    affects: firstEntries(entry.affects ?? [], options),
-    mood: isPassed || (isMild && !isStopped) ? 'warn' : 'bad',
-    gate: isDecided ? { isAccepted: isPassed, acceptance: acceptanceOf(all.map((one) => one.problem)) } : undefined,
+    affects: [...firstEntries(entry.affects ?? [], options), ...entriesOf([...new Set(comments)])],
+    mood: isMild && !stops(judgement) ? 'warn' : 'bad',
+    gate: own.rank === 'refusal' ? undefined : markGate(all.map((one) => one.judgement)),
   };
+}
+
+/** Returns the mark of judgements with one outcome, unless they pass. */
+export function markGate(judgements: readonly Judgement[]): GateMark | undefined {
+  const [first] = judgements;
+  if (first?.outcome !== 'stops' && first?.outcome !== 'accepted') return undefined;
+
+  const acceptance = acceptanceOf(judgements.map(({ problem }) => problem));
+  const comments = judgements.flatMap(({ acceptingComment }) => acceptingComment ?? []);
+  const isComplete = comments.length === judgements.length;
+  return { isAccepted: !stops(first), acceptance, comments: isComplete ? [...new Set(comments)] : [] };
 }
 
 /** Words a cause for all the connections that it breaks, and points to the service that has to change. */
 function sharedCause({ plan: firstPlan, entry: first }: Found, all: readonly Found[], words: Words): Partial<Entry> {
   const members = new Map(
-    all.flatMap(({ problem, plan }) =>
+    all.flatMap(({ judgement: { problem }, plan }) =>
       connectionsBehind(problem.cause, firstService(problem), plan).map((one) => [one, plan] as const),
     ),
   );

@@ -2,7 +2,8 @@
 
 import type { FileLine } from '../../formats/file-line';
 import type { Message } from '../../formats/message';
-import type { Level, Problem, Severity } from '../../problems/problem';
+import type { Level } from '../../problems/judgement';
+import type { Problem, Severity } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
 import type { ConnectionQuestion } from '../connections/connection';
 import type { ArrowStatus } from '../connections/map/connection-map';
@@ -65,8 +66,16 @@ export interface ReportedProblem extends Entry {
   readonly summary?: string;
   readonly clause?: string | undefined;
   readonly mood: Mood;
-  /** Set if the gate stops the deployment for this problem, or accepts it. `acceptance` is the value for `--accept`. */
-  readonly gate?: { readonly isAccepted: boolean; readonly acceptance: string } | undefined;
+  /** Set if it stops the deployment, or is accepted. */
+  readonly gate?: GateMark | undefined;
+}
+
+export interface GateMark {
+  readonly isAccepted: boolean;
+  /** The value for `--accept`. */
+  readonly acceptance: string;
+  /** The comments that would accept it, if each of its problems has one. */
+  readonly comments?: readonly string[];
 }
 
 export function entryOf(problem: Problem, words: Words): Entry {

@@ -1,6 +1,5 @@
 // Draws a report as text for a terminal or a log.
 import { fileLineText } from '../../formats/file-line';
-import { breakLongLines } from '../../formats/long-lines';
 import { oneLineIn } from '../../formats/one-line';
 import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
@@ -52,7 +51,7 @@ export function reportText(unsafe: Report, palette: Palette = plainPalette): str
     ),
     titled('Changes', changeLines),
     titled('Steps', steps),
-    advice.map(breakLongLines),
+    advice,
   ]);
 }
 

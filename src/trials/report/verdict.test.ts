@@ -25,7 +25,7 @@ const works = 'the deployment would work';
 const checked = `${works}, as far as it was checked`;
 const starts = 'the tasks would start, but';
 const twoBroken = withConnections(broken('web', 'db'), broken('web', 'cache'));
-const newWarning = { flaws: [flaw('ignored-key', { severity: 'warning', isNew: true })] };
+const newWarning = { flaws: [flaw('shared-data', { severity: 'warning', isNew: true })] };
 
 it.each<[string, Sketch]>([
   [works, withConnections(connection('web', 'db'))],
@@ -42,13 +42,15 @@ it.each<[string, Sketch]>([
   ['the deployment would fail', failing(failure('web'))],
   ['the deployment would be refused', { refusal: 'no' }],
   ['the deployment would be refused or not, by chance', { refusal: 'no', notChecked: [doubt('service-order', '')] }],
-  ['the deployment isn’t checked, because Docker refuses an example value', { refusal: 'no', isUntried: true }],
+  ['the deployment isn’t checked, because Docker refuses an example value', { isUntried: true }],
 ])('heads a plan with "%s" (%#)', (headline, more) => {
   expect(headlineOf(planWith(more))).toBe(headline);
 });
 
 it('names a warning in the headline if the gate stops the deployment for it', () => {
-  expect(headlineOf(planWith(newWarning), gate('harm'))).toBe(`${starts} the change brings in an error of check`);
+  expect(headlineOf(planWith({ ...newWarning, gate: gate('harm') }))).toBe(
+    `${starts} two tasks write to the same data`,
+  );
 });
 
 it.each<[string, string, boolean, Sketch]>([
@@ -65,7 +67,7 @@ it.each<[string, string, boolean, Sketch]>([
   ['The change would fail.', 'bad', false, { ...failing(failure('web')), stack: '' }],
   ['The swarm loses its quorum.', 'bad', false, { ...failing(), ...quorum(-1) }],
   ['data stays behind', 'bad', false, { leftData: [leftData()] }],
-  ['data may stay behind', 'warn', false, { leftData: [leftData({ isCertain: false, level: 'doubt' })] }],
+  ['data may stay behind', 'warn', false, { leftData: [leftData({ isCertain: false, isUncertain: true })] }],
   ['web would stay down.', 'bad', false, { rollouts: [lastingOutage('web')] }],
   ['with empty strings', 'bad', false, { warnings: [effect('emptied-value', '')] }],
   ['their defaults would overwrite', 'bad', false, { warnings: [effect('defaulted-value', '')] }],

@@ -3,9 +3,8 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
-import type { Gate } from '../../problems/gate';
-import { clauseOf, isBlocking } from '../../problems/gate';
-import { worstLevelFirst } from '../../problems/problem';
+import { stops, worstLevelFirst } from '../../problems/judgement';
+import { clauseOf } from '../../problems/problem';
 import { isDataProblem } from '../../rules/data/left-data';
 import { emptiedValue } from '../../rules/variables/emptied-value';
 import type { JudgedPlan } from '../plan/plan';
@@ -14,8 +13,10 @@ import {
   doubtsAndLimits,
   fileProblemsOf,
   hasChanges,
+  hasFailure,
   isPartial,
   isRefusedByChance,
+  listedIn,
   planFails,
   triedConnections,
 } from '../plan/verdict';
@@ -31,14 +32,16 @@ export interface PlanVerdict extends Verdict {
 }
 
 /** `problems` are the plan's own, the worst first. The headline says "would work" only if nothing harms. */
-export function verdictOf(plan: JudgedPlan, problems: readonly ReportedProblem[], gate: Gate): PlanVerdict {
+export function verdictOf(plan: JudgedPlan, problems: readonly ReportedProblem[]): PlanVerdict {
   const unsafe = (mood: Mood, headline: string, sentence: Message) => ({ mood, headline, sentence, isSafe: false });
 
   if (plan.isUntried) {
     const sentence = say(
       'The deployment is not checked: a value is missing, and Docker refuses the example value that Swarmscope used in its place.',
     );
-    return unsafe('warn', 'the deployment isn’t checked, because Docker refuses an example value', sentence);
+    const headline = 'the deployment isn’t checked, because Docker refuses an example value';
+    const stopping = problems.find(isStopping);
+    return unsafe('warn', stopping?.clause ? `${headline}, and ${stopping.clause}` : headline, sentence);
   }
 
   if (isRefusedByChance(plan)) {
@@ -56,12 +59,13 @@ export function verdictOf(plan: JudgedPlan, problems: readonly ReportedProblem[]
   }
 
   const [worst] = problems;
-  if (planFails(plan) && worst?.rank !== 'quorum') {
+  if (hasFailure(plan) && worst?.rank !== 'quorum') {
     const sentence = plan.stack ? say('The deployment would fail.') : say('The change would fail.');
-    return unsafe('bad', 'the deployment would fail', sentence);
+    const { mood, headline } = failureVerdict([plan], problems);
+    return unsafe(mood, headline, sentence);
   }
 
-  const headline = successHeadline(plan, gate);
+  const headline = successHeadline(plan);
   const isSafe = !isPartial(plan) && problems.every(({ rank }) => isOldFault(rank));
   if (worst) return { mood: worst.mood, headline, sentence: problemSentence(worst, problems, plan), isSafe };
   if (!isSafe)
@@ -70,8 +74,22 @@ export function verdictOf(plan: JudgedPlan, problems: readonly ReportedProblem[]
   return { mood: 'good', headline, sentence: successSentence(plan), isSafe };
 }
 
-function successHeadline(plan: JudgedPlan, gate: Gate): string {
-  const drawbacks = drawbacksOf(plan, gate);
+export const isStopping = ({ gate, rank, level }: ReportedProblem): boolean =>
+  rank === 'refusal' ? level === 'failure' : gate?.isAccepted === false;
+
+/** Words the failures of plans. The headline says "would fail" only if that gives the exit status 1. */
+export function failureVerdict(plans: readonly JudgedPlan[], problems: readonly ReportedProblem[]): Verdict {
+  if (plans.some(planFails)) return { mood: 'bad', headline: 'the deployment would fail' };
+
+  const excused = 'you have accepted or silenced each failure';
+  const stopping = problems.find(isStopping);
+  return stopping
+    ? { mood: 'bad', headline: `${excused}, but ${clauseOf(stopping)}` }
+    : { mood: 'warn', headline: excused };
+}
+
+function successHeadline(plan: JudgedPlan): string {
+  const drawbacks = drawbacksOf(plan);
   const works = drawbacks.length > 0 ? 'the tasks would start' : 'the deployment would work';
   const hasOpenConnection = triedConnections(plan).some(
     ({ result, isPartial }) => result === 'not checked' || isPartial,
@@ -84,7 +102,7 @@ function successHeadline(plan: JudgedPlan, gate: Gate): string {
   return clauses.join(', ');
 }
 
-function drawbacksOf(plan: JudgedPlan, gate: Gate): string[] {
+function drawbacksOf(plan: JudgedPlan): string[] {
   const counted: readonly (readonly [entries: readonly object[], one: string, several: string])[] = [
     [brokenConnectionsOf(plan, true), 'a connection would fail', '# connections would fail'],
     [brokenConnectionsOf(plan, false), 'a connection fails already', '# connections fail already'],
@@ -96,9 +114,10 @@ function drawbacksOf(plan: JudgedPlan, gate: Gate): string[] {
 
   // An error of check that the plan shows as a warning is a drawback only if it stops the deployment.
   const named = new Set(counted.flatMap(([entries]) => entries));
-  for (const problem of worstLevelFirst(plan.problems)) {
-    const isHarm = problem.level === 'harm' && problem.kind !== 'file';
-    if ((isBlocking(problem, gate) || isHarm) && !named.has(problem)) drawbacks.push(clauseOf(problem));
+  for (const judgement of worstLevelFirst(listedIn(plan))) {
+    const { problem, level } = judgement;
+    const isHarm = level === 'harm' && problem.kind !== 'file';
+    if ((stops(judgement) || isHarm) && !named.has(problem)) drawbacks.push(clauseOf(problem));
   }
   return [...new Set(drawbacks)];
 }
@@ -106,7 +125,7 @@ function drawbacksOf(plan: JudgedPlan, gate: Gate): string[] {
 function problemSentence(worst: ReportedProblem, problems: readonly ReportedProblem[], plan: JudgedPlan): Message {
   switch (worst.rank) {
     case 'data':
-      return plan.problems.filter(isDataProblem).some(({ level, isCertain }) => level && isCertain)
+      return listedIn(plan).some(({ problem, level }) => level && isDataProblem(problem) && problem.isCertain)
         ? say('The tasks would start, but their existing data stays behind in the old storage.')
         : say('The tasks would start, but their existing data may stay behind in the old storage.');
     case 'outage': {

@@ -12,6 +12,7 @@ import { readSettings } from '../../../trials/analysis/settings';
 import { compareWithBase } from '../../../trials/compare/compare';
 import type { Difference } from '../../../trials/compare/comparison';
 import { assumedLines } from '../../../trials/complete/fitting/assumption';
+import { planOf } from '../../../trials/judge/present';
 import { wordsFor } from '../../../trials/plan/context';
 import type { JudgedPlan } from '../../../trials/plan/plan';
 import { emptyPlan } from '../../../trials/plan/plan';
@@ -55,7 +56,7 @@ export async function planAgainstCommit(
   const unchanged = { ...emptyPlan(own.stack), settledAt: 0 };
   const { assumptions } = difference;
   return {
-    plan: { ...(stacks[0]?.plan ?? unchanged), assumptions, assumed: assumedLines(assumptions) },
+    plan: { ...((stacks[0] && planOf(stacks[0])) ?? unchanged), assumptions, assumed: assumedLines(assumptions) },
     compared: { ...difference, commit },
   };
 }

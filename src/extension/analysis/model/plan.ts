@@ -1,6 +1,7 @@
 import { english } from '../../../formats/message';
 import { analyse } from '../../../trials/analysis/analyse';
 import { PlaceFinder } from '../../../trials/analysis/places';
+import { planOf } from '../../../trials/judge/present';
 import type { JudgedPlan } from '../../../trials/plan/plan';
 import { plannedLookups } from '../../../trials/run/prepared/lookups';
 import type { EditorInputs } from './request';
@@ -14,7 +15,7 @@ export async function planForPage(inputs: EditorInputs): Promise<JudgedPlan> {
   };
   const { stacks, unread, notices, trial } = await analyse(...requestFor({ ...inputs, afterTrial }));
 
-  const plan = stacks[0]?.plan;
+  const plan = stacks[0] && planOf(stacks[0]);
   if (!plan) throw new Error(unread[0]?.error ?? notices.map(english).join(' '));
 
   const mounted = await new PlaceFinder(trial?.completed ?? []).mountedLines(plan);

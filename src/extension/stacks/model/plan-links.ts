@@ -14,14 +14,14 @@ export interface PlaceLinks {
   text(text: string, service: string): string;
 }
 
-export function placeLinks({ problems, places }: JudgedPlan, urlOf: LineUrl | undefined): PlaceLinks {
+export function placeLinks({ judgements, places }: JudgedPlan, urlOf: LineUrl | undefined): PlaceLinks {
   const link = (place: FileLine, label = baseName(fileLineText(place))) => {
     const url = urlOf?.(place.file, place.line);
     const code = `<code>${htmlText(label)}</code>`;
     return url === undefined ? code : `<a href="${htmlText(url)}">${code}</a>`;
   };
 
-  const stackFiles = [...new Set(problems.flatMap((problem) => problem.places ?? []).map(({ file }) => file))];
+  const stackFiles = [...new Set(judgements.flatMap(({ problem }) => problem.places ?? []).map(({ file }) => file))];
   /** Renders a piece of text that ends with a colon and a number. */
   const linkEnd = (piece: string, service: string) => {
     const mounted = places?.mounted?.find((line) => line.service === service && piece.endsWith(line.mention));

@@ -1,8 +1,6 @@
 import { shownText } from '../../../formats/credentials';
 import type { PlannedRollout } from '../../../observation/rollout';
-import { uncheckedProblem } from '../../../rules/unchecked/unchecked-change';
 import { fieldText } from '../../../stack/change/field-text';
-import { isUnchecked } from '../../../trials/compare/account';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
 import type { JudgedPlan } from '../../../trials/plan/plan';
 import type { PlanReport } from '../../../trials/report/of-plan';
@@ -59,7 +57,7 @@ export function planPage(plan: JudgedPlan, options: PageOptions): string {
   const { nonce, changes = [], compared } = options;
   const isOutdated = changes.length > 0;
   const report = reportOfPlan(plan, { words: editorText, isVerbose: true });
-  const unchecked = compared?.files.filter(isUnchecked).map(uncheckedProblem) ?? [];
+  const unchecked = compared?.unchecked.map(({ problem }) => problem) ?? [];
   const verdict =
     unchecked.length > 0 && report.verdict.mood === 'good'
       ? { mood: 'warn', text: t('Not all of this change was checked.') }

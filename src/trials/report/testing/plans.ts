@@ -6,18 +6,18 @@ import { verbatim } from '../../../observation/finding';
 import type { PlannedRollout, RolloutTask } from '../../../observation/rollout';
 import type { Gate } from '../../../problems/gate';
 import type { Problem } from '../../../problems/problem';
-import { firstService } from '../../../problems/problem';
 import { causeOf } from '../../../rules/codes';
 import type { DataProblem } from '../../../rules/data/left-data';
 import { doubtOf, effectOf, limitOf } from '../../../rules/on-copy';
 import { refusalProblem } from '../../../rules/syntax/refused';
 import type { TriedConnection } from '../../connections/connection';
 import { connectionKey } from '../../connections/connection';
+import { judge } from '../../judge/judge';
+import { presentPlan } from '../../judge/present';
 import { findConnectionProblems } from '../../plan/connection-problem';
 import { failureOf } from '../../plan/outcome';
-import { lineOfService } from '../../plan/places';
-import type { JudgedPlan } from '../../plan/plan';
-import { emptyPlan } from '../../plan/plan';
+import type { JudgedPlan, Plan } from '../../plan/plan';
+import { emptyFacts } from '../../plan/plan';
 import type { ServicePlan } from '../../plan/services';
 
 export const service = (name: string, change: ServicePlan['change'] = 'create'): ServicePlan => ({
@@ -27,33 +27,27 @@ export const service = (name: string, change: ServicePlan['change'] = 'create'):
 });
 
 /** A plan's facts, and its problems in several lists, so that a test can spread one sketch over another. */
-export type Sketch = Partial<JudgedPlan> &
-  Partial<Record<'failures' | 'flaws' | 'leftData' | 'warnings' | 'notChecked', readonly Problem[]>>;
+export type Sketch = Partial<Plan> & { readonly gate?: Gate | undefined } & Partial<
+    Record<'problems' | 'silenced' | 'failures' | 'flaws' | 'leftData' | 'warnings' | 'notChecked', readonly Problem[]>
+  >;
 
-/** Returns a harmless plan that creates the service `web`, unless `more` says otherwise. */
-export function planWith(more: Sketch = {}): JudgedPlan {
-  const { failures = [], flaws = [], leftData = [], warnings = [], notChecked = [], ...rest } = more;
-  const plan = { ...emptyPlan('shop'), services: [service('web')], settledAt: 2_000, ...rest };
+/** The mistakes of sketches that the running swarm has too. */
+const oldFlaws = new WeakSet<Problem>();
+
+/** Returns a harmless plan that creates the service `web`, unless `more` says otherwise. `edit` changes each problem. */
+export function planWith(more: Sketch = {}, edit: Partial<Problem> = {}): JudgedPlan {
+  const { failures = [], flaws = [], leftData = [], warnings = [], notChecked = [], ...others } = more;
+  const { problems = [], silenced = [], gate, ...facts } = others;
+  const plan = { ...emptyFacts('shop'), services: [service('web')], settledAt: 2_000, ...facts };
 
   const refusals = plan.refusal === undefined ? [] : [refusalProblem(plan.refusal)];
-  const all = [
-    ...refusals,
-    ...failures,
-    ...leftData,
-    ...findConnectionProblems(plan.compared),
-    ...warnings,
-    ...flaws,
-    ...notChecked,
-  ];
-  const placed = all.map((problem) => {
-    const line = problem.kind === 'task' ? lineOfService(plan, firstService(problem)) : undefined;
-    return { stack: plan.stack, ...(line && { places: [line] }), ...problem };
-  });
-  return {
-    ...plan,
-    problems: [...plan.problems, ...placed.filter(({ kind }) => kind !== 'limit')],
-    limits: placed.filter(({ kind }) => kind === 'limit'),
-  };
+  const ofTrial = [...problems, ...refusals, ...failures, ...leftData, ...findConnectionProblems(plan), ...warnings];
+  const sketched = [...ofTrial, ...flaws, ...notChecked];
+  const all = sketched.map((problem) => ({ stack: plan.stack, ...problem, ...edit }));
+
+  const added = all.filter((_, index) => !oldFlaws.has(sketched[index]!));
+  const earlier = { kind: 'swarm', added, kept: [], gone: [] } as const;
+  return presentPlan(plan, judge([...all, ...silenced], { plan, gate, earlier, silenced: new Set(silenced) }));
 }
 
 export const gate = (failOn: Gate['failOn'], ...accept: string[]): Gate => ({ failOn, accept });
@@ -77,16 +71,14 @@ export const failure = (name: string, ...evidence: string[]): Problem => ({
 
 export const failing = (...failures: Problem[]): Sketch => ({ failures, settledAt: undefined });
 
-export const flaw = (code: string, { isNew, ...more }: Partial<Problem> & { isNew?: boolean } = {}): Problem => ({
-  kind: 'file',
-  places: [line(7)],
-  severity: 'error',
-  code,
-  message: verbatim(`A flaw of the kind ${code}.`),
-  isOld: !isNew,
-  ...(isNew && { level: 'harm', clause: 'the change brings in an error of check' }),
-  ...more,
-});
+export function flaw(code: string, { isNew, ...more }: Partial<Problem> & { isNew?: boolean } = {}): Problem {
+  const message = verbatim(`A flaw of the kind ${code}.`);
+  const inFile = { kind: 'file', file: 'stack.yml', places: [line(7)], services: [], fixes: [], related: [] } as const;
+  const problem: Problem = { ...inFile, severity: 'error', code, message, ...more };
+
+  if (!isNew) oldFlaws.add(problem);
+  return problem;
+}
 
 export const effect = (code: string, message = ''): Problem => effectOf(causeOf({ code })!, [], verbatim(message));
 
@@ -101,7 +93,6 @@ export const leftData = (more: Partial<DataProblem> = {}): DataProblem => ({
   volume: 'data',
   storage: 'anonymous',
   isCertain: true,
-  level: 'harm',
   clause: 'data stays behind',
   message: verbatim('db starts on another node than its volume.'),
   summary: verbatim('the volume data'),

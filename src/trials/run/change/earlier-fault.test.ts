@@ -3,7 +3,7 @@ import { deploy, swarmWithShell, take } from '../../../diagnosis/testing/fixes';
 import { nodeTimers as host } from '../../../simulation/engine/listeners/host-timers';
 import { loadStack } from '../../../stack/compose/load';
 import { readCluster } from '../../../stack/snapshot/read-swarm';
-import { judgeTrial } from '../../analysis/judge';
+import { judgeTrial } from '../../analysis/on-copy';
 import { planData } from '../../report/plan-json';
 import { tryStacks } from '../stacks/try-stacks';
 

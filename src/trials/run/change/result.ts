@@ -134,7 +134,7 @@ export function resultOf(course: Course, given: ChangeContext, part: TriedPart):
 }
 
 function taskProblem(
-  { service, code, message, evidence, fix }: Failure,
+  { service, code, message, evidence, fix, symptom }: Failure,
   course: Course,
   { cluster }: ChangeContext,
 ): Problem {
@@ -142,7 +142,7 @@ function taskProblem(
   const keepsTasks = sameSpec(taskSpecIn(course.old.services), taskSpecIn(course.written));
   const history = keepsTasks ? noteEarlierFault(service, cluster) : [];
 
-  return { ...failureOf(service, code, message), evidence: [...evidence, ...history], fix };
+  return { ...failureOf(service, code, message), evidence: [...evidence, ...history], fix, symptom };
 }
 
 function furtherGuesses(

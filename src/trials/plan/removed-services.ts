@@ -1,5 +1,5 @@
 // Says what becomes of the services that a change takes out of their stack's files.
-import type { JudgedPlan, Plan } from '../plan/plan';
+import type { Plan } from './plan';
 
 export interface RemovedService {
   readonly service: string;
@@ -18,12 +18,4 @@ export function listRemovedServices({ services = [], compared }: Plan): RemovedS
     const calls = ofOthers.filter(({ leadsTo }) => leadsTo?.includes(service));
     return { service, isPruned: change === 'remove', clients: calls.map(({ service, host }) => ({ service, host })) };
   });
-}
-
-/** The files no longer have the names of a service that goes on running, but the trial shows that it still answers. */
-export function excuseLeftoverNames(plan: JudgedPlan): JudgedPlan {
-  const leftovers = listRemovedServices(plan).filter(({ isPruned }) => !isPruned);
-  const hosts = new Set<string | undefined>(leftovers.flatMap(({ clients }) => clients.map(({ host }) => host)));
-
-  return { ...plan, problems: plan.problems.filter(({ kind, host }) => kind !== 'file' || !hosts.has(host)) };
 }

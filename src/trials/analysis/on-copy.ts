@@ -3,35 +3,31 @@
 import { causes } from '../../rules/list';
 import type { ChangeFacts } from '../../rules/on-copy';
 import { imageContents } from '../../simulation/daemon/images/contents';
+import { judge } from '../judge/judge';
+import { presentPlan } from '../judge/present';
 import { findConnectionProblems } from '../plan/connection-problem';
-import type { JudgedPlan, PlanOptions } from '../plan/plan';
+import type { JudgedPlan, PlanOptions, TriedPlan } from '../plan/plan';
 import type { TriedChange } from '../run/change/result';
 import type { ForecastOptions } from '../run/forecast/forecast-requests';
 import { tryForecast } from '../run/forecast/forecast-requests';
 import { tryDeployment } from '../run/stacks/plan-stacks';
 
-export function judgeTrial({ plan, facts, seen }: TriedChange): JudgedPlan {
+export function applyCopyRules({ plan, facts, seen }: TriedChange): TriedPlan {
   const whole: ChangeFacts = { ...facts, refusal: plan.refusal, programsIn: (image) => imageContents(image).tools };
   const ofRules = causes.flatMap(({ onCopy }) => (onCopy ? [...onCopy(whole)] : []));
-  const found = [...seen, ...findConnectionProblems(plan.compared), ...ofRules].map((problem) => ({
-    ...problem,
-    stack: plan.stack,
-  }));
 
-  return {
-    ...plan,
-    problems: found.filter(({ kind }) => kind !== 'limit'),
-    limits: found.filter(({ kind }) => kind === 'limit'),
-  };
+  return { plan, problems: [...seen, ...ofRules].map((problem) => ({ ...problem, stack: plan.stack })) };
 }
 
-/** Returns a plan for each stack that isn't a neighbour. It has only the problems that the copy shows. */
-export const planStacks = async (stacks: readonly PlanOptions[]): Promise<JudgedPlan[]> =>
-  (await tryDeployment(stacks)).map(judgeTrial);
+/** Judges only the problems that the copy shows, without those of the files. */
+export function judgeTrial(change: TriedChange): JudgedPlan {
+  const { plan, problems } = applyCopyRules(change);
+  return presentPlan(plan, judge([...findConnectionProblems(plan), ...problems], { plan }));
+}
 
 export async function planStack(options: PlanOptions): Promise<JudgedPlan> {
-  const [plan] = await planStacks([{ ...options, isNeighbour: false }]);
-  return plan!;
+  const [change] = await tryDeployment([{ ...options, isNeighbour: false }]);
+  return judgeTrial(change!);
 }
 
 /** Says what requests would do to a swarm. Throws if its copy can't answer. */

@@ -1,0 +1,74 @@
+// Pairs the problems of a change with those of its base, and counts the older and the repaired ones.
+
+import type { Judgement } from '../../problems/judgement';
+import type { Problem } from '../../problems/problem';
+import { firstService } from '../../problems/problem';
+import { readAcceptingComments } from '../../rules/check/accepting';
+import { levelOf } from '../../rules/codes';
+import { isFileProblem } from '../../stack/checks/diagnostic';
+import type { Side } from '../analysis/earlier';
+import { compareSides } from '../analysis/earlier';
+import type { EarlierSide } from '../judge/facts';
+import { isBrokenConnection } from '../plan/connection-problem';
+import type { Plan } from '../plan/plan';
+import { triedConnections } from '../plan/verdict';
+
+export const isError = ({ severity }: Problem): boolean => severity === 'error';
+
+/** `before` is the base alone. After a trial, `after` is the change on a copy that runs the base. */
+export function compareWithBaseSide(before: Side | undefined, after: Side): EarlierSide {
+  const matched = compareSides(before, after);
+  const hasNewError = matched.added.filter(isFileProblem).some(isError);
+
+  return {
+    kind: 'base',
+    ...matched,
+    lacksStack: !before,
+    comments: before && readAcceptingComments(before.written),
+    isStillRefused: isStillRefused(before?.plan, after.plan) && !hasNewError,
+  };
+}
+
+/** Docker names only a file's first mistake. For these refusals, the rules say whether there is a new one. */
+function isStillRefused(before: Plan | undefined, after: Plan | undefined): boolean {
+  if (before?.refusal === undefined || after?.refusal === undefined) return false;
+  return before.refusal === after.refusal || before.services === undefined;
+}
+
+export interface Counts {
+  readonly olderCount: number;
+  readonly repaired: readonly Problem[];
+}
+
+/** `ofBase` are the judgements of the base alone. */
+export function countEarlier({ kept, gone }: EarlierSide, ofBase: readonly Judgement[], after: Side): Counts {
+  const mistakes = [
+    ...kept.filter(isFileProblem).filter(isError),
+    ...gone.filter(isFileProblem).filter(({ severity }) => severity !== 'note'),
+  ];
+
+  // A mistake in the files stands for the refusal or the failure that it explains.
+  const causes = new Set<Problem>(mistakes);
+  const explained = new Set(ofBase.filter((one) => one.mistakes?.some((m) => causes.has(m))).map((one) => one.problem));
+  const isExplained = (problem: Problem) => (problem.kind === 'refusal' ? causes.size > 0 : explained.has(problem));
+  const isCounted = (problem: Problem) =>
+    !isFileProblem(problem) && (levelOf(problem) ?? 'doubt') !== 'doubt' && !isExplained(problem);
+  const counted = [...mistakes, ...[...kept, ...gone].filter(isCounted)];
+
+  const repaired = counted.filter((problem) => gone.includes(problem) && showsRepair(after, problem));
+  return { repaired, olderCount: counted.length - repaired.length };
+}
+
+/** A service that doesn't run shows no repair, nor does a connection that still isn't shown to work. */
+function showsRepair({ plan, problems }: Side, problem: Problem): boolean {
+  if (isFileProblem(problem) || !plan) return true;
+
+  const fails = problems.some((other) => other.kind === 'task' && firstService(other) === firstService(problem));
+  if (plan.refusal !== undefined || fails) return false;
+  if (!isBrokenConnection(problem)) return true;
+
+  const { kind, service, host } = problem.connection;
+  return !triedConnections(plan).some(
+    (now) => now.kind === kind && now.service === service && now.host === host && now.result !== 'works',
+  );
+}

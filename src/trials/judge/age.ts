@@ -1,0 +1,57 @@
+// Says whether a change brings a problem in.
+
+import type { Age } from '../../problems/judgement';
+import type { Problem } from '../../problems/problem';
+import { causeOf } from '../../rules/codes';
+import { nodeSettings } from '../../rules/unchecked/node-settings';
+import { programSettings } from '../../rules/unchecked/program-settings';
+import { revertedChange } from '../../rules/updates/reverted-change';
+import type { FileProblem } from '../../stack/checks/diagnostic';
+import { isFileProblem } from '../../stack/checks/diagnostic';
+import type { FieldChange } from '../../stack/compare/compare-stack';
+import { isNewlyBroken } from '../connections/words';
+import { isBrokenConnection } from '../plan/connection-problem';
+import type { Plan } from '../plan/plan';
+import { changeOf, hasChanges } from '../plan/verdict';
+import type { Facts } from './facts';
+
+export function findAge(problem: Problem, { plan, earlier }: Facts): Age {
+  if (isBrokenConnection(problem) && !isNewlyBroken(problem.connection)) return 'old';
+  if (!earlier || isMereEffect(problem)) return 'new';
+  if (problem.kind === 'refusal') return earlier.isStillRefused ? 'old' : 'new';
+  if (!earlier.added.includes(problem)) return 'old';
+  if (!plan) return 'new';
+
+  if (earlier.kind === 'swarm') return isFileProblem(problem) ? findAgeInSwarm(problem, plan) : 'new';
+  return isIndependent(problem, plan) ? 'old' : 'new';
+}
+
+/** What a change does is news even if the first deployment did it too. */
+const isMereEffect = ({ kind, severity, code }: Problem): boolean =>
+  kind === 'data' || (kind !== 'file' && severity === 'note' && code !== revertedChange.code);
+
+/** The running specs lack this mistake, which proves nothing if no spec could show it. */
+function findAgeInSwarm(mistake: FileProblem, plan: Plan): Age {
+  const isCreated = mistake.services.some((name) => changeOf(plan, name) === 'create');
+  if (isCreated || (plan.refusal !== undefined && causeOf(mistake)?.isAboutFile)) return 'new';
+  if (causeOf(mistake)?.isMissingFromSpecs) return changesSetting(mistake, plan) ? 'new' : 'unknown';
+
+  // The specs lack more, such as the contents of mounted files.
+  const changesNothing = plan.refusal === undefined && !plan.isUntried && !hasChanges(plan);
+  return changesNothing && mistake.services.length > 0 ? 'unknown' : 'new';
+}
+
+function changesSetting({ services, setting = [] }: FileProblem, plan: Plan): boolean {
+  const fields = plan.services?.find(({ service }) => services.includes(service))?.fields ?? [];
+  const overlaps = ({ path }: FieldChange) => path.every((key, index) => (setting[index] ?? key) === key);
+  return setting.length > 0 && fields.some(overlaps);
+}
+
+/** True if the trial itself shows that a problem doesn't come from the change. */
+function isIndependent({ kind, code, services = [] }: Problem, plan: Plan): boolean {
+  const isAboutSettings = code === programSettings.code || code === nodeSettings.code;
+  const ran = plan.rollouts.some(({ service, before }) => services.includes(service) && before > 0);
+  const wasDown = kind === 'task' && !ran;
+
+  return (isAboutSettings || wasDown) && services.every((name) => changeOf(plan, name) === 'none');
+}

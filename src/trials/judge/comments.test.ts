@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest';
+import { reportOfChange } from '../report/of-change';
+import { reportText } from '../report/text';
+import { planOf } from './present';
+import { checkChange, gateAt, judgementsIn, planAlone, planChange, stopping, swarmWith } from './testing/asking';
+
+const gate = gateAt('harm');
+
+const stack = (volume: string, comment = '', { version = '16.3', order = 'stop-first', node = 'swarm-1' } = {}) => [
+  `services:
+  db:
+    image: postgres:${version}
+    environment: {POSTGRES_PASSWORD: example}
+    volumes: ["${volume}:/var/lib/postgresql/data"] ${comment}
+    deploy: {update_config: {order: ${order}}, placement: {constraints: [node.hostname == ${node}]}}
+volumes: {${volume}: {}}
+`,
+];
+
+const leavesRows = '# swarmscope-accept data-left-behind:db rows';
+const loss = ['data-left-behind:shop_db'];
+
+describe.each([
+  ['a commit', (before: string[], after: string[]) => planChange(before, after, { gate })],
+  [
+    'a swarm',
+    async (before: string[], after: string[]) => planAlone(after, { gate, cluster: await swarmWith(before) }),
+  ],
+])('against %s', (_, plan) => {
+  it('the advised comment accepts a harm', async () => {
+    const stopped = await plan(stack('rows'), stack('tables'));
+    expect(judgementsIn(stopped).flatMap((one) => one.acceptingComment ?? [])).toEqual([leavesRows]);
+
+    const accepted = await plan(stack('rows'), stack('tables', `${leavesRows} as we start afresh`));
+    expect(stopping(accepted)).toEqual([]);
+    expect(judgementsIn(accepted).flatMap((one) => one.acceptedAt ?? [])).toEqual([{ file: '0.yml', line: 5 }]);
+  });
+
+  it('it accepts no later rename, and no move', async () => {
+    expect(stopping(await plan(stack('tables', leavesRows), stack('cells', leavesRows)))).toEqual(loss);
+
+    const moved = stack('rows', leavesRows, { node: 'swarm-2' });
+    const before = [
+      stack('rows')[0]!,
+      'services: {other: {image: nginx, deploy: {placement: {constraints: [node.hostname == swarm-2]}}}}',
+    ];
+    expect(stopping(await plan(before, [moved[0]!, before[1]!]))).toEqual(loss);
+  });
+
+  it('each update of a database that starts first is harm, which an old comment doesn’t accept', async () => {
+    const update = (version: string) =>
+      stack('rows', '# swarmscope-accept shared-data:db', { version, order: 'start-first' });
+    expect(stopping(await plan(update('16.3'), update('16.4')))).toEqual(['shared-data:shop_db']);
+    expect(stopping(await plan(update('16.3'), update('16.3')))).toEqual([]);
+  });
+});
+
+it.each([
+  ['# swarmscope-accept data-left-behind rows'],
+  ['# swarmscope-accept data-left-behind:db'],
+  ['# swarmscope-accept data-left-behind:api rows'],
+  ['# swarmscope-accept shared-data:db rows'],
+  ['\n    command: ["postgres", "-c", "a=1 # swarmscope-accept data-left-behind:db rows "]'],
+])('%s accepts nothing', async (comment) => {
+  expect(stopping(await planChange(stack('rows'), stack('tables', comment), { gate }))).toEqual(loss);
+});
+
+it('a comment that the base has accepts the same harm again only with a new reason', async () => {
+  const again = (comment: string) => planChange(stack('rows', leavesRows), stack('tables', comment), { gate });
+
+  expect(stopping(await again(leavesRows))).toEqual(loss);
+  expect(stopping(await again(`${leavesRows} once more`))).toEqual([]);
+});
+
+it('check takes the comment for a warning, but not for an error', async () => {
+  const order = (comment: string) => stack('rows', comment, { order: 'start-first' });
+  expect(stopping(await checkChange(stack('rows'), order(''), { gate }))).toEqual(['shared-data:shop_db']);
+  expect(stopping(await checkChange(stack('rows'), order('# swarmscope-accept shared-data:db'), { gate }))).toEqual([]);
+
+  const version = stack('rows', '# swarmscope-accept moved-data:db', { version: '18' });
+  expect(stopping(await checkChange(stack('rows'), version, { gate }))).toEqual(['moved-data:shop_db']);
+});
+
+it('the report offers the comment, and then says that it has accepted the harm', async () => {
+  const textOf = async (comment: string) => {
+    const change = await planChange(stack('rows'), stack('tables', comment), { gate });
+    return reportText(reportOfChange([planOf(change.stacks[0]!)!], change));
+  };
+
+  expect(await textOf('')).toContain(`\n  ${leavesRows}\n`);
+  expect(await textOf(leavesRows)).toMatch(/stays behind, which you accept\n.*The comment at 0\.yml:5 accepts it/s);
+});

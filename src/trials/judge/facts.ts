@@ -1,0 +1,36 @@
+// What the judge knows besides the problems.
+
+import type { Matched } from '../../problems/compare';
+import type { Gate } from '../../problems/gate';
+import type { Problem } from '../../problems/problem';
+import type { AcceptingComment } from '../../rules/check/accepting';
+import type { Plan } from '../plan/plan';
+
+export interface Facts {
+  readonly gate?: Gate | undefined;
+  /** The facts of the trial, if there was one. */
+  readonly plan?: Plan | undefined;
+  /** Without an earlier side, every problem of the files is new. */
+  readonly earlier?: EarlierSide | undefined;
+  /** The problems that a comment or `ignore` silences. */
+  readonly silenced?: ReadonlySet<Problem>;
+  /** The comments of the stack's files that accept a harm. */
+  readonly comments?: readonly AcceptingComment[];
+  /** True if the stack's files may not be deployed. */
+  readonly isUnsure?: boolean | undefined;
+}
+
+/** A commit or a running stack, with its problems paired against the present ones. */
+export interface EarlierSide extends Matched<Problem> {
+  readonly kind: 'base' | 'swarm';
+  /** True if a commit lacks the stack. */
+  readonly lacksStack?: boolean;
+  /** The comments that a commit has too. They have accepted an earlier change. */
+  readonly comments?: readonly AcceptingComment[];
+  /** True if Docker refuses a commit's stack too, and nothing shows a new reason. */
+  readonly isStillRefused?: boolean;
+  /** True if Docker refuses the change only if our guess about the owner of a network holds. */
+  readonly isRefusedByGuess?: boolean;
+  /** True if both sides ran on nodes that we invented. */
+  readonly hasInventedNodes?: boolean;
+}
