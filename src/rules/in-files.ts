@@ -11,6 +11,12 @@ import type { ComposeConfig } from '../stack/compose/types';
 import type { TraefikSetup } from '../stack/proxies/traefik-setup';
 import type { Report } from './check/report';
 
+/** A stack as the base of a comparison has it. */
+export interface EarlierForm {
+  readonly config: ComposeConfig;
+  readonly contents: FileContents;
+}
+
 /** Everything that a rule may know about one stack. Rules share their work by memoizing it on this object. */
 export interface FileFacts {
   readonly view: StackView;
@@ -28,6 +34,7 @@ export interface FileFacts {
   /** True if the user named only the override file, and `baseFileOf` found its base. */
   readonly isBaseAssumed: boolean;
 
+  readonly earlier: EarlierForm | undefined;
   readonly cluster: ClusterView | undefined;
   /** True if neither the swarm nor any of the stacks suggests a second node. */
   readonly isOneNode: boolean;

@@ -6,6 +6,7 @@ import type { Problem } from '../problems/problem';
 import type { ImageDefinition } from '../simulation/daemon/images/definition';
 import type { StoredService } from '../simulation/swarm/objects';
 import type { Evidence, TrialService } from '../stack/change/changed-service';
+import type { DeployedStacks } from '../stack/change/moved-services';
 import type { RegistryAnswers } from '../stack/change/registry';
 import type { ClusterView } from '../stack/checks/cluster/cluster-view';
 import type { FieldChange } from '../stack/compare/compare-stack';
@@ -35,6 +36,8 @@ export interface ChangeInputs {
   readonly state?: readonly string[] | undefined;
   /** True if `cluster` only simulates an earlier version, whose services are presumed to work even if they fail there. */
   readonly isPresumedWorking?: boolean;
+  /** The stacks that are deployed with this one, and those that the change removes. */
+  readonly deployedStacks?: DeployedStacks;
   readonly earlier?: {
     /** The name that each renamed stack has in that version. */
     readonly renamed: ReadonlyMap<string, string | undefined>;

@@ -10,7 +10,7 @@ import type { Step } from '../../trials/run/prepared/prepare';
 import { engineWords } from '../../views/model/forms/plain-words';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
-import { fieldLine } from './forecast-text';
+import { fieldLines } from './forecast-text';
 
 /** Returns the objects whose names a text may need, without a request. */
 export const knownObjects = ({ model }: App): ClusterView => ({ networks: model.objects.networks.values() });
@@ -22,7 +22,7 @@ export function conflictLines(conflicts: readonly Conflict[], cluster: ClusterVi
     if (!before) return t('{0} was created', name);
 
     const fields = specChanges(kind, before.spec, now.spec, names);
-    return fields.length > 0 ? fields.map((field) => fieldLine(name, field)) : t('{0} was changed', name);
+    return fields.length > 0 ? fields.flatMap((field) => fieldLines(name, field)) : t('{0} was changed', name);
   });
 }
 

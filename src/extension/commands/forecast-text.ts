@@ -1,7 +1,8 @@
 // Draws the report of a change to a real swarm as the text of a dialog, which has to fit on a small screen.
 import { shownText } from '../../formats/credentials';
 import { oneLine } from '../../formats/one-line';
-import { fieldText } from '../../stack/change/field-text';
+import { changeText } from '../../stack/change/field-text';
+import { cutToDifference, showFields } from '../../stack/change/shown-changes';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import type { JudgedPlan } from '../../trials/plan/plan';
 import type { Consequence } from '../../trials/report/consequences';
@@ -79,7 +80,7 @@ function changeSummary(changes: readonly Change[]): string {
 
   const [first, ...others] = [
     ...having('remove').map(({ name }) => t('{0} is removed', name)),
-    ...edits.sort((a, b) => isMount(b) - isMount(a)).map(({ name, field }) => fieldLine(name, field)),
+    ...edits.sort((a, b) => isMount(b) - isMount(a)).flatMap(({ name, field }) => fieldLines(name, field)),
     ...having('create').map(({ name }) => t('{0} is created', name || t('the service'))),
   ];
   if (first === undefined) return t('no setting changes');
@@ -101,13 +102,12 @@ const shortened = (text: string, most: number): string => (text.length > most ? 
 
 const longDigest = /(@sha256:\w{12})\w+/;
 
-/** Keeps the end of a long value, where an image has its tag. */
-function shortValue(value: string): string {
-  const text = value.replace(longDigest, '$1…');
-  return text.length > maxLengths.value ? `${text.slice(0, 20)}…${text.slice(20 - maxLengths.value)}` : text;
-}
+const shortenDigest = (value: string | undefined) => value?.replace(longDigest, '$1…');
 
-export function fieldLine(object: string, field: FieldChange): string {
-  const path = field.path[0] === 'deploy' && field.path.length > 1 ? field.path.slice(1) : field.path;
-  return `${object} ${editorText(fieldText(field, shortValue, path.join('.')))}`;
+export function fieldLines(object: string, field: FieldChange): string[] {
+  return showFields([field]).map(({ path, before, after }) => {
+    const name = (path[0] === 'deploy' && path.length > 1 ? path.slice(1) : path).join('.');
+    const change = { path, before: shortenDigest(before), after: shortenDigest(after) };
+    return `${object} ${editorText(changeText(cutToDifference(change, maxLengths.value), name))}`;
+  });
 }

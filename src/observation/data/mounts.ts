@@ -2,7 +2,7 @@
 import type { ContainerSpec, Mount } from '../../api';
 import type { VolumeSummary } from '../../client/engine-client';
 import { isAtOrBelow } from '../../formats/paths';
-import { imageFacts } from '../../simulation/daemon/images/facts';
+import { containerFacts } from '../../simulation/daemon/images/facts';
 import { stackOf } from '../observation';
 import { commandLineOf, isDatabase, isRedisCache, storesLogs } from './servers';
 
@@ -15,14 +15,19 @@ import { commandLineOf, isDatabase, isRedisCache, storesLogs } from './servers';
 export type DataPlace = 'node' | 'shared' | 'disposable' | 'unknown';
 
 /** Returns the place of a mount's data. `volumes` are those of a manager, which show an external volume's driver. */
-export function dataPlaceOf(mount: Mount, container: ContainerSpec, volumes?: readonly VolumeSummary[]): DataPlace {
+export function dataPlaceOf(
+  mount: Mount,
+  container: ContainerSpec,
+  volumes?: readonly VolumeSummary[],
+  images?: string,
+): DataPlace {
   const { Type = 'bind', Source = '', Target = '' } = mount;
   // A source that is named after the task or the node is meant to change when the task moves.
   if (isPerTask(mount) || Source.includes('.Node.')) return 'disposable';
-  if (mount.ReadOnly || (Type === 'volume' && isRedisCache(container, Source !== ''))) return 'disposable';
+  if (mount.ReadOnly || (Type === 'volume' && isRedisCache(container, Source !== '', images))) return 'disposable';
 
-  const isServerData = holdsServerData(mount, container);
-  if (!isServerData && holdsCacheOrLogs(mount, container)) return 'disposable';
+  const isServerData = holdsServerData(mount, container, images);
+  if (!isServerData && holdsCacheOrLogs(mount, container, images)) return 'disposable';
 
   switch (Type) {
     case 'bind':
@@ -65,12 +70,12 @@ const logSettingName = /log[-_.]?dirs?$/i;
  * Returns the folders that variables and flags call data folders, by the setting's name. The program may ignore such a
  * setting, so it counts only for a folder that has a mount.
  */
-export function findNamedDataFolders(container: ContainerSpec): Map<string, string[]> {
+export function findNamedDataFolders(container: ContainerSpec, images?: string): Map<string, string[]> {
   const settings = [...(container.Env ?? []), commandLineOf(container)].join('\n');
   const folders = new Map<string, string[]>();
 
   for (const [, name = '', paths = ''] of settings.matchAll(pathSetting)) {
-    const isData = dataSettingName.test(name) || (logSettingName.test(name) && storesLogs(container));
+    const isData = dataSettingName.test(name) || (logSettingName.test(name) && storesLogs(container, images));
     if (isData && !cacheName.test(name)) folders.set(name, paths.split(',').map(trimFolder));
   }
   return folders;
@@ -81,29 +86,29 @@ const trailingSlash = /(?<=.)\/$/;
 export const trimFolder = (path = ''): string => path.replace(trailingSlash, '');
 
 /** Returns the volumes that an image declares, without those for its caches and logs. */
-export function findDeclaredDataFolders({ Image }: ContainerSpec, images?: string): string[] {
-  const declared = imageFacts(Image, images).dataFolders?.value ?? [];
+export function findDeclaredDataFolders(container: ContainerSpec, images?: string): string[] {
+  const declared = containerFacts(container, images).dataFolders?.value ?? [];
   return declared.filter((folder) => !cacheFolder.test(folder) && !logFolder.test(folder)).map(trimFolder);
 }
 
 const temporaryParent = /^\/tmp(?=\/)/;
 
 /** True if a mount has the folder in which the image's server keeps its data. No name makes that data disposable. */
-export function holdsServerData({ Target }: Mount, container: ContainerSpec): boolean {
+export function holdsServerData({ Target }: Mount, container: ContainerSpec, images?: string): boolean {
   const target = trimFolder(Target);
   const isMounted = (folder: string) => target !== '/' && isAtOrBelow(folder, target);
-  const named = [...findNamedDataFolders(container).values()].flat();
+  const named = [...findNamedDataFolders(container, images).values()].flat();
   if (named.some(isMounted) && !isAtOrBelow(target, '/var/log')) return true;
 
-  const folders = findDeclaredDataFolders(container);
-  const chosen = isDatabase(container) ? chosenDataFolder(container) : undefined;
+  const folders = findDeclaredDataFolders(container, images);
+  const chosen = isDatabase(container, images) ? chosenDataFolder(container) : undefined;
   if (chosen) folders.push(chosen);
 
   // Servers such as Kafka, Loki and NATS keep their data in a folder under /tmp by default.
   const ownPart = target.replace(temporaryParent, '');
   const isOtherPart = [cacheFolder, logFolder, settingsFile].some((pattern) => pattern.test(ownPart));
   const isUsual = usualDataFolder.test(target) || ownPart !== target;
-  if (folders.length === 0) return isDatabase(container) && isUsual && !isOtherPart;
+  if (folders.length === 0) return isDatabase(container, images) && isUsual && !isOtherPart;
 
   return folders.some((folder) => isMounted(folder) || (isAtOrBelow(target, folder) && !isOtherPart));
 }
@@ -113,7 +118,7 @@ const cacheFolder = /cache(?!t)|\/te?mp(?:\/|$)|^(?:\/var)?\/run(?:\/|$)|^\/var\
 const logName = /(?:^|[_.-])logs?$/i;
 const logFolder = /\/logs?(?:\/|$)|\.log$/i;
 
-function holdsCacheOrLogs({ Source = '', Target = '' }: Mount, container: ContainerSpec): boolean {
+function holdsCacheOrLogs({ Source = '', Target = '' }: Mount, container: ContainerSpec, images?: string): boolean {
   // The names of the stack and of the parent folders say nothing about the contents.
   const prefix = `${stackOf({ Spec: container }) ?? ''}_`;
   const name = Source.startsWith(prefix) ? Source.slice(prefix.length) : (Source.split('/').findLast(Boolean) ?? '');
@@ -121,8 +126,8 @@ function holdsCacheOrLogs({ Source = '', Target = '' }: Mount, container: Contai
   if (cacheFolder.test(Target) || cacheName.test(name)) return true;
 
   if (`${Target}/`.startsWith('/var/log/')) return true;
-  if (storesLogs(container)) return false;
-  return logFolder.test(Target) || (logName.test(name) && !isDatabase(container));
+  if (storesLogs(container, images)) return false;
+  return logFolder.test(Target) || (logName.test(name) && !isDatabase(container, images));
 }
 
 const systemFolder =

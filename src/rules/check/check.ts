@@ -17,7 +17,7 @@ import { traefikSetupOf } from '../../stack/proxies/traefik-setup';
 import type { Cause } from '../cause';
 import { codeIn } from '../cause';
 import { causeOf } from '../codes';
-import type { FileFacts, FileRule } from '../in-files';
+import type { EarlierForm, FileFacts, FileRule } from '../in-files';
 import { causes } from '../list';
 import { isReadable } from '../syntax/refusals';
 import { Report } from './report';
@@ -41,6 +41,8 @@ export interface CheckOptions {
   /** The known state of the target cluster. */
   readonly cluster?: ClusterView;
   readonly contents?: FileContents;
+  /** The stacks in the base of a comparison, by their present forms. */
+  readonly earlier?: ReadonlyMap<LoadedStack, EarlierForm>;
   /** The text of the images file, with the records that `withImageRecords` added. */
   readonly images?: string | undefined;
   /** The target engine's version, such as 29 or 29.1. Defaults to the newest engine among the cluster's nodes. */
@@ -84,6 +86,7 @@ export function* checkEachStack(
   {
     cluster,
     contents = new Map(),
+    earlier,
     images,
     engine: chosen,
     ignore = [],
@@ -126,6 +129,7 @@ export function* checkEachStack(
       dotEnv,
       gitIgnored,
       isBaseAssumed,
+      earlier: earlier?.get(view.loaded),
       cluster,
       isOneNode,
       release,

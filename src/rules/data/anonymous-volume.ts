@@ -1,19 +1,25 @@
+import { holdsServerData } from '../../observation/data/mounts';
+import { runsDatabaseServer } from '../../observation/data/servers';
 import { say } from '../../stack/checks/diagnostic';
 import { valueAt } from '../../stack/checks/stack-view';
+import type { ComposeService } from '../../stack/compose/types';
 import { readValue } from '../../stack/compose/unknown';
 import { editFix } from '../../stack/fixes/fix';
 import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import { programOf } from './service-data';
 
 export const anonymousVolume: Cause = {
   code: 'anonymous-volume',
+  level: 'harm',
   inFiles: checkVolumes,
   page: {
     title: 'The volume has no name',
     what: 'Each new task, after an update or a crash, starts with an empty volume. The old volume stays on its node with a random name.',
     rule: 'A volume without a name is anonymous: Docker creates a new one for each container. `docker volume ls` shows only its random ID.',
+    details: ['It is harm if the volume has a database’s files.'],
     fix: 'Give the volume a name, and declare it. A named volume still exists on one node only: constrain the service to this node, or use a driver that shares volumes.',
     example: 'services:\n  db:\n    volumes: ["data:/var/lib/mysql"]\nvolumes:\n  data:',
   },
@@ -24,7 +30,8 @@ export const anonymousVolume: Cause = {
  * (TALK-20).
  */
 function checkVolumes({ view }: FileFacts, report: Report): void {
-  for (const [service, { volumes = [] }] of view.services) {
+  for (const [service, settings] of view.services) {
+    const { volumes = [] } = settings;
     for (const [index, mount] of volumes.entries()) {
       if (mount.type !== 'volume' || mount.source || !mount.target) continue;
       // A variable at the start may hold a source too.
@@ -47,9 +54,15 @@ function checkVolumes({ view }: FileFacts, report: Report): void {
         yaml.set(['volumes', name], null);
       });
       const fixes = valueAt(source.raw, path) === mount.target ? [naming] : [];
-      report.add(view, path, 'warning', message, { fixes });
+      const isAdvice = !isDrive && !holdsDatabase(settings, target, view.sources?.images);
+      report.add(view, path, 'warning', message, { fixes, isAdvice });
     }
   }
+}
+
+function holdsDatabase(service: ComposeService, Target: string, images: string | undefined): boolean {
+  const program = programOf(service);
+  return runsDatabaseServer(program, images) && holdsServerData({ Target }, program, images);
 }
 
 export function freeVolumeName(taken: readonly string[], service: string, target: string): string {

@@ -30,7 +30,7 @@ export function findBypassingFolder(
 ): string | undefined {
   if (unmountedDataFolder(old, images)) return undefined;
 
-  const folders = [...pairNamedFolders(old, now), ...pairServerFolders(mount, old, now, images)];
+  const folders = [...pairNamedFolders(old, now, images), ...pairServerFolders(mount, old, now, images)];
   const moved = folders.find(({ before, after, isRough }) => {
     if (findMountAt(before, old) !== mount) return false;
 
@@ -41,10 +41,10 @@ export function findBypassingFolder(
   return moved?.after ?? (mayHoldDatabase(mount) ? unmountedDataFolder(now, images) : undefined);
 }
 
-function pairNamedFolders(old: ContainerSpec, now: ContainerSpec): DataFolder[] {
-  const named = findNamedDataFolders(now);
+function pairNamedFolders(old: ContainerSpec, now: ContainerSpec, images?: string): DataFolder[] {
+  const named = findNamedDataFolders(now, images);
 
-  return [...findNamedDataFolders(old)].flatMap(([setting, paths]) =>
+  return [...findNamedDataFolders(old, images)].flatMap(([setting, paths]) =>
     paths.flatMap((before, index) => {
       const present = named.get(setting) ?? [];
       const after = present.includes(before) ? before : present[index];
@@ -67,7 +67,7 @@ function pairServerFolders(mount: Mount, old: ContainerSpec, now: ContainerSpec,
   const folders = findDeclaredDataFolders(old, images).filter((folder) => declared.includes(folder));
   // Another image may expect the same data elsewhere.
   const isSameLayout = folders.length > 0 || imageWithoutDigest(old) === imageWithoutDigest(now);
-  if (isSameLayout && isDatabase(old, images) && holdsServerData(mount, old)) {
+  if (isSameLayout && isDatabase(old, images) && holdsServerData(mount, old, images)) {
     const target = trimFolder(mount.Target);
     if (!folders.some((folder) => isAtOrBelow(folder, target))) folders.push(target);
   }

@@ -14,6 +14,7 @@ import type { Problem } from '../../problems/problem';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { TrialService } from '../../stack/change/changed-service';
 import { nodesFor } from '../../stack/change/changed-service';
+import { findMovedService } from '../../stack/change/moved-services';
 import type { ClusterView } from '../../stack/checks';
 import { scopedName, shortName } from '../../stack/convert/namespace';
 import type { StoredData } from '../../stack/data/stored-data';
@@ -99,7 +100,7 @@ interface KnownSwarm extends ClusterView {
 
 /** Returns the data that the `services` and the `removed` services leave behind. */
 export function findLeftData(
-  { cluster: given, stack, images, isPresumedWorking, earlier }: ChangeInputs,
+  { cluster: given, stack, images, isPresumedWorking, earlier, deployedStacks = new Map() }: ChangeInputs,
   services: readonly Succession[],
   removed: readonly Service[] = [],
 ): LeftData[] {
@@ -113,12 +114,13 @@ export function findLeftData(
   const former = cluster.services?.filter((old) => stack && stackOf(old) === stack && !names.has(old.Spec.Name)) ?? [];
   const ofFormer = heldData(holdersOf(former.flatMap(tasksOf).filter(isRunning), cluster), cluster);
 
-  // A renamed stack's service follows its namesake, whose volumes have the old stack's prefix.
+  // A service of a renamed stack, or one that moves to another stack, had volumes with the old stack's prefix.
   const formerStack = earlier?.renamed.get(stack ?? '');
-  const heldByNamesake = (name: string) => {
-    const oldName = formerStack && scopedName(formerStack, shortName(stack ?? '', name));
-    const namesake = cluster.services?.find(({ Spec }) => Spec.Name === oldName);
-    return namesake ? heldData(lastHoldersOf(namesake, tasksOf(namesake), cluster), cluster) : [];
+  const heldInOtherStack = (wanted: ServiceSpec) => {
+    const { services: running = [] } = cluster;
+    const oldName = formerStack && scopedName(formerStack, shortName(stack ?? '', wanted.Name));
+    const old = running.find(({ Spec }) => Spec.Name === oldName) ?? findMovedService(wanted, running, deployedStacks);
+    return old ? heldData(lastHoldersOf(old, tasksOf(old), cluster), cluster) : [];
   };
 
   const tracked = new Set(earlier?.stacks.flatMap(({ trackedMounts = [] }) => trackedMounts));
@@ -134,7 +136,7 @@ export function findLeftData(
 
     const held = before
       ? heldData(leavingHolders(service, before, tasksOf(before), cluster), cluster)
-      : [...ofFormer.filter(({ mount }) => mountsSource(wanted, mount)), ...heldByNamesake(name)];
+      : [...ofFormer.filter(({ mount }) => mountsSource(wanted, mount)), ...heldInOtherStack(wanted)];
     const own = held.flatMap((data) => {
       const separation = tracked.has(data.name) ? undefined : separationOf(service, data, cluster);
       if (!separation) return [];

@@ -32,29 +32,14 @@ export const localData: Cause = {
 /** Reports data that a task leaves behind when it moves to another node. */
 function checkLocalData(facts: FileFacts, report: Report): void {
   for (const { name, replicas, leftBehind, nodes } of listServiceData(facts)) {
+    // A global service is meant to have its own data on each node.
+    if (replicas === undefined) continue;
+
     const mountsOn = (wanted: DataPlace) => leftBehind.filter(({ place }) => place === wanted);
     const losable = mountsOn('node');
 
-    if (replicas === undefined) checkGlobal(report, name, losable, nodes);
-    else if (losable.length > 0) reportMove(report, name, losable, nodes);
+    if (losable.length > 0) reportMove(report, name, losable, nodes);
     else reportUnknownStorage(report, name, mountsOn('unknown'));
-  }
-}
-
-/**
- * Reports a global service's relative bind mounts. Per-node folders are intended, but a relative path exists on one
- * machine only.
- */
-function checkGlobal(report: Report, name: string, mounts: readonly LocatedMount[], nodes: NodeSpread): void {
-  for (const { view, mount, path, source } of mounts) {
-    if (mount.Type !== 'bind' || !source.startsWith('.')) continue;
-    const message = say(
-      '"{0}" runs on every node, but "{1}" exists only on the machine that you deploy from. The other nodes reject its tasks. Use a config.',
-      name,
-      source,
-    );
-    report.add(view, path, nodes === 'perhaps' ? 'note' : 'warning', message);
-    return;
   }
 }
 

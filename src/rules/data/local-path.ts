@@ -2,7 +2,6 @@ import { say } from '../../stack/checks/diagnostic';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
-import type { LocatedMount } from './service-data';
 import { listServiceData } from './service-data';
 
 export const localPath: Cause = {
@@ -14,26 +13,27 @@ export const localPath: Cause = {
     title: 'The mounted path exists only on the machine that you deploy from',
     what: 'Other nodes reject the task: "bind source path does not exist".',
     rule: 'docker stack deploy makes a relative path absolute, and copies nothing. Each node looks for that path on its own disk.',
+    details: [
+      'A folder with data is reported here if the service is global or may run only on workers. Otherwise it is `local-data`. If your nodes share the checkout, silence this code.',
+    ],
     fix: 'Mount a Docker config if the service only reads the file, or a volume if the folder is a cache. Or constrain the service to the node that has the path.',
     example:
       'services:\n  web:\n    configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]\nconfigs:\n  site: {file: ./site.conf}',
   },
 };
 
-/** Returns true for a bind mount relative to the stack file, which exists only on the deploying machine. */
-const isRelativeBind = ({ mount, source }: LocatedMount): boolean => mount.Type === 'bind' && !source.startsWith('/');
-
-/** Reports relative bind mounts that risk no data, but make every node that lacks the path reject the task. */
+/** Reports relative bind mounts that make every node that lacks the path reject the task. */
 function checkPaths(facts: FileFacts, report: Report): void {
-  for (const { name, leftBehind, nodes } of listServiceData(facts)) {
-    const mounts = leftBehind.filter((mount) => mount.place === 'disposable' && isRelativeBind(mount));
-    for (const { view, path, source } of mounts) {
+  for (const { name, missingPaths, nodes, isOnAnyWorker } of listServiceData(facts)) {
+    const severity = nodes === 'perhaps' && !isOnAnyWorker ? 'note' : 'warning';
+
+    for (const { view, path, source } of missingPaths) {
       const message = say(
         'The path "{0}" exists only on the machine that you deploy from. Other nodes reject the tasks of "{1}". Use a config or a volume.',
         source,
         name,
       );
-      report.add(view, path, nodes === 'perhaps' ? 'note' : 'warning', message, { isAdvice: facts.isOneNode });
+      report.add(view, path, severity, message, { isAdvice: facts.isOneNode });
     }
   }
 }

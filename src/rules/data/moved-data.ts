@@ -1,9 +1,13 @@
 import type { Fix } from '../../problems/fix';
+import type { ImageDefinition } from '../../simulation/daemon/images/definition';
+import { envToMap } from '../../simulation/daemon/images/words';
 import { withoutDigest } from '../../stack/change/specs';
 import { changePartTo, changeTo } from '../../stack/checks/change-to';
 import { say } from '../../stack/checks/diagnostic';
 import { ownServices } from '../../stack/checks/discovery/neighbours';
 import { describedImage } from '../../stack/checks/discovery/served-ports';
+import { serviceFacts } from '../../stack/checks/effective-service';
+import type { ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { stackLabel } from '../../stack/convert/namespace';
 import { replacementFix } from '../../stack/fixes/fix';
@@ -30,13 +34,16 @@ export const movedData: Cause = {
 function checkMovedData(facts: FileFacts, report: Report): void {
   const { view } = facts;
   for (const [name, service] of view.services) {
-    // An unset variable in the tag leaves the version unknown.
-    if (hasUnknownPart(service.image)) continue;
+    // An unset variable in the tag leaves the version unknown, unless a Dockerfile names it.
+    const { definition } = serviceFacts(service);
+    if (hasUnknownPart(service.image) && !definition?.parent) continue;
 
-    const { refuses = [], volumes: [place] = [] } = describedImage({ image: service.image }) ?? {};
+    const { refuses = [], volumes: [place] = [] } = definition ?? {};
     for (const { mounts = [], unless = '', from = '' } of refuses) {
       const index = (service.volumes ?? []).findIndex(({ target = '' }) => mounts.includes(target.replace(/\/$/, '')));
-      if (index < 0 || place === undefined || service.environment?.[unless] !== undefined) continue;
+      const isExcused = service.environment?.[unless] !== undefined || setsVariable(definition, unless);
+      if (index < 0 || place === undefined || isExcused) continue;
+
       const item: Path = ['services', name, 'volumes', index];
       const target = service.volumes![index]!.target!;
       const path = view.has([...item, 'target']) ? [...item, 'target'] : item;
@@ -48,7 +55,7 @@ function checkMovedData(facts: FileFacts, report: Report): void {
         from,
       );
 
-      const goBack = goBackFixes(facts, name, service.image ?? '', from);
+      const goBack = goBackFixes(facts, name, service, from);
       const title = say('Mount the volume at {0}, if it is empty', place);
       const remount = changePartTo(view, path, part, place).map((fix) => ({ ...fix, title, isSecondChoice: true }));
       const related = [{ path: ['services', name, 'image'], message: say('The image is set here') }];
@@ -57,25 +64,36 @@ function checkMovedData(facts: FileFacts, report: Report): void {
   }
 }
 
-function goBackFixes(facts: FileFacts, name: string, image: string, from: string): Fix[] {
-  const path = ['services', name, 'image'];
-  const running = findRunningImage(facts, name, from);
-  if (running) return [changeTo(facts.view, path, running)];
+/** True if a Dockerfile gives a variable another value than its base image does. */
+function setsVariable(definition: ImageDefinition | undefined, name: string): boolean {
+  const { env, parent } = definition ?? {};
+  return parent !== undefined && envToMap(env).get(name) !== envToMap(parent.env).get(name);
+}
 
-  const earlier = nameEarlierImage(image, from);
+function goBackFixes(facts: FileFacts, name: string, service: ComposeService, from: string): Fix[] {
+  const path = ['services', name, 'image'];
+  const former = findFormerImage(facts, name, from);
+  if (former) return [changeTo(facts.view, path, former)];
+
+  // The tag of an own image says nothing about its base.
+  const earlier = describedImage(service) && nameEarlierImage(service.image ?? '', from);
   if (!earlier) return [];
 
   const title = say('Change to "{0}", unless an older version wrote the data', earlier);
   return [replacementFix(facts.view, path, title, earlier)];
 }
 
-/** Returns the image that the swarm runs for a service, if it is older than the version `from`. */
-function findRunningImage({ view, cluster }: FileFacts, name: string, from: string): string | undefined {
+/** Returns the image that wrote a service's data, in the swarm or else in the base, if it is older than the version `from`. */
+function findFormerImage({ view, cluster, earlier }: FileFacts, name: string, from: string): string | undefined {
   const running = [...ownServices(view, cluster)].find(
     ({ Spec }) => Spec.Name === `${Spec.Labels?.[stackLabel]}_${name}`,
   );
-  const image = withoutDigest(running?.Spec.TaskTemplate.ContainerSpec?.Image ?? '');
-  const refuses = image ? describedImage({ image })?.refuses : undefined;
+  const image = running
+    ? withoutDigest(running.Spec.TaskTemplate.ContainerSpec?.Image ?? '')
+    : earlier?.config.services[name]?.image;
+  if (!image || hasUnknownPart(image)) return undefined;
+
+  const refuses = describedImage({ image })?.refuses;
   return refuses?.every((refusal) => refusal.from !== from) ? image : undefined;
 }
 

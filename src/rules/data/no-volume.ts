@@ -35,7 +35,7 @@ function checkUnmountedData(view: StackView, report: Report, name: string, conta
   const folder = unmountedDataFolder(container, view.sources?.images);
   if (folder === undefined || hasUnknownPart(folder)) return;
 
-  if (isAppendOnlyRedis(container)) {
+  if (isAppendOnlyRedis(container, view.sources?.images)) {
     const message = say(
       '"{0}" saves its data with --appendonly, but has no volume, so each new task starts empty. Mount a volume at {1}.',
       name,

@@ -8,6 +8,7 @@ import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { Demand } from '../../stack/checks/cluster/capacity';
 import { capacityFor, demandOf } from '../../stack/checks/cluster/capacity';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
+import { descriptionLabelOf } from '../../stack/checks/effective-service';
 import type { StackView } from '../../stack/checks/stack-view';
 import { splitMount } from '../../stack/compose/mounts';
 import type { ComposeMount, ComposeService } from '../../stack/compose/types';
@@ -42,6 +43,10 @@ export interface ServiceData {
   readonly nodes: NodeSpread;
   /** The mounts with a source that a task leaves behind when it moves. */
   readonly leftBehind: readonly LocatedMount[];
+  /** The paths of the deploying machine that some of its tasks can't have, whether or not they hold data. */
+  readonly missingPaths: readonly LocatedMount[];
+  /** True if its constraints allow only workers, and choose none of them. */
+  readonly isOnAnyWorker: boolean;
   /** True if an unset variable decides whether the nodes share one of the mounts. */
   readonly hasUnknownPlace: boolean;
   /** The mount with a database's files, unless each of its tasks has its own. */
@@ -63,7 +68,14 @@ export const listServiceData = memoizeByObject(({ view, cluster }: FileFacts) =>
     const named = mounts.filter(({ mount }) => mount.Source);
     const demand = named.length > 0 && knownDemandOf(service);
     const nodes = demand ? nodeSpreadOf([demand], cluster?.nodes) : 'one';
-    const leftBehind = nodes === 'one' ? [] : named;
+    const isOnAnyWorker = demand ? allowsAnyWorker(demand) : false;
+
+    // A replica that a node rejects is tried on another one, so a folder with data is only a risk, unless no node has it.
+    const needsEachNode = isOnAnyWorker || (nodes !== 'one' && replicas === undefined);
+    const isMissing = (mount: LocatedMount) =>
+      (needsEachNode && isOfCheckout(mount)) ||
+      (nodes !== 'one' && isRelativeBind(mount) && mount.place === 'disposable');
+    const leftBehind = nodes === 'one' ? [] : named.filter((mount) => !isMissing(mount));
 
     const files = named.find(({ mount }) => holdsFiles(mount));
     const isCommon = files && isDatabase(container, view.sources?.images) && !isApart(service, replicas, files);
@@ -76,11 +88,26 @@ export const listServiceData = memoizeByObject(({ view, cluster }: FileFacts) =>
       isWhole,
       nodes,
       leftBehind,
+      missingPaths: named.filter(isMissing),
+      isOnAnyWorker,
       hasUnknownPlace,
       commonFiles: isCommon ? files : undefined,
     };
   }),
 );
+
+/** The deploying machine makes such a path absolute, also one in the home folder. */
+const isRelativeBind = ({ mount, source }: LocatedMount): boolean => mount.Type === 'bind' && !source.startsWith('/');
+
+const isOfCheckout = ({ mount, source }: LocatedMount): boolean => mount.Type === 'bind' && source.startsWith('.');
+
+function allowsAnyWorker(demand: Demand): boolean {
+  const excludesManagers = demand.constraints.some(
+    ({ key, operator, value }) =>
+      key.toLowerCase() === 'node.role' && value.toLowerCase() === (operator === '==' ? 'worker' : 'manager'),
+  );
+  return excludesManagers && nodeSpreadOf([demand], undefined) !== 'one';
+}
 
 function isApart({ deploy }: ComposeService, replicas: number | undefined, { mount, place }: LocatedMount): boolean {
   if (replicas === undefined || (isPerSlot(mount) && replicas > 1)) return true;
@@ -90,24 +117,22 @@ function isApart({ deploy }: ComposeService, replicas: number | undefined, { mou
 }
 
 /** Returns the part of a service's spec that shows which program it runs. */
-export const programOf = ({
-  image,
-  entrypoint,
-  command,
-  environment = {},
-  configs = [],
-}: ComposeService): ContainerSpec => ({
-  Image: image,
-  Command: entrypoint,
-  Args: command,
-  Env: Object.entries(environment).map((pair) => pair.join('=')),
-  Configs: configs.map(({ source = '', target = source }) => ({
-    ConfigID: '',
-    ConfigName: source,
-    File: { Name: target, UID: '0', GID: '0', Mode: 0 },
-  })),
-  Labels: withStackLabel('', {}),
-});
+export function programOf(service: ComposeService): ContainerSpec {
+  const { image, entrypoint, command, environment = {}, configs = [] } = service;
+
+  return {
+    Image: image,
+    Command: entrypoint,
+    Args: command,
+    Env: Object.entries(environment).map((pair) => pair.join('=')),
+    Configs: configs.map(({ source = '', target = source }) => ({
+      ConfigID: '',
+      ConfigName: source,
+      File: { Name: target, UID: '0', GID: '0', Mode: 0 },
+    })),
+    Labels: withStackLabel('', descriptionLabelOf(service) ?? {}),
+  };
+}
 
 const holdsFiles = (mount: Mount): boolean => mayHoldDatabase(mount) && !isPerTask(mount);
 
@@ -157,7 +182,7 @@ export function locateMount(
     const mount = isUnknownVolume
       ? { Source: source, Target: given.target, ReadOnly: given.read_only }
       : convertMount(written, stack.config.volumes, '');
-    return { mount, place: findPlace(mount, program, cluster), view, path, source };
+    return { mount, place: findPlace(mount, program, cluster, stack.sources?.images), view, path, source };
   } catch {
     return undefined;
   }
@@ -166,14 +191,19 @@ export function locateMount(
 const rootFolder = /^\/[^/]+\//;
 const lastName = /\/[^/]/;
 
-function findPlace(mount: Mount, program: ContainerSpec, cluster: ClusterView | undefined): DataPlace | undefined {
+function findPlace(
+  mount: Mount,
+  program: ContainerSpec,
+  cluster: ClusterView | undefined,
+  images: string | undefined,
+): DataPlace | undefined {
   const { isKnown, knownParts } = readValue(mount.Source ?? '');
-  if (isKnown || mount.Type === 'volume') return dataPlaceOf(mount, program, cluster?.volumes);
+  if (isKnown || mount.Type === 'volume') return dataPlaceOf(mount, program, cluster?.volumes, images);
 
   // A path's start says on which disk it lies, and its last name what it holds.
   const isPlaceKnown =
     knownParts[0].startsWith('.') || (rootFolder.test(knownParts[0]) && lastName.test(knownParts.at(-1) ?? ''));
   // The name of a variable says nothing about its value.
   const Source = knownParts.join('x');
-  return isPlaceKnown ? dataPlaceOf({ ...mount, Source }, program) : undefined;
+  return isPlaceKnown ? dataPlaceOf({ ...mount, Source }, program, undefined, images) : undefined;
 }

@@ -96,11 +96,11 @@ function* doubtSecondWriter(
   if (!overlaps && !grows) return;
 
   const meetOnNode = Placement?.MaxReplicas !== 1 && (overlaps || replicas > nodesFor(wanted, cluster).length);
-  const contested = storedDataOf(container, cluster.volumes).filter(({ mount, place }) => {
+  const known = withImageRecords(images, cluster.images);
+  const contested = storedDataOf(container, cluster.volumes, known).filter(({ mount, place }) => {
     // The old and the new task of an update have the same slot.
     if (!mount.Source || (isPerSlot(mount) && !overlaps)) return false;
-    if (place !== 'node' && isDatabase(container, withImageRecords(images, cluster.images)))
-      return mayHoldDatabase(mount);
+    if (place !== 'node' && isDatabase(container, known)) return mayHoldDatabase(mount);
     if (mount.Type === 'bind' && unlockedTarget.test(mount.Target ?? '')) return false;
     return place !== 'shared' && meetOnNode;
   });

@@ -42,7 +42,7 @@ function checkCommonVolumes({ view, cluster }: FileFacts, report: Report): void 
     return mounts.map((located) => ({ ...located, service, container, demand }));
   });
 
-  for (const [, same] of findCommonVolumes(uses, cluster?.volumes)) {
+  for (const [, same] of findCommonVolumes(uses, cluster?.volumes, view.sources?.images)) {
     const last = same.at(-1);
     const nodes = nodeSpreadOf(
       same.map(({ demand }) => demand),

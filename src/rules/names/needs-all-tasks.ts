@@ -1,6 +1,7 @@
 import { readScrapeTargets } from '../../formats/prometheus';
 import { choosesVirtualIP, disablesTraefik, pinsClients } from '../../formats/proxies/traefik/labels';
 import { changePartTo } from '../../stack/checks/change-to';
+import { capacityFor, demandOf } from '../../stack/checks/cluster/capacity';
 import { settingFiles, settingTexts } from '../../stack/checks/contents';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
@@ -14,12 +15,16 @@ import { listLookups } from './lookups';
 
 export const needsAllTasks: Cause = {
   code: 'needs-all-tasks',
+  level: 'harm',
   whileRunning: 'harms-requests',
   inFiles: checkVirtualAddresses,
   page: {
     title: 'The service name reaches only one task at a time, but this client needs all tasks',
     what: 'The name of the service resolves to one virtual IP. A database that uses this name to find its peers may reach itself, and start a separate database cluster. A monitoring tool reaches a different task each time, and so does a client whom a proxy pins with a cookie or `ip_hash`.',
     rule: '`NAME` resolves to the virtual IP, and `tasks.NAME` to the addresses of all running tasks.',
+    details: [
+      'It is harm for a scrape target and for sticky sessions, if the service surely has several tasks. A cluster’s members may find each other by retrying, so that is only a warning.',
+    ],
     fix: 'Use `tasks.NAME`, or `endpoint_mode: dnsrr`. With a sticky cookie in Traefik’s labels, remove the label `lbswarm`.',
   },
 };
@@ -61,11 +66,12 @@ function checkMembers(view: StackView, report: Report, { client: name, reference
     host,
     wanted,
   );
-  report.add(text.layer ?? view, text.path, 'warning', message, { part, fixes });
+  report.add(text.layer ?? view, text.path, 'warning', message, { part, fixes, isAdvice: true });
 }
 
 /** Reports a target of Prometheus that is the virtual IP of several tasks. Discovery by DNS finds only that address, too. */
-function checkScrapeTargets({ view, names, contents }: FileFacts, report: Report): void {
+function checkScrapeTargets(facts: FileFacts, report: Report): void {
+  const { view, names, contents } = facts;
   for (const [name, service] of contents.size > 0 ? view.services : []) {
     const targets = settingTexts(view, service, contents).flatMap(readScrapeTargets);
     const hosts = targets.map(({ host }) => host).filter((host) => !host.startsWith('tasks.'));
@@ -80,7 +86,11 @@ function checkScrapeTargets({ view, names, contents }: FileFacts, report: Report
         name,
         host,
       );
-      report.add(view, ['services', name], 'warning', message, { key: true, host });
+      report.add(view, ['services', name], 'warning', message, {
+        key: true,
+        host,
+        isAdvice: mayHaveOneTask(facts, server),
+      });
     }
   }
 }
@@ -116,9 +126,10 @@ const syntaxes: Readonly<Record<string, Syntax>> = {
 };
 
 /** Reports proxies that should keep a client on one task, but know only the service's virtual IP. */
-function checkStickiness({ view, names, contents }: FileFacts, report: Report): void {
+function checkStickiness(facts: FileFacts, report: Report): void {
+  const { view, names, contents } = facts;
   for (const [name, service] of view.services) {
-    checkLabels(view, report, name, service);
+    checkLabels(facts, report, name, service);
 
     const pinned = contents.size > 0 ? pinnedHosts(settingFiles(view, service, contents)) : [];
     for (const [host, setting] of pinned) {
@@ -131,7 +142,11 @@ function checkStickiness({ view, names, contents }: FileFacts, report: Report): 
         setting,
         host,
       );
-      report.add(view, ['services', name], 'warning', message, { key: true, host });
+      report.add(view, ['services', name], 'warning', message, {
+        key: true,
+        host,
+        isAdvice: mayHaveOneTask(facts, server),
+      });
     }
   }
 }
@@ -153,7 +168,16 @@ function pinnedHosts(text: string): Map<string, string> {
 const balancesTasks = (view: StackView, service: ComposeService): boolean =>
   service.deploy?.endpoint_mode?.toLowerCase() !== 'dnsrr' && (view.replicasOf(service) ?? Infinity) > 1;
 
-function checkLabels(view: StackView, report: Report, name: string, service: ComposeService): void {
+/** Only known nodes show how many tasks a global service has. */
+function mayHaveOneTask({ view, cluster }: FileFacts, service: ComposeService): boolean {
+  if (view.replicasOf(service) !== undefined) return false;
+
+  const demand = demandOf(service);
+  return !demand || capacityFor(demand, cluster?.nodes ?? []).filter(({ tasks }) => tasks > 0).length < 2;
+}
+
+function checkLabels(facts: FileFacts, report: Report, name: string, service: ComposeService): void {
+  const { view } = facts;
   if (!service.deploy?.labels || !balancesTasks(view, service)) return;
 
   const labels = traefikPairsOf(view, name);
@@ -164,5 +188,5 @@ function checkLabels(view: StackView, report: Report, name: string, service: Com
     'The sticky cookie of "{0}" has no effect, because this label sends all requests to one virtual IP, which forwards each connection to any task. Remove the label.',
     name,
   );
-  report.add(virtual.view, virtual.path, 'warning', message);
+  report.add(virtual.view, virtual.path, 'warning', message, { isAdvice: mayHaveOneTask(facts, service) });
 }

@@ -13,6 +13,7 @@ import { listLookups } from './lookups';
 
 export const noSharedNetwork: Cause = {
   code: 'no-shared-network',
+  level: 'harm',
   connectionResult: 'fails',
   leadsTo: wrongNetwork,
   mayExplainFailure: true,
@@ -76,7 +77,7 @@ function reportUnreachable(
           theirs.join(', '),
           own,
         );
-  reportAtHost(view, report, reference, severity, message, { fixes, related });
+  reportAtHost(view, report, reference, severity, message, { fixes, related, isAdvice: severity !== 'error' });
 }
 
 const fileWriting = /(?<![2&=-])>\s*(?!\/dev\/)["']?[\w./$]|\btee\s|\b(?:sed|yq)\s+-i/;

@@ -16,6 +16,7 @@ import { listLookups } from './lookups';
 
 export const ownLocalhost: Cause = {
   code: 'own-localhost',
+  level: 'harm',
   connectionResult: 'fails',
   mayExplainFailure: true,
   inFiles: checkLocalhost,
@@ -25,6 +26,7 @@ export const ownLocalhost: Cause = {
     rule: 'Each container has its own `localhost`. To reach another service, use its name.',
     details: [
       'The same holds for a proxy that forwards requests to `localhost`, and for a Traefik whose provider has such an `endpoint`.',
+      'An application may have a server of its own, so in files only Traefik’s endpoint is harm.',
     ],
     fix: 'Use the name of the service.',
     example: 'environment:\n  REDIS_URL: redis://redis:6379',
@@ -93,5 +95,5 @@ function checkOwnHost(view: StackView, report: Report, { client: name, reference
     name,
     target[0],
   );
-  report.add(text.layer ?? view, text.path, 'warning', message, { part, fixes });
+  report.add(text.layer ?? view, text.path, 'warning', message, { part, fixes, isAdvice: true });
 }

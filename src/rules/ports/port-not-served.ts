@@ -17,6 +17,7 @@ import { publishedPorts } from './published-ports';
 
 export const portNotServed: Cause = {
   code: 'port-not-served',
+  level: 'harm',
   errorTexts: [refusedText],
   connectionResult: 'fails',
   mayExplainFailure: true,
@@ -27,6 +28,7 @@ export const portNotServed: Cause = {
     rule: 'Services reach each other on the port of the container. In `8080:80`, port 8080 is only for connections from outside.',
     details: [
       'If the server logs "Listening on port 3000", a connection to another port may still work. Swarmscope says that it fails only if it has read the task’s whole log, and neither the server’s settings nor its image name the connection’s port.',
+      'In files, it is harm if Swarmscope knows all ports of the server’s image. An unserved published port beside a served one is only a warning.',
     ],
     fix: 'Use the container port, which is the number after the colon.',
   },
@@ -51,7 +53,8 @@ function checkTargetPorts(view: StackView, report: Report): void {
     const served = isServed({ ...service, ports: [], expose: [] }, target);
     if (served.answers || !served.inside || hasUnknownPart([service.command, service.environment])) continue;
     const message = say('"{0}" doesn’t listen on {1}. Its image listens on {2}.', name, target, served.inside);
-    report.add(view, path, 'warning', message);
+    const hasOtherWayIn = service.ports?.some((other) => usualPorts(service)?.includes(Number(other.target)));
+    report.add(view, path, 'warning', message, { isAdvice: hasOtherWayIn });
   }
 }
 
@@ -81,10 +84,10 @@ function checkAddress(view: StackView, report: Report, { client, reference, targ
             port,
             served.inside,
           );
-  report.add(text.layer ?? view, text.path, 'warning', message, { part, host, fixes });
+  report.add(text.layer ?? view, text.path, 'warning', message, { part, host, fixes, isAdvice: !usualPorts(service) });
 }
 
-function checkPortLabel(report: Report, { name, service, port }: ProxiedService): void {
+function checkPortLabel(report: Report, { name, service, labels, port }: ProxiedService): void {
   if (!port) return;
 
   // Omits the labels, so that the port label doesn't count as proof that the service listens on that port.
@@ -104,5 +107,10 @@ function checkPortLabel(report: Report, { name, service, port }: ProxiedService)
   const scheme = service.deploy?.labels?.[port.key.split('.').with(-1, 'scheme').join('.')];
   const isPlain = served.by !== 'publishing' && losesTls(scheme, served.inside);
   const fixes = isPlain ? [] : changePartTo(port.view, port.path, part, String(served.inside));
-  report.add(port.view, port.path, 'warning', message, { part, fixes });
+  const isAdvice = !usualPorts(service) || !usesOwnPort(labels);
+  report.add(port.view, port.path, 'warning', message, { part, fixes, isAdvice });
 }
+
+/** A router that leads to a service of another provider, such as `api@internal`, needs a port label with any number. */
+const usesOwnPort = (labels: ProxiedService['labels']): boolean =>
+  !labels.some(({ key, value }) => key.toLowerCase().endsWith('.service') && value.includes('@'));

@@ -10,12 +10,14 @@ import type { FileFacts } from '../in-files';
 export const cachedAddress: Cause = {
   code: 'cached-address',
   codeIn: { check: 'stale-upstream' },
+  level: 'harm',
   inFiles: checkNginx,
   page: {
     title: 'nginx keeps the address of a task that no longer exists',
     what: 'After an update or a crash of the backend service, nginx answers 502 or 504 until you restart nginx.',
     rule: 'nginx looks up the names in its settings once. `tasks.NAME` and `dnsrr` give addresses of tasks, and each new task has a different address.',
     sample: 'nginx resolved web at startup and still uses 10.0.1.7, but the name no longer resolves to this address.',
+    details: ['It is harm if the name resolves to tasks. A virtual IP lasts as long as its service.'],
     fix: 'Use the virtual IP of the service. Or let nginx look up the name again: add `resolver 127.0.0.11 valid=5s`, and use a variable for the host name in each `proxy_pass`.',
     manual: 'network-troubles.md#proxies',
   },
@@ -93,6 +95,6 @@ function checkSharedUpstreams(view: StackView, report: Report, name: string, tex
       'One proxy_pass uses the host name "{0}" instead of a variable, so nginx resolves that name only once, even for the lines that use a variable. Use the variable in each proxy_pass to "{0}".',
       host,
     );
-    report.add(view, ['services', name], 'warning', message, { key: true, host });
+    report.add(view, ['services', name], 'warning', message, { key: true, host, isAdvice: true });
   }
 }

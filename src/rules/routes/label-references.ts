@@ -20,6 +20,8 @@ interface KnownNames {
   readonly names: ReadonlySet<string>;
   /** False if files that we haven't seen may define more, so that only a near miss is reported. */
   readonly isComplete: boolean;
+  /** True if no file can replace the settings that these names come from. */
+  readonly isCertain?: boolean;
 }
 
 const plainName = /^[\w-]+$/;
@@ -31,6 +33,8 @@ export interface BrokenReference extends TraefikReference {
   /** The names that it could use. */
   readonly known: readonly string[];
   readonly meant: string | undefined;
+  /** True if Traefik surely lacks every name in the label. */
+  readonly breaksRoute: boolean;
 }
 
 export const findBrokenReferences = memoizeByObject(({ view, traefiks, neighbours, contents }: FileFacts) =>
@@ -61,7 +65,9 @@ function findStaticNames(view: StackView, { kind }: TraefikReference, readers: r
   const names = readers.flatMap(({ settings }) => namesInSection(settings, kind));
   // Flags beside the labels show what their author means, even if a file may replace them.
   const isSure = ({ source, traefik }: TraefikSetup) => source !== 'unread' || traefik.stack === view;
-  return { names: new Set(names), isComplete: names.length > 0 && names.every(isFinished) && readers.every(isSure) };
+  const isComplete = names.length > 0 && names.every(isFinished) && readers.every(isSure);
+  const isCertain = isComplete && readers.every(({ source }) => source !== 'unread');
+  return { names: new Set(names), isComplete, isCertain };
 }
 
 const internalServices = new Set(['api', 'dashboard', 'ping', 'prometheus', 'rest', 'noop', 'acme-http']);
@@ -99,7 +105,7 @@ function indexNames(keys: readonly TraefikKey[]): Map<string, Set<string>> {
 function judge(
   label: TraefikPair,
   reference: TraefikReference,
-  { names, isComplete }: KnownNames,
+  { names, isComplete, isCertain = false }: KnownNames,
 ): BrokenReference | undefined {
   const { kind, name } = reference;
   if (names.has(name) || !isFinished(name)) return undefined;
@@ -115,15 +121,19 @@ function judge(
     reference,
     known.filter((one) => !hasUnknownPart(one)),
   );
-  return meant || isComplete ? { ...reference, label, service: String(label.path[1]), known, meant } : undefined;
+  if (!meant && !isComplete) return undefined;
+
+  const mayExist = (other: TraefikReference) => accepted.includes(other.name) || !isFinished(other.name);
+  const breaksRoute = isCertain && !findTraefikReferences(label).some(mayExist);
+  return { ...reference, label, service: String(label.path[1]), known, meant, breaksRoute };
 }
 
 export function reportReference(
   report: Report,
-  { label, name, offset, meant }: BrokenReference,
+  { label, name, offset, meant, breaksRoute }: BrokenReference,
   message: Message,
 ): void {
   const range = valueRangeOf(label, { offset, length: name.length });
   const fixes = meant ? changeWord(label, range, name, meant) : [];
-  report.add(label.view, label.path, 'warning', message, { range, fixes });
+  report.add(label.view, label.path, 'warning', message, { range, fixes, isAdvice: !breaksRoute });
 }

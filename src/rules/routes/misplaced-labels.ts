@@ -1,4 +1,4 @@
-import { isTraefikKey } from '../../formats/proxies/traefik/labels';
+import { disablesTraefik, isRuleLabel, isTraefikKey, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import { say } from '../../stack/checks/diagnostic';
 import { followsSwarm } from '../../stack/checks/watchers';
 import { editFix } from '../../stack/fixes/fix';
@@ -10,13 +10,17 @@ import type { FileFacts } from '../in-files';
 
 export const misplacedLabels: Cause = {
   code: 'misplaced-labels',
+  level: 'harm',
   connectionResult: 'fails',
   inFiles: checkLabelPlaces,
   page: {
     title: 'The labels are on the container, not on the service',
     what: 'Proxies in a swarm read the labels of services. They don’t see the labels of containers, so no request arrives.',
     rule: 'In a stack file, `labels` belongs to the containers, and `deploy.labels` to the service.',
-    details: ['The route is "not checked" if a Traefik with unknown settings may read the labels of containers.'],
+    details: [
+      'The route is "not checked" if a Traefik with unknown settings may read the labels of containers.',
+      'It is harm if the labels define a router, and Swarmscope has read the settings of each Traefik.',
+    ],
     fix: 'Move the labels to `deploy.labels`.',
     example: 'deploy:\n  labels:\n    - traefik.enable=true',
   },
@@ -25,6 +29,7 @@ export const misplacedLabels: Cause = {
 /** Reports proxy labels on containers: in a swarm, proxies read the labels of services. */
 function checkLabelPlaces({ view, traefiks: setups }: FileFacts, report: Report): void {
   const follows = setups.some((setup) => hasSwarmProvider(setup) || followsSwarm(setup.traefik.service));
+  const isKnown = setups.every(({ source }) => source !== 'unread');
   const readsContainers = setups.some(hasContainerProvider);
 
   for (const [name, { labels = {}, deploy }] of view.services) {
@@ -41,6 +46,8 @@ function checkLabelPlaces({ view, traefiks: setups }: FileFacts, report: Report)
     const path = ['services', name, 'labels'];
     const title = say('Move the labels of {0} under "deploy"', name);
     const move = editFix(view.sourceOf(path), title, (yaml) => moveRouteLabels(yaml, ['services', name]));
-    report.add(view, path, severity, message, { key: true, fixes: [move] });
+    const losesRoute =
+      isKnown && readTraefikLabels(labels).some(isRuleLabel) && !readTraefikLabels(labels).some(disablesTraefik);
+    report.add(view, path, severity, message, { key: true, fixes: [move], isAdvice: !losesRoute });
   }
 }

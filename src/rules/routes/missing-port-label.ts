@@ -8,6 +8,7 @@ import { listProxiedServices } from './proxied-services';
 
 export const missingPortLabel: Cause = {
   code: 'missing-port-label',
+  level: 'harm',
   errorTexts: [/port is missing/i],
   connectionResult: 'fails',
   inFiles: checkPortLabels,

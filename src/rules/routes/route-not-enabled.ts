@@ -12,6 +12,7 @@ import { listRouted } from './routers';
 
 export const routeNotEnabled: Cause = {
   code: 'route-not-enabled',
+  level: 'harm',
   leadsTo: proxyError,
   whileRunning: 'harms-requests',
   inFiles: checkEnabled,

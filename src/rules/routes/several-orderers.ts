@@ -9,12 +9,14 @@ import type { FileFacts } from '../in-files';
 
 export const severalOrderers: Cause = {
   code: 'several-orderers',
+  level: 'harm',
   whileRunning: 'harms-requests',
   inFiles: checkCertificateOrders,
   page: {
     title: 'Several tasks of Traefik request certificates',
     what: 'Certificate requests fail at random, and browsers see Traefik’s default certificate. Repeated requests reach the rate limits of Let’s Encrypt.',
     rule: 'Each task keeps its challenges in memory and requests its own certificates, even if the tasks share `acme.json`. When the certificate authority verifies a challenge, it may reach any of the tasks.',
+    details: ['With a DNS challenge, each task gets its certificates, so that is only a warning.'],
     fix: 'Run one task of Traefik. If you need several, let another program request the certificates, and give them to Traefik as files.',
     example: 'deploy:\n  replicas: 1',
   },
@@ -45,7 +47,8 @@ function checkCertificateOrders({ view, traefiks: setups, cluster }: FileFacts, 
     const count = taskCount(view, service, cluster);
     if (count !== undefined && count < 2) continue;
 
-    const message = keys.some((key) => answeredChallenge.test(key))
+    const answersChallenges = keys.some((key) => answeredChallenge.test(key));
+    const message = answersChallenges
       ? say(
           'With several tasks, "{0}" often fails to get its certificates: the authority’s challenge may reach a task that didn’t order it. Run one task.',
           traefik.name,
@@ -55,6 +58,6 @@ function checkCertificateOrders({ view, traefiks: setups, cluster }: FileFacts, 
           traefik.name,
         );
     const path = ['services', traefik.name, 'deploy', view.replicasOf(service) === undefined ? 'mode' : 'replicas'];
-    report.add(view, path, count === undefined ? 'note' : 'warning', message);
+    report.add(view, path, count === undefined ? 'note' : 'warning', message, { isAdvice: !answersChallenges });
   }
 }

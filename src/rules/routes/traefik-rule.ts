@@ -20,6 +20,7 @@ import { proxyError } from './proxy-error';
 
 export const badTraefikRule: Cause = {
   code: 'traefik-rule',
+  level: 'harm',
   leadsTo: proxyError,
   whileRunning: 'harms-requests',
   inFiles: checkRules,
@@ -76,7 +77,7 @@ function checkRule(
   const faults = syntaxes.every(faultIn) ? syntaxes.map(faultIn) : [];
   const fault = faults.find((one) => one?.nearest) ?? faults[0];
   if (!fault) {
-    if (rule.includes('{') && !syntaxes.includes('v2')) checkPlaceholders(report, pair);
+    if (rule.includes('{') && !syntaxes.includes('v2')) checkPlaceholders(report, pair, isRead && isSyntaxKnown);
     return;
   }
 
@@ -86,12 +87,13 @@ function checkRule(
 
   const range = valueRangeOf(pair, { offset: fault.start, length: marked.length });
   const severity = isRead && (isSyntaxKnown || bothSyntaxes.every(faultIn)) ? 'error' : 'warning';
+  const isAdvice = severity === 'warning';
   if (isOld) {
     const message = say('Traefik 3 refuses this rule, which has the syntax of version 2.');
-    report.add(view, path, severity, message, { range, fixes: upgradeFixes(pair) });
+    report.add(view, path, severity, message, { range, fixes: upgradeFixes(pair), isAdvice });
   } else {
     const fixes = fault.nearest ? changeWord(pair, range, marked, fault.nearest) : [];
-    report.add(view, path, severity, ruleMessage(fault, rule), { range, fixes });
+    report.add(view, path, severity, ruleMessage(fault, rule), { range, fixes, isAdvice });
   }
 }
 
@@ -113,7 +115,7 @@ function mayBeMended(rule: string, fault: RuleFault, syntaxes: readonly RuleSynt
   return rest.length > 0 && known.length <= fault.end;
 }
 
-function checkPlaceholders(report: Report, pair: Pair): void {
+function checkPlaceholders(report: Report, pair: Pair, isSure: boolean): void {
   const [placeholder] = callsIn(pair.value).flatMap((call) => placeholderIn(call) ?? []);
   if (!placeholder || hasUnknownPart(placeholder)) return;
 
@@ -122,7 +124,7 @@ function checkPlaceholders(report: Report, pair: Pair): void {
     'Traefik 3 takes the placeholder "{0}" of version 2 literally, so no request matches it.',
     placeholder,
   );
-  report.add(pair.view, pair.path, 'warning', message, { range, fixes: upgradeFixes(pair) });
+  report.add(pair.view, pair.path, 'warning', message, { range, fixes: upgradeFixes(pair), isAdvice: !isSure });
 }
 
 /** Rewrites the rule as the file has it, so that its variables stay. */

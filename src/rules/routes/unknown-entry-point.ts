@@ -7,6 +7,7 @@ import { proxyError } from './proxy-error';
 
 export const unknownEntryPoint: Cause = {
   code: 'unknown-entry-point',
+  level: 'harm',
   errorTexts: [/entry ?point (?:"[^"]*" )?doesn't exist/i],
   leadsTo: proxyError,
   inFiles: checkEntryPoints,
@@ -14,6 +15,7 @@ export const unknownEntryPoint: Cause = {
     title: 'Traefik doesn’t have this entry point',
     what: 'Traefik ignores the route, and answers "404 page not found".',
     rule: 'Traefik listens only on the entry points that its flags define, as in `--entrypoints.web.address=:80`.',
+    details: ['It is harm if Swarmscope has read all entry points of Traefik, and the router has none of them.'],
     fix: 'Use the name of an entry point that Traefik has, or define the missing entry point with a Traefik flag.',
     example: 'deploy:\n  labels:\n    - traefik.http.routers.shop.entrypoints=web',
   },

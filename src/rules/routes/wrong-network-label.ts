@@ -10,19 +10,21 @@ import { wrongNetwork } from './wrong-network';
 
 export const wrongNetworkLabel: Cause = {
   code: 'wrong-network-label',
+  level: 'harm',
   isCaseOf: wrongNetwork,
   inFiles: checkNetworkLabels,
   page: {
     title: 'The Traefik label names a network that this service is not on',
     what: 'Traefik does not find the address of the service, and answers "Gateway Timeout".',
     rule: 'Traefik needs the network’s full name, which starts with the name of the stack: `STACK_NETWORK`.',
+    details: ['Traefik then takes any network of the service. That is harm if Traefik isn’t on all of them.'],
     fix: 'Use the full name of the network, or give the network a fixed name.',
     example: 'networks:\n  web:\n    name: web',
   },
 };
 
 /** Checks that Traefik's network label uses the network's full name in the cluster. */
-function checkNetworkLabels({ view }: FileFacts, report: Report): void {
+function checkNetworkLabels({ view, traefiks }: FileFacts, report: Report): void {
   for (const [name, service] of view.services) {
     if (isHiddenFromTraefik(view, name)) continue;
     for (const label of traefikPairsOf(view, name).filter(isNetworkLabel)) {
@@ -46,7 +48,9 @@ function checkNetworkLabels({ view }: FileFacts, report: Report): void {
         : say('This label names the network "{1}", but "{0}" isn’t on that network.', name, text);
       const meant = joined.includes(text) && view.networkName(text);
       const fixes = meant ? changePartTo(label.view, label.path, part, meant) : [];
-      report.add(label.view, label.path, 'warning', message, { part, fixes });
+      const isFar = (network: string) => !traefiks.some(({ traefik }) => traefik.isOn(network));
+      const isAdvice = !joined.some(isFar) || joined.every(isFar);
+      report.add(label.view, label.path, 'warning', message, { part, fixes, isAdvice });
     }
   }
 }

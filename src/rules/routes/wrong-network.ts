@@ -15,6 +15,7 @@ import type { FileFacts } from '../in-files';
 export const wrongNetwork: Cause = {
   code: 'wrong-network',
   codeIn: { check: 'proxy-network' },
+  level: 'harm',
   inFiles: checkProxyNetworks,
   page: {
     title: 'Traefik may pick a network that it isn’t on',
@@ -79,7 +80,8 @@ function checkProxyNetworks({ view, traefiks: setups, contents }: FileFacts, rep
     );
     // Only a hint if the Traefik is unknown or configured by a file, because it may have a default network.
     const severity = reader ? 'warning' : 'note';
-    report.add(view, ['services', name, 'networks'], severity, message, { key: true });
+    const isAdvice = reader?.source === 'unread';
+    report.add(view, ['services', name, 'networks'], severity, message, { key: true, isAdvice });
   }
 }
 

@@ -1,7 +1,15 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: stack files have variables of their own
 
+import type { Fix } from '../../problems/fix';
 import { fromBase64 } from '../../simulation/runtime/base64';
+import type { FileContents } from '../../stack/checks/contents';
 import { say } from '../../stack/checks/diagnostic';
+import type { StackView } from '../../stack/checks/stack-view';
+import { valueAt } from '../../stack/checks/stack-view';
+import { variablesIn } from '../../stack/compose/template';
+import type { ComposeFileObject } from '../../stack/compose/types';
+import { scopedName } from '../../stack/convert/namespace';
+import { editFix } from '../../stack/fixes/fix';
 import { fingerprint } from '../../stack/snapshot/fingerprint';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
@@ -19,6 +27,9 @@ export const fixedContents: Cause = {
     title: 'You can’t change the contents of secrets and configs',
     what: 'The deployment fails with "only updates to Labels are allowed", and services keep the old contents.',
     rule: 'You can’t change a secret or config after you create it. The swarm never shows the contents of secrets, so Swarmscope can’t tell whether your file differs.',
+    details: [
+      'With `--base`, Swarmscope compares the file with its version in that commit, unless the name has a variable.',
+    ],
     fix: 'Give the secret or config a new name for each change. Docker then updates the services that use it.',
     example: 'configs:\n  site:\n    name: site-${VERSION}\n    file: ./site.conf',
   },
@@ -28,14 +39,73 @@ export const fixedContents: Cause = {
  * Reports an existing secret or config whose contents may differ. Only labels can change, so the deployment would fail.
  */
 function checkChangedObjects(facts: FileFacts, report: Report): void {
-  for (const declared of findRunningObjects(facts)) checkChange(facts, report, declared);
+  const running = findRunningObjects(facts);
+  for (const declared of running) checkChange(facts, report, declared);
+
+  // A swarm that has the object knows better than the base what it contains.
+  for (const kind of ['secrets', 'configs'] as const) {
+    const isRunning = (key: string) => running.some((one) => one.kind === kind && one.key === key && one.existing);
+    for (const key of Object.keys(facts.view.config[kind]))
+      if (!isRunning(key)) checkAgainstBase(facts, report, kind, key);
+  }
 }
 
-function checkChange(
-  { view, cluster, contents }: FileFacts,
-  report: Report,
-  { kind, key, object, existing }: DeclaredObject,
-): void {
+type Kind = DeclaredObject['kind'];
+
+function checkAgainstBase(facts: FileFacts, report: Report, kind: Kind, key: string): void {
+  const { view, contents, earlier } = facts;
+  const object = view.config[kind][key];
+  // A variable in the name may stand for the version.
+  if (!earlier || !object || hasVariableInName(view, kind, key)) return;
+
+  const nameOf = (declared: string, { name }: ComposeFileObject) => name ?? scopedName(view.name ?? 'STACK', declared);
+  const name = nameOf(key, object);
+  const [, old] = Object.entries(earlier.config[kind]).find((entry) => nameOf(...entry) === name) ?? [];
+  const before = readObject(old, earlier.contents);
+  const after = readObject(object, contents);
+  if (!before || !after || before === after) return;
+
+  const message = say(
+    'The file of "{0}" changes, but its name stays. Docker refuses that, because secrets and configs can’t be changed. Give it a new name.',
+    key,
+  );
+  report.add(view, [kind, key], 'error', message, { key: true, fixes: renamingFixes(facts, kind, key, name) });
+}
+
+const readObject = (object: ComposeFileObject | undefined, contents: FileContents) =>
+  object?.file && !object.external ? contents.get(object.file) : undefined;
+
+function hasVariableInName(view: StackView, kind: Kind, key: string): boolean {
+  const path = [kind, key, 'name'];
+  return variablesIn(String(valueAt(view.sourceOf(path).raw, path) ?? '')).length > 0;
+}
+
+const versionSuffix = /^(.*[-_.]v)(\d{1,6})$/i;
+
+/** Sets `name` and keeps the key, because the key is the default path in the container. */
+function renamingFixes({ view, cluster }: FileFacts, kind: Kind, key: string, name: string): Fix[] {
+  if (hasVariableInName(view, kind, key)) return [];
+
+  const taken = new Set([
+    ...(cluster?.[kind] ?? []).map(({ Spec }) => Spec.Name),
+    ...Object.values(view.config[kind]).map((object) => object.name),
+  ]);
+  const [, stem = `${name}-v`, current = '1'] = versionSuffix.exec(name) ?? [];
+  let version = Number(current) + 1;
+  while (taken.has(stem + version)) version++;
+
+  const next = stem + version;
+  if (next.length > maxNameLength) return [];
+
+  const title = say('Set "name: {0}" for "{1}"', next, key);
+  return [editFix(view.sourceOf([kind, key]), title, (yaml) => yaml.set([kind, key, 'name'], next))];
+}
+
+/** The engine refuses a longer name for a secret or config. */
+const maxNameLength = 64;
+
+function checkChange(facts: FileFacts, report: Report, { kind, key, object, existing }: DeclaredObject): void {
+  const { view, cluster, contents } = facts;
   if (object.external || !object.file || !existing) return;
 
   // A snapshot has fingerprints of the configs instead of their contents.
@@ -47,7 +117,8 @@ function checkChange(
       '"{0}" already exists with different contents, and secrets and configs can’t be changed. Give it a new name.',
       existing.Name,
     );
-    report.add(view, [kind, key], 'error', message, { key: true, isAboutCluster: true });
+    const fixes = renamingFixes(facts, kind, key, existing.Name);
+    report.add(view, [kind, key], 'error', message, { key: true, isAboutCluster: true, fixes });
     return;
   }
   const message = say(

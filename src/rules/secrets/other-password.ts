@@ -11,6 +11,7 @@ import { listLookups } from '../names/lookups';
 
 export const otherPassword: Cause = {
   code: 'other-password',
+  level: 'harm',
   connectionResult: 'fails',
   mayExplainFailure: true,
   inFiles: checkLogins,
@@ -20,6 +21,7 @@ export const otherPassword: Cause = {
     rule: 'A database creates its users and passwords from its environment variables only once, when its volume is new. Later changes of the variables have no effect.',
     details: [
       'Swarmscope reads the client’s password in its URL, or in a variable such as `DB_PASSWORD`. A plan also reports a change that gives a password to a server that had none, if the client still has none.',
+      'A password in an env file or a base file may be unused in this service, so `check` only warns of it.',
     ],
     fix: 'Give both services the password from the same variable or secret.',
     example:
@@ -57,5 +59,8 @@ function checkLogin(
         login.user,
       )
     : say('"{0}" logs in to "{1}", but "{1}" has a different password.', name, target);
-  report.add(login.in.layer ?? view, login.in.path, 'warning', message, { host: reference.host });
+  report.add(login.in.layer ?? view, login.in.path, 'warning', message, {
+    host: reference.host,
+    isAdvice: login.in.layer !== undefined,
+  });
 }

@@ -12,6 +12,7 @@ import type { FileFacts } from '../in-files';
 
 export const secretAsPassword: Cause = {
   code: 'secret-as-password',
+  level: 'harm',
   inFiles: checkSecretPaths,
   page: {
     title: 'A secret’s path is used as the password',
@@ -19,6 +20,7 @@ export const secretAsPassword: Cause = {
     rule: 'Docker mounts a secret as a file, and never puts its contents into a variable. Your own application may expect a path and read the file, so Swarmscope gives only a note for an image that it doesn’t know.',
     details: [
       'Swarmscope also reports such a path in other variables, such as a token or a user name. It skips a variable whose name suggests a file or a certificate, and one that the service’s command or settings use.',
+      'It is harm only in a password that the server is known to read.',
     ],
     fix: 'Use the image’s variable for a file, which usually ends in `_FILE`. A database that already has data keeps its old password until you change it there.',
     example: 'environment:\n  POSTGRES_PASSWORD_FILE: /run/secrets/db-password',
@@ -47,15 +49,15 @@ function checkSecretPaths({ view, contents }: FileFacts, report: Report): void {
 
       const isPassword = passwordVariable.test(setting) || text.place === 'command';
       const isSure = runsKnownProgram(service) && (isPassword || !mountsScripts(service));
-      report.add(
-        text.layer ?? view,
-        text.path,
-        isSure ? 'warning' : 'note',
-        describe(name, setting, isSure, isPassword),
-      );
+      const isRead = text.place === 'command' || isLoginVariable(service, setting);
+      const message = describe(name, setting, isSure, isPassword);
+      report.add(text.layer ?? view, text.path, isSure ? 'warning' : 'note', message, { isAdvice: !isRead });
     }
   }
 }
+
+const isLoginVariable = (service: ComposeService, name: string): boolean =>
+  serviceFacts(service).software.logins?.some(({ password }) => password === name) ?? false;
 
 function describe(service: string, setting: string, isSure: boolean, isPassword: boolean) {
   if (!isSure)

@@ -6,6 +6,7 @@ import type { FileFacts } from '../in-files';
 
 export const unreadConfig: Cause = {
   code: 'unread-config',
+  level: 'harm',
   connectionResult: 'not checked',
   inFiles: checkConfigs,
   page: {

@@ -1,4 +1,3 @@
-import type { Fix } from '../../problems/fix';
 import type { Message } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
 import type { StackView } from '../../stack/checks/stack-view';
@@ -9,18 +8,20 @@ import { goText } from '../../stack/yaml/scalars';
 import type { Path, YamlValue } from '../../stack/yaml/values';
 import { isList, isMap } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
-import type { Report } from '../check/report';
+import type { Details, Report } from '../check/report';
 import type { FileFacts } from '../in-files';
 import { publishedPorts } from '../ports/published-ports';
 
 export const lostInMerge: Cause = {
   code: 'lost-in-merge',
+  level: 'harm',
   isAboutFile: true,
   inFiles: checkMerge,
   page: {
     title: 'Merging the stack files drops a setting',
     what: 'Docker deploys the stack without the setting, and prints no warning. `docker stack config` shows the result of the merge.',
     rule: 'Docker merges a service that appears in several files. It keeps only one port for each published port number, whatever its protocol, and only one secret or config for each source. It ignores empty values, `false` and most zeros in the later file, and it appends one health check command to the other. A later declaration of a network, volume, secret or config replaces the whole earlier one.',
+    details: ['It is harm if the merge drops a published port, a secret or a config.'],
     fix: 'Move the setting to the last stack file that defines the service, or repeat it in that file.',
   },
 };
@@ -31,7 +32,7 @@ interface Layer {
   readonly own: StackView;
   readonly earlier: readonly StackView[];
   readonly later: readonly StackView[];
-  readonly warn: (path: Path, message: Message, fixes?: readonly Fix[]) => void;
+  readonly warn: (path: Path, message: Message, details?: Pick<Details, 'fixes' | 'isAdvice'>) => void;
 }
 
 /** Reports entries that merging several files drops unexpectedly. `compose/merge.ts` has the merge rules. */
@@ -39,8 +40,8 @@ function checkMerge({ view: merged }: FileFacts, report: Report): void {
   const { layers } = merged;
   if (layers.length === 1) return;
   for (const [index, own] of layers.entries()) {
-    const warn: Layer['warn'] = (path, message, fixes) =>
-      report.add(own, path, 'warning', message, { key: true, fixes });
+    const warn: Layer['warn'] = (path, message, details) =>
+      report.add(own, path, 'warning', message, { key: true, isAdvice: true, ...details });
     const layer = { merged, own, earlier: layers.slice(0, index), later: layers.slice(index + 1), warn };
     for (const [name] of own.services) {
       checkPorts(layer, name);
@@ -74,7 +75,7 @@ function checkPorts({ merged, own, later, warn }: Layer, name: string): void {
       name,
       portText(portsOf(merged).find(({ published }) => published === port.published) ?? port),
     );
-    warn(place?.path ?? ['services', name, 'ports'], message);
+    warn(place?.path ?? ['services', name, 'ports'], message, { isAdvice: !port.published });
   }
 }
 
@@ -95,7 +96,7 @@ function checkSources({ merged, own, warn }: Layer, name: string): void {
         name,
         target ?? source,
       );
-      warn(['services', name, list, index], message);
+      warn(['services', name, list, index], message, { isAdvice: false });
     }
   }
 }
@@ -200,7 +201,7 @@ function checkDeclarations({ merged, own, earlier, warn }: Layer): void {
         lost.map((entry) => `"${entry}"`).join(', '),
       );
       const remove = removalFix(own, path);
-      warn(path, message, entries.size === 0 ? [remove] : []);
+      warn(path, message, { fixes: entries.size === 0 ? [remove] : [] });
     }
   }
 }

@@ -5,8 +5,9 @@ import { shortList } from '../../observation/finding';
 import { isRolledBack, stackOf } from '../../observation/observation';
 import type { Problem } from '../../problems/problem';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
-import { fieldText } from '../../stack/change/field-text';
+import { describeFields } from '../../stack/change/field-text';
 import { withFileValues } from '../../stack/change/file-values';
+import { showFields } from '../../stack/change/shown-changes';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import { compareStack } from '../../stack/compare/compare-stack';
@@ -120,8 +121,8 @@ function differencesBeforeLatestUpdate(
 const maxFields = 3;
 
 function revertMessage(service: string, fields: readonly FieldChange[], isSure: boolean): Message {
-  const edits = fields.slice(0, maxFields).map((field) => say('{0} {1}', service, [fieldText(field)]));
-  const rest = fields.slice(maxFields).map(({ path }) => path.join('.'));
+  const edits = describeFields(fields.slice(0, maxFields)).map((text) => say('{0} {1}', service, [text]));
+  const rest = showFields(fields.slice(maxFields)).map(({ path }) => path.join('.'));
   if (rest.length > 0) edits.push(say('{0}', shortList(rest)));
 
   return isSure

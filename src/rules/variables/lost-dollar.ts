@@ -6,15 +6,19 @@ import type { Path } from '../../stack/yaml/values';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
-import { listTemplates, passwordHash, rangeInTemplate } from './uses';
+import { isReadByShell, listTemplates, passwordHash, rangeInTemplate } from './uses';
 
 export const lostDollar: Cause = {
   code: 'lost-dollar',
+  level: 'harm',
   inFiles: checkDollars,
   page: {
     title: 'Docker removes a dollar sign from this value when you deploy',
     what: 'The command gets the text without the dollar sign: `$?` becomes `?`, and a password hash such as `$apr1$…` no longer matches its password.',
     rule: 'docker stack deploy reads the word after a dollar sign as a variable’s name. A dollar sign without such a name is normally an error. But if the same string has a variable further on, Docker silently drops that dollar sign.',
+    details: [
+      'It is harm in a password hash, and where a shell loses a command substitution or a special parameter. Elsewhere it is only a warning.',
+    ],
     fix: 'Write `$$` for a dollar sign that belongs to a password hash, a shell or an application in the container.',
     example: 'command: sh -c "run; echo $$?"',
   },
@@ -43,6 +47,12 @@ function checkHashes(view: StackView, report: Report, text: string, path: Path):
   }
 }
 
+/** Matches the start of `$(date)`, `$?` and the like. A sign before any other character may be meant as text. */
+const shellExpansion = /^\$[(?!@]/;
+
+const isScript = ([section, , key]: Path): boolean =>
+  section === 'services' && ['command', 'entrypoint', 'healthcheck'].includes(String(key));
+
 function checkStrayDollars(view: StackView, report: Report, text: string, path: Path): void {
   // Docker silently drops a stray dollar sign if a variable follows it. Otherwise the sign is an error, so it needs no
   // warning.
@@ -55,6 +65,7 @@ function checkStrayDollars(view: StackView, report: Report, text: string, path: 
     const fixes = range
       ? [textFix(view.sourceOf(path), path, say('Double the dollar sign'), [{ ...range, text: '$$' }])]
       : [];
-    report.add(view, path, 'warning', message, { range, fixes });
+    const breaksScript = isScript(path) && isReadByShell(view, path) && shellExpansion.test(text.slice(at));
+    report.add(view, path, 'warning', message, { range, fixes, isAdvice: !breaksScript });
   }
 }

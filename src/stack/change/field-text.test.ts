@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { english } from '../../formats/message';
-import { fieldText } from './field-text';
+import { describeFields } from './field-text';
 
 it.each([
   ['networks.back', undefined, '', 'joins the network back'],
@@ -17,5 +17,5 @@ it.each([
   ['user', undefined, undefined, 'user (another order, or a value that no stack file can set)'],
 ])('%s from %j to %j: %s', (path, old, now, text) => {
   const value = (given?: string) => (given === '' ? null : given);
-  expect(english(fieldText({ path: path.split('.'), old: value(old), new: value(now) }))).toBe(text);
+  expect(describeFields([{ path: path.split('.'), old: value(old), new: value(now) }]).map(english)).toEqual([text]);
 });

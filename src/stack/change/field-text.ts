@@ -2,15 +2,15 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import type { FieldChange } from '../compare/compare-stack';
-import { formatValue } from '../compare/format-value';
+import type { ShownChange } from './shown-changes';
+import { showFields } from './shown-changes';
 
-/** Words a changed field, such as `deploy.replicas: 2 → 3` or "joins the network back". `shorten` gets each value. */
-export function fieldText(
-  { path, old, new: now }: FieldChange,
-  shorten = (value: string) => value,
-  name = path.join('.'),
-): Message {
-  const [before, after] = [old, now].map((value) => (value === undefined ? value : shorten(formatValue(path, value))));
+export const describeFields = (fields: readonly FieldChange[]): Message[] =>
+  showFields(fields).map((change) => changeText(change));
+
+/** Words a change, such as `deploy.replicas: 2 → 3` or "joins the network back". */
+export function changeText({ path, before, after, renewed }: ShownChange, name = path.join('.')): Message {
+  if (renewed !== undefined) return say('{0}: new contents in {1}', name, renewed);
 
   const [key, network] = path;
   if (key === 'networks' && network !== undefined && path.length === 2) {

@@ -3,8 +3,7 @@ import { descriptionLabel } from '../../api';
 import { parseEnvFile } from '../../formats/env-file';
 import { decodeUtf8File } from '../../formats/text';
 import type { ImageFacts } from '../../simulation/daemon/images/facts';
-import { imageFacts } from '../../simulation/daemon/images/facts';
-import { withLabelDescription } from '../../simulation/daemon/images/label';
+import { containerFacts, imageFacts } from '../../simulation/daemon/images/facts';
 import { fromBase64 } from '../../simulation/runtime/base64';
 import type { LoadedStack } from '../compose/load';
 import { toAbsolutePath } from '../compose/paths';
@@ -34,7 +33,8 @@ export function completeServices({ config, folder }: LoadedStack, { contents, im
   const services = newMap<EffectiveService>();
 
   for (const [name, service] of Object.entries(config.services)) {
-    const facts = readProjectFacts(service, images);
+    const Labels = descriptionLabelOf(service);
+    const facts = images || Labels ? containerFacts({ Image: service.image, Labels }, images) : undefined;
     const fileVariables = new Map(
       service.env_file?.flatMap((file) =>
         readVariables(contents?.get(toAbsolutePath(folder, file))).flatMap(([key, value]) =>
@@ -62,15 +62,8 @@ function readVariables(data: string | null | undefined): ReturnType<typeof parse
   }
 }
 
-function readProjectFacts({ image, extras }: ComposeService, images: string | undefined): ImageFacts | undefined {
+/** Returns the label in which a deployment to a simulated swarm passes on a service's description. */
+export function descriptionLabelOf({ extras }: ComposeService): Record<string, string> | undefined {
   const description = extras?.[descriptionKey];
-  if (description === undefined) return images ? imageFacts(image, images) : undefined;
-
-  const listed = imageFacts(image, images);
-  if (!listed.definition) return listed;
-
-  const Labels = { [descriptionLabel]: JSON.stringify(description) };
-  const described = imageFacts(withLabelDescription({ Image: image, Labels }, listed.definition));
-  // Only the image's name has the tag.
-  return { ...described, version: described.version ?? listed.version };
+  return description === undefined ? undefined : { [descriptionLabel]: JSON.stringify(description) };
 }

@@ -4,7 +4,7 @@ import type { VolumeSummary } from '../../client/engine-client';
 import { groupBy } from '../../formats/collections';
 import { dataPlaceOf } from '../../observation/data/mounts';
 import { isDatabase, runsDatabaseServer } from '../../observation/data/servers';
-import { imageFacts } from '../../simulation/daemon/images/facts';
+import { containerFacts } from '../../simulation/daemon/images/facts';
 
 export interface VolumeUse {
   readonly service: string;
@@ -16,6 +16,7 @@ export interface VolumeUse {
 export function findCommonVolumes<Use extends VolumeUse>(
   uses: readonly Use[],
   volumes?: readonly VolumeSummary[],
+  images?: string,
 ): [name: string, uses: Use[]][] {
   // A template gives each service or task a volume of its own.
   const named = uses.filter(({ mount: { Type, Source } }) => Type === 'volume' && Source && !Source.includes('{{'));
@@ -23,13 +24,15 @@ export function findCommonVolumes<Use extends VolumeUse>(
   return [...groupBy(named, ({ mount }) => mount.Source ?? '')].filter(([, same]) => {
     if (new Set(same.map(({ service }) => service)).size < 2) return false;
 
-    const isWritten = same.some(({ mount, container }) => dataPlaceOf(mount, container, volumes) === 'node');
-    return isWritten && !same.every(({ container }) => needsOwnFiles(container));
+    const isWritten = same.some(({ mount, container }) => dataPlaceOf(mount, container, volumes, images) === 'node');
+    return isWritten && !same.every(({ container }) => needsOwnFiles(container, images));
   });
 }
 
 /** The members of a database cluster may use one name for their separate volumes. */
-function needsOwnFiles(container: ContainerSpec): boolean {
-  const role = imageFacts(container.Image).role?.value;
-  return role === 'database' ? runsDatabaseServer(container) : role !== 'application' && isDatabase(container);
+function needsOwnFiles(container: ContainerSpec, images?: string): boolean {
+  const role = containerFacts(container, images).role?.value;
+  return role === 'database'
+    ? runsDatabaseServer(container, images)
+    : role !== 'application' && isDatabase(container, images);
 }

@@ -2,7 +2,7 @@
 import type { ContainerSpec } from '../../api';
 import { isAtOrBelow } from '../../formats/paths';
 import { holdsServerData } from '../../observation/data/mounts';
-import { imageFacts } from '../../simulation/daemon/images/facts';
+import { containerFacts } from '../../simulation/daemon/images/facts';
 import { mayHoldDatabase, storedDataOf } from './stored-data';
 
 export interface IgnoredSettings {
@@ -20,15 +20,15 @@ export function findIgnoredSettings(
   now: ContainerSpec,
   images?: string,
 ): IgnoredSettings | undefined {
-  const existing = storedDataOf(now).find(
+  const existing = storedDataOf(now, undefined, images).find(
     ({ mount }) =>
       mount.Source &&
-      (mayHoldDatabase(mount) || holdsServerData(mount, now)) &&
+      (mayHoldDatabase(mount) || holdsServerData(mount, now, images)) &&
       old.Mounts?.some(({ Source }) => Source === mount.Source),
   );
   if (!existing) return undefined;
 
-  const { definition, software } = imageFacts(now.Image, images);
+  const { definition, software } = containerFacts(now, images);
   const oldScripts = listScripts(old);
   const scripts = [...listScripts(now)].filter(([path, source]) => oldScripts.get(path) !== source);
 

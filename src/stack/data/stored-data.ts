@@ -11,7 +11,7 @@ import {
   runsDatabaseServer,
   runsStandaloneDatabase,
 } from '../../observation/data/servers';
-import { imageFacts } from '../../simulation/daemon/images/facts';
+import { containerFacts } from '../../simulation/daemon/images/facts';
 
 export interface StoredData {
   /** A mount without a source is an anonymous volume, which no other task ever gets. */
@@ -32,7 +32,7 @@ export function storedDataOf(
   if (unmounted) mounts.push({ Type: 'volume', Target: unmounted });
 
   return mounts.flatMap((mount) => {
-    const place = dataPlaceOf(mount, container, volumes);
+    const place = dataPlaceOf(mount, container, volumes, images);
     return place === 'disposable' ? [] : { mount, name: mount.Source || mount.Target || '', place };
   });
 }
@@ -56,11 +56,11 @@ export function unreplicatedDataOf(container: ContainerSpec = {}, volumes?: read
 export function unmountedDataFolder(container: ContainerSpec, images?: string): string | undefined {
   if (!runsDatabaseServer(container, images)) return undefined;
 
-  const { dataFolders, definition } = imageFacts(container.Image, images);
+  const { dataFolders, definition } = containerFacts(container, images);
   const declared = dataFolders?.value.find((Target) => mayHoldDatabase({ Target }));
   const chosen = chosenDataFolder(container);
   // All kinds of Redis use /data, also those that the catalogue lacks.
-  const folder = chosen ?? declared ?? (isAppendOnlyRedis(container) ? '/data' : undefined);
+  const folder = chosen ?? declared ?? (isAppendOnlyRedis(container, images) ? '/data' : undefined);
   if (folder === undefined) return undefined;
 
   // An image's own volume covers that part of a mount further up. The catalogue is sure of it for official images.
@@ -79,7 +79,7 @@ const absolutePath = /(?<![\w./-])\/[\w./-]+/g;
 
 /** True if a variable or the command names a folder, or a path inside it. */
 export function namesFolder(container: ContainerSpec, folder: string, images?: string): boolean {
-  const ofImage = imageFacts(container.Image, images).variables?.value ?? [];
+  const ofImage = containerFacts(container, images).variables?.value ?? [];
   const settings = [...ofImage, ...(container.Env ?? []), commandLineOf(container)].join(' ');
   return settings.match(absolutePath)?.some((path) => isAtOrBelow(path, folder)) ?? false;
 }
@@ -87,8 +87,9 @@ export function namesFolder(container: ContainerSpec, folder: string, images?: s
 const settingsPath = /^\/etc\/(?!localtime|timezone)|conf(?!igdb)|\.(?:cnf|ini|xml|ya?ml|toml)$/;
 
 /** True if a server may read a file of the user's, which can choose another data folder. */
-function hasOwnSettings({ Image, Configs = [], Secrets = [], Mounts = [] }: ContainerSpec, images?: string): boolean {
+function hasOwnSettings(container: ContainerSpec, images?: string): boolean {
+  const { Configs = [], Secrets = [], Mounts = [] } = container;
   const paths = [...[...Configs, ...Secrets].map(({ File }) => File?.Name), ...Mounts.map(({ Target }) => Target)];
-  const isBuilt = imageFacts(Image, images).definition?.parent !== undefined;
+  const isBuilt = containerFacts(container, images).definition?.parent !== undefined;
   return isBuilt || paths.some((path = '') => settingsPath.test(path));
 }

@@ -1,9 +1,10 @@
 // Links a stack's images to the repository's Dockerfiles, for the program and the editor.
 
-import { isImageReference, parseReference } from '../../formats/reference';
+import { parseReference } from '../../formats/reference';
 import { catalogueEntries, plainName } from '../../simulation/daemon/images/catalogue/entries';
 import { tagWords } from '../../simulation/daemon/images/catalogue/tags';
 import { parseCatalogue } from '../../simulation/daemon/images/catalogue-file';
+import { lookupName } from '../../simulation/daemon/images/facts';
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import type { LoadedStack } from '../compose/load';
 import { folderOf, toAbsolutePath } from '../compose/paths';
@@ -44,11 +45,15 @@ function buildFrom(
   return { context: absolute, dockerfile: toAbsolutePath(absolute, dockerfile), target, args };
 }
 
-/** Reads the Dockerfiles of stacks' images. It searches a repository once, and only for a stack that may need it. */
+/**
+ * Reads the Dockerfiles of stacks' images. It searches a repository once, and only for a stack that may need it. The
+ * rules and the trial share one, so that an image has one record.
+ */
 export class OwnImages {
   /** The images whose Dockerfiles `recordsOf` has skipped for their size. */
   readonly oversized = new Set<string>();
   readonly #searches = new Map<string, Promise<FoundBuild[]>>();
+  readonly #records = new Map<string, Promise<ImageRecord | undefined>>();
   #seen: ReadonlySet<string> | undefined;
   #entries: ReturnType<typeof parseCatalogue> | undefined;
 
@@ -56,9 +61,10 @@ export class OwnImages {
 
   async recordsOf({ config, folder }: Pick<LoadedStack, 'config' | 'folder'>): Promise<ImageRecord[]> {
     const stated = new Map<string, Build | undefined>();
-    for (const { image = '', build } of Object.values(config.services).filter(({ image = '' }) =>
-      isImageReference(image),
-    )) {
+    for (const { image: written, build } of Object.values(config.services)) {
+      const image = written && lookupName(written);
+      if (!image) continue;
+
       const args = Object.entries(build?.args ?? {}).flatMap(([name, value]) =>
         value === null ? [] : [[name, value]],
       );
@@ -67,7 +73,6 @@ export class OwnImages {
     }
     if (stated.size === 0) return [];
 
-    const { disk, imagesFile } = this.options;
     const root = await this.#rootOf(folder);
     const buildOf = async (image: string) =>
       stated.get(image) ?? this.#listedBuild(image) ?? this.#foundBuild(image, root, folder);
@@ -77,12 +82,23 @@ export class OwnImages {
       const build = await buildOf(image);
       if (!build) continue;
 
-      const { dockerfileRecord, isAboveLimits } = await import('./dockerfile-record');
-      const record = await dockerfileRecord(image, build, { root, disk, images: imagesFile?.text, buildOf });
+      const key = JSON.stringify([image, build, root]);
+      const reading = this.#records.get(key) ?? this.#read(image, build, root, buildOf);
+      this.#records.set(key, reading);
+
+      const record = await reading;
       if (record) records.push(record);
-      else if (await isAboveLimits(build, { root, disk })) this.oversized.add(image);
     }
     return records;
+  }
+
+  async #read(image: string, build: Build, root: string, buildOf: (image: string) => Promise<Build | undefined>) {
+    const { disk, imagesFile } = this.options;
+    const { dockerfileRecord, isAboveLimits } = await import('./dockerfile-record');
+
+    const record = await dockerfileRecord(image, build, { root, disk, images: imagesFile?.text, buildOf });
+    if (!record && (await isAboveLimits(build, { root, disk }))) this.oversized.add(image);
+    return record;
   }
 
   async #rootOf(folder: string): Promise<string> {

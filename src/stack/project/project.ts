@@ -67,6 +67,19 @@ export async function filesOfProject({ root, file, files }: Project, disk: Proje
   return searched?.files ?? [];
 }
 
+/** Returns the first stack's project, with the files of the others. */
+export async function joinProjects(
+  stacks: readonly { readonly project?: Project | undefined }[],
+  disk: ProjectDisk,
+): Promise<Project | undefined> {
+  const projects = [...new Set(stacks.flatMap(({ project }) => project ?? []))];
+  const [first] = projects;
+  if (!first) return undefined;
+
+  const lists = await Promise.all(projects.map((project) => filesOfProject(project, disk)));
+  return { ...first, files: lists.length === 1 ? lists[0] : [...new Set(lists.flat())] };
+}
+
 const nothingFound: FoundStacks = { stacks: [], leftOut: [], listable: [] };
 
 const listsAllFiles = ({ stacks }: ProjectFile): boolean =>

@@ -4,10 +4,8 @@ import { isUtf16, utf16WithoutBomError } from '../../formats/text';
 import { quoteIfNeeded } from '../../formats/words';
 import { stackOf } from '../../observation/observation';
 import { beforeDeploy } from '../../stack/deploy/read';
-import { OwnImages } from '../../stack/images/own-images';
 import type { OpenedProject } from '../../stack/project/open';
-import { filesOfProject } from '../../stack/project/project';
-import type { Project } from '../../stack/project/types';
+import { joinProjects } from '../../stack/project/project';
 import { writtenByScripts } from '../../stack/project/written-files';
 import type { Assumption } from '../complete/fitting/assumption';
 import { statedAssumption } from '../complete/fitting/assumption';
@@ -33,8 +31,10 @@ export type Completion = Awaited<ReturnType<typeof completeRound>>;
 /** Returns the stacks in the order of deployment, and the assumptions about those that aren't reported. */
 export async function completeRound(round: Round, request: RequestWithTrial) {
   const { files, cluster, imagesFile, trial } = request;
-  const project = await joinProjects(round, request);
-  const ownImages = new OwnImages({ disk: files.disk, project, imagesFile, workspace: files.folder });
+  const project = await joinProjects(
+    [...round.stacks, ...round.neighbours].map(({ opened }) => opened),
+    files.disk,
+  );
 
   // Without a swarm, the repository is all that there is to read.
   const repository = cluster ? undefined : project;
@@ -57,6 +57,7 @@ export async function completeRound(round: Round, request: RequestWithTrial) {
   const { stacks, unread } = await completeInRepository(sources, inputs, async (one, examples) => {
     const filling = one.isNeighbour ? { fillsGaps: true, fillsAll: true } : {};
     const complete = await completeOne(one.source, request, { ...filling, ...examples, isIgnored });
+    const { ownImages } = one.source;
     const imageRecords = await ownImages.recordsOf(complete.loaded);
     const fitted = cluster ? {} : translateDesktopPaths(complete.loaded);
     const pruning = one.source.opened.prunes && { prune: true };
@@ -98,16 +99,6 @@ export function completeOne(read: ReadStack, { cluster, trial }: RequestWithTria
     ...more,
     exampleValues: new Map([...(more.exampleValues ?? []), ...(read.exampleValues ?? [])]),
   });
-}
-
-/** Returns the first stack's project, with the files of the others. */
-async function joinProjects({ stacks, neighbours }: Round, request: AnalysisRequest): Promise<Project | undefined> {
-  const projects = [...new Set([...stacks, ...neighbours].flatMap(({ opened }) => opened.project ?? []))];
-  const [first] = projects;
-  if (!first) return undefined;
-
-  const lists = await Promise.all(projects.map((project) => filesOfProject(project, request.files.disk)));
-  return { ...first, files: lists.length === 1 ? lists[0] : [...new Set(lists.flat())] };
 }
 
 /** Described nodes have limited room, so all neighbours count there. A running swarm has its own neighbours. */

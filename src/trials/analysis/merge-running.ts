@@ -92,6 +92,7 @@ function joinMistakes(same: readonly Problem[], serviceOf: (mistake: Problem) =>
     {
       code,
       severity,
+      isAdvice: same.every(({ isAdvice }) => isAdvice) || undefined,
       subject: service ? aboutService(service) : theSwarm,
       message: others
         ? say('{0}: {1} The same problem affects {2}.', name, [message], others)

@@ -14,11 +14,13 @@ import { lookupIn } from '../../stack/compose/template';
 import { readProblem } from '../../stack/deploy/errors';
 import type { StackFiles } from '../../stack/deploy/read';
 import { readStack } from '../../stack/deploy/read';
+import { OwnImages } from '../../stack/images/own-images';
 import { baseName } from '../../stack/project/disk';
 import { leaveTemplateOut } from '../../stack/project/evidence';
 import { nameFromPath } from '../../stack/project/names';
 import type { OpenedProject, OpenedStack } from '../../stack/project/open';
 import { isUnsure } from '../../stack/project/open';
+import { joinProjects } from '../../stack/project/project';
 import { guessName } from '../../stack/project/stated-names';
 import { leftOutLines } from '../../stack/project/text';
 import { readUsedTexts } from '../../stack/project/used-texts';
@@ -33,6 +35,9 @@ export interface ReadStack {
   readonly knownName: string | undefined;
   readonly from: StackFiles;
   readonly written: LoadedStack;
+  readonly ownImages: OwnImages;
+  /** The stack in the base of a comparison. */
+  readonly earlier?: ReadStack;
   readonly isBaseAssumed: boolean;
   /** True if a search has found the stack, so that the user hasn't said where its uncommitted inputs are. */
   readonly isSearched: boolean;
@@ -66,6 +71,12 @@ export async function readStacks(project: OpenedProject, request: AnalysisReques
   const { folder, stdin, documents = new Map(request.trial?.memory?.documents) } = files;
   const shared = { folder, stdin, documents, read: readingOnce(files.read ?? files.disk.read) };
   const isSearched = project.folders.length > 0 || project.stacks.length > 1;
+  const ownImages = new OwnImages({
+    disk: files.disk,
+    project: await joinProjects([...project.stacks, ...project.neighbours], files.disk),
+    imagesFile: request.imagesFile,
+    workspace: folder,
+  });
 
   const readAll = async (all: readonly OpenedStack[]) => {
     const stacks: ReadStack[] = [];
@@ -75,7 +86,7 @@ export async function readStacks(project: OpenedProject, request: AnalysisReques
         // Standard input has a template's rendered form.
         const fillsPlaceholders = !opened.evidence?.isVerbatim && baseName(opened.files[0]) !== '-';
         const from = { ...shared, fillsPlaceholders, env: await files.variablesOf(opened) };
-        stacks.push({ ...(await readOne(opened, from, request)), isSearched });
+        stacks.push({ ...(await readOne(opened, from, request)), isSearched, ownImages });
       } catch (error) {
         unread.push({ opened, stack: opened.name ?? nameFromPath(opened.files[0]), error: messageOf(error) });
       }

@@ -16,6 +16,7 @@ import type { Project } from '../../stack/project/types';
 import type { Analysis, AnalysisFiles, AnalysisRequest } from './analysis';
 import type { ReadStack } from './read-stacks';
 import type { Round } from './rounds';
+import { readEarlierForms, readOwnImages } from './rule-inputs';
 import { readSettings } from './settings';
 
 export type Checked = Pick<Analysis, 'stacks' | 'unread'>;
@@ -30,13 +31,15 @@ export async function applyRules(rounds: readonly Round[], request: AnalysisRequ
   const parts: Checked[] = [];
   for (const round of rounds) {
     const shared = await readNamedFiles(round, request.files);
+    const built = await readOwnImages(round);
+    const earlier = await readEarlierForms(round);
 
     for (const stacks of groupBy(round.stacks, ({ opened }) => opened.project?.file).values()) {
       const project = stacks[0]?.opened.project;
       const { cluster, engine, ignore, imagesFile } = await readSettings(project, request);
-      const images = withImageRecords(imagesFile?.text, cluster?.images);
+      const images = withImageRecords(withImageRecords(imagesFile?.text, cluster?.images), built);
       const isProject = project !== undefined || request.trial !== undefined;
-      const options = { ...shared, cluster, engine, ignore, images, isProject, isOneNode: project?.isOneNode };
+      const options = { ...shared, cluster, engine, ignore, images, earlier, isProject, isOneNode: project?.isOneNode };
       parts.push(await checkSafely(focusOn(stacks, round), options, request));
     }
   }

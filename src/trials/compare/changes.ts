@@ -3,6 +3,7 @@
 import type { ImageRecord } from '../../simulation/daemon/images/records';
 import { toBase64 } from '../../simulation/runtime/base64';
 import type { Files } from '../../simulation/unix/files';
+import { earlierSuffix } from '../../stack/change/shown-changes';
 import { variablesIn } from '../../stack/compose/template';
 import { taggedImage } from '../../stack/deploy/image';
 import type { YamlValue } from '../../stack/yaml/values';
@@ -43,7 +44,7 @@ export function retagRebuiltImages(before: CompletedStack, later: readonly Image
     later.some((record) => record.name === old.name && describeImage(record) !== describeImage(old));
   const rebuilt = new Set(imageRecords.filter(isRebuilt).map(({ name }) => taggedImage(name)));
   const retag = (image: string) =>
-    rebuilt.has(taggedImage(image)) && !image.includes('@') ? `${taggedImage(image)}-before` : image;
+    rebuilt.has(taggedImage(image)) && !image.includes('@') ? taggedImage(image) + earlierSuffix : image;
 
   const services = Object.entries(loaded.config.services).map(
     ([key, service]) => [key, { ...service, image: service.image && retag(service.image) }] as const,
@@ -66,7 +67,7 @@ export async function renameVersionedObjects(before: CompletedStack, after = bef
       if (!object.file || !later?.file || later.name !== object.name || !hasOpenName(after, section, key)) continue;
 
       const isEdited = (await readContents(before.read, object.file)) !== (await readContents(after.read, later.file));
-      if (isEdited) renamed[section][key] = { ...object, name: `${object.name}-before` };
+      if (isEdited) renamed[section][key] = { ...object, name: object.name + earlierSuffix };
     }
   }
   return { ...before, loaded: { ...before.loaded, config: { ...config, ...renamed } } };

@@ -2,6 +2,7 @@
 import type { History, UnreadChange } from '../../client/revision';
 import { say } from '../../formats/message';
 import { memoizeByObject } from '../../simulation/runtime/once';
+import { mayPassService } from '../../stack/change/moved-services';
 import { folderOf } from '../../stack/compose/paths';
 import type { ProjectDisk } from '../../stack/project/disk';
 import type { FolderProject, OpenedProject, OpenedStack } from '../../stack/project/open';
@@ -100,8 +101,9 @@ export async function readSides(
     const { stack, knownName } = keepsName ? same : read;
     const shared = { stack, knownName, isSearched: true, ...findPlace(read, same) };
     unpaired.delete(same);
-    earlier.set(read.opened, { ...same, ...shared, from: withUncommittedFiles(same, read) });
-    return { ...read, ...shared };
+    const old = { ...same, ...shared, from: withUncommittedFiles(same, read) };
+    earlier.set(read.opened, old);
+    return { ...read, ...shared, earlier: old };
   };
   const paired = all.map(pair);
   const placed = paired.map((read) => (earlier.has(read.opened) ? read : placeNewcomer(read, paired)));
@@ -178,6 +180,15 @@ export function findEarlierRound({ stacks, neighbours, rivals = [], key }: Round
     neighbours: [...neighbours.flatMap(before), ...gone],
     rivals: rivals.flatMap(before),
   };
+}
+
+/** Returns the removed stacks whose data a stack of this round may miss. */
+export function findPredecessors({ stacks, key }: Round, { renamed, removed }: Sides): ReadStack[] {
+  const emptied = removed.filter(
+    ({ swarm, isUnsure, written }) =>
+      swarm === key && !isUnsure && stacks.some((read) => mayPassService(written.config, read.written.config)),
+  );
+  return [...new Set([...stacks.flatMap(({ opened }) => renamed.get(opened) ?? []), ...emptied])];
 }
 
 /** A named file may have moved, so the search covers its project. A mistake in the base's project file is no error. */

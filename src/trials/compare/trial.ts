@@ -24,7 +24,7 @@ import type { ComparedPlan } from './plans';
 import { compareWithBasePlan, discountInventedNodes, isError, markUntried } from './plans';
 import { excuseLeftoverNames, listRemovedServices } from './removed-services';
 import type { Sides } from './sides';
-import { findEarlierRound } from './sides';
+import { findEarlierRound, findPredecessors } from './sides';
 import type { TriedInputs } from './stack-accounts';
 
 interface Change {
@@ -149,12 +149,12 @@ function lacksToo(old: CompletedStack, { stack, missing }: CompletedStack): bool
   return old.stack === stack && hasMissingInputs(missing) && [...missing.variables, ...missing.files].every(isOld);
 }
 
-/** A renamed stack goes on running under its old name. */
+/** A renamed stack goes on running under its old name, and so does a removed one whose services have moved. */
 async function completeTogether(round: Round, earlier: Round, { sides, now, past }: Change) {
   const after = await completeRound(round, now);
   const oldRound = shareExamples(earlier, after);
 
-  const predecessors = round.stacks.flatMap(({ opened }) => sides.renamed.get(opened) ?? []);
+  const predecessors = findPredecessors(round, sides);
   const others = oldRound.neighbours.filter((other) => !predecessors.some(({ opened }) => opened === other.opened));
   const before = await completeRound({ stacks: [...oldRound.stacks, ...predecessors], neighbours: others }, past);
   return { oldRound, before, after };

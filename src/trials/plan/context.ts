@@ -1,5 +1,6 @@
 import type { Message } from '../../formats/message';
 import { english, formatMessage } from '../../formats/message';
+import type { DeployedStacks } from '../../stack/change/moved-services';
 import type { ClusterView } from '../../stack/checks';
 import type { Guess } from './guesses';
 import type { PlanOptions } from './plan';
@@ -9,6 +10,7 @@ import type { PlanOptions } from './plan';
  * made, `cluster` has the original services and tasks, and the nodes as the change leaves them.
  */
 export interface ChangeContext extends Partial<PlanOptions> {
+  readonly deployedStacks?: DeployedStacks;
   readonly skipsConnections?: boolean;
   /** The swarm as it was read, if `cluster` has the files' values in place of hidden ones. */
   readonly snapshot?: ClusterView;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { english } from '../../formats/message';
-import { fieldText } from '../../stack/change/field-text';
+import { describeFields } from '../../stack/change/field-text';
 import type { FieldChange } from '../../stack/compare/compare-stack';
 import { changesOf, rolloutLines, waitingEntries } from './changes';
 import type { Sketch } from './testing/plans';
@@ -21,7 +21,7 @@ it.each<[string, FieldChange]>([
   ['gets a new value for user (empty)', { path: ['user'], old: null, new: null }],
   ['dns (another order, or a value that no stack file can set)', { path: ['dns'] }],
 ])('words a changed field as "%s"', (text, change) => {
-  expect(english(fieldText(change))).toBe(text);
+  expect(describeFields([change]).map(english)).toEqual([text]);
 });
 
 describe("a plan's changes", () => {

@@ -5,7 +5,8 @@ import { formatDuration } from '../../formats/duration';
 import { english, say } from '../../formats/message';
 import { shortList } from '../../observation/finding';
 import type { PlannedRollout, RolloutTask } from '../../observation/rollout';
-import { fieldText } from '../../stack/change/field-text';
+import { describeFields } from '../../stack/change/field-text';
+import { findFileKey } from '../../stack/change/file-keys';
 import type { ObjectChange } from '../plan/changes';
 import type { Plan } from '../plan/plan';
 import type { ServicePlan } from '../plan/services';
@@ -14,8 +15,6 @@ import type { ChangeRow, Entry, Report, Words } from './report';
 const maxSlots = 20;
 /** A slot that ran more tasks than this is summarized instead of listed. */
 const maxTasksPerSlot = 3;
-
-const specPrefix = /^TaskTemplate\.(ContainerSpec\.)?/;
 
 /** Formats milliseconds as a Go duration, rounded to a tenth of a second. */
 export const seconds = (milliseconds: number): string => formatDuration(Math.round(milliseconds / 100) * 100e6);
@@ -44,7 +43,11 @@ export function changesOf({ objects, services = [], isUntried }: Plan, words: Wo
 }
 
 function objectRow({ kind, name, change, fields = [] }: ObjectChange): ChangeRow {
-  return { kind, name, change, fields: fields.map((field) => field.replace(specPrefix, '')) };
+  // Of a secret or a config, only the labels can change.
+  const keys = fields.map((field) =>
+    kind === 'service' ? (findFileKey(field) ?? field) : field.replace(/^Labels/, 'labels'),
+  );
+  return { kind, name, change, fields: [...new Set(keys)] };
 }
 
 function serviceRow({ service, change, reason, fields }: ServicePlan, words: Words): ChangeRow {
@@ -54,7 +57,7 @@ function serviceRow({ service, change, reason, fields }: ServicePlan, words: Wor
     name: service,
     change: kindOfChange,
     effect: reason ? `${words(effect)}: ${reason}` : words(effect),
-    fields: fields.map((field) => words(fieldText(field))),
+    fields: describeFields(fields).map(words),
   };
 }
 

@@ -20,9 +20,9 @@ it.each<[string, FieldChange]>([
 });
 
 it('names the image first, and counts the fields that the line has no room for', () => {
-  const variables = [...'ABCD'].map((name) => ({ path: ['environment', name], new: '' }));
+  const variables = [...'ABCDEFGH'].map((name) => ({ path: ['environment', name], new: '' }));
   expect(lineOf(...variables, { path: ['image'], old: 'a:1', new: 'a:2' })).toBe(
-    'web: image 1 → 2, + variable A, + variable B, and 2 more changes',
+    'web: image 1 → 2, + variable A, + variable B, + variable C, + variable D, + variable E, + variable F, and 2 more changes',
   );
 });
 

@@ -1,7 +1,7 @@
 import { shownText } from '../../../formats/credentials';
 import type { PlannedRollout } from '../../../observation/rollout';
 import { uncheckedProblem } from '../../../rules/unchecked/unchecked-change';
-import { fieldText } from '../../../stack/change/field-text';
+import { describeFields } from '../../../stack/change/field-text';
 import { isUnchecked } from '../../../trials/compare/account';
 import type { ConnectionQuestion } from '../../../trials/connections/connection';
 import type { JudgedPlan } from '../../../trials/plan/plan';
@@ -202,7 +202,7 @@ function preparedRow({ kind, name, change, fields }: Change, plan: JudgedPlan | 
   const effect = kind === 'services' ? plan?.services?.find(({ service }) => service === name)?.reason : undefined;
   if (change === 'update' && fields.length === 0 && !effect) return [];
 
-  const texts = fields.map((field) => editorText(fieldText(field)));
+  const texts = describeFields(fields).map((text) => editorText(text));
   return [changeRow({ change, kind: kind.slice(0, -1), name, effect, fields: texts })];
 }
 

@@ -1,11 +1,11 @@
 // The one answer to "what is in this image?", with the source of each fact.
-import type { HealthConfig } from '../../../api';
-import type { Reference } from '../../../formats/reference';
+import type { ContainerSpec, HealthConfig } from '../../../api';
 import { isImageReference, parseReference } from '../../../formats/reference';
 import { catalogueEntries } from './catalogue/entries';
 import { parseCatalogue } from './catalogue-file';
 import type { ImageDefinition } from './definition';
 import { readConfiguration, tcpPortsIn } from './image-configuration';
+import { withLabelDescription } from './label';
 import type { MatchedRecord } from './records';
 import { Registry } from './registry';
 import { versionIn } from './releases';
@@ -251,11 +251,10 @@ function lookupFor(images: string | undefined): Lookup {
   return lookup;
 }
 
-/** Reads a name whose tag or account may still be a variable without a value. */
-function referenceOf(image: string): Reference | undefined {
+/** Returns the name under which an image is looked up, if its tag or account may still be a variable without a value. */
+export function lookupName(image: string): string | undefined {
   const untagged = image.replace(/[:@][^/]*$/, '');
-  const name = [image, untagged, `unknown/${untagged.split('/').at(-1)}`].find(isImageReference);
-  return name === undefined ? undefined : parseReference(name);
+  return [image, untagged, `unknown/${untagged.split('/').at(-1)}`].find(isImageReference);
 }
 
 const factsOfDefinitions = new WeakMap<ImageDefinition, ImageFacts>();
@@ -276,10 +275,22 @@ export function imageFacts(image: string | ImageDefinition | undefined, images?:
   const cached = facts.get(name);
   if (cached) return cached;
 
-  const reference = referenceOf(name);
+  const known = lookupName(name);
+  const reference = known === undefined ? undefined : parseReference(known);
   const found = reference ? readFacts(registry.definitionOf(reference), reference.tag ?? '') : { software: {} };
   facts.set(name, found);
   return found;
+}
+
+/** Returns what is known about a container's image, with the description that its labels carry. */
+export function containerFacts(container: Pick<ContainerSpec, 'Image' | 'Labels'>, images?: string): ImageFacts {
+  const listed = imageFacts(container.Image, images);
+  const definition = listed.definition && withLabelDescription(container, listed.definition);
+  if (definition === listed.definition) return listed;
+
+  // Only the image's name has the tag.
+  const described = imageFacts(definition);
+  return { ...described, version: described.version ?? listed.version };
 }
 
 export const hasTrait = ({ software }: ImageFacts, trait: Trait): boolean => software.traits?.includes(trait) ?? false;

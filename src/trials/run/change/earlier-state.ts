@@ -1,5 +1,7 @@
 // Makes a copy run the stacks as they were before a change, so that it stands for the user's swarm.
+import type { LabFiles } from '../../../api';
 import { say } from '../../../formats/message';
+import { shortList } from '../../../observation/finding';
 import { sameSpec } from '../../../simulation/swarm/orchestrator/spec-equality';
 import type { ClusterView } from '../../../stack/checks';
 import type { ComposeConfig } from '../../../stack/compose/types';
@@ -89,13 +91,16 @@ export class EarlierState {
       await copyMountedFiles(trial, new Map(edited));
       if (edited.length === 0 || change === 'create') continue;
 
+      const names = shortList(edited.flatMap(([mount, files]) => nameEditedFiles(mount, this.files.get(mount), files)));
+      if (!reasons.has(name)) reasons.set(name, say('an edit of the mounted {0}', names));
+
       const { ID, Version, Spec, PreviousSpec = Spec } = await trial.client.services.inspect(name);
       if (!sameSpec(Spec.TaskTemplate, PreviousSpec.TaskTemplate)) continue;
 
       const restarted = { ...Spec, TaskTemplate: { ...Spec.TaskTemplate, ForceUpdate: 1 } };
       await trial.client.services.update(ID, Version.Index, restarted);
       sent.set(name, restarted);
-      reasons.set(name, say('a mounted file changes, so a restart is assumed'));
+      reasons.set(name, say('an edit of the mounted {0}, for which a restart is assumed', names));
     }
     return { ...made, reasons, sent };
   }
@@ -136,4 +141,10 @@ function findEditedFiles(before: MountedFiles, after: MountedFiles): MountedFile
       return [mount, { ...Object.fromEntries(gone), ...files }];
     }),
   );
+}
+
+/** Names the files of a mount that differ, by their paths from the mount's own name on. */
+function nameEditedFiles(mount: string, before: LabFiles | undefined, after: LabFiles): string[] {
+  const edited = Object.keys(after).filter((path) => JSON.stringify(after[path]) !== JSON.stringify(before?.[path]));
+  return edited.map((path) => path.slice(mount.lastIndexOf('/') + 1));
 }

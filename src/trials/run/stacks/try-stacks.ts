@@ -5,6 +5,7 @@ import { say } from '../../../formats/message';
 import { fromBase64, toBase64 } from '../../../simulation/runtime/base64';
 import { withFileValues } from '../../../stack/change/file-values';
 import { findPortRace } from '../../../stack/change/moved-ports';
+import type { DeployedStacks } from '../../../stack/change/moved-services';
 import type { ClusterView } from '../../../stack/checks';
 import { compareStack } from '../../../stack/compare/compare-stack';
 import { scopedName } from '../../../stack/convert/namespace';
@@ -146,10 +147,11 @@ async function deployTogether(
       ? stacks.map((options) => ({ options: { ...options, cluster: running }, ...requestedChanges(running, options) }))
       : inputs;
     const known = { cluster: running ?? (shared.cluster && cluster), uncopied, guesses, secrets: secretsIn(contents) };
+    const deployedStacks = listDeployedStacks(stacks);
     const parts = changes.map(
       ({ options, requested, staying }): ChangePart => ({
         services: new Set(requested.keys()),
-        context: { ...options, ...known },
+        context: { ...options, ...known, deployedStacks },
         isBackground: options.isNeighbour,
         async make() {
           options.onDeploy?.();
@@ -172,6 +174,13 @@ async function deployTogether(
     await trial.close();
   }
 }
+
+/** The later form of a stack replaces its earlier one, so only a removed stack stays without files. */
+const listDeployedStacks = (stacks: readonly PlanOptions[]): DeployedStacks =>
+  new Map([
+    ...(stacks[0]?.earlier?.stacks ?? []).map(({ stack }) => [stack, undefined] as const),
+    ...stacks.map(({ stack, loaded }) => [stack, loaded.config] as const),
+  ]);
 
 function skipStack(options: PlanOptions, assumed: readonly Assumption[]): TriedStack {
   const assumptions = [...(options.assumptions ?? []), ...assumed];
