@@ -25,7 +25,6 @@ export const examples: readonly Example[] = [
   },
   { bad: db(), marks: mount, fine: db(on('node.labels.db == true')) },
   { bad: db(), marks: mount, fine: db('', 'data:/var/cache/pages') },
-  { bad: db(deploy('mode: global'), './a:/a'), marks: '"./a:/a"', fine: db(deploy('mode: global'), '/srv/a:/a') },
   { bad: db(), marks: mount, fine: db(on('node.hostname == a')) },
   { bad: db(), marks: mount, fine: db(deploy('mode: global')) },
   {

@@ -10,4 +10,5 @@ const on = (constraint: string) => deploy(`placement: {constraints: [${constrain
 export const examples: readonly Example[] = [
   { bad: db('', './site:/site:ro'), marks: '"./site:/site:ro"', fine: db('', '/srv/site:/site:ro') },
   { bad: db('', './a.conf:/a.conf'), marks: '"./a.conf:/a.conf"', fine: db(on('node.id == a'), './a.conf:/a.conf') },
+  { bad: db(deploy('mode: global'), './a:/a'), marks: '"./a:/a"', fine: db(deploy('mode: global'), '/srv/a:/a') },
 ];

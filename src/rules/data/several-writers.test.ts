@@ -46,13 +46,14 @@ describe('in a stack file', () => {
     [{}, 'warning', 'Each node has its own copy'],
     [{ placement: { constraints: ['node.role == manager'] } }, 'note', 'If the constraints'],
   ])('local data is judged by the nodes that %j allows', (deploy, severity, words) => {
-    const judge = (volumes: string[], mode = 'replicated') =>
-      findingsOf('local-data', { services: { web: { image: 'shop', volumes, deploy: { ...deploy, mode } } } });
+    const judge = (volumes: string[], mode = 'replicated', code = 'local-data') =>
+      findingsOf(code, { services: { web: { image: 'shop', volumes, deploy: { ...deploy, mode } } } });
 
     expect(judge(['/srv/a:/data', '/srv/b:/uploads'])).toMatchObject([
       { severity, message: expect.stringContaining(words) },
     ]);
-    expect(judge(['./data:/data'], 'global')).toMatchObject([{ severity }]);
+    expect(judge(['./data:/data'], 'global', 'local-path')).toMatchObject([{ severity }]);
+    expect(judge(['./data:/data'], 'global')).toEqual([]);
     expect(judge(['/srv/a:/data'], 'global')).toEqual([]);
   });
 });

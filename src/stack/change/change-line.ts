@@ -4,8 +4,8 @@ import type { ShownChange } from './shown-changes';
 import { cutToDifference, showFields } from './shown-changes';
 
 const maxChanges = 8;
-/** In characters. */
-const roomForValue = 64;
+/** In characters. All of an added or removed value is news, so it gets more room than each side of a changed one. */
+const room = { side: 64, whole: 200 };
 
 /** Returns a text such as `image 1.4 → 1.5, + command --debug`, which is empty without a change. */
 export function listChanges(fields: readonly FieldChange[]): string {
@@ -32,8 +32,10 @@ function describeChange(change: ShownChange): string {
   if (change.renewed !== undefined) return `${name} ${change.renewed} has new contents`;
   if (change.before === change.after) return `${name} changes`;
 
-  const { before, after } = cutToDifference(section === 'image' ? dropSharedRepository(change) : change, roomForValue);
-  if (before !== undefined && after !== undefined) return `${name} ${before || '(empty)'} → ${after || '(empty)'}`;
+  const hasBothSides = change.before !== undefined && change.after !== undefined;
+  const own = section === 'image' ? dropSharedRepository(change) : change;
+  const { before, after } = cutToDifference(own, hasBothSides ? room.side : room.whole);
+  if (hasBothSides) return `${name} ${before || '(empty)'} → ${after || '(empty)'}`;
 
   const sign = after === undefined ? '-' : '+';
   return noun ? `${sign} ${name}` : `${sign} ${name} ${after || before || '(empty)'}`;

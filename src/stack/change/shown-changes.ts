@@ -24,12 +24,35 @@ export function showFields(fields: readonly FieldChange[]): ShownChange[] {
   const renews = ({ path, new: now }: FieldChange, former: FieldChange) =>
     now !== undefined && path[0] === former.path[0] && targetOf(now) === targetOf(former.old);
 
-  return fields.flatMap((field) => {
+  const changes = fields.flatMap((field): ShownChange | ShownChange[] => {
     if (earlier.some((former) => renews(field, former))) return { path: field.path, renewed: sourceOf(field.new) };
 
     const isRenewed = earlier.includes(field) && fields.some((other) => renews(other, field));
     return isRenewed ? [] : showField(field);
   });
+  return pairLookalikes(changes);
+}
+
+/** In characters. No cut keeps fewer at each end of a value. */
+const endLength = 30;
+
+/** Makes one change of a removed and an added item that differ only in the middle, which a cut would take out of both. */
+function pairLookalikes(changes: readonly ShownChange[]): ShownChange[] {
+  const endsOf = ({ path, before, after }: ShownChange) => {
+    const value = [...(before ?? after ?? '')];
+    return JSON.stringify([path, value.slice(0, endLength), value.slice(-endLength)]);
+  };
+  const isAdded = ({ path, before, after }: ShownChange) => before === undefined && after && !mountKeys.has(path[0]);
+  const added = groupBy(changes.filter(isAdded), endsOf);
+
+  const partners = new Map<ShownChange, ShownChange | undefined>();
+  for (const change of changes)
+    if (change.before && change.after === undefined) partners.set(change, added.get(endsOf(change))?.shift());
+
+  const paired = new Set(partners.values());
+  return changes
+    .filter((change) => !paired.has(change))
+    .map((change) => ({ ...change, after: partners.get(change)?.after ?? change.after }));
 }
 
 const renewableKeys: ReadonlySet<unknown> = new Set(['image', 'configs', 'secrets']);
