@@ -106,6 +106,11 @@ it.each<[code: string, harmful: Case, harmless?: Case]>([
     { services: postgres({}, { volumes: ['/var/lib/postgresql/data'] }) },
     app({ volumes: ['/app/node_modules'] }),
   ],
+  [
+    'anonymous-volume',
+    { services: postgres({}, { volumes: ['/var/lib/postgresql'] }) },
+    { services: postgres({}, { volumes: ['/var/lib/postgresql', '/srv/a:/var/lib/postgresql/data'] }) },
+  ],
   ['local-path', placed('./a:/a:ro', 'node.role == worker'), placed('./a:/a:ro', 'node.role == manager')],
   ['local-path', placed('./a:/a', 'node.role == worker'), placed('./a:/a', 'node.role == manager', 'global')],
   ['local-path', placed('./a:/a', 'node.role != manager'), { ...placed('./a:/a:ro', 'node.id != a'), isOneNode: true }],

@@ -1,4 +1,5 @@
-import { holdsServerData } from '../../observation/data/mounts';
+import { isAtOrBelow } from '../../formats/paths';
+import { holdsServerData, trimFolder } from '../../observation/data/mounts';
 import { runsDatabaseServer } from '../../observation/data/servers';
 import { say } from '../../stack/checks/diagnostic';
 import { valueAt } from '../../stack/checks/stack-view';
@@ -61,6 +62,10 @@ function checkVolumes({ view }: FileFacts, report: Report): void {
 }
 
 function holdsDatabase(service: ComposeService, Target: string, images: string | undefined): boolean {
+  // A named volume further down may hold the files.
+  if (service.volumes?.some(({ source, target = '' }) => source && isAtOrBelow(target, trimFolder(Target))))
+    return false;
+
   const program = programOf(service);
   return runsDatabaseServer(program, images) && holdsServerData({ Target }, program, images);
 }

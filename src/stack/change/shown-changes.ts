@@ -67,17 +67,12 @@ function showField({ path, old, new: now }: FieldChange): ShownChange[] {
   // Such a field has the path of a spec.
   if (old === undefined && now === undefined) return [{ path: findFileKey(path.join('.'))?.split('.') ?? path }];
 
-  const isCommand = commandKeys.has(path.at(-1)) && (isList(old) || isList(now));
-  if (!isCommand) {
-    const [before, after] = [old, now].map((value) => (value === undefined ? value : formatValue(path, value)));
-    return [{ path, before, after }];
-  }
+  const isCommand = commandKeys.has(path.at(-1)) && isList(old) && isList(now);
+  const changes = isCommand ? compareArguments(listArguments(old.map(String)), listArguments(now.map(String))) : [];
+  if (changes.length > 0) return changes.map((change) => ({ path, ...change }));
 
-  const [before, after] = [old, now].map((value) => (isList(value) ? listArguments(value.map(String)) : undefined));
-  const changes = before && after ? compareArguments(before, after) : [];
-  if (changes.length === 0) return [{ path, before: before?.join(' '), after: after?.join(' ') }];
-
-  return changes.map((change) => ({ path, ...change }));
+  const [before, after] = [old, now].map((value) => (value === undefined ? value : formatValue(path, value)));
+  return [{ path, before, after }];
 }
 
 const needsQuotes = /^$|[\s"\p{C}]/u;
