@@ -3,9 +3,13 @@ import { english } from '../../formats/message';
 import { findFileStep } from '../../problems/fix';
 import { levelOf } from '../../rules/codes';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
+import { isFileProblem } from '../../stack/checks/diagnostic';
 import { openProject } from '../../stack/project/open';
 import { memoryDisk } from '../../stack/project/testing/memory-disk';
 import { analyse } from '../analysis/analyse';
+import type { AnalysedStack } from '../analysis/analysis';
+import { planOf } from '../judge/present';
+import { listedIn } from '../plan/verdict';
 import { compareWithBase } from './compare';
 
 type Files = Record<string, string>;
@@ -25,11 +29,15 @@ async function compare(before: Files, after: Files, trial?: { host: typeof nodeT
   return (await compareWithBase(await openProject({ folders: ['/repo'] }, files.disk), { files, trial }, base)).stacks;
 }
 
-const checkChange = async (before: Files, after: Files) =>
-  (await compare(before, after)).flatMap(({ diagnostics }) => diagnostics);
+const findMistakes = (stacks: readonly AnalysedStack[]) =>
+  stacks
+    .flatMap(({ judgements }) => judgements.flatMap(({ problem, age }) => (age === 'old' ? [] : problem)))
+    .filter(isFileProblem);
+
+const checkChange = async (before: Files, after: Files) => findMistakes(await compare(before, after));
 
 const planChange = async (before: Files, after: Files) =>
-  (await compare(before, after, { host: nodeTimers })).flatMap(({ plan }) => plan ?? []);
+  (await compare(before, after, { host: nodeTimers })).flatMap((stack) => planOf(stack) ?? []);
 
 const stack = (services: object, more: object = {}) =>
   JSON.stringify({ services, volumes: { rows: {}, tables: {} }, ...more }, null, 2);
@@ -48,8 +56,9 @@ describe('an image that is built from a database is that database', () => {
   async function findCodes(texts: Files, trial?: { host: typeof nodeTimers }) {
     const files = filesOf(texts);
     const { stacks } = await analyse(await openProject({ folders: ['/repo'] }, files.disk), { files, trial });
-    const found = stacks.flatMap(({ diagnostics }) => diagnostics);
-    return found.filter(levelOf).map(({ code }) => code);
+    return findMistakes(stacks)
+      .filter(levelOf)
+      .map(({ code }) => code);
   }
 
   const startFirst = { deploy: { ...pinned, update_config: { order: 'start-first' } } };
@@ -100,8 +109,10 @@ describe('a service that moves to another stack', () => {
     ['as another program', false, { ...shop, ...blog({ db: { ...db, image: 'acme/other:1' } }) }],
     ['as the database of another application', false, blog({ db: withUser('y') })],
   ])('%s leaves its data behind: %s', async (_, isLeft, after) => {
-    const problems = (await planChange(before, after)).flatMap((plan) => plan.problems);
-    const left = problems.filter(({ kind, severity }) => kind === 'data' && severity !== 'note');
+    const judgements = (await planChange(before, after)).flatMap(listedIn);
+    const left = judgements.flatMap(({ problem, level }) =>
+      problem.kind === 'data' && level === 'harm' ? problem : [],
+    );
 
     expect(left.map(({ message }) => english(message))).toEqual(isLeft ? [expect.stringContaining('shop_rows')] : []);
   });
