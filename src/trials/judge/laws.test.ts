@@ -93,11 +93,11 @@ describe('with two faults', () => {
   it('an unrelated edit changes no age or level', () =>
     forPairs(async (first, second) => {
       const before = [first.bad, second.fine, otherFile('9000', first.bad)];
-      const after = (value: string) => [first.bad, second.bad, otherFile(value, first.bad)];
+      const edited = (value: string) => [first.bad, second.bad, otherFile(value, first.bad)];
       const cluster = await swarmWith(before);
 
-      const ways = [(value: string) => planChange(before, after(value))];
-      for (const ask of [...ways, ...(cluster ? [(value: string) => planAlone(after(value), { cluster })] : [])]) {
+      const ways = [(value: string) => planChange(before, edited(value))];
+      for (const ask of [...ways, ...(cluster ? [(value: string) => planAlone(edited(value), { cluster })] : [])]) {
         const alone = describeAll(judgementsIn(await ask('9000')));
         expect(describeAll(judgementsIn(await ask('9001')))).toEqual(alone);
       }
