@@ -6,6 +6,7 @@ import type { Problem } from '../problems/problem';
 import type { ImageDefinition } from '../simulation/daemon/images/definition';
 import type { StoredService } from '../simulation/swarm/objects';
 import type { Evidence, TrialService } from '../stack/change/changed-service';
+import type { DeployedStacks } from '../stack/change/moved-services';
 import type { RegistryAnswers } from '../stack/change/registry';
 import type { ClusterView } from '../stack/checks/cluster/cluster-view';
 import type { FieldChange } from '../stack/compare/compare-stack';
@@ -20,6 +21,8 @@ export interface CopyRules {
   readonly onCopy?: (facts: ChangeFacts) => Iterable<Problem>;
   /** True for a doubt behind which outages and lost data may be missing from the plan. */
   readonly hidesEffects?: true;
+  /** Set if each update of a service has this doubt or advice, as long as these of its keys stay as they are. */
+  readonly decidedBy?: readonly string[];
   /** True for a doubt about existing data, which is too serious for the list "Not checked". */
   readonly isAboutExistingData?: true;
 }
@@ -35,6 +38,8 @@ export interface ChangeInputs {
   readonly state?: readonly string[] | undefined;
   /** True if `cluster` only simulates an earlier version, whose services are presumed to work even if they fail there. */
   readonly isPresumedWorking?: boolean;
+  /** The stacks that are deployed with this one, and those that the change removes. */
+  readonly deployedStacks?: DeployedStacks;
   readonly earlier?: {
     /** The name that each renamed stack has in that version. */
     readonly renamed: ReadonlyMap<string, string | undefined>;
@@ -114,7 +119,6 @@ export const doubtOf = ({ code }: Pick<Cause, 'code'>, services: readonly string
   kind: 'doubt',
   code,
   severity: 'warning',
-  level: 'doubt',
   clause: 'the plan has a specific doubt',
   services,
   message,
@@ -132,7 +136,7 @@ export const limitOf = ({ code }: Cause, services: readonly string[], message: M
 export function effectOf(cause: Cause, services: readonly string[], message: Message, fix?: Message): Problem {
   const { code, level } = cause;
   const clause = clauseOfCause(cause);
-  return { kind: 'effect', code, severity: level ? 'warning' : 'note', level, clause, services, message, fix };
+  return { kind: 'effect', code, severity: level ? 'warning' : 'note', clause, services, message, fix };
 }
 
 const maxImages = 12;

@@ -10,10 +10,12 @@ import { runsDatabaseServer } from '../../observation/data/servers';
 import { hostnameOf } from '../../observation/finding';
 import { isJob, isRunning, stackOf } from '../../observation/observation';
 import { isLive } from '../../observation/slots';
+import type { Level } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import { withImageRecords } from '../../simulation/daemon/images/images-text';
 import type { TrialService } from '../../stack/change/changed-service';
 import { nodesFor } from '../../stack/change/changed-service';
+import { findMovedService } from '../../stack/change/moved-services';
 import type { ClusterView } from '../../stack/checks';
 import { scopedName, shortName } from '../../stack/convert/namespace';
 import type { StoredData } from '../../stack/data/stored-data';
@@ -26,8 +28,8 @@ import type { Separation } from './separation';
 import { dependsOnPlace, separationFix, separationMessage, separationSummary } from './separation';
 
 /**
- * Its level is `harm` if a new task starts, or may start, without the data, and `doubt` if the swarm doesn't show where
- * the data is. Without a level, no new task needs the data.
+ * It is a warning if a new task starts, or may start, without the data, and uncertain if the swarm doesn't show where
+ * the data is. It is a note if no new task needs the data.
  */
 export interface DataProblem extends Problem {
   readonly kind: 'data';
@@ -52,18 +54,17 @@ export interface Move {
 
 const constraintsOf = ({ Placement }: TaskSpec) => Placement?.Constraints ?? [];
 
-/** Turns a problem into a doubt. The words for a move name no node, because the real one is unknown. */
+/** Words a move without its nodes, because the real ones are unknown. */
 export function doubtPlace(problem: DataProblem): DataProblem {
   const {
     services: [service],
     volume,
     move,
   } = problem;
-  if (!move) return { ...problem, level: 'doubt' };
+  if (!move) return problem;
 
   return {
     ...problem,
-    level: 'doubt',
     isCertain: false,
     clause: 'data may stay behind',
     message: say(
@@ -99,7 +100,7 @@ interface KnownSwarm extends ClusterView {
 
 /** Returns the data that the `services` and the `removed` services leave behind. */
 export function findLeftData(
-  { cluster: given, stack, images, isPresumedWorking, earlier }: ChangeInputs,
+  { cluster: given, stack, images, isPresumedWorking, earlier, deployedStacks = new Map() }: ChangeInputs,
   services: readonly Succession[],
   removed: readonly Service[] = [],
 ): LeftData[] {
@@ -113,12 +114,13 @@ export function findLeftData(
   const former = cluster.services?.filter((old) => stack && stackOf(old) === stack && !names.has(old.Spec.Name)) ?? [];
   const ofFormer = heldData(holdersOf(former.flatMap(tasksOf).filter(isRunning), cluster), cluster);
 
-  // A renamed stack's service follows its namesake, whose volumes have the old stack's prefix.
+  // A service of a renamed stack, or one that moves to another stack, had volumes with the old stack's prefix.
   const formerStack = earlier?.renamed.get(stack ?? '');
-  const heldByNamesake = (name: string) => {
-    const oldName = formerStack && scopedName(formerStack, shortName(stack ?? '', name));
-    const namesake = cluster.services?.find(({ Spec }) => Spec.Name === oldName);
-    return namesake ? heldData(lastHoldersOf(namesake, tasksOf(namesake), cluster), cluster) : [];
+  const heldInOtherStack = (wanted: ServiceSpec) => {
+    const { services: running = [] } = cluster;
+    const oldName = formerStack && scopedName(formerStack, shortName(stack ?? '', wanted.Name));
+    const old = running.find(({ Spec }) => Spec.Name === oldName) ?? findMovedService(wanted, running, deployedStacks);
+    return old ? heldData(lastHoldersOf(old, tasksOf(old), cluster), cluster) : [];
   };
 
   const tracked = new Set(earlier?.stacks.flatMap(({ trackedMounts = [] }) => trackedMounts));
@@ -134,7 +136,7 @@ export function findLeftData(
 
     const held = before
       ? heldData(leavingHolders(service, before, tasksOf(before), cluster), cluster)
-      : [...ofFormer.filter(({ mount }) => mountsSource(wanted, mount)), ...heldByNamesake(name)];
+      : [...ofFormer.filter(({ mount }) => mountsSource(wanted, mount)), ...heldInOtherStack(wanted)];
     const own = held.flatMap((data) => {
       const separation = tracked.has(data.name) ? undefined : separationOf(service, data, cluster);
       if (!separation) return [];
@@ -262,7 +264,7 @@ function splitData({ name, wanted, stopped, kept, started }: Succession, cluster
   return [leftData(name, data, { kind: 'split', nodes }, data.place === 'node' ? 'harm' : 'doubt')];
 }
 
-function levelOf({ before }: Succession, data: HeldData, separation: Separation): LeftData['level'] {
+function levelOf({ before }: Succession, data: HeldData, separation: Separation): Level | undefined {
   if (separation.kind === 'unused') return undefined;
   if (data.place === 'unknown' && dependsOnPlace(separation)) return 'doubt';
 
@@ -272,7 +274,7 @@ function levelOf({ before }: Succession, data: HeldData, separation: Separation)
   return separation.kind === 'forgotten' && separation.choices === 1 ? 'doubt' : 'harm';
 }
 
-function leftData(service: string, data: StoredData, separation: Separation, level: LeftData['level']): LeftData {
+function leftData(service: string, data: StoredData, separation: Separation, level: Level | undefined): LeftData {
   const isCertain = level !== 'doubt' && !['may-move', 'forgotten', 'split'].includes(separation.kind);
   return {
     kind: 'data',
@@ -282,7 +284,7 @@ function leftData(service: string, data: StoredData, separation: Separation, lev
     volume: data.name,
     storage: data.mount.Source ? data.place : 'anonymous',
     isCertain,
-    level,
+    isUncertain: level === 'doubt',
     message: separationMessage(service, data, separation),
     summary: separationSummary(service, data, separation),
     fix: separationFix(data, separation),
