@@ -92,7 +92,7 @@ async function queryNames(workbench, step) {
     await frame.locator('#name').press('Enter');
     await grows(1);
     assert.match(await frame.locator('#summary').innerText(), /NXDOMAIN/);
-    assert.deepEqual(await frame.locator('#history .said').allInnerTexts(), ['not found', 'virtual IP']);
+    assert.deepEqual(await frame.locator('#history .said').allInnerTexts(), ['not found', '3 tasks']);
     assert.equal(await frame.locator('#age').isVisible(), false);
     await frame.locator('#history .entry').nth(1).click();
     assert.match(await frame.locator('#summary').innerText(), /tasks\.web/);

@@ -1,4 +1,4 @@
-// Follows a project's files with trials, underlines their broken connections, and offers the repairs.
+// Follows a project's files with trials, underlines their problems, and offers the repairs.
 import * as vscode from 'vscode';
 import type { TriedConnection } from '../../trials/connections/connection';
 import { RepairOffers } from '../../views/connections/repair-offers';
@@ -7,6 +7,7 @@ import { editorInputs, sourcesOf } from '../analysis/inputs';
 import type { EditorStack } from '../analysis/model/request';
 import { openAroundFile } from '../analysis/open';
 import type { App } from '../app';
+import { hasMachine } from '../cluster/reach';
 import type { FileOffer } from '../repair/file-offer';
 import { fileOffer } from '../repair/file-offer';
 import type { StackDiagnostics } from '../stack-files/diagnostics';
@@ -62,14 +63,19 @@ export class PreviewSession implements vscode.Disposable {
       (signal) => this.#try(signal),
       (content, current) => {
         drawMap?.(content, current);
-        const tried = current && { file: this.subject.file, connections: current.connections, repairs: this.repairs };
-        checks.underlines.showConnections(tried);
+        const tried = current && { ...current, file: this.subject.file, repairs: this.repairs };
+        checks.underlines.showTrial(tried);
+        if (current?.uncompared !== undefined) app.log.warn(current.uncompared);
       },
     );
 
     const keepAlive = setInterval(() => trials.prepare(), keepAliveMilliseconds);
     const yaml = vscode.workspace.createFileSystemWatcher('**/*.{yml,yaml}');
+    // Git logs each commit and each switch of the branch here.
+    const commits = vscode.workspace.createFileSystemWatcher('**/.git/logs/HEAD');
     const projectEvents = [
+      commits.onDidChange,
+      commits.onDidCreate,
       yaml.onDidCreate,
       yaml.onDidChange,
       yaml.onDidDelete,
@@ -79,8 +85,9 @@ export class PreviewSession implements vscode.Disposable {
     this.#subscriptions = [
       this.#runs,
       this.#watch,
-      { dispose: () => checks.underlines.showConnections(undefined) },
+      { dispose: () => checks.underlines.showTrial(undefined) },
       yaml,
+      commits,
       { dispose: () => clearInterval(keepAlive) },
       ...projectEvents.map((on) => on(() => this.#searchAgain())),
       vscode.workspace.onDidChangeConfiguration((event) => {
@@ -116,7 +123,11 @@ export class PreviewSession implements vscode.Disposable {
 
   async #try(signal: AbortSignal): Promise<Preview> {
     const { file } = this.subject;
-    const preview = await trials.run('tryPreview', await this.#inputs(signal));
+    const inputs = await this.#inputs(signal);
+    const workspaceFolder = vscode.workspace.getWorkspaceFolder(file)?.uri.fsPath;
+    // Git may run the programs that a repository's settings name, and only trusted inputs have unsaved texts.
+    const git = inputs.unsaved && hasMachine ? { workspaceFolder } : undefined;
+    const preview = await trials.run('tryPreview', { ...inputs, git });
     for (const path of preview.mounted) this.#watch.add(fileBeside(file, path));
     return preview;
   }

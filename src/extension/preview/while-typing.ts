@@ -4,7 +4,7 @@ import { placeOf } from '../stacks/files';
 import type { SessionContext } from './session';
 import { PreviewSession } from './session';
 
-/** Underlines broken connections while a stack file is visible and no preview does that already. */
+/** Underlines the problems of a trial while a stack file is visible and no preview does that already. */
 export class UnderlinesWhileTyping implements vscode.Disposable {
   readonly #subscriptions: vscode.Disposable[];
   #session: PreviewSession | undefined;

@@ -9,7 +9,7 @@ import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
 import { differenceOf } from '../repair/model/difference';
 import { inSlices } from '../slices';
-import { fileBeside } from '../stacks/files';
+import { fileBeside, pathOfUri } from '../stacks/files';
 import type { StackDiagnostics } from './diagnostics';
 import { pageCommand } from './pages';
 import type { UnderlinedProblem } from './underlines';
@@ -52,11 +52,19 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
     if (document.version !== version) return [];
     if (problems.length === 0) return repairs;
 
-    const isConvertible = problems.some(({ problem }) => causeOf(problem)?.isConvertible);
+    const isConvertible = problems.some((problem) => causeOf(problem)?.isConvertible);
     const convert = offerCommand(t('Convert to a stack file'), 'swarmscope.convertComposeFile', document);
     const leave = offerCommand(t('This isn’t a stack file'), 'swarmscope.ignoreStackFile', document);
     const pages = offerPages(problems);
-    return [...first, ...repairs, ...(isConvertible ? [convert] : []), ...silencing, ...pages, ...second, leave];
+    return [
+      ...first,
+      ...repairs,
+      ...(isConvertible ? [convert] : []),
+      ...silencing,
+      ...pages,
+      ...second,
+      ...(this.checks.underlines.isUnsure(document) ? [leave] : []),
+    ];
   }
 
   async #fixAll(document: vscode.TextDocument): Promise<vscode.CodeAction[]> {
@@ -105,8 +113,8 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
   }
 }
 
-function listFixedTexts({ problem, texts }: UnderlinedProblem): string[] {
-  const steps = problem.fixes.flatMap((fix) => findFileStep(fix) ?? []);
+function listFixedTexts({ fixes, texts }: UnderlinedProblem): string[] {
+  const steps = fixes.flatMap((fix) => findFileStep(fix) ?? []);
   return steps.map(({ file, edits }) => applyEdits(texts.get(file) ?? '', edits));
 }
 
@@ -116,26 +124,28 @@ async function offerFixes(
   isSecondChoice: boolean,
 ): Promise<vscode.CodeAction[]> {
   const made = problems.flatMap((underlined) =>
-    underlined.problem.fixes
+    underlined.fixes
       .filter((fix) => (fix.isSecondChoice ?? false) === isSecondChoice)
-      .map((fix, index) => offerFix(document, underlined, fix, index === 0 && !isSecondChoice)),
+      .map((fix, index) =>
+        offerFix(document, underlined, fix, index === 0 && !isSecondChoice && underlined.mistake !== undefined),
+      ),
   );
   return (await Promise.all(made)).flat();
 }
 
-/** Returns no action if the fix is for another file, and that has changed since the check. */
+/** Returns no action if the fix's file has changed since the check. */
 async function offerFix(
   document: vscode.TextDocument,
-  { diagnostic, problem, texts }: UnderlinedProblem,
+  { diagnostic, mistake, texts }: UnderlinedProblem,
   fix: Fix,
   isPreferred = false,
 ): Promise<vscode.CodeAction[]> {
   const step = findFileStep(fix);
   if (!step) return [];
 
-  const isOwn = step.file === problem.file;
+  const isOwn = step.file === pathOfUri(document.uri);
   const edited = isOwn ? document : await vscode.workspace.openTextDocument(fileBeside(document.uri, step.file));
-  if (!isOwn && edited.getText() !== texts.get(step.file)) return [];
+  if (!(isOwn && mistake) && edited.getText() !== texts.get(step.file)) return [];
 
   const place = isOwn ? '' : ` (${vscode.workspace.asRelativePath(edited.uri)})`;
   const action = new vscode.CodeAction(editorText(fix.title) + place, vscode.CodeActionKind.QuickFix);
@@ -147,7 +157,7 @@ async function offerFix(
 }
 
 const onePerCode = (problems: readonly UnderlinedProblem[]): UnderlinedProblem[] => [
-  ...new Map(problems.map((one) => [one.problem.code, one])).values(),
+  ...new Map(problems.map((one) => [one.code, one])).values(),
 ];
 
 /** Returns the actions that silence each code with a comment. */
@@ -155,7 +165,7 @@ async function offerSilencing(
   document: vscode.TextDocument,
   problems: readonly UnderlinedProblem[],
 ): Promise<vscode.CodeAction[]> {
-  const silenceable = onePerCode(problems.filter(({ problem }) => !problem.isRefusal));
+  const silenceable = onePerCode(problems.filter(({ mistake }) => mistake && !mistake.isRefusal));
   if (silenceable.length === 0) return [];
 
   const { version } = document;
@@ -164,14 +174,17 @@ async function offerSilencing(
   if (!lines) return [];
 
   const made = silenceable.flatMap((one) =>
-    silencingFixes(text, lines, one.problem).map((fix) => offerFix(document, one, fix)),
+    (one.mistake ? silencingFixes(text, lines, one.mistake) : []).map((fix) => offerFix(document, one, fix)),
   );
   return (await Promise.all(made)).flat();
 }
 
 function offerPages(problems: readonly UnderlinedProblem[]): vscode.CodeAction[] {
-  return onePerCode(problems).map(({ problem, diagnostic }) => {
-    const command = pageCommand(problem.code);
+  const underlined = problems.filter(
+    ({ code, diagnostic }) => typeof diagnostic.code === 'object' && diagnostic.code.value === code,
+  );
+  return onePerCode(underlined).map(({ code, diagnostic }) => {
+    const command = pageCommand(code);
     const action = new vscode.CodeAction(command.title, vscode.CodeActionKind.QuickFix);
     action.diagnostics = [diagnostic];
     action.command = command;

@@ -1,19 +1,20 @@
-// The one collection of underlines for stack files. It draws the rules' problems and the trial's broken connections.
+// The one collection of underlines for stack files. It draws the problems of the rules and of the background trial.
 import * as vscode from 'vscode';
 import { groupBy } from '../../formats/collections';
-import { distinctFindings } from '../../rules/check/check';
+import type { Fix } from '../../problems/fix';
 import { groupDiagnostics } from '../../rules/check/grouping';
 import { ignoredKey } from '../../rules/syntax/ignored-key';
 import type { FileProblem } from '../../stack/checks/diagnostic';
 import type { Analysis } from '../../trials/analysis/analysis';
 import type { DeclaredConnection } from '../../trials/analysis/connections';
-import { connectionLine } from '../../trials/connections/words';
-import { presentMistakes } from '../../trials/judge/present';
 import type { RepairOffers } from '../../views/connections/repair-offers';
 import { editorText } from '../../views/model/editor-text';
+import { engineWords } from '../../views/model/forms/plain-words';
+import type { TriedProblem, TriedProblems } from '../preview/model/problems';
 import type { FileOffer } from '../repair/file-offer';
 import { fileBeside, pathOfUri } from '../stacks/files';
 import { rangeOfPart } from '../stacks/open-place';
+import { joinProblems, listMistakes, mistakeKey } from './model/join';
 import { severityOf } from './model/severity';
 import { pageLink } from './pages';
 
@@ -31,9 +32,12 @@ export function rangeOf(document: vscode.TextDocument, range: FileProblem['range
   return new vscode.Range(document.positionAt(range.start), document.positionAt(range.end));
 }
 
-/** A rule's problem, with the range in which its quick fixes are offered. */
+/** A problem, with the range in which its quick fixes are offered. */
 export interface UnderlinedProblem {
-  readonly problem: FileProblem;
+  readonly code: string;
+  readonly fixes: readonly Fix[];
+  /** Set if the rules have found it. A comment can silence such a problem. */
+  readonly mistake?: FileProblem;
   readonly diagnostic: vscode.Diagnostic;
   /** The diagnostic's own range, or the range of a repeat that was merged into the diagnostic. */
   readonly range: vscode.Range;
@@ -42,38 +46,46 @@ export interface UnderlinedProblem {
 }
 
 /** The result of a project's newest trial. */
-export interface TriedProject {
+export interface TriedProject extends TriedProblems {
   /** Any file of the project. */
   readonly file: vscode.Uri;
   readonly connections: readonly DeclaredConnection[];
   readonly repairs: RepairOffers<FileOffer>;
 }
 
-interface PlacedConnection {
-  readonly connection: DeclaredConnection;
-  readonly file: vscode.Uri;
-  readonly range: vscode.Range;
+interface CheckedFile {
+  readonly version: number;
+  readonly mistakes: readonly FileProblem[];
+  readonly underlined: readonly UnderlinedProblem[];
+  /** True if nothing shows that the file is deployed as a stack. */
+  readonly isUnsure: boolean;
 }
 
 export class StackUnderlines implements vscode.Disposable {
   readonly #collection = vscode.languages.createDiagnosticCollection('swarmscope');
-  readonly #checked = new Map<string, { readonly version: number; readonly problems: readonly UnderlinedProblem[] }>();
-  #connections: ReadonlyMap<string, readonly PlacedConnection[]> = new Map();
-  #repairs: TriedProject['repairs'] | undefined;
+  readonly #checked = new Map<string, CheckedFile>();
+  readonly #drawn = new Map<string, readonly UnderlinedProblem[]>();
+  #tried: TriedProject | undefined;
+  /** The trial's problems, by the URI of their file. */
+  #triedByFile: ReadonlyMap<string, readonly TriedProblem[]> = new Map();
 
-  showProblems(document: vscode.TextDocument, { stacks }: Analysis, isSimulated: boolean): void {
-    const found = distinctFindings(presentMistakes(stacks.flatMap(({ judgements }) => judgements)));
+  showProblems(document: vscode.TextDocument, analysis: Analysis, isSimulated: boolean): void {
+    const { stacks } = analysis;
     const texts = new Map(stacks.flatMap(({ written }) => written.sources.map((one) => [one.name, one.document.text])));
+    const mistakes = listMistakes(analysis, pathOfUri(document.uri));
     const isDoubled = composeLinters.some((id) => vscode.extensions.getExtension(id) !== undefined);
-    // Omit a base file's problems, which appear when that file is open.
-    const shown = found.filter(({ file, isGeneral }) => file === pathOfUri(document.uri) && !(isDoubled && isGeneral));
 
-    const problems = groupDiagnostics(shown).flatMap((merged) => {
-      const diagnostic = describeProblem(document, merged, isSimulated);
-      const all = [merged, ...merged.repeats];
-      return all.map((problem) => ({ problem, diagnostic, range: rangeOf(document, problem.range), texts }));
-    });
-    this.#checked.set(document.uri.toString(), { version: document.version, problems });
+    const underlined = groupDiagnostics(mistakes.filter(({ isGeneral }) => !(isDoubled && isGeneral))).flatMap(
+      (merged) => {
+        const diagnostic = describeProblem(document, merged, isSimulated);
+        return [merged, ...merged.repeats].map((mistake) => {
+          const { code, fixes } = mistake;
+          return { code, fixes, mistake, diagnostic, range: rangeOf(document, mistake.range), texts };
+        });
+      },
+    );
+    const isUnsure = stacks.every(({ opened }) => opened.isUnlisted || opened.evidence?.level === 'guessed');
+    this.#checked.set(document.uri.toString(), { version: document.version, mistakes, underlined, isUnsure });
     this.#draw(document.uri);
   }
 
@@ -84,71 +96,80 @@ export class StackUnderlines implements vscode.Disposable {
     return wasChecked;
   }
 
-  /** Replaces the connections of all files. A connection may be declared in any file, such as a proxy's settings. */
-  showConnections(tried: TriedProject | undefined): void {
-    const placed = tried ? placeConnections(tried) : [];
-    const touched = [...[...this.#connections.values()].flat(), ...placed];
-    this.#connections = groupBy(placed, ({ file }) => file.toString());
-    this.#repairs = tried?.repairs;
+  /** Replaces the trial's problems in all files. One may stand in any file, such as a proxy's settings. */
+  showTrial(tried: TriedProject | undefined): void {
+    const before = [...this.#triedByFile.keys()];
+    this.#tried = tried;
+    this.#triedByFile = tried
+      ? groupBy(tried.problems, ({ place }) => fileBeside(tried.file, place.file).toString())
+      : new Map();
 
-    for (const file of new Map(touched.map(({ file }) => [file.toString(), file])).values()) this.#draw(file);
+    for (const file of new Set([...before, ...this.#triedByFile.keys(), ...this.#checked.keys()]))
+      this.#draw(vscode.Uri.parse(file));
   }
 
   problemsAt(document: vscode.TextDocument, range: vscode.Range): readonly UnderlinedProblem[] {
-    const checked = this.#checked.get(document.uri.toString());
+    const key = document.uri.toString();
     // The fixes for another version of the text would edit the wrong offsets.
-    if (checked?.version !== document.version) return [];
+    const isCurrent = this.#checked.get(key)?.version === document.version;
+    return (this.#drawn.get(key) ?? []).filter((one) => (isCurrent || !one.mistake) && one.range.intersection(range));
+  }
 
-    return checked.problems.filter((problem) => problem.range.intersection(range));
+  isUnsure({ uri }: vscode.TextDocument): boolean {
+    return this.#checked.get(uri.toString())?.isUnsure ?? false;
   }
 
   /** Returns a function for each connection in a range that starts the search for its repair. */
   repairsAt(file: vscode.Uri, range: vscode.Range): (() => Promise<FileOffer | undefined>)[] {
-    const placed = this.#connections.get(file.toString()) ?? [];
-    const there = placed.filter((one) => one.connection.mayBeRepaired && one.range.intersection(range));
+    const tried = this.#tried;
+    if (!tried) return [];
 
-    return there.map(
-      ({ connection }) =>
-        async () =>
-          this.#repairs?.of(connection),
+    const there = tried.connections.filter(
+      ({ mayBeRepaired, declaration }) =>
+        mayBeRepaired &&
+        declaration &&
+        rangeOfPart(declaration).intersection(range) &&
+        fileBeside(tried.file, declaration.file).toString() === file.toString(),
     );
+    return there.map((connection) => async () => tried.repairs.of(connection));
   }
 
   dispose(): void {
     this.#checked.clear();
-    this.#connections = new Map();
+    this.#drawn.clear();
+    this.#tried = undefined;
+    this.#triedByFile = new Map();
     this.#collection.dispose();
   }
 
   #draw(file: vscode.Uri): void {
-    const problems = this.#checked.get(file.toString())?.problems ?? [];
-    const ofRules = [...new Set(problems.map(({ diagnostic }) => diagnostic))];
-    const underlined = ofRules.filter(({ severity }) => severity !== severities.hint);
+    const key = file.toString();
+    const checked = this.#checked.get(key);
+    const problems = this.#triedByFile.get(key) ?? [];
+    const { accepted = [], texts = new Map() } = this.#tried ?? {};
+    const { ofRules, ofTrial } = joinProblems(checked?.mistakes, { problems, accepted });
 
-    // Several services may share one declaration, as through an anchor or an env file.
-    const placed = this.#connections.get(file.toString()) ?? [];
-    const broken = placed.filter(({ connection }) => connection.result === 'fails');
-    const byPlace = groupBy(broken, ({ connection }) => JSON.stringify(connection.declaration));
+    const kept = new Set(ofRules.map(mistakeKey));
+    const mistakes = (checked?.underlined ?? []).flatMap((one) => {
+      const own = one.mistake && mistakeKey(one.mistake);
+      if (own === undefined || !kept.has(own)) return [];
 
-    // A connection stands at the place of the problem that explains it. That has no underline in a closed file.
-    const isDrawn = ({ connection, range }: PlacedConnection) =>
-      connection.isExplained && underlined.some((one) => one.range.intersection(range));
-    const ofTrial = [...byPlace.values()].filter((same) => !same.some(isDrawn)).flatMap(describeConnections);
+      // Only the trial knows the comment that accepts a mistake's harm.
+      const effects = problems.filter((effect) => effect.mistakes.includes(own) && !ofTrial.includes(effect));
+      return [
+        one,
+        ...effects.map(({ code, fixes }) => ({ code, fixes, texts, diagnostic: one.diagnostic, range: one.range })),
+      ];
+    });
+    // Several services may share one line, as through an anchor or an env file.
+    const byPlace = groupBy(ofTrial, ({ code, place, severity }) => JSON.stringify([code, place, severity]));
+    const all = [...mistakes, ...[...byPlace.values()].flatMap((same) => describeTried(same, texts))];
 
-    const all = [...ofRules, ...ofTrial];
-    if (all.length > 0) this.#collection.set(file, all);
-    else this.#collection.delete(file);
+    if (all.length > 0) {
+      this.#drawn.set(key, all);
+      this.#collection.set(file, [...new Set(all.map(({ diagnostic }) => diagnostic))]);
+    } else if (this.#drawn.delete(key)) this.#collection.delete(file);
   }
-}
-
-/** Leaves out the connections that have neither an underline nor a repair. */
-function placeConnections({ file, connections }: TriedProject): PlacedConnection[] {
-  return connections.flatMap((connection) => {
-    const { declaration, result, mayBeRepaired } = connection;
-    if (!declaration || (result !== 'fails' && !mayBeRepaired)) return [];
-
-    return { connection, file: fileBeside(file, declaration.file), range: rangeOfPart(declaration) };
-  });
 }
 
 function describeProblem(document: vscode.TextDocument, problem: FileProblem, isSimulated: boolean): vscode.Diagnostic {
@@ -166,14 +187,15 @@ function describeProblem(document: vscode.TextDocument, problem: FileProblem, is
   return diagnostic;
 }
 
-function describeConnections(atOnePlace: readonly PlacedConnection[]): vscode.Diagnostic[] {
+function describeTried(atOnePlace: readonly TriedProblem[], texts: UnderlinedProblem['texts']): UnderlinedProblem[] {
   const [first] = atOnePlace;
   if (!first) return [];
 
-  const connections = atOnePlace.map(({ connection }) => connection);
-  const messages = [...connections.map(connectionLine), ...connections.flatMap(({ fix }) => fix ?? [])];
-  const diagnostic = new vscode.Diagnostic(first.range, [...new Set(messages.map(editorText))].join('\n'));
+  const { code, place, severity } = first;
+  const messages = [...atOnePlace.map(({ message }) => message), ...atOnePlace.flatMap(({ fix }) => fix ?? [])];
+  const text = [...new Set(messages.map((message) => engineWords(editorText(message))))].join('\n');
+  const diagnostic = new vscode.Diagnostic(rangeOfPart(place), text, severities[severity]);
   diagnostic.source = 'swarmscope';
-  diagnostic.code = first.connection.code;
-  return [diagnostic];
+  diagnostic.code = { value: code, target: pageLink(code) };
+  return atOnePlace.map(({ fixes }) => ({ code, fixes, diagnostic, range: diagnostic.range, texts }));
 }

@@ -62,7 +62,7 @@ export class StackPlans implements vscode.Disposable {
   ) {}
 
   async run(call: StackCall): Promise<ReturnType<typeof planData> | undefined> {
-    const chosen = await chooseStack(this.documents, call);
+    const chosen = await chooseStack(this.documents, call, { asksName: false });
     if (!chosen) return undefined;
     const { file, stack } = chosen;
     const target = await planCluster(this.app, !call.isProgram, chosen);

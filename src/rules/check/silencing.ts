@@ -1,8 +1,10 @@
 // The comments that silence findings: `# swarmscope-ignore CODE` for a file, `# swarmscope-ignore-line CODE` for a line.
 
+import { runToCompletion } from '../../formats/steps';
 import type { Fix, TextEdit } from '../../problems/fix';
 import type { FileProblem, TextRange } from '../../stack/checks/diagnostic';
 import { say } from '../../stack/checks/diagnostic';
+import type { StackSource } from '../../stack/compose/load';
 import { fileFix } from '../../stack/fixes/fix';
 import { isScalarLexeme, lexemesOf } from '../../stack/yaml/lexemes';
 import { codesMeantBy } from '../codes';
@@ -85,6 +87,13 @@ export function silencingFixes(text: string, lines: readonly Line[], finding: Fi
     fileFix(say('Ignore "{0}" on this line', code), file, [commentOn(text, line, `# swarmscope-ignore-line ${code}`)]),
     fileFix(say('Ignore "{0}" in this file', code), file, [commentAbove(text, first, `# swarmscope-ignore ${code}`)]),
   ];
+}
+
+/** Returns the fix that writes an accepting comment beside a line, which counts from 1. */
+export function acceptingFix({ name, document }: StackSource, line: number, comment: string): Fix[] {
+  const { text } = document;
+  const own = runToCompletion(linesOf(text)).findLast(({ start }) => document.position(start).line <= line);
+  return own ? [fileFix(say('Accept this harm, as it is intended'), name, [commentAbove(text, own, comment)])] : [];
 }
 
 function commentOn(text: string, line: Line, comment: string): TextEdit {

@@ -36,6 +36,8 @@ export interface DataProblem extends Problem {
   readonly services: readonly [string];
   /** The name of the volume, or the path of the folder. */
   readonly volume: string;
+  /** The path of the mount in the container. */
+  readonly target?: string | undefined;
   /** The place of the data. An anonymous volume is deleted with its task. */
   readonly storage: StoredData['place'] | 'anonymous';
   /** False if the outcome depends on the scheduler's choice, or on something that the swarm doesn't show. */
@@ -282,6 +284,7 @@ function leftData(service: string, data: StoredData, separation: Separation, lev
     clause: isCertain ? 'data stays behind' : 'data may stay behind',
     services: [service],
     volume: data.name,
+    target: data.mount.Target,
     storage: data.mount.Source ? data.place : 'anonymous',
     isCertain,
     isUncertain: level === 'doubt',

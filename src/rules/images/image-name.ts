@@ -1,5 +1,9 @@
+import { suggestImage } from '../../formats/image-names';
 import { say } from '../../formats/message';
+import type { Fix } from '../../problems/fix';
 import type { Problem } from '../../problems/problem';
+import type { StackView } from '../../stack/checks/stack-view';
+import { replacementFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';
 import type { ChangeFacts } from '../on-copy';
 import { doubtOf } from '../on-copy';
@@ -29,4 +33,12 @@ function* findMisspeltImages({ services, meantImages = {} }: ChangeFacts): Gener
     );
     yield doubtOf(misspeltImage, [name], message);
   }
+}
+
+/** Returns the edit that gives a service the popular image which its own resembles. */
+export function correctImage(view: StackView, service: string): Fix[] {
+  const meant = suggestImage(view.config.services[service]?.image ?? '');
+  return meant
+    ? [replacementFix(view, ['services', service, 'image'], say('Change the image to {0}', meant), meant)]
+    : [];
 }

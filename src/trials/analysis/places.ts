@@ -5,13 +5,18 @@ import { english } from '../../formats/message';
 import { filePlacesIn, placeText } from '../../formats/place';
 import type { Problem } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
+import { isDataProblem } from '../../rules/data/left-data';
+import { misspeltImage } from '../../rules/images/image-name';
+import { publishedPorts } from '../../rules/ports/published-ports';
 import { StackView } from '../../stack/checks/stack-view';
 import { scopedName, shortName } from '../../stack/convert/namespace';
 import type { NamedStack } from '../../stack/project/together';
+import type { Path } from '../../stack/yaml/values';
 import type { Connection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import { outagesOf } from '../plan/outages';
 import type { MountedLine, PlanPlaces } from '../plan/places';
+import { settingKey } from '../plan/places';
 import type { JudgedPlan, Plan, PlanOptions } from '../plan/plan';
 import { allOfKind, triedConnections } from '../plan/verdict';
 import { declarationOf } from './declaration';
@@ -21,11 +26,19 @@ type StackFiles = Pick<PlanOptions, 'stack' | 'loaded' | 'read'>;
 /** Captures the service in Docker's refusal, by its full or its short name. */
 const refusedService = /\bservice "?([\w.-]+)/;
 
+/** Captures the number in Docker's refusal of a port that another service has. */
+const refusedPort = /\bport '(\d+)' is already in use/;
+
 /** Maps the full name of each service to its stack. */
 export function ownersOfServices<Stack extends NamedStack>(stacks: readonly Stack[]): Map<string, Stack> {
   return new Map(
     stacks.flatMap((own) => Object.keys(own.loaded.config.services).map((key) => [scopedName(own.stack, key), own])),
   );
+}
+
+function lineAt(view: StackView, path: Path): FileLine {
+  const { name: file, document } = view.sourceOf(path);
+  return { file, line: document.position(view.keyRange(path).start).line };
 }
 
 /** Finds lines in the files of several stacks, since a change to one stack can break the connections of another. */
@@ -47,12 +60,27 @@ export class PlaceFinder {
       const owner = this.#owners.get(name ?? '');
       if (!name || !owner) continue;
 
-      const path = ['services', shortName(owner.stack, name)];
-      const view = new StackView(owner.loaded, owner.stack);
-      const { name: file, document } = view.sourceOf(path);
-      lines.set(name, { file, line: document.position(view.keyRange(path).start).line });
+      lines.set(name, lineAt(new StackView(owner.loaded, owner.stack), ['services', shortName(owner.stack, name)]));
     }
     return lines;
+  }
+
+  /** Returns the line of the setting that a problem is about, if that is more precise than its service's. */
+  settingLine(problem: Problem): FileLine | undefined {
+    const name = firstService(problem) ?? '';
+    const owner = this.#owners.get(name);
+    if (!owner || !(isDataProblem(problem) || problem.code === misspeltImage.code)) return undefined;
+
+    const view = new StackView(owner.loaded, owner.stack);
+    const key = shortName(owner.stack, name);
+    if (!isDataProblem(problem)) return lineAt(view, ['services', key, 'image']);
+
+    const placement = ['services', key, 'deploy', 'placement'];
+    if (problem.move && view.has(placement)) return lineAt(view, placement);
+
+    const mount = view.config.services[key]?.volumes?.find(({ target }) => target === problem.target);
+    const item = mount && view.itemOf(key, 'volumes', mount);
+    return item && lineAt(item.view, item.path);
   }
 
   /** Returns a line for a problem of each whole stack: the place that Docker refuses in its plan, or else the first. */
@@ -69,12 +97,18 @@ export class PlaceFinder {
     return lines;
   }
 
-  #refusedLine(stack: string, { problems: [problem] }: StackFiles['loaded'], refusal: string): FileLine | undefined {
+  #refusedLine(stack: string, loaded: StackFiles['loaded'], refusal: string): FileLine | undefined {
+    const [problem] = loaded.problems;
     if (problem) {
       const { name: file, document } = problem.file;
       const { key, value } = document.locate(problem.path);
       return { file, line: document.position((problem.range ?? key ?? value).start).line };
     }
+
+    const taken = Number(refusedPort.exec(refusal)?.[1]);
+    const ports = taken ? new StackView(loaded, stack).layers.flatMap((layer) => publishedPorts(layer)) : [];
+    const port = ports.findLast(({ number }) => number === taken);
+    if (port) return lineAt(port.view, port.path);
 
     const [, name = ''] = refusedService.exec(refusal) ?? [];
     const [line] = this.serviceLines([scopedName(stack, name), name]).values();
@@ -99,7 +133,12 @@ export class PlaceFinder {
       ...outagesOf(plan).map(({ service }) => service),
       ...failing.map(({ fault }) => fault?.service),
     ]);
-    return { stack: this.stackLines([plan]).get(plan.stack), services, connections: declared };
+    const settings = new Map<string, FileLine>();
+    for (const problem of problems) {
+      const line = this.settingLine(problem);
+      if (line) settings.set(settingKey(problem), line);
+    }
+    return { stack: this.stackLines([plan]).get(plan.stack), services, settings, connections: declared };
   }
 
   /** Finds the mounted lines that connections and failures mention. */

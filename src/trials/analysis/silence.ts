@@ -54,7 +54,10 @@ export class Silencer {
 
   /** Only a problem of services that are new or stay as they are can be silenced. */
   silencesTried(problem: Problem, plan: Plan): boolean {
-    return isStanding(problem, plan) && this.#isMarked(codesOf(problem), this.#linesOf([firstService(problem)]));
+    if (!isStanding(problem, plan)) return false;
+
+    const setting = this.finder.settingLine(problem);
+    return this.#isMarked(codesOf(problem), [...this.#linesOf([firstService(problem)]), ...(setting ? [setting] : [])]);
   }
 
   /** A connection whose earlier state is unknown may work today, so only a new or failing one can be silenced. */

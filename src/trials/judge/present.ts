@@ -15,7 +15,7 @@ import { updateDeadlock } from '../../rules/updates/update-deadlock';
 import type { FileProblem } from '../../stack/checks/diagnostic';
 import { isFileProblem } from '../../stack/checks/diagnostic';
 import { isBrokenConnection, isConnectionProblem } from '../plan/connection-problem';
-import { lineOfConnection, lineOfService } from '../plan/places';
+import { lineOfConnection, lineOfService, lineOfSetting } from '../plan/places';
 import type { JudgedPlan, Plan } from '../plan/plan';
 import { excuseServices, failingServices, hasFailure } from '../plan/verdict';
 import { describeFix, isStartError } from './links';
@@ -67,7 +67,9 @@ export function findPlaces({ problem, mistakes = [] }: Judgement, plan: Plan): r
   const known = mistakes[0]?.places ?? problem.places;
   if (known) return known;
 
-  const declared = isConnectionProblem(problem) ? lineOfConnection(plan, problem.connection) : undefined;
+  const declared = isConnectionProblem(problem)
+    ? lineOfConnection(plan, problem.connection)
+    : lineOfSetting(plan, problem);
   const line = declared ?? (isBrokenConnection(problem) ? undefined : lineOfService(plan, firstService(problem)));
   return line && [line];
 }

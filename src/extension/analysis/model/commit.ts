@@ -1,4 +1,4 @@
-// Plans a stack against a commit, for the editor's page.
+// Plans stacks against a commit, for the editor's page and its underlines.
 
 import { RevisionError } from '../../../client/revision';
 import { decodeTextFile } from '../../../formats/text';
@@ -7,10 +7,11 @@ import { folderOf } from '../../../stack/compose/paths';
 import { lookupIn } from '../../../stack/compose/template';
 import type { ProjectDisk } from '../../../stack/project/disk';
 import type { OpenedStack } from '../../../stack/project/open';
+import type { SourceDocument } from '../../../stack/yaml/source';
 import type { Variables } from '../../../trials/analysis/analysis';
 import { readSettings } from '../../../trials/analysis/settings';
 import { compareWithBase } from '../../../trials/compare/compare';
-import type { Difference } from '../../../trials/compare/comparison';
+import type { Comparison, Difference } from '../../../trials/compare/comparison';
 import { assumedLines } from '../../../trials/complete/fitting/assumption';
 import { planOf } from '../../../trials/judge/present';
 import { wordsFor } from '../../../trials/plan/context';
@@ -21,36 +22,27 @@ import { openCommit } from './git';
 import type { EditorInputs, EditorStack } from './request';
 import { requestFor, withoutDescribedSwarm } from './request';
 
+/** Stack files that needn't be parsed again, by their texts. */
+type ParsedFiles = ReadonlyMap<string, SourceDocument>;
+type CommitDisk = Awaited<ReturnType<typeof openCommit>>['disk'];
+
 export interface ComparedCommit extends Difference {
   readonly commit: string;
 }
 
+export type CommitInputs = EditorInputs & Pick<GitPlace, 'workspaceFolder'>;
+
 /** Plans the first stack, with the others as its neighbours. Throws if its files or the commit can't be read. */
 export async function planAgainstCommit(
-  inputs: EditorInputs & Pick<GitPlace, 'workspaceFolder'> & { readonly base: string },
+  inputs: CommitInputs & { readonly base: string },
 ): Promise<{ readonly plan: JudgedPlan; readonly compared: ComparedCommit }> {
-  const { sources, base, read, workspaceFolder } = inputs;
-  const own = sources[0]!;
-  // The inputs have unsaved texts only in a trusted workspace.
-  const isTrusted = inputs.unsaved !== undefined;
-  const place = { folder: folderOf(own.files[0] ?? ''), workspaceFolder };
-  const { commit, disk } = await openCommit(place, base, isTrusted).catch((error: unknown) => {
+  const own = inputs.sources[0]!;
+  const { commit, disk } = await readCommit(inputs, inputs.base).catch((error: unknown) => {
     throw error instanceof RevisionError ? new Error(wordsFor(inputs)(error.reason)) : error;
   });
 
-  // The user has chosen the commit in place of the project's snapshot.
-  const hasSnapshot = (await readSettings(own.project, requestFor(inputs)[1])).cluster?.tasks;
-  const focused = { ...inputs, sources: sources.map((source) => ({ ...source, isNeighbour: source !== own })) };
-  const [opened, request] = requestFor(hasSnapshot ? withoutDescribedSwarm(focused) : focused);
-
-  const variablesOf = ({ files }: OpenedStack) =>
-    readEarlierVariables(sources.find((source) => source.files[0] === files[0]) ?? own, read, disk.read);
-  const files = { ...request.files, disk, variablesOf };
-  const { stacks, unread, difference } = await compareWithBase(opened, request, {
-    files,
-    mounts: disk.mounts,
-    history: disk.history,
-  });
+  const sources = inputs.sources.map((source) => ({ ...source, isNeighbour: source !== own }));
+  const { stacks, unread, difference } = await compareWithCommit({ ...inputs, sources }, disk);
   if (unread[0]) throw new Error(unread[0].error);
 
   const unchanged = { ...emptyPlan(own.stack), settledAt: 0 };
@@ -59,6 +51,43 @@ export async function planAgainstCommit(
     plan: { ...((stacks[0] && planOf(stacks[0])) ?? unchanged), assumptions, assumed: assumedLines(assumptions) },
     compared: { ...difference, commit },
   };
+}
+
+/** Compares all stacks with the last commit. Returns undefined without a commit, and if nothing differs from it. */
+export async function compareWithHead(inputs: CommitInputs, parsed: ParsedFiles): Promise<Comparison | undefined> {
+  const head = await readCommit(inputs, 'HEAD').catch((error: unknown) => {
+    if (!(error instanceof RevisionError)) throw error;
+  });
+  if (!head || head.disk.history.changes.size + (inputs.unsaved?.size ?? 0) === 0) return undefined;
+
+  return compareWithCommit(inputs, head.disk, parsed);
+}
+
+function readCommit({ sources: [own], workspaceFolder, unsaved }: CommitInputs, base: string) {
+  // The inputs have unsaved texts only in a trusted workspace.
+  const isTrusted = unsaved !== undefined;
+  return openCommit({ folder: folderOf(own?.files[0] ?? ''), workspaceFolder }, base, isTrusted);
+}
+
+async function compareWithCommit(
+  inputs: EditorInputs,
+  disk: CommitDisk,
+  parsed: ParsedFiles = new Map(),
+): Promise<Comparison> {
+  const { sources, read, memory } = inputs;
+  const own = sources[0]!;
+  // The commit takes the place of the project's snapshot.
+  const hasSnapshot = (await readSettings(own.project, requestFor(inputs)[1])).cluster?.tasks;
+  const [opened, given] = requestFor(hasSnapshot ? withoutDescribedSwarm(inputs) : inputs);
+  const request = {
+    ...given,
+    files: { ...given.files, documents: new Map([...(memory?.documents ?? []), ...parsed]) },
+  };
+
+  const variablesOf = ({ files }: OpenedStack) =>
+    readEarlierVariables(sources.find((source) => source.files[0] === files[0]) ?? own, read, disk.read);
+  const files = { ...request.files, disk, variablesOf };
+  return compareWithBase(opened, request, { files, mounts: disk.mounts, history: disk.history });
 }
 
 /** Replaces the values from a stack's files of variables with the committed ones. A new file counts for both sides. */

@@ -1,7 +1,8 @@
-// Adds to a preview's map what no connection shows: the refused stacks, and the services that wouldn't run.
+// Adds to a preview's map what no connection shows: the refused stacks, the services that wouldn't run, and other harm.
 import { groupBy } from '../../../formats/collections';
 import type { FileLine } from '../../../formats/file-line';
 import { fileLineText } from '../../../formats/file-line';
+import { causeOf } from '../../../rules/codes';
 import type { UnreadStack } from '../../../trials/complete/repository/complete-stacks';
 import { failureData } from '../../../trials/report/plan-json';
 import { editorText } from '../../../views/model/editor-text';
@@ -9,10 +10,12 @@ import { engineWords } from '../../../views/model/forms/plain-words';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
 import type { MapProblem } from '../../../views/topology/protocol';
+import type { TriedProblem } from './problems';
 import type { Preview } from './try-preview';
 
 /** Lists the lines that a preview's problems can link to. A line's index is its ID. */
-export const problemLines = ({ serviceLines, stackLines }: Preview): FileLine[] => [
+export const problemLines = ({ serviceLines, stackLines, problems }: Preview): FileLine[] => [
+  ...problems.map(({ place }) => place),
   ...(serviceLines?.values() ?? []),
   ...(stackLines?.values() ?? []),
 ];
@@ -54,12 +57,25 @@ export function previewMap(preview: Preview): MapContent {
     })),
     problems: [
       ...failureProblems(failures).map((problem) => linked(problem, serviceLines?.get(problem.services[0] ?? ''))),
+      ...listUndrawn(preview).map((problem) => linked(describeProblem(problem), problem.place)),
       ...refused.map((stack) => linked(refusalProblem(stack), stackLines?.get(stack.stack))),
     ],
     openStack: own,
     engine,
   };
 }
+
+/** Returns the weighty problems that no arrow or box shows, such as data that stays behind. */
+export const listUndrawn = ({ problems }: Preview): TriedProblem[] =>
+  problems.filter(({ isWeighty, isDrawn }) => isWeighty && !isDrawn);
+
+const describeProblem = ({ code, message, fix, services }: TriedProblem): MapProblem => ({
+  title: t(causeOf({ code })?.page.title ?? code),
+  cause: engineWords(editorText(message)),
+  fix: fix && editorText(fix),
+  services,
+  connections: [],
+});
 
 type PlanFailure = ReturnType<typeof failureData>;
 

@@ -5,7 +5,7 @@ import { formatMessage } from '../../../formats/message';
 import { shortList } from '../../../observation/finding';
 import { t } from '../../../views/model/l10n';
 import type { MapContent } from '../../../views/topology/map/map-host';
-import { previewMap } from './preview-map';
+import { listUndrawn, previewMap } from './preview-map';
 import type { Preview } from './try-preview';
 
 /** In milliseconds: the pause after a keystroke before a trial starts, and the time after which its map counts as old. */
@@ -97,7 +97,9 @@ function noteOf(preview: Preview): Pick<MapContent, 'note' | 'details'> {
   const { connections, failures, refused, examples, apart, assumptions = [] } = preview;
   const lines = [t('This preview deploys nothing.')];
 
-  const hasProblem = failures.length + refused.length > 0 || connections.some(({ result }) => result === 'fails');
+  const hasProblem =
+    failures.length + refused.length + listUndrawn(preview).length > 0 ||
+    connections.some(({ result }) => result === 'fails');
   if (!hasProblem) lines.unshift(t('Nothing that Swarmscope could test fails.'));
 
   const unread = assumptions.filter(({ kind }) => kind === 'proxy').map(({ name }) => name);
@@ -112,6 +114,8 @@ function noteOf(preview: Preview): Pick<MapContent, 'note' | 'details'> {
   if (needsImages(preview))
     lines.push(t('Some connections are only partly checked, because the ports of their images are unknown.'));
 
+  if (preview.uncompared !== undefined)
+    lines.push(t('Swarmscope couldn’t compare your files with the last commit: {0}', preview.uncompared));
   if (preview.silencedCount) lines.push(t('Silenced problems: {0}', preview.silencedCount));
   lines.push(...(preview.unreadInputs ?? []).map((message) => formatMessage(message, t)));
 

@@ -2,24 +2,35 @@
 
 import type { ProfileName } from '../../../api';
 import { defaultProfile, profiles } from '../../../api';
+import { messageOf } from '../../../api/errors';
+import { beforeDeploy } from '../../../stack/deploy/read';
 import { analyse } from '../../../trials/analysis/analyse';
+import type { Analysis } from '../../../trials/analysis/analysis';
 import type { StackConnections } from '../../../trials/analysis/connections';
 import { joinConnections } from '../../../trials/analysis/connections';
 import { TrialMemory } from '../../../trials/analysis/memory';
 import type { CompleteStack } from '../../../trials/complete/fitting/complete-stack';
 import { withRepairHints } from '../../../trials/repair/hints';
 import { SwarmSpecs } from '../../../trials/repair/swarm-specs';
+import { compareWithHead } from '../../analysis/model/commit';
+import type { GitPlace } from '../../analysis/model/git';
 import type { EditorInputs } from '../../analysis/model/request';
 import { requestFor } from '../../analysis/model/request';
 import type { MissingFile } from './missing-files';
 import { listMissingFiles } from './missing-files';
+import type { TriedProblems } from './problems';
+import { listProblems } from './problems';
 
 export interface PreviewInputs extends EditorInputs {
   /** The name of the stack whose file is previewed. A preview of the whole project has none. */
   readonly own?: string | undefined;
+  /** If this is set, the problems include those of the change since the last commit. */
+  readonly git?: Pick<GitPlace, 'workspaceFolder'> | undefined;
 }
 
-export interface Preview extends StackConnections {
+export interface Preview extends StackConnections, TriedProblems {
+  /** Says why the files couldn't be compared with the last commit. */
+  readonly uncompared?: string | undefined;
   readonly own: string | undefined;
   /** The version of Docker that the trial has used. */
   readonly profile: ProfileName;
@@ -37,7 +48,8 @@ type ReadStack = CompleteStack & { readonly stack: string };
 
 /** A preview, with what a search for repairs needs. Only the preview leaves the trials' thread. */
 export interface PreviewTrial {
-  readonly preview: Preview;
+  readonly preview: Omit<Preview, keyof TriedProblems>;
+  readonly analysis: Analysis;
   readonly stacks: readonly ReadStack[];
   readonly swarm: SwarmSpecs;
 }
@@ -45,13 +57,29 @@ export interface PreviewTrial {
 /** The previews and the searches for repairs of one thread share their results. */
 const threadMemory = new TrialMemory();
 
-export const tryPreview = async (inputs: PreviewInputs): Promise<Preview> => (await runPreview(inputs)).preview;
+/** The commit's side of a comparison stays the same while the user types. */
+const commitMemory = new TrialMemory();
 
-/** Throws if Docker would refuse the previewed stack. */
+export async function tryPreview({ git, ...inputs }: PreviewInputs): Promise<Preview> {
+  const { preview, analysis } = await runPreview(inputs);
+
+  let uncompared: string | undefined;
+  const { own: _, ...change } = { ...inputs, ...git, memory: commitMemory, assumesAll: true };
+  const documents = (inputs.memory ?? threadMemory).documents;
+  const compared =
+    git &&
+    (await compareWithHead(change, documents).catch((error: unknown) => {
+      uncompared = messageOf(error);
+      return undefined;
+    }));
+  return { ...preview, ...listProblems(analysis, compared, preview.connections), uncompared };
+}
+
+/** Throws if the previewed stack can't be read, as in the middle of an edit. */
 export async function runPreview({ own, memory = threadMemory, ...inputs }: PreviewInputs): Promise<PreviewTrial> {
   const mounted = new Set<string>();
-  // If two stacks clash, as over a port, the previewed one wins.
-  const sources = inputs.sources.toSorted((a, b) => Number(b.stack === own) - Number(a.stack === own));
+  // If two stacks clash, as over a port, Docker refuses the later one. The user can mend that in the previewed file.
+  const sources = inputs.sources.toSorted((a, b) => Number(a.stack === own) - Number(b.stack === own));
   const depth = { memory, assumesAll: true, listsConnections: true };
   const analysis = await analyse(...requestFor({ ...inputs, sources, ...depth }, mounted));
   const { cluster, trial } = analysis;
@@ -61,7 +89,8 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
 
   const unread = analysis.unread.map(({ stack, error }) => ({ stack, error }));
   const refused = [...unread, ...found.refused].find(({ stack }) => stack === own);
-  if (refused) throw new Error(refused.error);
+  const files = stacks.find(({ stack }) => stack === own)?.loaded;
+  if (refused && (!files || beforeDeploy(files).refusal !== undefined)) throw new Error(refused.error);
 
   const { services = [], networks = [] } = trial?.copy ?? {};
   const swarm = new SwarmSpecs(
@@ -92,5 +121,5 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
     mounted: [...mounted],
     apart: analysis.stacks.flatMap(({ stack, swarm, isUnsure }) => (isUnsure || swarm !== undefined ? stack : [])),
   };
-  return { preview, stacks, swarm };
+  return { preview, analysis, stacks, swarm };
 }

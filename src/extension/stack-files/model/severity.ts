@@ -1,15 +1,22 @@
+import type { Judgement } from '../../../problems/judgement';
 import { causeOf } from '../../../rules/codes';
 import type { FileProblem } from '../../../stack/checks';
+
+export type UnderlineSeverity = 'error' | 'warning' | 'information' | 'hint';
 
 /**
  * Returns a finding's severity in the editor. Information becomes a hint, which stays out of the Problems panel. A
  * finding about the simulated cluster becomes information, because the file may be meant for another cluster, unless
  * the deployment would fail.
  */
-export function severityOf(
-  { isAboutCluster, severity, code }: FileProblem,
-  isSimulated: boolean,
-): 'error' | 'warning' | 'information' | 'hint' {
+export function severityOf({ isAboutCluster, severity, code }: FileProblem, isSimulated: boolean): UnderlineSeverity {
   if (severity === 'note') return 'hint';
   return isAboutCluster && isSimulated && !causeOf({ code })?.clashesWithSwarm ? 'information' : severity;
+}
+
+/** What a copy can't decide is only a hint, unless an edit settles it. */
+export function severityOfJudgement({ problem, level }: Judgement, hasFix: boolean): UnderlineSeverity {
+  if (problem.kind === 'doubt') return hasFix ? 'warning' : 'hint';
+  if (problem.severity === 'note') return 'hint';
+  return level === 'doubt' ? 'information' : problem.severity;
 }
