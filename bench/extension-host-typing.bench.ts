@@ -2,6 +2,7 @@
  * Benchmarks the extension host while the user types in one of 21 stacks. After each pause, the host applies the rules,
  * and reads the files for the trial's thread. Goal: an event loop delay of at most 16 ms (99th percentile).
  */
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
@@ -36,7 +37,8 @@ async function applyRules(opened: OpenedProject, folder: string, text: string): 
 async function tryConnections({ stacks, neighbours }: OpenedProject, thread: TrialThread): Promise<void> {
   const sources = [...stacks, ...neighbours].map(({ name = '', files }) => ({ stack: name, files, env: {} }));
 
-  const preview = await thread.run('tryPreview', { own, sources, read: disk.read, host: nodeTimers });
+  const inputs = { own, sources, projectDisk: disk, read: disk.read, unsaved: new Map(), git: {}, host: nodeTimers };
+  const preview = await thread.run('tryPreview', inputs);
   if (!preview.connections.some(({ result }) => result === 'fails')) throw new Error('No connection fails.');
 }
 
@@ -49,6 +51,8 @@ export default async function bench(): Promise<Result[]> {
 
   try {
     for (const [stack, text] of homelabTexts()) await fs.writeFile(fileOf(stack), text);
+    for (const line of ['init -q', 'add .', '-c user.name=Me -c user.email=me@example.com commit -qm Start'])
+      execFileSync('git', line.split(' '), { cwd: folder });
     const whole = await openProject({ folders: [folder] }, disk);
     const stacks = whole.stacks.filter(({ name }) => name === own);
     const opened = { stacks, neighbours: whole.stacks.filter(({ name }) => name !== own), folders: [] };

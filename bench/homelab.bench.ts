@@ -1,6 +1,6 @@
 /**
  * Measures a lifelike project in processor time. Goals: two stuck services make its plan at most 1.5 times as long, and
- * the plan needs at most 250 MB.
+ * the plan needs at most 250 MB. An edit's underlines take at most one second.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -8,8 +8,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { repairInFiles } from '../src/extension/preview/model/repair-files';
 import { tryPreview } from '../src/extension/preview/model/try-preview';
+import { projectDisk } from '../src/program/project';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../src/simulation/engine/listeners/shell-library';
+import { openProject } from '../src/stack/project/open';
 import { TrialMemory } from '../src/trials/analysis/memory';
 import { homelabTexts, movedCache, stuckServices } from './homelab';
 import type { Result } from './result';
@@ -73,6 +75,49 @@ async function measureEdit(): Promise<Result[]> {
   ];
 }
 
+/** Returns the processor time of Git's processes so far, where the system shows it. */
+function timeOfChildren(): number {
+  const fields = fs.existsSync('/proc/self/stat')
+    ? fs.readFileSync('/proc/self/stat', 'utf8').replace(/^.*\) /, '')
+    : '';
+  const [user = 0, system = 0] = fields.split(' ').slice(13, 15).map(Number);
+  return 10 * (user + system);
+}
+
+/** Measures the median of seven unsaved edits in a repository, which are also compared with its last commit. */
+async function measureUnderlines(): Promise<Result> {
+  const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'homelab-')));
+  const fileOf = (stack: string) => path.join(folder, `${stack}.stack.yml`);
+  const times: number[] = [];
+
+  try {
+    for (const [stack, text] of homelabTexts(stuckServices)) fs.writeFileSync(fileOf(stack), text);
+    for (const line of ['init -q', 'add .', '-c user.name=Me -c user.email=me@example.com commit -qm Start'])
+      execFileSync('git', line.split(' '), { cwd: folder });
+    const { stacks } = await openProject({ folders: [folder] }, projectDisk);
+    const sources = stacks.map(({ name = '', ...rest }) => ({ ...rest, stack: name, env: {} }));
+
+    for (let edit = 0; edit <= 7; edit++) {
+      const text = homelabTexts({ site01: movedCache(edit) }).get('site01') ?? '';
+      const read = async (file: string) =>
+        file === fileOf('site01') ? new TextEncoder().encode(text) : projectDisk.read(file);
+      const unsaved = new Map([[fileOf('site01'), text]]);
+      const inputs = { own: 'site01', sources, projectDisk, read, unsaved, git: {}, host: nodeTimers };
+
+      const before = timeOfChildren();
+      const { result, time } = await measure(() => tryPreview(inputs));
+      if (result.uncompared || !result.problems.some(({ place }) => place.file === fileOf('site01')))
+        throw new Error(result.uncompared ?? 'The edit has no underline.');
+      // The first trial has no earlier results.
+      if (edit > 0) times.push(time + timeOfChildren() - before);
+    }
+  } finally {
+    fs.rmSync(folder, { recursive: true });
+  }
+  const value = times.sort((a, b) => a - b)[3] ?? 0;
+  return { name: 'its underlines, against the last commit', value, unit: 'ms', anchor: 'goal', anchorValue: 1_000 };
+}
+
 export default async function bench(): Promise<Result[]> {
   execFileSync(process.execPath, ['build.mjs', '--production', '--program', '--quiet'], { stdio: 'inherit' });
   const sound = measurePlan(homelabTexts(), 0);
@@ -88,5 +133,6 @@ export default async function bench(): Promise<Result[]> {
     },
     { name: 'its memory', value: stuck.megabytes, unit: 'MB' },
     ...(await measureEdit()),
+    await measureUnderlines(),
   ];
 }

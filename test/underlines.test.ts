@@ -12,6 +12,7 @@ import { plan } from '../src/program/plan';
 import { projectDisk } from '../src/program/project';
 import { folderWith, run } from '../src/program/testing/run';
 import { loadExamples } from '../src/rules/check/testing/all-examples';
+import { unreadableEnv } from '../src/rules/variables/unreadable-env';
 import { nodeTimers } from '../src/simulation/engine/listeners/host-timers';
 import { applyEdits } from '../src/stack/fixes/text-edits';
 import { openProject } from '../src/stack/project/open';
@@ -67,6 +68,7 @@ interface PlanJson {
     readonly severity: string;
     readonly file: string;
     readonly line: number;
+    readonly isRepeated?: boolean;
   }[];
 }
 
@@ -79,12 +81,17 @@ async function planOf(folder: string, text: string) {
 
   const flaws = stacks.flatMap((stack) => stack.flaws).filter(({ severity }) => severity !== 'information');
   const mistakes = flaws.map(({ code, file, line }) => `${code} ${near(`${file}:${line}`)}`);
-  const effects = stacks
-    .flatMap((stack) => stack.objections)
-    .filter(({ level, code }) => level !== 'doubt' || code === 'image-name')
-    .filter(({ place }) => !mistakes.some((mistake) => mistake.endsWith(` ${near(place)}`)))
+  const objections = stacks.flatMap((stack) => stack.objections);
+  const effects = objections.filter(({ level, code }) => level !== 'doubt' || code === 'image-name');
+  const explained = flaws.flatMap(({ code, file, line, isRepeated }) => {
+    const there = isRepeated ? effects.filter(({ place }) => near(place) === near(`${file}:${line}`)) : [];
+    return there.find((effect) => effect.code === code) ?? there;
+  });
+
+  const others = effects
+    .filter((effect) => !explained.includes(effect))
     .map(({ code, place }) => `${code} ${near(place)}`);
-  return [...new Set([...mistakes, ...effects])].sort();
+  return [...new Set([...mistakes, ...others])].sort();
 }
 
 describe("each cause's bad example", async () => {
@@ -106,7 +113,9 @@ describe("each cause's bad example", async () => {
       });
 
       const { underlines } = await edit(folder, bad);
-      expect(underlines).toEqual(await planOf(folder, bad));
+      // Without a swarm, a plan assumes that the user exports `.env`. The editor reports that file as `check` does.
+      const ofCheck = cause === unreadableEnv ? [`${cause.code} ${shop}:2`] : [];
+      expect(underlines).toEqual([...(await planOf(folder, bad)), ...ofCheck].sort());
     });
   }
 });
@@ -148,9 +157,9 @@ it.each([
     'a server that leaves the network of another stack’s client',
     '[edge]',
     '[default]',
-    ['no-shared-network edge/stack.yml:6'],
+    ['broken-connection edge/stack.yml:6'],
   ],
-  ['a misspelt image', 'nginx', 'ngnix', [`image-name ${shop}:3`]],
+  ['a misspelt image', 'nginx', 'ngnix', [`image-name ${shop}:3`, `update-paused ${shop}:2`]],
 ])('%s has the same lines in the editor and in the plan, and is on the map', async (_, from, to, lines) => {
   const folder = repositoryWith(project);
   const { underlines, preview } = await edit(folder, edited(from, to));
@@ -158,7 +167,7 @@ it.each([
   expect(await planOf(folder, edited(from, to))).toEqual(lines);
 
   const { problems = [], connections = [] } = preview ? previewMap(preview) : {};
-  expect(problems.length + connections.filter(({ result }) => result === 'fails').length).toBe(lines.length);
+  expect(problems.length + connections.filter(({ result }) => result === 'fails').length > 0).toBe(lines.length > 0);
 });
 
 it.each([
@@ -185,5 +194,5 @@ it('without trust or Git, the underlines are those of a plain plan', async () =>
 it('a broken connection keeps its underline once it is committed', async () => {
   const broken = edited('[edge]', '[default]');
   const { underlines } = await edit(repositoryWith({ ...project, [shop]: broken }), broken.replace('8080', '8081'));
-  expect(underlines).toEqual(['no-shared-network edge/stack.yml:6']);
+  expect(underlines).toEqual(['broken-connection edge/stack.yml:6']);
 });

@@ -71,6 +71,7 @@ const sampled = {
 const slow = [
   'test/golden',
   'test/one-answer',
+  'test/underlines',
   'test/parsers',
   'src/observation/fixes',
   'src/views/connections/live-connections',

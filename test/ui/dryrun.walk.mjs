@@ -55,7 +55,6 @@ export default async function walk(workbench, step) {
       await workbench.openFile('shop-stack.yml');
       await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
       await workbench.lens('Plan');
-      await workbench.answer('Name of the stack', 'shop');
       await workbench.question('Choose the swarm to plan');
       await workbench.shot('choice');
       await workbench.pick('Choose the swarm to plan', /prod$/);

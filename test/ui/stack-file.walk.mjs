@@ -58,11 +58,12 @@ export default async function walk(workbench, step) {
 async function fixProblems(workbench, step) {
   fs.writeFileSync(path.join(workbench.folder, 'faulty-stack.yml'), stack);
 
-  await step("the Explorer's context menu offers Deploy Stack only for files named like stack files", async () => {
+  await step("the Explorer's context menu offers Run It Here only for files named like stack files", async () => {
     const menuOf = async (name) => (await workbench.menuOf('Files Explorer', name)).join();
     await workbench.openContainer('Explorer');
-    await workbench.until(async () => /Deploy Stack/.test(await menuOf(/^stack\.yml/)), 'the menu of a stack file');
-    for (const name of ['README.md', 'talk.swarmtest.yml']) assert.doesNotMatch(await menuOf(name), /Stack/);
+    await workbench.until(async () => /Run It Here/.test(await menuOf(/^stack\.yml/)), 'the menu of a stack file');
+    for (const name of ['README.md', 'talk.swarmtest.yml'])
+      assert.doesNotMatch(await menuOf(name), /Stack|Run It Here/);
   });
 
   await step('the Problems panel lists the mistakes of a stack file', async () => {

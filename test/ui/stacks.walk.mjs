@@ -50,7 +50,6 @@ export default async function walk(workbench, step) {
     await workbench.openFile('shop-stack.yml');
     await workbench.until(async () => (await workbench.lenses()).some((lens) => /Plan/.test(lens)), 'the lenses');
     await workbench.lens('Plan');
-    await workbench.answer('Name of the stack', 'shop');
     await workbench.pick('Choose the swarm to plan', /The current swarm/);
     const page = await workbench.webview('.verdict');
     assert.match(await page.locator('.verdict').innerText(), /All services would be ready after/);

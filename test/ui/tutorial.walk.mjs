@@ -186,6 +186,7 @@ async function connectServices(workbench, step, look) {
     assert.equal(await addressIn(panel), virtualIP);
 
     await lookUp(typed('tasks.api'), /^tasks\.api.*3 tasks/);
+    assert.deepEqual(await panel.locator('#history .said').allInnerTexts(), ['3 tasks', 'virtual IP']);
     await look('scaled', panel);
   });
 
@@ -282,6 +283,10 @@ async function usePaletteAlone(workbench, step, look) {
     await workbench.saveAll();
     await workbench.runCommand('View: Close All Editors');
     await workbench.startOver();
+    await run('Ask DNS…');
+    const panel = await workbench.webview('#name');
+    await panel.locator('#history li').first().waitFor({ state: 'detached' });
+    await workbench.runCommand('View: Toggle Panel Visibility');
     await workbench.welcome('Services');
     await run('Show Map');
     await (await workbench.webview(box('notes_web'))).getByRole('button', { name: named('Swarm') }).click();

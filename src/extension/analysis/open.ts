@@ -59,7 +59,7 @@ export async function workspaceStacks(documents: StackDocuments, signal: AbortSi
   );
   if (apart.length > 0) {
     const files = apart.map(({ files }) => vscode.workspace.asRelativePath(fileBeside(near, files.at(-1) ?? files[0])));
-    leftOut.push(t('Left out {0}: {1}.', shortList(files), t('nothing shows that it runs with the other stacks')));
+    leftOut.push(t('These files are left out, as they may not run with the other stacks: {0}.', shortList(files)));
   }
 
   const skipped = folders.flatMap((project) => leftOutLines(project, project.folder));

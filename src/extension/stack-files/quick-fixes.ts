@@ -52,7 +52,7 @@ export class StackQuickFixes implements vscode.CodeActionProvider {
     if (document.version !== version) return [];
     if (problems.length === 0) return repairs;
 
-    const isConvertible = problems.some((problem) => causeOf(problem)?.isConvertible);
+    const isConvertible = problems.some(({ mistake }) => mistake && causeOf(mistake)?.isConvertible);
     const convert = offerCommand(t('Convert to a stack file'), 'swarmscope.convertComposeFile', document);
     const leave = offerCommand(t('This isn’t a stack file'), 'swarmscope.ignoreStackFile', document);
     const pages = offerPages(problems);
@@ -157,7 +157,7 @@ async function offerFix(
 }
 
 const onePerCode = (problems: readonly UnderlinedProblem[]): UnderlinedProblem[] => [
-  ...new Map(problems.map((one) => [one.code, one])).values(),
+  ...new Map(problems.map((one) => [one.mistake?.code, one])).values(),
 ];
 
 /** Returns the actions that silence each code with a comment. */
@@ -180,10 +180,8 @@ async function offerSilencing(
 }
 
 function offerPages(problems: readonly UnderlinedProblem[]): vscode.CodeAction[] {
-  const underlined = problems.filter(
-    ({ code, diagnostic }) => typeof diagnostic.code === 'object' && diagnostic.code.value === code,
-  );
-  return onePerCode(underlined).map(({ code, diagnostic }) => {
+  const byCode = new Map(problems.flatMap(({ codes, diagnostic }) => codes.map((code) => [code, diagnostic] as const)));
+  return [...byCode].map(([code, diagnostic]) => {
     const command = pageCommand(code);
     const action = new vscode.CodeAction(command.title, vscode.CodeActionKind.QuickFix);
     action.diagnostics = [diagnostic];

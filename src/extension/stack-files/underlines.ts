@@ -34,7 +34,8 @@ export function rangeOf(document: vscode.TextDocument, range: FileProblem['range
 
 /** A problem, with the range in which its quick fixes are offered. */
 export interface UnderlinedProblem {
-  readonly code: string;
+  /** The codes whose pages explain it. */
+  readonly codes: readonly string[];
   readonly fixes: readonly Fix[];
   /** Set if the rules have found it. A comment can silence such a problem. */
   readonly mistake?: FileProblem;
@@ -80,7 +81,7 @@ export class StackUnderlines implements vscode.Disposable {
         const diagnostic = describeProblem(document, merged, isSimulated);
         return [merged, ...merged.repeats].map((mistake) => {
           const { code, fixes } = mistake;
-          return { code, fixes, mistake, diagnostic, range: rangeOf(document, mistake.range), texts };
+          return { codes: [code], fixes, mistake, diagnostic, range: rangeOf(document, mistake.range), texts };
         });
       },
     );
@@ -158,7 +159,7 @@ export class StackUnderlines implements vscode.Disposable {
       const effects = problems.filter((effect) => effect.mistakes.includes(own) && !ofTrial.includes(effect));
       return [
         one,
-        ...effects.map(({ code, fixes }) => ({ code, fixes, texts, diagnostic: one.diagnostic, range: one.range })),
+        ...effects.map(({ fixes }) => ({ codes: [], fixes, texts, diagnostic: one.diagnostic, range: one.range })),
       ];
     });
     // Several services may share one line, as through an anchor or an env file.
@@ -197,5 +198,11 @@ function describeTried(atOnePlace: readonly TriedProblem[], texts: UnderlinedPro
   const diagnostic = new vscode.Diagnostic(rangeOfPart(place), text, severities[severity]);
   diagnostic.source = 'swarmscope';
   diagnostic.code = { value: code, target: pageLink(code) };
-  return atOnePlace.map(({ fixes }) => ({ code, fixes, diagnostic, range: diagnostic.range, texts }));
+  return atOnePlace.map(({ otherCodes = [], fixes }) => ({
+    codes: [...otherCodes, code],
+    fixes,
+    diagnostic,
+    range: diagnostic.range,
+    texts,
+  }));
 }

@@ -62,7 +62,9 @@ export class StackPlans implements vscode.Disposable {
   ) {}
 
   async run(call: StackCall): Promise<ReturnType<typeof planData> | undefined> {
-    const chosen = await chooseStack(this.documents, call, { asksName: false });
+    // The map shows the guessed name too. Only on a real swarm does the name decide what a deployment replaces.
+    const asksName = this.app.real !== undefined && !call.isProgram;
+    const chosen = await chooseStack(this.documents, call, { asksName });
     if (!chosen) return undefined;
     const { file, stack } = chosen;
     const target = await planCluster(this.app, !call.isProgram, chosen);

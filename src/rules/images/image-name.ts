@@ -1,4 +1,3 @@
-import { suggestImage } from '../../formats/image-names';
 import { say } from '../../formats/message';
 import type { Fix } from '../../problems/fix';
 import type { Problem } from '../../problems/problem';
@@ -35,10 +34,12 @@ function* findMisspeltImages({ services, meantImages = {} }: ChangeFacts): Gener
   }
 }
 
-/** Returns the edit that gives a service the popular image which its own resembles. */
-export function correctImage(view: StackView, service: string): Fix[] {
-  const meant = suggestImage(view.config.services[service]?.image ?? '');
-  return meant
-    ? [replacementFix(view, ['services', service, 'image'], say('Change the image to {0}', meant), meant)]
-    : [];
+/** Returns the edit that gives a service the popular image which its own resembles. The tag stays. */
+export function correctImage(view: StackView, service: string, meantImages: ChangeFacts['meantImages'] = {}): Fix[] {
+  const image = view.config.services[service]?.image ?? '';
+  const name = new Map(Object.entries(meantImages)).get(image);
+  if (name === undefined) return [];
+
+  const meant = image.replace(/^[^:@]*/, name);
+  return [replacementFix(view, ['services', service, 'image'], say('Change the image to {0}', meant), meant)];
 }

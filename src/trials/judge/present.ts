@@ -66,6 +66,7 @@ function dropExcusedFacts(plan: JudgedPlan, judgements: readonly Judgement[]): J
 export function findPlaces({ problem, mistakes = [] }: Judgement, plan: Plan): readonly FileLine[] | undefined {
   const known = mistakes[0]?.places ?? problem.places;
   if (known) return known;
+  if (problem.kind === 'refusal') return plan.places?.stack && [plan.places.stack];
 
   const declared = isConnectionProblem(problem)
     ? lineOfConnection(plan, problem.connection)

@@ -187,7 +187,10 @@ function portLabelSteps({ Spec }: Service, { service, declaredIn }: TriedConnect
   const name = rule && namePortLabel(readTraefikLabels(Spec.Labels), rule);
   if (!name) return [];
 
-  const ports = imageFacts(Spec.TaskTemplate.ContainerSpec?.Image).ports?.value ?? [];
+  const ofImage = imageFacts(Spec.TaskTemplate.ContainerSpec?.Image).ports?.value ?? [];
+  const published = Spec.EndpointSpec?.Ports?.flatMap(({ TargetPort }) => TargetPort ?? []) ?? [];
+  // Port 80 is a guess, so the repaired route counts as partly checked.
+  const ports = [ofImage, published].find(({ length }) => length > 0) ?? [80];
   return ports.map((port) => ({ kind: 'add-label', service, name, value: String(port) }));
 }
 

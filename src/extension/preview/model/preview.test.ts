@@ -99,12 +99,13 @@ configs: {site: {file: site.conf}}`,
     expect(preview.services.map(({ state }) => state?.running)).toEqual([1, 1]);
   });
 
-  it("throws for the stack's own error, and goes on without other stacks that are broken or clash", async () => {
+  it("throws for an error in the stack's own file, shows its clash with another, and goes on without a broken one", async () => {
     const published = 'services: {web: {image: nginx, ports: ["80:80"]}}';
     const preview = await previewOf({ 'a.yml': published, 'b.yml': 'services: [', 'shop.yml': published });
 
-    expect(results(preview)).toEqual(['shop_web works shop.yml:1']);
-    expect(preview.refused.map(({ stack }) => stack)).toEqual(['a', 'b']);
+    expect(results(preview)).toEqual(['a_web works a.yml:1']);
+    expect(preview.refused.map(({ stack }) => stack)).toEqual(['b', 'shop']);
+    expect(preview.problems).toContainEqual(expect.objectContaining({ code: 'refused', severity: 'error' }));
     await expect(previewOf({ 'shop.yml': 'services: [' })).rejects.toThrow('yaml');
     await expect(previewOf({ 'shop.yml': shop('missing') })).rejects.toThrow('undefined network');
   });

@@ -25,7 +25,7 @@ import { mistakeKey } from '../../stack-files/model/join';
 import type { UnderlineSeverity } from '../../stack-files/model/severity';
 import { severityOfJudgement } from '../../stack-files/model/severity';
 
-export interface TriedProblem extends Pick<Problem, 'kind' | 'code' | 'message' | 'fix'> {
+export interface TriedProblem extends Pick<Problem, 'kind' | 'code' | 'otherCodes' | 'message' | 'fix'> {
   readonly services: readonly string[];
   readonly severity: UnderlineSeverity;
   readonly place: Declaration;
@@ -99,8 +99,11 @@ function listJudgements(analysis: Analysis | undefined): Found[] {
   });
 }
 
-const keyOf = ({ judgement: { problem }, stack }: Found): string =>
-  `${problem.kind} ${identityOf({ ...problem, stack: stack.stack })}`;
+/** A task that fails in a new service fails in another way during an update, so its code doesn't count. */
+function keyOf({ judgement: { problem }, stack }: Found): string {
+  const code = problem.kind === 'task' ? '' : problem.code;
+  return `${problem.kind} ${identityOf({ ...problem, code, stack: stack.stack })}`;
+}
 
 const isDrawnByMap = ({ judgement: { problem, isListed } }: Found): boolean =>
   isListed && (problem.kind === 'task' || problem.kind === 'refusal' || isBrokenConnection(problem));
@@ -117,16 +120,21 @@ function describe(found: Found, lines: Lines, isOfChange: boolean, isDrawn: bool
   const source = lines.sources.get(place.file);
   const corrections =
     problem.code === misspeltImage.code
-      ? correctImage(new StackView(stack.written, stack.stack), shortName(stack.stack, firstService(problem) ?? ''))
+      ? correctImage(
+          new StackView(stack.written, stack.stack),
+          shortName(stack.stack, firstService(problem) ?? ''),
+          stack.plan?.meantImages,
+        )
       : [];
   const acceptance = acceptingComment && source ? acceptingFix(source, place.line, acceptingComment) : [];
   const severity = severityOfJudgement(judgement, corrections.length > 0);
-  const { kind, code, services = [], fix, evidence = [] } = problem;
+  const { kind, code, otherCodes, services = [], fix, evidence = [] } = problem;
 
   return [
     {
       kind,
       code,
+      otherCodes,
       services,
       message: kind === 'task' ? withEvidence(problem.message, evidence) : problem.message,
       fix,

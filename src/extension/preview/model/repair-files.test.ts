@@ -81,6 +81,12 @@ describe('a repair of stack files is offered', () => {
     expect(await repaired({ 'shop.yml': stack })).toMatchObject({ title: 'Add shop_cache to the network shop_front' });
   });
 
+  it.each(['nginx:1.27', 'acme/web'])('for a route to %s without a port label', async (image) => {
+    const whole = site().replace('nginx:1.27', image);
+    const without = whole.replace(/.*server\.port.*\n/, '');
+    expect(await repaired({ 'shop.yml': without, 'proxy.yml': proxy() })).toMatchObject({ 'shop.yml': whole });
+  });
+
   it('for a published port', async () => {
     const stack = (target: number) => `services:\n  web: {image: "nginx:1.27", ports: ["8080:${target}"]}\n`;
     expect(await repaired({ 'shop.yml': stack(8080) })).toMatchObject({ 'shop.yml': stack(80) });

@@ -13,6 +13,7 @@ import { isContrast, mixColours } from './theme';
 
 /** The approximate width of a letter in a compact node header, in pixels. */
 const letterWidth = 7;
+const lineHeight = 14;
 
 /** Draws a node's or network's box and its header. Its tasks are drawn later, on top of the connecting lines. */
 export function drawLane(scene: Scene, pen: Pen, lane: Lane, emphasis: Emphasis): void {
@@ -95,8 +96,27 @@ function drawNode(scene: Scene, pen: Pen, lane: Lane, node: NodeItem): void {
   } else {
     pen.text(width > 150 ? `${role} · ${counted}` : counted, left, below, room, { color: theme.quiet, size: 11 });
   }
-  if (node.missing) pen.text(node.missing, left, below + 17, room, { color: theme.bad, size: 11 });
+
+  // The missing records stand below the tasks. If they don't fit there, their start takes the place of the reservations.
+  const lines = node.missing ? wrapWords(node.missing, room / letterWidth) : [];
+  const tasksEnd = Math.max(y + arrangement.format.head, ...lane.blocks.map((block) => block.y + block.height));
+  const fitsBelow = !lane.bands && tasksEnd + lineHeight * (lines.length + 1) <= y + lane.height;
+  const look = { color: theme.bad, size: 11 };
+  if (fitsBelow) {
+    for (const [index, line] of lines.entries()) pen.text(line, left, tasksEnd + lineHeight * (index + 1), room, look);
+  }
+  if (node.missing && !fitsBelow) pen.text(node.missing, left, below + 17, room, look);
   else drawReservations(scene, pen, node, { x: left, y: below + 15, width: room });
+}
+
+function wrapWords(text: string, mostLetters: number): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    const joined = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && joined.length <= mostLetters) lines[lines.length - 1] = joined;
+    else lines.push(word);
+  }
+  return lines;
 }
 
 /** Returns a node's reserved and total CPUs and memory in short, as `0.5/2 CPU` and `1/7.8 GiB`. */
