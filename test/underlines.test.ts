@@ -83,8 +83,9 @@ async function planOf(folder: string, text: string) {
   const mistakes = flaws.map(({ code, file, line }) => `${code} ${near(`${file}:${line}`)}`);
   const objections = stacks.flatMap((stack) => stack.objections);
   const effects = objections.filter(({ level, code }) => level !== 'doubt' || code === 'image-name');
+  const retold = effects.filter(({ code }) => code !== 'data-left-behind');
   const explained = flaws.flatMap(({ code, file, line, isRepeated }) => {
-    const there = isRepeated ? effects.filter(({ place }) => near(place) === near(`${file}:${line}`)) : [];
+    const there = isRepeated ? retold.filter(({ place }) => near(place) === near(`${file}:${line}`)) : [];
     return there.find((effect) => effect.code === code) ?? there;
   });
 
@@ -195,4 +196,15 @@ it('a broken connection keeps its underline once it is committed', async () => {
   const broken = edited('[edge]', '[default]');
   const { underlines } = await edit(repositoryWith({ ...project, [shop]: broken }), broken.replace('8080', '8081'));
   expect(underlines).toEqual(['broken-connection edge/stack.yml:6']);
+});
+
+it('a warning on the same line doesn’t hide that a renamed volume loses its data', async () => {
+  const unpinned = project[shop]
+    .replace(/.*placement.*\n/, '')
+    .replace('ports:', 'deploy: {mode: global, placement: {constraints: [node.role==worker]}}\n    ports:');
+  const { underlines } = await edit(
+    repositoryWith({ ...project, [shop]: unpinned }),
+    unpinned.replaceAll('rows', 'records'),
+  );
+  expect(underlines).toEqual([`data-left-behind ${shop}:12`, `local-data ${shop}:12`]);
 });

@@ -85,7 +85,7 @@ async function editAndRun(workbench, step, write) {
     await workbench.lens('Map');
     await workbench.webview('#map-problems .problem:has-text("shop_tables")');
     await workbench.runCommand('View: Toggle Problems');
-    await workbench.page.locator('.markers-panel .monaco-list-row', { hasText: /data-left-behind.*Ln 8/ }).waitFor();
+    await workbench.page.locator('.markers-panel .monaco-list-row', { hasText: /now mounts shop_tables2/ }).waitFor();
     await look('renamed-volume');
     await workbench.runCommand('View: Toggle Panel Visibility');
   });
@@ -99,9 +99,10 @@ async function editAndRun(workbench, step, write) {
     await offered.filter({ hasText: 'Accept this harm' }).waitFor();
     await workbench.shot('quick-fixes');
     assert.doesNotMatch((await offered.allInnerTexts()).join(), /isn’t a stack file/);
-    await workbench.press('Enter');
+    await offered.filter({ hasText: 'Accept this harm' }).click({ force: true });
+    if (await offered.first().isVisible()) await workbench.press('Enter');
 
-    await underlines.first().waitFor({ state: 'detached' });
+    await workbench.webview('#map-note:has-text("Nothing that Swarmscope could test fails")');
     assert.match((await workbench.lines())[7], /# swarmscope-accept data-left-behind:db tables/);
   });
 

@@ -190,8 +190,8 @@ export const settingTexts: {
   'stackFiles.checkConnections': {
     group: 'stack',
     text: [
-      'Test the connections of a visible stack file as you type, and underline the broken ones.',
-      '在输入时测试可见堆栈文件的连接，并为中断的连接加上下划线。',
+      'Plan a visible stack file against the last commit as you type, and underline broken connections, lost data and other problems.',
+      '在输入时将可见的堆栈文件与上一次提交对比预演，并为中断的连接、丢失的数据和其他问题加上下划线。',
     ],
   },
   'stackFiles.compareWithCluster': {

@@ -31,7 +31,7 @@ export interface TriedProblem extends Pick<Problem, 'kind' | 'code' | 'otherCode
   readonly place: Declaration;
   /** The edits that fix it, and then the one that accepts it. */
   readonly fixes: readonly Fix[];
-  /** The keys of the mistakes in the files that it is, or that cause it. */
+  /** The keys of the mistakes in the files that it is, or that stand for it. */
   readonly mistakes: readonly string[];
   /** True if it breaks something, or is a warning that the last commit lacks. It then shows in a closed file too. */
   readonly isWeighty: boolean;
@@ -84,10 +84,12 @@ export function listProblems(
   const problems = [...judged, ...listUnjudged(connections, plain)];
 
   const accepted = all.filter(({ judgement }) => judgement.outcome === 'accepted');
+  const older = listJudgements(compared).filter(({ judgement }) => judgement.age === 'old');
+  const lasting = new Set(older.flatMap(({ judgement }) => listMistakeKeys(judgement)));
   const edited = new Set(problems.flatMap(({ fixes, place }) => (fixes.length > 0 ? place.file : [])));
   return {
     problems,
-    accepted: accepted.flatMap(({ judgement }) => listMistakeKeys(judgement)),
+    accepted: accepted.flatMap(({ judgement }) => listMistakeKeys(judgement)).filter((key) => !lasting.has(key)),
     texts: new Map([...sources].flatMap(([name, { document }]) => (edited.has(name) ? [[name, document.text]] : []))),
   };
 }
@@ -141,7 +143,8 @@ function describe(found: Found, lines: Lines, isOfChange: boolean, isDrawn: bool
       severity,
       place,
       fixes: [...corrections, ...acceptance].filter(({ steps }) => steps.length > 0),
-      mistakes: listMistakeKeys(judgement),
+      // A risk in the files doesn't say that this very change loses data.
+      mistakes: kind === 'data' ? [] : listMistakeKeys(judgement),
       isWeighty: level === 'failure' || level === 'harm' || isDrawn || (isOfChange && severity === 'warning'),
       isDrawn,
     },
