@@ -99,8 +99,12 @@ async function editAndRun(workbench, step, write) {
     await offered.filter({ hasText: 'Accept this harm' }).waitFor();
     await workbench.shot('quick-fixes');
     assert.doesNotMatch((await offered.allInnerTexts()).join(), /isn’t a stack file/);
-    await offered.filter({ hasText: 'Accept this harm' }).click({ force: true });
-    if (await offered.first().isVisible()) await workbench.press('Enter');
+    await workbench.until(async () => {
+      if (/Accept this harm/.test(await workbench.page.locator('.action-widget .focused').innerText())) return true;
+      await workbench.press('ArrowDown');
+      return false;
+    }, 'the quick fix to have the focus');
+    await workbench.press('Enter');
 
     await workbench.webview('#map-note:has-text("Nothing that Swarmscope could test fails")');
     assert.match((await workbench.lines())[7], /# swarmscope-accept data-left-behind:db tables/);
