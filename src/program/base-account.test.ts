@@ -184,7 +184,7 @@ describe('a change that is tried', () => {
       { 'stack.yml': onManager('start-first') },
       { 'stack.yml': onManager('start-first', 'user: a') },
       0,
-      /Not checked:.*only if another node has room/s,
+      /the change would work/,
     ],
     [
       'an update that newly needs one',
@@ -306,4 +306,16 @@ describe('random edits', () => {
     if (unchecked.length > 0) expect(verdict).not.toBe('works');
     if (unchecked.some(({ isDeployed }) => isDeployed)) expect(status).not.toBe(0);
   });
+});
+
+it('a doubt that any edit of a service would get needs --verbose, unless it stops the change', async () => {
+  const change = makeChange(
+    { 'stack.yml': onManager('start-first') },
+    { 'stack.yml': onManager('start-first', 'user: a') },
+  );
+  const doubt = 'only if another node has room';
+
+  expect((await change.plan()).out).not.toContain(doubt);
+  expect((await change.plan('--verbose')).out).toContain(doubt);
+  expect((await change.run(plan, ['--base', 'HEAD', '--strict'])).out).toContain(doubt);
 });

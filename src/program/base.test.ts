@@ -116,7 +116,7 @@ describe('plan --base', () => {
       'an update of a database that could always move',
       one(shop),
       one(edited('UTC', 'CET')),
-      /would work.*1 piece of advice.*shop_db: variable TZ/s,
+      /would work.*shop_db: variable TZ[^\n]*\n$/s,
     ],
     ['an old crash', one(crashing('a')), one(`# Moved\n${crashing('b')}`), /would work.*1 older problem remains/s],
     ['a repaired crash', one(crashing('a')), one(web()), /1 problem is fixed\..*Fixed:\n.*shop_web/s],
@@ -153,7 +153,7 @@ describe('plan --base', () => {
       'a new external secret',
       one(web()),
       one(`${web('secrets: [key]')}secrets: {key: {external: true}}`),
-      /commands:\n {2}docker secret create key FILE\n$/,
+      /commands:\n {2}docker secret create key FILE\n\nWhat changes/,
     ],
     [
       'a harmless mounted file',

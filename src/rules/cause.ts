@@ -64,8 +64,6 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
 
   /** True for a mistake in the form of a file, for which Docker may refuse it. */
   readonly isAboutFile?: true;
-  /** True for a mistake in how a file writes a setting. A running service shows at most the value that came of it. */
-  readonly isMissingFromSpecs?: true;
   /** True if `convert` resolves it. */
   readonly isConvertible?: true;
   /** True if the engine refuses the deployment because of an object that the swarm has. */

@@ -11,6 +11,7 @@ import { planAndCheck } from '../../trials/analysis/testing/loaded';
 import { lowestCapacity, RolloutRecorder } from '../../trials/copy/rollout';
 import type { TrialOptions } from '../../trials/copy/trial-cluster';
 import { TrialCluster } from '../../trials/copy/trial-cluster';
+import { judge } from '../../trials/judge/judge';
 import { forecastRequests } from '../../trials/report/testing/planned';
 import { doubt } from '../../trials/report/testing/plans';
 import { changesOf, deploymentChanges } from '../../trials/run/prepared/changes';
@@ -309,7 +310,10 @@ it('the dialog promises nothing about a service outside its copy, and Enter does
   expect(forecastText(whole)).toContain('No service goes down.');
   expect(isDangerous(whole)).toBe(false);
 
-  const partial = { ...whole, forecast: { ...forecast, problems: [doubt('uncopied', 'what happens to web')] } };
+  const partial = {
+    ...whole,
+    forecast: { ...forecast, judgements: judge([doubt('uncopied', 'what happens to web')]) },
+  };
   expect(forecastText(partial)).not.toMatch(/No service goes down|No data stays behind/);
   expect(isDangerous(partial)).toBe(true);
 });

@@ -58,8 +58,9 @@ function nameSetting(view: StackView, path: Path): string[] {
   if (index < 0) return path.slice(2).map(String);
 
   const keys = path.slice(2, index).map(String);
-  const [name = ''] = String(view.at(path.slice(0, index + 1))).split('=');
-  return keys.at(-1) === 'environment' || keys.at(-1) === 'labels' ? [...keys, name] : keys;
+  const item =
+    keys.at(-1) === 'environment' || keys.at(-1) === 'labels' ? view.at(path.slice(0, index + 1)) : undefined;
+  return typeof item === 'string' ? [...keys, ...item.split('=', 1)] : keys;
 }
 
 /** Adds the findings of one cause to those of a stack. */
@@ -95,7 +96,7 @@ export class Report {
       code,
       message: { ...shown, values: shown.values.map(redacted) },
       ...(path.length > 1 && { entry: String(path[1]) }),
-      ...(this.cause.isMissingFromSpecs && path[0] === 'services' && { setting: nameSetting(view, path) }),
+      ...(path[0] === 'services' && { setting: nameSetting(view, path) }),
       ...(details.isAdvice && { isAdvice: true }),
       ...(details.host && { host: details.host }),
       ...(details.group && { group: details.group }),

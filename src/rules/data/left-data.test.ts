@@ -117,7 +117,7 @@ it.each([
 it('a removed service leaves its local data, but no shared data', () => {
   const remove = (db: Service) => findLeftData({ cluster: clusterOf(db, tasksOn(db, 'a')) }, [], [db]);
 
-  expect(remove(storing(rows))).toMatchObject([{ storage: 'node', isCertain: true, level: undefined }]);
+  expect(remove(storing(rows))).toMatchObject([{ storage: 'node', isCertain: true, severity: 'note' }]);
   expect(remove(storing(anonymous))).toMatchObject([{ storage: 'anonymous' }]);
   expect(remove(storing(shared))).toEqual([]);
 });

@@ -9,7 +9,6 @@ export const localPath: Cause = {
   level: 'harm',
   isAboutNodeData: true,
   inFiles: checkPaths,
-  isMissingFromSpecs: true,
   page: {
     title: 'The mounted path exists only on the machine that you deploy from',
     what: 'Other nodes reject the task: "bind source path does not exist".',

@@ -19,7 +19,6 @@ export const ignoredKey: Cause = {
   isAboutFile: true,
   whileRunning: 'settled',
   inFiles: checkIgnored,
-  isMissingFromSpecs: true,
   page: {
     title: 'docker stack deploy ignores this key',
     what: 'Docker deploys the stack without the ignored key. This is often harmless. If the key gave the container privileges or devices, the container lacks them now. Without its `network_mode`, a container’s traffic bypasses the VPN of another container.',

@@ -17,7 +17,6 @@ export const lostInMerge: Cause = {
   level: 'harm',
   isAboutFile: true,
   inFiles: checkMerge,
-  isMissingFromSpecs: true,
   page: {
     title: 'Merging the stack files drops a setting',
     what: 'Docker deploys the stack without the setting, and prints no warning. `docker stack config` shows the result of the merge.',

@@ -11,7 +11,6 @@ export const missingFile: Cause = {
   inFiles: checkFiles,
   sumUp: (names) =>
     say('{0} files don’t exist here. Create them before you deploy the stack: {1}.', names.length, names.join(', ')),
-  isMissingFromSpecs: true,
   page: {
     title: 'A file that the stack needs is missing or empty',
     what: 'docker stack deploy stops with an error. It doesn’t remove the networks that it has already created.',

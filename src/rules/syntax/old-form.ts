@@ -12,7 +12,6 @@ export const oldForm: Cause = {
   isAboutFile: true,
   whileRunning: 'settled',
   inFiles: checkOldForms,
-  isMissingFromSpecs: true,
   page: {
     title: 'This syntax is deprecated',
     what: 'Docker still accepts the old syntax, but prints a warning.',

@@ -11,7 +11,6 @@ import { isReadByShell, listUnsetUses } from './uses';
 export const containerVariable: Cause = {
   code: 'container-variable',
   inFiles: checkContainerVariables,
-  isMissingFromSpecs: true,
   page: {
     title: 'Docker substitutes a variable during deployment, before the container can read it',
     what: 'Docker replaces the variable in the command with an empty string, although the service’s `environment` sets it.',

@@ -14,7 +14,6 @@ export const keptQuotes: Cause = {
   level: 'harm',
   mayExplainFailure: true,
   inFiles: checkKeptQuotes,
-  isMissingFromSpecs: true,
   page: {
     title: 'The quotes become a part of the value',
     what: 'The process in the container gets the value with its quotes. If the value is an address, the connection fails, and if it is a password, the login does.',

@@ -12,7 +12,6 @@ export const lostDollar: Cause = {
   code: 'lost-dollar',
   level: 'harm',
   inFiles: checkDollars,
-  isMissingFromSpecs: true,
   page: {
     title: 'Docker removes a dollar sign from this value when you deploy',
     what: 'The command gets the text without the dollar sign: `$?` becomes `?`, and a password hash such as `$apr1$…` no longer matches its password.',

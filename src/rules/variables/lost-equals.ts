@@ -10,7 +10,6 @@ import type { FileFacts } from '../in-files';
 export const lostEquals: Cause = {
   code: 'lost-equals',
   inFiles: checkEntries,
-  isMissingFromSpecs: true,
   page: {
     title: 'A variable seems to have lost its equals sign',
     what: 'The container doesn’t get the variable, so its program uses a default or fails.',

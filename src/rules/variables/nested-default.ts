@@ -8,7 +8,6 @@ import { listTemplates, rangeInTemplate } from './uses';
 export const nestedDefault: Cause = {
   code: 'nested-default',
   inFiles: checkDefaults,
-  isMissingFromSpecs: true,
   page: {
     title: 'A variable’s default value can’t contain another variable',
     what: 'Docker doesn’t expand a variable inside another variable’s default. The container gets the inner variable’s name as literal text, including the braces.',

@@ -17,7 +17,6 @@ export const repeatedKey: Cause = {
   code: 'repeated-key',
   level: 'harm',
   inFiles: checkRepeatedKeys,
-  isMissingFromSpecs: true,
   page: {
     title: 'A later item of a list replaces an earlier one',
     what: 'The earlier value is lost, and Docker doesn’t say so. If that value names a middleware of Traefik, the route may lose its password.',

@@ -17,7 +17,6 @@ export const unsetVariable: Cause = {
   whileRunning: 'settled',
   inFiles: checkVariables,
   sumUp: sumUpVariables,
-  isMissingFromSpecs: true,
   page: {
     title: 'A variable in the stack file has no value',
     what: 'docker stack deploy replaces the variable with an empty string and continues, so you may not notice that an image tag or a password is empty.',

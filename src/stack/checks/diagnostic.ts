@@ -34,7 +34,7 @@ export interface FileProblem extends Problem {
   }[];
   /** The key of the service, network, volume, secret or config that the finding concerns. */
   readonly entry?: string;
-  /** The keys of its setting within a service, if its cause `isMissingFromSpecs`. */
+  /** The keys of its setting within a service, if it has one. */
   readonly setting?: readonly string[];
   /** The host name that the finding concerns, as the file spells it. */
   readonly host?: string;

@@ -64,9 +64,9 @@ describe('silencing', () => {
       await analysed({ ...shop('front'), 'swarmscope.yml': `ignore: [${code}]` }),
     ]) {
       expect(blocking(result)).toEqual([]);
-      expect(result.stacks).toMatchObject([
-        { plan: { silenced: { length: 1 } }, silenced: [{ code: 'no-shared-network' }] },
-      ]);
+      const silenced = result.stacks[0]!.judgements.filter(({ outcome }) => outcome === 'silenced');
+      expect(silenced.map(({ problem }) => problem.code)).toEqual(['broken-connection', 'no-shared-network']);
+      expect(planData(planOf(result.stacks[0]!)!).silencedCount).toBe(1);
       expect(result.trial?.connections).toMatchObject({ connections: [], silencedCount: 1 });
     }
   });

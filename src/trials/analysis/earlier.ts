@@ -1,18 +1,20 @@
 // Compares a stack's problems with those of its earlier side, which is a commit or the running stack.
 
 import { english } from '../../formats/message';
+import { stackOf } from '../../observation/observation';
 import type { Matched } from '../../problems/compare';
 import { matchItems } from '../../problems/compare';
 import type { Problem } from '../../problems/problem';
 import { firstService, identityOf } from '../../problems/problem';
 import { checkStacks } from '../../rules/check/check';
 import { levelOf } from '../../rules/codes';
-import { withFileValues } from '../../stack/change/file-values';
+import { specInFiles, withFileValues } from '../../stack/change/file-values';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { isFileProblem } from '../../stack/checks/diagnostic';
 import type { LoadedStack } from '../../stack/compose/load';
 import { loadStack } from '../../stack/compose/load';
 import { exportStack, stackText } from '../../stack/export/export-stack';
+import type { EarlierSide } from '../judge/facts';
 import { isBrokenConnection } from '../plan/connection-problem';
 import type { Plan, PlanOptions } from '../plan/plan';
 
@@ -23,16 +25,44 @@ export interface Side {
   readonly plan?: Plan | undefined;
 }
 
+type StackFiles = Pick<PlanOptions, 'loaded' | 'stack'>;
+
+/** Pairs a stack's problems with those of its running services. Returns undefined if none of them runs. */
+export function compareWithSwarm(after: Side, files: StackFiles, cluster: ClusterView): EarlierSide | undefined {
+  const running = after.problems.some(isMistake) ? readRunningSide(files, cluster) : undefined;
+  if (!running) return undefined;
+
+  // The swarm may have had a mistake all along, if the specs of the present files don't show it either.
+  const matched = compareSides(running, after);
+  const deployed = matched.added.some(isMistake) && readRunningSide(files, withWantedSpecs(cluster, files));
+  return { kind: 'swarm', ...matched, unseen: deployed ? compareSides(deployed, after).added : [] };
+}
+
+const isMistake = ({ kind, severity }: Problem): boolean => kind === 'file' && severity !== 'note';
+
+/** Returns the swarm with the specs that Docker would make of the files. */
+function withWantedSpecs(cluster: ClusterView, files: StackFiles): ClusterView {
+  const { services = [] } = cluster;
+  const specs = Object.keys(files.loaded.config.services).flatMap((key) => specInFiles(key, files) ?? []);
+  const running = new Map(services.map((service) => [service.Spec.Name, service]));
+  const [model] = services;
+
+  const wanted = model
+    ? specs.map((Spec) => ({ ...(running.get(Spec.Name) ?? { ...model, ID: Spec.Name }), Spec }))
+    : [];
+  return { ...cluster, services: [...services.filter((service) => stackOf(service) !== files.stack), ...wanted] };
+}
+
 /** Checks the running stack as if it were a file. Returns undefined if none of its services runs. */
-export function readRunningSide(files: Pick<PlanOptions, 'loaded' | 'stack'>, cluster: ClusterView): Side | undefined {
+function readRunningSide(files: StackFiles, cluster: ClusterView): Side | undefined {
   const { stack, loaded } = files;
   const { config } = exportStack(withFileValues(cluster, files).cluster, stack);
   if (Object.keys(config.services).length === 0) return undefined;
 
   // Docker drops these keys, so the specs can't show them. What we can't know counts as unchanged.
   const services = Object.entries(config.services).map(([key, service]) => {
-    const { container_name, expose, links } = loaded.config.services[key] ?? {};
-    return [key, { ...service, container_name, expose, links }];
+    const { container_name, links } = loaded.config.services[key] ?? {};
+    return [key, { ...service, container_name, links }];
   });
   const text = stackText({ ...config, services: Object.fromEntries(services) });
   const written = loadStack({

@@ -2,7 +2,6 @@
 
 import type { ProfileName } from '../../api';
 import { defaultProfile, profileFor } from '../../api';
-import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import { assumedLines } from '../complete/fitting/assumption';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { EarlierSide } from '../judge/facts';
@@ -15,7 +14,7 @@ import { absentStack, completeOne, completeRound, dropDistantNeighbours } from '
 import { joinConnections, listConnections } from './connections';
 import { deployStacks, joinCopies } from './deploy';
 import type { Side } from './earlier';
-import { compareSides, readRunningSide } from './earlier';
+import { compareWithSwarm } from './earlier';
 import { decideConnections, findHiddenFailures } from './from-files';
 import { planStack } from './on-copy';
 import { PlaceFinder } from './places';
@@ -65,19 +64,11 @@ async function tryRound(round: Round, absent: readonly UnreadStack[], request: R
 /** Pairs the problems of a tried stack with those of its earlier side, if it has one. */
 export type Comparer = (after: Side & { readonly plan: Plan }, files: CompletedStack) => EarlierSide | undefined;
 
-function compareWithSwarm(cluster: ClusterView | undefined): Comparer {
-  return (after, files) => {
-    const hasMistake = after.problems.some(({ kind, severity }) => kind === 'file' && severity !== 'note');
-    const running = cluster && hasMistake ? readRunningSide(files, cluster) : undefined;
-    return running && { kind: 'swarm', ...compareSides(running, after) };
-  };
-}
-
 export async function tryCompleted(
   round: Round,
   { stacks: completed, unread, assumptions: ofNeighbours }: Completion,
   request: RequestWithTrial,
-  compare = compareWithSwarm(request.cluster),
+  compare: Comparer = (after, stack) => request.cluster && compareWithSwarm(after, stack, request.cluster),
 ) {
   const { cluster, files, gate, trial } = request;
   const { plans, options, ofCrashed, nodeCount, ...copy } = await deploy(completed, round, request);

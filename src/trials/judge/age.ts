@@ -2,7 +2,6 @@
 
 import type { Age } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
-import { causeOf } from '../../rules/codes';
 import { nodeSettings } from '../../rules/unchecked/node-settings';
 import { programSettings } from '../../rules/unchecked/program-settings';
 import { revertedChange } from '../../rules/updates/reverted-change';
@@ -12,7 +11,7 @@ import type { FieldChange } from '../../stack/compare/compare-stack';
 import { isNewlyBroken } from '../connections/words';
 import { isBrokenConnection } from '../plan/connection-problem';
 import type { Plan } from '../plan/plan';
-import { changeOf, hasChanges } from '../plan/verdict';
+import { changeOf } from '../plan/verdict';
 import type { Facts } from './facts';
 
 export function findAge(problem: Problem, { plan, earlier }: Facts): Age {
@@ -22,27 +21,21 @@ export function findAge(problem: Problem, { plan, earlier }: Facts): Age {
   if (!earlier.added.includes(problem)) return 'old';
   if (!plan) return 'new';
 
-  if (earlier.kind === 'swarm') return isFileProblem(problem) ? findAgeInSwarm(problem, plan) : 'new';
-  return isIndependent(problem, plan) ? 'old' : 'new';
+  if (isFileProblem(problem) && earlier.unseen?.includes(problem))
+    return isBroughtIn(problem, plan) ? 'new' : 'unknown';
+  return earlier.kind === 'base' && isIndependent(problem, plan) ? 'old' : 'new';
 }
 
 /** What a change does is news even if the first deployment did it too. */
 const isMereEffect = ({ kind, severity, code }: Problem): boolean =>
   kind === 'data' || (kind !== 'file' && severity === 'note' && code !== revertedChange.code);
 
-/** The running specs lack this mistake, which proves nothing if no spec could show it. */
-function findAgeInSwarm(mistake: FileProblem, plan: Plan): Age {
-  const isCreated = mistake.services.some((name) => changeOf(plan, name) === 'create');
-  if (isCreated || (plan.refusal !== undefined && causeOf(mistake)?.isAboutFile)) return 'new';
-  if (causeOf(mistake)?.isMissingFromSpecs) return changesSetting(mistake, plan) ? 'new' : 'unknown';
+/** True if the deployment changes the setting of a mistake, or if Docker can't have deployed such a file. */
+function isBroughtIn(mistake: FileProblem, plan: Plan): boolean {
+  const { services, setting = [], isRefusal } = mistake;
+  const { change, fields = [] } = plan.services?.find(({ service }) => services.includes(service)) ?? {};
+  if (isRefusal || change === 'create') return true;
 
-  // The specs lack more, such as the contents of mounted files.
-  const changesNothing = plan.refusal === undefined && !plan.isUntried && !hasChanges(plan);
-  return changesNothing && mistake.services.length > 0 ? 'unknown' : 'new';
-}
-
-function changesSetting({ services, setting = [] }: FileProblem, plan: Plan): boolean {
-  const fields = plan.services?.find(({ service }) => services.includes(service))?.fields ?? [];
   const overlaps = ({ path }: FieldChange) => path.every((key, index) => (setting[index] ?? key) === key);
   return setting.length > 0 && fields.some(overlaps);
 }

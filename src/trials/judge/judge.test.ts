@@ -83,7 +83,13 @@ describe('an exception', () => {
     ['a comment', error, { silenced: new Set([error]), isUnsure: true }, 'silenced', undefined],
     ['the base', error, { earlier: side('base', []) }, 'in-base', undefined],
     ['the swarm', error, { plan, earlier: side('swarm', []) }, 'in-swarm', undefined],
-    ['a key that no spec has', text, { plan, earlier: side('swarm', [text]) }, 'unknown-age', 'doubt'],
+    [
+      'a key that no spec has',
+      text,
+      { plan, earlier: side('swarm', [text], { unseen: [text] }) },
+      'unknown-age',
+      'doubt',
+    ],
     ['that key in a commit', text, { plan, earlier: side('base', [text]) }, 'only-in-files', 'harm'],
     [
       'invented nodes',

@@ -63,9 +63,9 @@ function otherFile(value: string, ...texts: string[]): string {
   return JSON.stringify({ services: { ...Object.fromEntries(labelled), bystander } });
 }
 
-/** A limit or a mere effect comes with the edit, and is no problem. */
+/** Notes come with the edit, and so does the doubt about the settings of each task that starts. */
 const isOfFaults = ({ problem }: Judgement) =>
-  problem.severity !== 'note' && !problem.services?.includes('shop_bystander');
+  problem.severity !== 'note' && problem.code !== 'program-settings' && !problem.services?.includes('shop_bystander');
 
 const describeAll = (judgements: readonly Judgement[]) =>
   judgements
@@ -189,8 +189,13 @@ it.each(someOfEach)('a swarm that runs with $code takes no mistake of its files 
 });
 
 it.each([
-  ['the same value', '[PASSWORD=pa$word, LEVEL=info]', '[PASSWORD=pa$word, LEVEL=debug]', 'unknown'],
-  ['another value', '[PASSWORD=pass, LEVEL=info]', '[PASSWORD=pa$word, LEVEL=info]', 'new'],
+  [
+    'the same value',
+    '[HASH=$2y$05$Kx.abcdefghijklmnopqrstu, LEVEL=info]',
+    '[HASH=$2y$05$Kx.abcdefghijklmnopqrstu, LEVEL=debug]',
+    'unknown',
+  ],
+  ['another value', '[HASH=none, LEVEL=info]', '[HASH=$2y$05$Kx.abcdefghijklmnopqrstu, LEVEL=info]', 'new'],
 ])('a swarm that runs with %s says whether a mistake in its spelling is new', async (_, before, after, age) => {
   const stack = (variables: string) => [web(`image: nginx, environment: ${variables}`)];
   const judgements = judgementsIn(await planAlone(stack(after), { cluster: await swarmWith(stack(before)) }));

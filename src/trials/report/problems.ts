@@ -17,6 +17,7 @@ import { causeKey, groupByCause } from '../connections/causes';
 import { foldPortRanges } from '../connections/port-ranges';
 import { connectionTitle } from '../connections/words';
 import { acceptanceOf } from '../judge/acceptance';
+import { explains } from '../judge/links';
 import { isBrokenConnection } from '../plan/connection-problem';
 import { lineOfConnection, lineOfService } from '../plan/places';
 import type { JudgedPlan, Plan } from '../plan/plan';
@@ -47,17 +48,29 @@ const mildRanks: readonly Rank[] = ['revert', 'doubt', 'error', 'old-connection'
 export function problemsOf(plans: readonly JudgedPlan[], options: ProblemOptions): ReportedProblem[] {
   const { words } = options;
   const found = plans.flatMap((plan) => findIn(plan, options));
-  const sameCause = groupBy(found, (one) => {
-    const { problem, level, outcome } = one.judgement;
-    return problem.kind === 'refusal'
-      ? one
-      : [one.entry.rank, level, outcome, problem.cause ?? likenessOf(problem)].join();
-  });
+  const connections = found.filter(({ judgement }) => isBrokenConnection(judgement.problem));
+  const others = found.filter((one) => !connections.includes(one));
+  const sameCause = groupBy([...connections, ...others], (one) => keyOf(findEffect(one, connections) ?? one));
 
   const joinedProblems = [...sameCause.values()].flatMap(([first, ...rest]) =>
     first ? joined(first, rest, options) : [],
   );
   return worstFirst([...joinedProblems, ...plans.flatMap((plan) => [...lossesOf(plan, words)])]);
+}
+
+function keyOf(found: Found): unknown {
+  const { problem, level, outcome } = found.judgement;
+  if (problem.kind === 'refusal') return found;
+  return [found.entry.rank, level, outcome, problem.cause ?? likenessOf(problem)].join();
+}
+
+/** Finds the connection of another stack that a mistake in the files breaks, as a proxy's does. */
+function findEffect({ judgement: mistake }: Found, connections: readonly Found[]): Found | undefined {
+  if (mistake.problem.kind !== 'file') return undefined;
+
+  return connections.find(({ judgement: { problem, level, outcome } }) => {
+    return level === mistake.level && outcome === mistake.outcome && explains(mistake.problem, problem);
+  });
 }
 
 export function worstFirst(problems: readonly ReportedProblem[]): ReportedProblem[] {

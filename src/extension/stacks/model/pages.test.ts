@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { verbatim } from '../../../observation/finding';
 import type { Sketch } from '../../../trials/report/testing/plans';
-import { broken, connection, doubt, planWith, withConnections } from '../../../trials/report/testing/plans';
+import {
+  broken,
+  connection,
+  doubt,
+  failing,
+  failure,
+  planWith,
+  withConnections,
+} from '../../../trials/report/testing/plans';
 import { planPage } from './plan-page';
 import { durationText } from './timeline-svg';
 
@@ -17,7 +25,7 @@ describe("the deployment plan's page", () => {
     const pending = [
       { service: 'shop_web', slot: 1, state: 'pending', message: 'no suitable node', remedies: ['label it'] },
     ];
-    expect(verdict({ settledAt: undefined, pending })).toBe('The deployment would fail.');
+    expect(verdict({ ...failing(failure('shop_web')), pending })).toBe('The deployment would fail.');
   });
 
   it('the plan page lists broken connections below the verdict, with DNS links only if available', () => {

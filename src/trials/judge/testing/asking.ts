@@ -13,7 +13,8 @@ import { compareWithBase } from '../../compare/compare';
 export type Texts = readonly string[];
 type Options = Partial<Pick<AnalysisRequest, 'gate' | 'ignore' | 'trial' | 'cluster'>>;
 
-const trial = { host: nodeTimers };
+/** An unset variable gets the same example on each kind of swarm. */
+const trial = { host: nodeTimers, assumesAll: true };
 
 export const gateAt = (failOn: Gate['failOn'], ...accept: string[]): Gate => ({ failOn, accept });
 
