@@ -19,3 +19,9 @@ it('keeps a level with its code', () => {
     `${words(38)}\n    [harm: shared-data:shop_db]`,
   );
 });
+
+it('breaks at another width, but never a command or a comment that people copy', () => {
+  expect(breakLongLines(words(20), 60).split('\n')).toHaveLength(2);
+  for (const start of ['  docker ', '  mkdir ', '  # swarmscope-accept '])
+    expect(breakLongLines(start + words(20), 60)).toBe(start + words(20));
+});

@@ -21,11 +21,14 @@ export function escapeEachLine(text: string): string {
 }
 
 /** Copies data, applying `oneLine` to every string. */
-export function oneLineIn<T>(data: T): T {
-  if (typeof data === 'string') return oneLine(data) as T;
-  if (Array.isArray(data)) return data.map(oneLineIn) as T;
+export const oneLineIn = <T>(data: T): T => mapTexts(data, oneLine);
+
+/** Applies a function to each text in plain data. */
+export function mapTexts<T>(data: T, change: (text: string) => string): T {
+  if (typeof data === 'string') return change(data) as T;
+  if (Array.isArray(data)) return data.map((item) => mapTexts(item, change)) as T;
   if (typeof data !== 'object' || data === null) return data;
-  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, oneLineIn(value)])) as T;
+  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, mapTexts(value, change)])) as T;
 }
 
 /** Escapes the text that build servers would treat as commands (`::error::`, `##[group]`, `##vso[...]`). */

@@ -293,3 +293,13 @@ it.each([
   const { status, out } = await change.run(plan, ['--base', 'HEAD', '--fail-on', 'harm']);
   expect(status, out).toBe(wanted);
 });
+
+it('a report shows the paths of the checkout from the repository, unless a file spells them out', async () => {
+  const change = makeChange(one(web()), one(web('volumes: ["./site:/srv:ro"]')));
+  const { out } = await change.plan();
+  expect(out).toContain('volumes ./site:/srv:ro');
+  expect(out).not.toContain(change.root);
+
+  change.write(one(web(`volumes: ["${change.root}/site:/srv:ro"]`)));
+  expect((await change.plan()).out).toContain(`mkdir -p ${change.root}/site`);
+});

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { paletteOf } from './palette';
+import { lineWidth, paletteOf } from './palette';
 
 it.each([
   [true, {}, true],
@@ -12,4 +12,13 @@ it.each([
   [true, { FORCE_COLOR: '0' }, false],
 ])('with isTTY %s and %j, colour is %s', (isTTY, env, hasColour) => {
   expect(paletteOf({ isTTY }, env).bad('x')).toBe(hasColour ? '\x1b[31mx\x1b[39m' : 'x');
+});
+
+it.each([
+  [{ isTTY: true, columns: 100 }, 100],
+  [{ isTTY: true, columns: 300 }, 200],
+  [{ isTTY: true, columns: 20 }, 200],
+  [{ columns: 100 }, 200],
+])('the lines for %j break at %d characters', (stream, width) => {
+  expect(lineWidth(stream)).toBe(width);
 });

@@ -1,4 +1,5 @@
 import { english } from '../formats/message';
+import { mapTexts } from '../formats/one-line';
 import type { Gate } from '../problems/gate';
 import { stops } from '../problems/judgement';
 import { refusalProblem } from '../rules/syntax/refused';
@@ -30,6 +31,7 @@ import { readCommandLine } from './options/read';
 import { paletteOf } from './palette';
 import { skipOtherFiles } from './patterns';
 import { skippedFiles } from './plans/basis';
+import { makePathShortener } from './plans/checkout-paths';
 import { askRegistries } from './plans/registries';
 import { shownPath } from './project';
 import type { Outcome } from './try-stack';
@@ -41,6 +43,7 @@ type Values = OptionValues<'plan'>;
 interface Call extends Awaited<ReturnType<typeof tryOpened>> {
   readonly values: Values;
   readonly gate: Gate;
+  readonly shortenPaths: (text: string) => string;
 }
 
 export const plan = (args: readonly string[]): Promise<number> => runPlan(args, true);
@@ -70,7 +73,8 @@ async function runPlan(args: readonly string[], usesProject: boolean): Promise<n
       },
     );
 
-    const call = { ...result, values, gate };
+    const shortenPaths = await makePathShortener(result.tried.map(({ loaded }) => loaded));
+    const call = { ...result, values, gate, shortenPaths };
     const [only] = isSeveral(opened, values) || result.base ? [] : result.plans;
     return { ...(only ? reportOne(only, call) : reportFolder(opened, call)), tried: result.tried };
   };
@@ -87,7 +91,8 @@ function reportOne(found: JudgedPlan, call: Call): Outcome {
 }
 
 /** A comment has the unfolded report in its details, since its reader can't add --verbose. */
-function drawn(reportWith: (isVerbose: boolean) => Report, plans: readonly JudgedPlan[], { values }: Call) {
+function drawn(build: (isVerbose: boolean) => Report, plans: readonly JudgedPlan[], { values, shortenPaths }: Call) {
+  const reportWith = (isVerbose: boolean) => mapTexts(build(isVerbose), shortenPaths);
   const report = reportWith(values.verbose === true);
   if (values.annotate) annotateReport(report);
   if (values.format !== 'markdown') return { text: reportText(report, paletteOf()) };

@@ -13,7 +13,7 @@ import { findRoutedUpdates, startsFirst } from './next-step';
 export const staleProxy: Cause = {
   code: 'stale-proxy',
   isRemark: true,
-  decidedBy: ['endpoint_mode', 'healthcheck', 'mode', 'replicas', 'stop_grace_period', 'update_config'],
+  decidedBy: ['endpoint_mode', 'healthcheck.test', 'mode', 'replicas', 'stop_grace_period', 'update_config'],
   page: {
     title: 'A proxy may use stopped tasks during an update',
     what: 'Traefik refreshes its list of tasks only at intervals. Until the next refresh, it sends requests to tasks that the update has stopped.',

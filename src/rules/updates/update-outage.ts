@@ -7,7 +7,7 @@ import { findRoutedUpdates } from './next-step';
 export const updateOutage: Cause = {
   code: 'update-outage',
   isRemark: true,
-  decidedBy: ['healthcheck', 'mode', 'ports', 'replicas', 'update_config'],
+  decidedBy: ['healthcheck.test', 'mode', 'ports', 'replicas', 'update_config'],
   page: {
     title: 'Requests fail during an update',
     what: 'The service has a published port or a route. Its old task stops before the application in the new one listens.',

@@ -129,6 +129,9 @@ describe('with two faults', () => {
 
       const ofCommit = judgementsIn(await planChange(before, after));
       const ofSwarm = judgementsIn(await planAlone(after, { cluster }));
+      // A swarm that got example values doesn't run the commit.
+      if (ofSwarm.some(({ problem }) => problem.code === 'emptied-value')) return;
+
       // A commit's nodes are invented, and its failing tasks may run on the real ones.
       const isKnown = ({ problem, age, excuse }: Judgement) =>
         problem.severity !== 'note' &&
@@ -191,11 +194,11 @@ it.each(someOfEach)('a swarm that runs with $code takes no mistake of its files 
 it.each([
   [
     'the same value',
-    '[HASH=$2y$05$Kx.abcdefghijklmnopqrstu, LEVEL=info]',
-    '[HASH=$2y$05$Kx.abcdefghijklmnopqrstu, LEVEL=debug]',
+    '[HASH=$2y$05$1x.abcdefghijklmnopqrstu, LEVEL=info]',
+    '[HASH=$2y$05$1x.abcdefghijklmnopqrstu, LEVEL=debug]',
     'unknown',
   ],
-  ['another value', '[HASH=none, LEVEL=info]', '[HASH=$2y$05$Kx.abcdefghijklmnopqrstu, LEVEL=info]', 'new'],
+  ['another value', '[HASH=none, LEVEL=info]', '[HASH=$2y$05$1x.abcdefghijklmnopqrstu, LEVEL=info]', 'new'],
 ])('a swarm that runs with %s says whether a mistake in its spelling is new', async (_, before, after, age) => {
   const stack = (variables: string) => [web(`image: nginx, environment: ${variables}`)];
   const judgements = judgementsIn(await planAlone(stack(after), { cluster: await swarmWith(stack(before)) }));

@@ -42,11 +42,13 @@ const findService = ({ services = [] }: Plan, name: string) => services.find(({ 
 export const changeOf = (plan: Plan, service: string): ServicePlan['change'] | undefined =>
   findService(plan, service)?.change;
 
-/** True if a change touches one of these keys of a service, or of its `deploy`. */
-export const changesKey = (plan: Plan, service: string, keys: readonly string[]): boolean =>
-  (findService(plan, service)?.fields ?? []).some(({ path: [key, next] }) =>
-    keys.includes(String(key === 'deploy' ? next : key)),
-  );
+/** True if a change touches one of these keys of a service or of its `deploy`, such as `ports` or `healthcheck.test`. */
+export function changesKey(plan: Plan, service: string, keys: readonly string[]): boolean {
+  return (findService(plan, service)?.fields ?? []).some(({ path }) => {
+    const [key, next] = path[0] === 'deploy' ? path.slice(1) : path;
+    return keys.includes(String(key)) || keys.includes(`${key}.${next}`);
+  });
+}
 
 export const hasChanges = ({ objects, services = [] }: Plan): boolean =>
   objects.length > 0 || services.some(({ change }) => change !== 'none' && change !== 'leave');

@@ -13,6 +13,7 @@ import { changeOf, changesKey, countSilenced, hasChanges, hasFailure, listedIn }
 import { changesOf } from './changes';
 import { counted, olderSentence, silencedSentence } from './counts';
 import { briefOutages } from './effects';
+import { foldProblems } from './fold';
 import type { ProjectReportOptions } from './of-plan';
 import { acceptAdvice, adviceSections, assumedSection, effectSections, maxAffectedFor } from './of-plan';
 import { openQuestions, specificDoubts } from './open-questions';
@@ -68,7 +69,10 @@ export function reportOfChange(whole: readonly JudgedPlan[], options: ChangeRepo
     ...effectSections(plans, english, (service) => isVerbose === true || hasAdvice(service)),
     ...adviceSections(plans, options),
     { title: 'Not checked', entries: [...unchecked, ...moves, ...doubts] },
-    { title: 'Fixed', entries: repaired.map((problem) => entryOf(problem, english)) },
+    {
+      title: 'Fixed',
+      entries: foldProblems(repaired, (problem) => entryOf(problem, english), { words: english, isVerbose: true }),
+    },
     reasonSection(
       options.givesReasons ? [...all.flatMap(({ judgements }) => judgements), ...difference.unchecked] : [],
     ),
@@ -96,9 +100,10 @@ export function reportOfChange(whole: readonly JudgedPlan[], options: ChangeRepo
 function hideUsualDoubts(plan: JudgedPlan): JudgedPlan {
   const isUsual = ({ problem, level, outcome }: Judgement) => {
     const { kind, severity, services = [] } = problem;
-    const keys = causeOf(problem)?.decidedBy;
+    const { decidedBy: keys, isUsualDoubt } = causeOf(problem) ?? {};
     const isMild = outcome === 'passes' && (level === 'doubt' || (kind === 'effect' && severity === 'note'));
-    if (!keys || !isMild || kind === 'file') return false;
+    if (!isMild || kind === 'file') return false;
+    if (!keys) return isUsualDoubt === true && kind === 'doubt';
 
     return services.every((name) => changeOf(plan, name) !== 'create' && !changesKey(plan, name, keys));
   };

@@ -13,8 +13,7 @@ import { compareWithBase } from '../../compare/compare';
 export type Texts = readonly string[];
 type Options = Partial<Pick<AnalysisRequest, 'gate' | 'ignore' | 'trial' | 'cluster'>>;
 
-/** An unset variable gets the same example on each kind of swarm. */
-const trial = { host: nodeTimers, assumesAll: true };
+const trial = { host: nodeTimers };
 
 export const gateAt = (failOn: Gate['failOn'], ...accept: string[]): Gate => ({ failOn, accept });
 
