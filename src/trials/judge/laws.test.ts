@@ -192,16 +192,11 @@ it.each(someOfEach)('a swarm that runs with $code takes no mistake of its files 
 });
 
 it.each([
-  [
-    'the same value',
-    '[HASH=$2y$05$1x.abcdefghijklmnopqrstu, LEVEL=info]',
-    '[HASH=$2y$05$1x.abcdefghijklmnopqrstu, LEVEL=debug]',
-    'unknown',
-  ],
-  ['another value', '[HASH=none, LEVEL=info]', '[HASH=$2y$05$1x.abcdefghijklmnopqrstu, LEVEL=info]', 'new'],
+  ['the same value', '[PASSWORD="secret", LEVEL=info]', '[PASSWORD="secret", LEVEL=debug]', 'unknown'],
+  ['another value', '[PASSWORD=secret, LEVEL=info]', '[PASSWORD="secret", LEVEL=info]', 'new'],
 ])('a swarm that runs with %s says whether a mistake in its spelling is new', async (_, before, after, age) => {
   const stack = (variables: string) => [web(`image: nginx, environment: ${variables}`)];
   const judgements = judgementsIn(await planAlone(stack(after), { cluster: await swarmWith(stack(before)) }));
 
-  expect(judgements.find(({ problem }) => problem.code === 'lost-dollar')?.age).toBe(age);
+  expect(judgements.find(({ problem }) => problem.code === 'kept-quotes')?.age).toBe(age);
 });
