@@ -96,6 +96,8 @@ const fixedError =
 
 /** Returns the error line of a task's log, and the task's error or state. */
 export function taskEvidence(task: Task, swarm: Observation): Message[] {
+  if (swarm.skipsQuotes) return [];
+
   const log = swarm.logs?.get(task.ID);
   const line = log && errorLine(log);
   const { State, Err } = task.Status;

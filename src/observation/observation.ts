@@ -28,6 +28,8 @@ export interface Observation {
   readonly unrunnableChecks?: ReadonlyMap<string, string> | undefined;
   /** The hidden values of the images' own variables. No quoted output may show them. */
   readonly imageCredentials?: readonly string[] | undefined;
+  /** True if nobody reads the findings' evidence, so that it needn't quote a task's error. Hiding credentials is slow. */
+  readonly skipsQuotes?: boolean | undefined;
   /** The time at which the queried engine started. */
   readonly started?: string | undefined;
   /** The IDs of the powered-off nodes. Only a simulation knows of a power loss before the managers do. */

@@ -35,7 +35,7 @@ function openSettingsOf(service: TrialService, facts: ChangeFacts): OpenSettings
   const settings = uncertainSettings(wanted.TaskTemplate);
   let shown = showValues ? settings : undefined;
   const showSetting = (index: number): string => {
-    shown ??= uncertainSettings(withoutCredentials(wanted).TaskTemplate);
+    shown ??= uncertainSettings(withoutCredentials(wanted.TaskTemplate));
     const whole = shown[index]?.text ?? '';
     return whole.length > 100 ? `${whole.slice(0, 100)}…` : whole;
   };

@@ -1,17 +1,23 @@
 // Finds the build with which a repository's scripts, workflows, manuals and Compose files make an image.
 import type { Reference } from '../../formats/reference';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import { folderOf, toAbsolutePath } from '../compose/paths';
 import { baseName, isInFolder } from '../project/disk';
 import { isForTests } from '../project/names';
 import { findDockerArguments } from '../project/scripts/arguments';
-import type { Script } from '../project/scripts/repository-scripts';
-import { RepositoryScripts } from '../project/scripts/repository-scripts';
+import type { RepositoryScripts, Script } from '../project/scripts/repository-scripts';
+import { scriptsAmong } from '../project/scripts/repository-scripts';
 import { anyText, fitsPattern } from '../project/scripts/variables';
 import type { Build, BuildFiles, WrittenBuild } from './build';
 import { findBuildCommands } from './build-commands';
 import { buildsOfComposeFile, findBuildActions } from './build-steps';
 
-const mayBuild = /\bbuild["']?\s*:|\bbuild-push-action|\bbuild\b[^#]{0,1000}?\s(?:-t|--tag)\b/;
+const buildStep = /\bbuild-push-action|\bbuild\b[^#]{0,1000}?\s(?:-t|--tag)\b/;
+const buildKey = /\bbuild["']?\s*:/;
+const servicesOrTag = /\bservices["']?\s*:|(?<![\w-])(?:-t|--tag)\b/;
+
+/** A key `build` names an image only in a Compose file, or as a target whose command has a tag in a variable. */
+const mayBuild = (text: string): boolean => buildStep.test(text) || (buildKey.test(text) && servicesOrTag.test(text));
 
 /** A written build, with the folders in which its command may run. */
 export interface FoundBuild extends WrittenBuild {
@@ -33,8 +39,14 @@ function rankScript(script: Script): number {
   return script.isManual ? 2 : 1;
 }
 
-export async function findBuilds(paths: readonly string[], { root, disk }: BuildFiles): Promise<FoundBuild[]> {
-  const scripts = await new RepositoryScripts(root, paths, disk).find((text) => mayBuild.test(text));
+/** Each round of an analysis asks for the builds. */
+const buildsIn = memoizeByObject(readBuilds);
+
+export const findBuilds = (paths: readonly string[], { root, disk }: BuildFiles): Promise<readonly FoundBuild[]> =>
+  buildsIn(scriptsAmong(root, paths, disk));
+
+async function readBuilds(reader: RepositoryScripts): Promise<FoundBuild[]> {
+  const scripts = await reader.find(mayBuild);
 
   return scripts.flatMap((script) => {
     const builds = [
@@ -43,7 +55,7 @@ export async function findBuilds(paths: readonly string[], { root, disk }: Build
       ...buildsOfComposeFile(script),
     ];
     // A manual may start with `git clone` and `cd`.
-    const folders = script.isManual ? [...script.folders, folderOf(root)] : script.folders;
+    const folders = script.isManual ? [...script.folders, folderOf(reader.root)] : script.folders;
     const rank = rankScript(script);
     return builds.map((build) => ({ ...build, folders, rank }));
   });

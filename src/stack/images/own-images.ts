@@ -48,7 +48,7 @@ function buildFrom(
 export class OwnImages {
   /** The images whose Dockerfiles `recordsOf` has skipped for their size. */
   readonly oversized = new Set<string>();
-  readonly #searches = new Map<string, Promise<FoundBuild[]>>();
+  readonly #searches = new Map<string, Promise<readonly FoundBuild[]>>();
   #seen: ReadonlySet<string> | undefined;
   #entries: ReturnType<typeof parseCatalogue> | undefined;
 

@@ -125,7 +125,10 @@ export async function compareAroundChange(
 
   return async () => {
     const now = await whenListening(trial, old);
-    const tried = await tryEach(now, ordered(now), untouchedOutcomes(old, before, now));
+    // A connection outside the scope counts only in comparison with its earlier self.
+    const tried = await (before.length > 0
+      ? tryEach(now, ordered(now), untouchedOutcomes(old, before, now))
+      : tryAll(now, scope));
     const after = tried.filter(isReal).map((connection) => withoutInventedFailure(connection, examplesOf));
     const isOwn = (connection: Connection) => touches(now, scope, connection);
     return compareConnections({ copy: old, tried: before }, { copy: now, tried: after }, isOwn, isAssumed);

@@ -1,4 +1,5 @@
-// Judges the services of a copy while it runs. A service is judged again only if its state may have changed.
+// Judges the services of a copy while it runs, for decisions and not for reports.
+// A service is judged again only if its state may have changed.
 import type { Service } from '../../api';
 import type { Observation, ServiceState } from '../../diagnosis';
 import { judgeService, observe } from './sick-services';
@@ -40,7 +41,7 @@ class StateCache {
     // The store doesn't show that a machine has lost power.
     if (trial.poweredOff.size > 0) this.#states.clear();
 
-    const swarm = await observe(trial, this.#lists);
+    const swarm = Object.assign(await observe(trial, this.#lists), { skipsQuotes: true });
     this.#lists = swarm;
     return { services: swarm.services ?? [], stateOf: (service) => this.#stateOf(service, swarm) };
   }

@@ -2,6 +2,7 @@
 import { groupBy, isRecord } from '../../../formats/collections';
 import { say } from '../../../formats/message';
 import { decodeTextFile } from '../../../formats/text';
+import { memoizeByObject } from '../../../simulation/runtime/once';
 import { folderOf, toAbsolutePath } from '../../compose/paths';
 import { SourceDocument } from '../../yaml/source';
 import type { ProjectDisk } from '../disk';
@@ -74,7 +75,7 @@ export class RepositoryScripts {
   #files: Promise<ScriptFile[]> | undefined;
 
   constructor(
-    private readonly root: string,
+    readonly root: string,
     private readonly paths: readonly string[],
     private readonly disk: ProjectDisk,
   ) {}
@@ -150,12 +151,14 @@ export class RepositoryScripts {
   }
 }
 
-const known = new WeakMap<readonly string[], { readonly disk: ProjectDisk; readonly scripts: RepositoryScripts }>();
+const readersByList = memoizeByObject((_paths: readonly string[]) =>
+  memoizeByObject((_disk: ProjectDisk) => new Map<string, RepositoryScripts>()),
+);
 
 /** The search and each trial of a project share one reader, as they share the list of its files. */
 export function scriptsAmong(root: string, paths: readonly string[], disk: ProjectDisk): RepositoryScripts {
-  const earlier = known.get(paths);
-  const scripts = earlier?.disk === disk ? earlier.scripts : new RepositoryScripts(root, paths, disk);
-  known.set(paths, { disk, scripts });
+  const byRoot = readersByList(paths)(disk);
+  const scripts = byRoot.get(root) ?? new RepositoryScripts(root, paths, disk);
+  byRoot.set(root, scripts);
   return scripts;
 }
