@@ -5,7 +5,7 @@ import { hiddenValue } from '../../formats/credentials';
 import type { Place } from '../../formats/place';
 import { inFile, inLabel } from '../../formats/place';
 import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
-import { disablesTraefik, isEnableLabel, readTraefikLabels } from '../../formats/proxies/traefik/labels';
+import { disablesTraefik, isEnableLabel } from '../../formats/proxies/traefik/labels';
 import { callsIn, placeholderIn } from '../../formats/proxies/traefik/rules';
 import type { Labelled, Neighbours } from '../../simulation/daemon/containers/network/neighbours';
 import { askedHost } from '../../simulation/daemon/guests/site';
@@ -20,7 +20,7 @@ import { unknownOptions, unknownStaticOptions, unknownTlsOptions, withoutProvide
 import { replaced } from './middlewares';
 import { expandChains, mayExist, routerError } from './router-errors';
 import type { Protocol, Router, Routes } from './routes';
-import { routesOf, withProviderSuffix } from './routes';
+import { parseLabels, routesOf, withProviderSuffix } from './routes';
 import { goRegex, normalizeTraefikName, partsOfRule } from './rule';
 import { backendAt, membersOf } from './services';
 import type { Options, Setup } from './setup';
@@ -64,6 +64,8 @@ export class Listing {
   readonly time: number;
   /** The routers by their IDs. A router has a copy for each entry point that has settings for it. */
   readonly #copies: Readonly<Record<Protocol, ReadonlyMap<string, readonly Router[]>>>;
+  /** The unknown static settings, by entry point. */
+  readonly #unknownAt = new Map<string, readonly string[]>();
 
   constructor(
     private readonly process: Process,
@@ -104,7 +106,9 @@ export class Listing {
 
   /** Records which of the `matching` routers takes a trial request, and the unknown settings up to that router. */
   noteRouter(visit: ProxyVisit, request: HttpRequest, entryPoint: string, matching: readonly Router[]): void {
-    noteUnknown(visit, unknownStaticOptions(this.setup, entryPoint));
+    const unknown = this.#unknownAt.get(entryPoint) ?? unknownStaticOptions(this.setup, entryPoint);
+    this.#unknownAt.set(entryPoint, unknown);
+    noteUnknown(visit, unknown);
     // Files that the simulation can't read are assumed to override nothing.
     for (const [provider, setting] of this.http.unread)
       if (provider !== 'file' || matching.length === 0) visit.unknown.add(setting);
@@ -146,7 +150,7 @@ export class Listing {
 
   #ofLabels(service: Labelled, provider: string): ProxyRoute[] {
     const declared = new Map<string, readonly [protocol: Protocol, id: string, label: string]>();
-    const labels = readTraefikLabels(service.labels);
+    const labels = parseLabels(service.labels);
     if (labels.some(disablesTraefik)) return [];
 
     for (const { key, protocol, kind, name, option } of labels) {

@@ -1,11 +1,13 @@
 // Builds Traefik's routers, middlewares and services from labels and files.
 
+import type { TraefikLabel } from '../../formats/proxies/traefik/labels';
 import { parseTraefikKey, readTraefikLabels } from '../../formats/proxies/traefik/labels';
 import type { RuleSyntax } from '../../formats/proxies/traefik/rules';
 import { decodedInFile, traefikLabels } from '../../formats/proxies/traefik/sources';
 import type { Labelled, Neighbours } from '../../simulation/daemon/containers/network/neighbours';
 import type { DroppedRoute } from '../../simulation/daemon/proxy-routes';
 import { stripPrefixLength } from '../../simulation/network/address';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Store } from '../../simulation/swarm/store';
 import type { Process } from '../../simulation/unix';
 import { hostAddresses } from '../../simulation/unix';
@@ -100,6 +102,11 @@ export type Complaint = Readonly<Record<string, string>>;
 export const withProviderSuffix = (name: string, user: string): string =>
   name.includes('@') ? name : name + user.slice(user.lastIndexOf('@'));
 
+/** Each look at the swarm reads the same labels again, and several times. */
+export const parseLabels = memoizeByObject((labels: Labelled['labels']): readonly TraefikLabel[] =>
+  readTraefikLabels(labels),
+);
+
 /** Returns the routers, middlewares or services that labels define. Traefik ignores case in label keys. */
 function groupsOf(
   protocol: Protocol,
@@ -108,7 +115,7 @@ function groupsOf(
   provider: string,
 ): Map<string, Map<string, string>> {
   const found = new Map<string, Map<string, string>>();
-  for (const label of readTraefikLabels(labels)) {
+  for (const label of parseLabels(labels)) {
     if (label.protocol !== protocol || label.kind !== kind || label.name === '' || label.option === '') continue;
 
     const id = label.name + provider;
@@ -367,7 +374,7 @@ function addLabelled(
     const label = (wanted: string) =>
       Object.entries(labels).find(([one]) => one.toLowerCase() === `traefik.${wanted}`)?.[1];
     const ofFirst = (wanted: string) => (isKnown ? undefined : label(wanted));
-    const parsed = readTraefikLabels(labels);
+    const parsed = parseLabels(labels);
     const isFor = (wanted: Protocol) => parsed.some((one) => one.protocol === wanted);
     const hasDockerLabels = parsed.some(({ kind }) => kind === 'docker');
     if (readsSwarmLabels && hasDockerLabels && parsed.some(({ kind }) => kind === 'swarm')) {
@@ -499,7 +506,7 @@ function addFile({ name: file, labels }: RoutesFile, found: Gathered): void {
   found.add(labels, '@file', { file }, routers);
   for (const [name, options] of earlier) found.middlewares.set(name, options);
 
-  for (const { kind, name, option, value } of readTraefikLabels(labels)) {
+  for (const { kind, name, option, value } of parseLabels(labels)) {
     if ((kind !== 'options' && kind !== 'serverstransports') || name === '') continue;
 
     const sets = kind === 'options' ? found.tlsOptions : found.transports;

@@ -3,6 +3,7 @@
 import { isUtf16, utf16WithoutBomError } from '../../formats/text';
 import { quoteIfNeeded } from '../../formats/words';
 import { stackOf } from '../../observation/observation';
+import { memoizeByObject } from '../../simulation/runtime/once';
 import { beforeDeploy } from '../../stack/deploy/read';
 import { OwnImages } from '../../stack/images/own-images';
 import type { OpenedProject } from '../../stack/project/open';
@@ -11,9 +12,10 @@ import type { Project } from '../../stack/project/types';
 import { writtenByScripts } from '../../stack/project/written-files';
 import type { Assumption } from '../complete/fitting/assumption';
 import { statedAssumption } from '../complete/fitting/assumption';
-import type { CompletionOptions } from '../complete/fitting/complete-stack';
+import type { CompleteStack, CompletionOptions } from '../complete/fitting/complete-stack';
 import { completeStack } from '../complete/fitting/complete-stack';
 import { translateDesktopPaths } from '../complete/fitting/desktop-paths';
+import type { RepositoryExamples, RepositoryInputs } from '../complete/repository/complete-in-repository';
 import { completeInRepository } from '../complete/repository/complete-in-repository';
 import type { UnreadStack } from '../complete/repository/complete-stacks';
 import type { AnalysisRequest, CompletedStack, TrialRequest } from './analysis';
@@ -32,31 +34,17 @@ export type Completion = Awaited<ReturnType<typeof completeRound>>;
 
 /** Returns the stacks in the order of deployment, and the assumptions about those that aren't reported. */
 export async function completeRound(round: Round, request: RequestWithTrial) {
-  const { files, cluster, imagesFile, trial } = request;
-  const project = await joinProjects(round, request);
+  const { files, cluster, imagesFile } = request;
+  const { project, inputs, fillGaps } = await repositoryOfRound(round, request);
   const ownImages = new OwnImages({ disk: files.disk, project, imagesFile, workspace: files.folder });
-
-  // Without a swarm, the repository is all that there is to read.
-  const repository = cluster ? undefined : project;
-  const isWritten = writtenByScripts(repository?.root ?? '', repository?.files ?? [], files.disk);
-  const isIgnored = async (path: string) => (await isIgnoredFile(path, files, project)) || isWritten(path);
-  const exists = (path: string) => trial.disk?.exists(path) ?? false;
 
   // The neighbours come first, so that a clash with one of them shows in a plan.
   const sources = [
     ...neighboursToDeploy(round, request).map((source) => ({ source, stack: source.stack, isNeighbour: true })),
     ...round.stacks.map((source) => ({ source, stack: source.stack, isNeighbour: false })),
   ];
-  const inputs = {
-    repository,
-    read: files.read ?? files.disk.read,
-    disk: files.disk,
-    exists,
-    images: imagesFile?.text,
-  };
   const { stacks, unread } = await completeInRepository(sources, inputs, async (one, examples) => {
-    const filling = one.isNeighbour ? { fillsGaps: true, fillsAll: true } : {};
-    const complete = await completeOne(one.source, request, { ...filling, ...examples, isIgnored });
+    const complete = await fillGaps(one.source, one.isNeighbour, examples);
     const imageRecords = await ownImages.recordsOf(complete.loaded);
     const fitted = cluster ? {} : translateDesktopPaths(complete.loaded);
     const pruning = one.source.opened.prunes && { prune: true };
@@ -100,9 +88,49 @@ export function completeOne(read: ReadStack, { cluster, trial }: RequestWithTria
   });
 }
 
-/** Returns the first stack's project, with the files of the others. */
-async function joinProjects({ stacks, neighbours }: Round, request: AnalysisRequest): Promise<Project | undefined> {
+const openOnce = memoizeByObject((request: RequestWithTrial) =>
+  memoizeByObject((project: Project) => openRepository([project], request)),
+);
+
+/** The rounds of one project share what they have read. */
+function repositoryOfRound({ stacks, neighbours }: Round, request: RequestWithTrial) {
   const projects = [...new Set([...stacks, ...neighbours].flatMap(({ opened }) => opened.project ?? []))];
+  const [only] = projects.length === 1 ? projects : [];
+  return only ? openOnce(request)(only) : openRepository(projects, request);
+}
+
+async function openRepository(projects: readonly Project[], request: RequestWithTrial) {
+  const { files, cluster, imagesFile, trial } = request;
+  const project = await joinProjects(projects, request);
+
+  // Without a swarm, the repository is all that there is to read.
+  const repository = cluster ? undefined : project;
+  const inputs: RepositoryInputs = {
+    repository,
+    read: files.read ?? files.disk.read,
+    disk: files.disk,
+    exists: (path) => trial.disk?.exists(path) ?? false,
+    images: imagesFile?.text,
+  };
+
+  const isWritten = writtenByScripts(repository?.root ?? '', repository?.files ?? [], files.disk);
+  const isIgnored = async (path: string) => (await isIgnoredFile(path, files, project)) || isWritten(path);
+  const formsOf = memoizeByObject((_: ReadStack) => new Map<string, Promise<CompleteStack>>());
+
+  /** A stack may be the neighbour of many guests, and is read once for each set of example values. */
+  const fillGaps = (read: ReadStack, isNeighbour: boolean, examples: RepositoryExamples) => {
+    const filling = isNeighbour ? { fillsGaps: true, fillsAll: true } : {};
+    const key = JSON.stringify([isNeighbour, ...(examples.exampleValues ?? [])]);
+    const complete = formsOf(read).get(key) ?? completeOne(read, request, { ...filling, ...examples, isIgnored });
+    formsOf(read).set(key, complete);
+    return complete;
+  };
+
+  return { project, inputs, fillGaps };
+}
+
+/** Returns the first project, with the files of the others. */
+async function joinProjects(projects: readonly Project[], request: AnalysisRequest): Promise<Project | undefined> {
   const [first] = projects;
   if (!first) return undefined;
 

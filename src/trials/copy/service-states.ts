@@ -2,6 +2,7 @@
 // A service is judged again only if its state may have changed.
 import type { Service } from '../../api';
 import type { Observation, ServiceState } from '../../diagnosis';
+import type { StoredNode } from '../../simulation/swarm/objects';
 import { judgeService, observe } from './sick-services';
 import type { TrialCluster } from './trial-cluster';
 
@@ -16,6 +17,12 @@ function lifetimeOf({ kind, running }: ServiceState): number {
   return kind === 'sick' && running === 0 ? idlePollInterval : pollInterval;
 }
 
+const shownParts = ['Spec', 'Status', 'Description', 'Role'] as const;
+
+/** A node also changes whenever a task takes it into or out of a network, but the Engine API doesn't show that. */
+const looksSame = (node: StoredNode, previous: StoredNode): boolean =>
+  shownParts.every((part) => node[part] === previous[part]);
+
 export interface SwarmStates {
   readonly services: readonly Service[];
   stateOf(service: Service): ServiceState;
@@ -27,11 +34,11 @@ class StateCache {
 
   constructor(private readonly trial: TrialCluster) {
     trial.observe(['task', 'service', 'node', 'network'], (changes) => {
-      for (const { kind, object } of changes) {
+      for (const { kind, object, previous } of changes) {
         if (kind !== 'task') this.#lists = undefined;
 
-        if (kind === 'node') this.#states.clear();
-        else this.#states.delete(kind === 'task' ? object.ServiceID : object.ID);
+        if (kind !== 'node') this.#states.delete(kind === 'task' ? object.ServiceID : object.ID);
+        else if (!previous || !looksSame(object, previous)) this.#states.clear();
       }
     });
   }

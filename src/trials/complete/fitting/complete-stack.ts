@@ -113,19 +113,21 @@ export async function completeStack(
   const folder = names[0] === '-' ? from.folder : folderOf(toAbsolutePath(from.folder, names[0] ?? '-'));
   const files = first.sources.map(({ raw }) => raw);
   let env = from.env;
-  if (readsDotEnv && openVariables(files, lookupIn(env)).length > 0) {
+  let lacking = openVariables(files, lookupIn(env));
+  if (readsDotEnv && lacking.length > 0) {
     const beside = toAbsolutePath(folder, '.env');
     const text = await from.read(beside).then(decodeTextFile, () => undefined);
     const own = text === undefined ? undefined : variablesOf(text, env);
     if (own) {
       env = { ...own, ...env };
+      lacking = openVariables(files, lookupIn(env));
       const line = commentLine(
         'Deploy with the variables of .env: swarmscope convert --run FILE -- docker stack deploy',
       );
       assumptions.push({ kind: 'file', name: beside, line });
     }
   }
-  const sampled = await withSampleValues(openVariables(files, lookupIn(env)), folder, samples, from.read);
+  const sampled = await withSampleValues(lacking, folder, samples, from.read);
   const needed = findNeededVariables(Object.values(first.config.services));
   const unset = sampled
     .filter(({ name, isOptional, sample }) => isOptional && !sample && !needed.includes(name))

@@ -1,4 +1,5 @@
 // Reads the stacks of a repository with the same assumptions for the program, the preview and *Run All Stacks*.
+import { memoizeByObject } from '../../../simulation/runtime/once';
 import type { StackHost } from '../../../stack/deploy/deploy';
 import type { ProjectDisk } from '../../../stack/project/disk';
 import { scriptsAmong } from '../../../stack/project/scripts/repository-scripts';
@@ -23,18 +24,23 @@ export interface RepositoryInputs {
 
 export type RepositoryExamples = Pick<CompletionOptions, 'exampleValues' | 'samples'>;
 
+/** The rounds of an analysis have the same inputs, and so index the repository once. */
+const indexOf = memoizeByObject(async ({ repository, read, disk, exists, images }: RepositoryInputs) => ({
+  samples: repository?.files?.filter(isSampleFile) ?? [],
+  fitted: repository && (await repositoryFitter(repository, read, exists, images)),
+  scripts: repository && disk && scriptsAmong(repository.root, repository.files ?? [], disk),
+}));
+
 /** Works as `completeStacks` does, and fills each stack's gaps from the repository's samples and files. */
 export async function completeInRepository<
   Source extends { readonly stack: string; readonly isNeighbour?: boolean },
   Complete extends CompleteStack,
 >(
   sources: readonly Source[],
-  { repository, read, disk, exists, images }: RepositoryInputs,
+  inputs: RepositoryInputs,
   complete: (source: Source, examples: RepositoryExamples) => Promise<Complete>,
 ) {
-  const samples = repository?.files?.filter(isSampleFile) ?? [];
-  const fitted = repository && (await repositoryFitter(repository, read, exists, images));
-  const scripts = repository && disk && scriptsAmong(repository.root, repository.files ?? [], disk);
+  const { samples, fitted, scripts } = await indexOf(inputs);
 
   return completeStacks(sources, async (source, exampleValues): Promise<Complete> => {
     const given = await complete(source, { exampleValues, samples });

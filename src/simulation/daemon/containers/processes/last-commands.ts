@@ -1,6 +1,7 @@
+import { memoizeByObject } from '../../../runtime/once';
 import { parseShell, ShellSyntaxError } from '../../../unix';
 import { launchers } from '../../../unix/programs/processes/launchers';
-import type { CommandNode, SimpleCommandNode, StatementNode, WordNode } from '../../../unix/shell/syntax';
+import type { CommandNode, ScriptNode, SimpleCommandNode, StatementNode, WordNode } from '../../../unix/shell/syntax';
 
 /** Returns a shell word's text, or undefined if it depends on a variable or command. */
 export function literalText({ parts }: WordNode): string | undefined {
@@ -47,6 +48,11 @@ function lastOfAll(statements: readonly StatementNode[]): readonly SimpleCommand
   });
 }
 
+/** A script that polls asks for these at each of its unknown commands. */
+const lastWordsOf = memoizeByObject(({ statements }: ScriptNode) =>
+  lastOfAll(statements).map(({ name, args }) => [...(name ? [name] : []), ...args].map(literalText)),
+);
+
 type Reader = (path: string) => string | undefined;
 
 const deepest = 5;
@@ -75,8 +81,7 @@ export function scriptEndsWith(
   depth = 0,
 ): boolean {
   try {
-    return lastOfAll(parseShell(script).statements).some(({ name, args }) => {
-      const words = [...(name ? [name] : []), ...args].map(literalText);
+    return lastWordsOf(parseShell(script)).some((words) => {
       if (words.length > 0 && words.every((word) => word === undefined || argv.includes(word))) return true;
       // The command may follow a launcher such as `sudo`.
       const isLaunched = launchers.test(words[0] ?? '') && (words.includes(argv[0]) || words.at(-1) === undefined);
