@@ -1,7 +1,8 @@
 import { say } from '../../stack/checks/diagnostic';
 import type { StackNames } from '../../stack/checks/discovery/names';
 import type { StackView } from '../../stack/checks/stack-view';
-import { commandAndEnvText, mountsSocket, watchesSwarm } from '../../stack/checks/watchers';
+import { commandAndEnvText, watchesSwarm } from '../../stack/checks/watchers';
+import { mountsSocket } from '../../stack/compose/socket';
 import type { ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { editFix } from '../../stack/fixes/fix';

@@ -1,5 +1,6 @@
 import { say } from '../../stack/checks/diagnostic';
-import { commandAndEnvText, mountsSocket, watchesSwarm } from '../../stack/checks/watchers';
+import { commandAndEnvText, watchesSwarm } from '../../stack/checks/watchers';
+import { mountsSocket } from '../../stack/compose/socket';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { editFix } from '../../stack/fixes/fix';
 import type { Cause } from '../cause';

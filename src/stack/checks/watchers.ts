@@ -20,6 +20,3 @@ type Settings = Pick<ComposeService, 'command' | 'environment'>;
 
 export const commandAndEnvText = ({ command = [], environment = {} }: Settings): string =>
   [...command, ...Object.entries(environment).map(([key, value]) => `${key}=${value}`)].join(' ');
-
-export const mountsSocket = ({ volumes = [] }: ComposeService): boolean =>
-  volumes.some(({ source = '' }) => source.endsWith('/docker.sock'));

@@ -1,5 +1,6 @@
 // Says whether a swarm can give two services the ports that they ask for.
 import type { PortConfig } from '../../api';
+import { mountsSocket } from './socket';
 import type { ComposeConfig, ComposePort } from './types';
 
 /** Only ports in host mode may share a number (ALLOC-53), and only if their tasks run on different nodes. */
@@ -24,8 +25,9 @@ export interface StackPort extends ComposePort {
 }
 
 export const listStackPorts = ({ services }: ComposeConfig): StackPort[] =>
-  Object.entries(services).flatMap(([service, { ports = [], deploy, volumes = [] }]) => {
-    const needsManager = volumes.some(({ source }) => source?.endsWith('/docker.sock'));
+  Object.entries(services).flatMap(([service, settings]) => {
+    const { ports = [], deploy } = settings;
+    const needsManager = mountsSocket(settings);
     const isPinned = deploy?.mode === 'global' || Boolean(deploy?.placement?.constraints?.length) || needsManager;
     return ports.flatMap((port) => (port.published ? { ...port, service, isPinned } : []));
   });
