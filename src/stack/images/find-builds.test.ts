@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { parseReference } from '../../formats/reference';
 import type { ComposeConfig } from '../compose/types';
 import { scriptLimits } from '../project/scripts/repository-scripts';
@@ -58,6 +58,7 @@ describe('the build of an image', () => {
     ['build.sh', 'docker build -t a $ROOT/api'],
     ['package.json', '{"scripts": {"image": "docker build -t a api", "test": "node test"}}'],
     ['.circleci/config.yml', 'jobs: {image: {steps: [{run: {command: docker build -t a api}}]}}'],
+    ['Makefile', 'FLAGS = -t a\nimage-build:\n\tdocker build $(FLAGS) api'],
   ])('is found in %s', async (name, text) => {
     expect(await contextOf('a', { [name]: text })).toBe('api');
   });
@@ -68,6 +69,19 @@ describe('the build of an image', () => {
     ['a script above the limit', 'build.sh', `docker build -t a api\n${'\n'.repeat(scriptLimits.bytes)}`],
   ])('is not read from %s', async (_, name, text) => {
     expect(await contextOf('a', { [name]: text })).toBeUndefined();
+  });
+
+  it('is searched once, and a lock file with a package named "build" isn’t parsed', async () => {
+    const disk = memoryDisk({ ...script('a api'), 'pnpm-lock.yaml': 'packages:\n  node-gyp-build: 4.8.4' });
+    const read = vi.spyOn(disk, 'read');
+    const realPath = vi.spyOn(disk, 'realPath');
+    const paths = ['/repo/build.sh', '/repo/pnpm-lock.yaml'];
+
+    const builds = await findBuilds(paths, { root: '/repo', disk });
+    expect(await findBuilds(paths, { root: '/repo', disk })).toBe(builds);
+    expect(read.mock.calls.flat()).toEqual(paths);
+    // A file is parsed only after its links have been resolved.
+    expect(realPath.mock.calls.flat().filter((path) => paths.includes(path))).toEqual(['/repo/build.sh']);
   });
 });
 

@@ -511,6 +511,17 @@ describe('the swarm agent of a node', () => {
       expect(networks.findNetwork('net1')).toBeDefined();
     });
 
+    it('ORCH-125: stays for a task that runs, so that the next one needn’t join it again', () => {
+      const { sim, managers, networks } = afterShutdown({});
+      const joins = () => networks.log.filter((line) => line.startsWith('join front')).length;
+      const before = joins();
+
+      managers.give([makeTask('t3', {}, {}, true)]);
+      sim.runFor(2 * second);
+      expect(managers.last('t3')?.State).toBe('running');
+      expect([before, joins()]).toEqual([1, 1]);
+    });
+
     it('ORCH-125: stays for a standalone container that is about to connect', () => {
       const { networks } = afterShutdown({ Spec: { NetworkAttachmentSpec: { ContainerID: 'solo' } }, Slot: 0 });
       expect(networks.findNetwork('net1')).toBeDefined();

@@ -459,7 +459,6 @@ export class TaskAgent implements Agent, AgentContext {
 
   /** Returns true if a standalone container has an attachment to the network, and so may be about to connect. */
   #awaitsContainer(networkID: string): boolean {
-    if (!this.#networkUses.get(networkID)) return false;
     return [...this.#tasks.values()].some(
       ({ task, usesNetworks }) =>
         usesNetworks &&
@@ -469,8 +468,7 @@ export class TaskAgent implements Agent, AgentContext {
   }
 
   restoreNetwork(network: SwarmNetwork): void {
-    if (!this.#joinedNetworks.has(network.ID) && !this.#host.networks.findNetwork(network.ID))
-      this.#joinNetwork(network);
+    if (!this.#joinedNetworks.has(network.ID)) this.#joinNetwork(network);
   }
 
   #leaveNetwork(networkID: string): void {

@@ -50,6 +50,21 @@ describe('a node that has a stale DNS record', () => {
     expect(await countAddresses('plain')).toBe(0);
   });
 
+  it('DISC-90: keeps a former alias while it is cut off from gossip, but loses the service’s name', async () => {
+    const { lab, countAddresses } = await withStaleRecord();
+    const task = { ...on('swarm-2'), Networks: [{ Target: 'net', Aliases: ['former'] }] };
+    await lab.service('renamed', {}, { task, spec: { UpdateConfig: { Order: 'start-first' } } });
+    expect(await countAddresses('former')).toBe(1);
+    await lab.change('renamed', (spec) => {
+      spec.TaskTemplate.Networks[0].Aliases = [];
+    });
+    expect(await countAddresses('former')).toBe(1);
+
+    await lab.must('POST', '/lab/faults', { kind: 'cut', node: 'swarm-1', plane: 'gossip' });
+    expect(await countAddresses('former')).toBe(1);
+    expect(await countAddresses('renamed')).toBe(0);
+  });
+
   it('ORCH-125: keeps it if the new task starts first', async () => {
     const { countAddresses, replaceClient } = await withStaleRecord({ UpdateConfig: { Order: 'start-first' } });
     await replaceClient();

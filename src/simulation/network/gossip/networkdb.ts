@@ -261,7 +261,7 @@ export class NetworkDb {
   }
 
   #lost(network: NetworkState, member: Member, entry: TableEntry, now: Micros): EndpointRecord | undefined {
-    if (this.#membership.undisturbed || entry.owner === member.node) return undefined;
+    if (this.#membership.undisturbed) return undefined;
 
     const deadSince = this.#membership.deadSince(member.node, entry.owner, now);
     if (deadSince === undefined || deadSince <= member.joinedAt) return undefined;
