@@ -5,9 +5,8 @@ import { quoteIfNeeded } from '../../formats/words';
 import { stackOf } from '../../observation/observation';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import { beforeDeploy } from '../../stack/deploy/read';
-import { OwnImages } from '../../stack/images/own-images';
 import type { OpenedProject } from '../../stack/project/open';
-import { filesOfProject } from '../../stack/project/project';
+import { joinProjects } from '../../stack/project/project';
 import type { Project } from '../../stack/project/types';
 import { writtenByScripts } from '../../stack/project/written-files';
 import type { Assumption } from '../complete/fitting/assumption';
@@ -34,9 +33,8 @@ export type Completion = Awaited<ReturnType<typeof completeRound>>;
 
 /** Returns the stacks in the order of deployment, and the assumptions about those that aren't reported. */
 export async function completeRound(round: Round, request: RequestWithTrial) {
-  const { files, cluster, imagesFile } = request;
-  const { project, inputs, fillGaps } = await repositoryOfRound(round, request);
-  const ownImages = new OwnImages({ disk: files.disk, project, imagesFile, workspace: files.folder });
+  const { cluster } = request;
+  const { inputs, fillGaps } = await repositoryOfRound(round, request);
 
   // The neighbours come first, so that a clash with one of them shows in a plan.
   const sources = [
@@ -45,6 +43,7 @@ export async function completeRound(round: Round, request: RequestWithTrial) {
   ];
   const { stacks, unread } = await completeInRepository(sources, inputs, async (one, examples) => {
     const complete = await fillGaps(one.source, one.isNeighbour, examples);
+    const { ownImages } = one.source;
     const imageRecords = await ownImages.recordsOf(complete.loaded);
     const fitted = cluster ? {} : translateDesktopPaths(complete.loaded);
     const pruning = one.source.opened.prunes && { prune: true };
@@ -101,7 +100,10 @@ function repositoryOfRound({ stacks, neighbours }: Round, request: RequestWithTr
 
 async function openRepository(projects: readonly Project[], request: RequestWithTrial) {
   const { files, cluster, imagesFile, trial } = request;
-  const project = await joinProjects(projects, request);
+  const project = await joinProjects(
+    projects.map((project) => ({ project })),
+    files.disk,
+  );
 
   // Without a swarm, the repository is all that there is to read.
   const repository = cluster ? undefined : project;
@@ -126,16 +128,7 @@ async function openRepository(projects: readonly Project[], request: RequestWith
     return complete;
   };
 
-  return { project, inputs, fillGaps };
-}
-
-/** Returns the first project, with the files of the others. */
-async function joinProjects(projects: readonly Project[], request: AnalysisRequest): Promise<Project | undefined> {
-  const [first] = projects;
-  if (!first) return undefined;
-
-  const lists = await Promise.all(projects.map((project) => filesOfProject(project, request.files.disk)));
-  return { ...first, files: lists.length === 1 ? lists[0] : [...new Set(lists.flat())] };
+  return { inputs, fillGaps };
 }
 
 /** Described nodes have limited room, so all neighbours count there. A running swarm has its own neighbours. */
