@@ -303,3 +303,23 @@ it('a report shows the paths of the checkout from the repository, unless a file 
   change.write(one(web(`volumes: ["${change.root}/site:/srv:ro"]`)));
   expect((await change.plan()).out).toContain(`mkdir -p ${change.root}/site`);
 });
+
+it.each([
+  ['an example value', '$TYPE', 0],
+  ['a stated value', 'ssd', 1],
+])('a constraint that gets %s decides whether data moves', async (_, value, status) => {
+  const db = (type: string) =>
+    one(`services:
+  db: {image: "redis:7", volumes: ["rows:/data"], deploy: {placement: {constraints: ["node.labels.disk == ${type}"]}}}
+volumes: {rows: {}}
+`);
+  const result = await makeChange(db('hdd'), db(value)).plan();
+  expect([result.status, result.out.includes('data-left-behind')], result.out).toEqual([status, true]);
+});
+
+it('an edit of a file that can’t be parsed on either side isn’t taken for no change', async () => {
+  const broken = (size: string) => one(`services:\n  web: {image: nginx, deploy: {resources: *${size}}, x: *a}\n`);
+  const { status, out } = await makeChange(broken('small'), broken('large')).plan();
+
+  expect([status === 0, out.includes('nothing changes')], out).toEqual([false, false]);
+});

@@ -10,6 +10,7 @@ import { listHostnames } from '../unchecked/open-settings';
 export const hostPortInUse: Cause = {
   code: 'host-port',
   level: 'doubt',
+  decidedBy: ['mode', 'placement', 'ports', 'replicas'],
   page: {
     title: 'A host port may be in use',
     what: 'The service publishes a port in host mode. Docker’s API doesn’t show whether another process on a node already uses that port.',

@@ -26,7 +26,9 @@ export async function describeInputs({ loaded, read, imageRecords = [] }: Comple
   const files = [...Object.values(config.configs), ...Object.values(config.secrets)].flatMap(({ file }) => file ?? []);
   const contents = await Promise.all(files.map((file) => readContents(read, file)));
 
-  const written = sources.map(({ raw }) => raw);
+  // A file that can't be parsed has no other form than its text.
+  const isUnparsed = loaded.problems.some(({ kind }) => kind === 'syntax');
+  const written = sources.map(({ raw, document }) => (isUnparsed ? document.text : raw));
   return toText([
     config,
     written,

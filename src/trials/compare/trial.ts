@@ -108,7 +108,9 @@ async function tryRound(round: Round, change: Change) {
 
     const doubt = base.isStillRefused ? undefined : doubtOwnerOfNetwork(side.plan, before.stacks);
     if (doubt) doubts.set(stack, doubt);
-    return { ...base, isRefusedByGuess: doubt !== undefined, hasInventedNodes: !now.cluster };
+    const forms = [...before.stacks, ...after.stacks].filter((form) => form.stack === stack);
+    const exampleValues = forms.flatMap(({ examples, env }) => examples.variables.flatMap((name) => env[name] || []));
+    return { ...base, isRefusedByGuess: doubt !== undefined, hasInventedNodes: !now.cluster, exampleValues };
   });
 
   const stacks = tried.stacks.map((stack) => ({ olderCount: 0, repaired: [], ...stack, ...counts.get(stack.stack) }));

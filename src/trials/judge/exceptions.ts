@@ -2,6 +2,7 @@
 
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { containsWords } from '../../formats/word-search';
 import type { Age, Excuse, Level } from '../../problems/judgement';
 import { positionOfLevel } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
@@ -136,8 +137,11 @@ function namesLeftover({ kind, host }: Problem, { plan, earlier }: Case): boolea
 function risksDataOnInventedNodes(problem: Problem, { plan, earlier }: Case): boolean {
   if (!isDataProblem(problem) || !plan || !earlier?.hasInventedNodes) return false;
 
+  // The real value of a variable may choose the same node as before.
   const { isCertain, move, services } = problem;
-  return restsOnNodes({ isCertain, move, isPlacedAnew: changesKey(plan, services[0], placingKeys) });
+  const isStated = (constraint: string) => !earlier.exampleValues?.some((value) => containsWords(constraint, value));
+  const stated = move && { from: move.from.filter(isStated), to: move.to.filter(isStated) };
+  return restsOnNodes({ isCertain, move: stated, isPlacedAnew: changesKey(plan, services[0], placingKeys) });
 }
 
 const placingKeys = ['placement', 'replicas', 'mode'];

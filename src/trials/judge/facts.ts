@@ -35,4 +35,6 @@ export interface EarlierSide extends Matched<Problem> {
   readonly isRefusedByGuess?: boolean;
   /** True if both sides ran on nodes that we invented. */
   readonly hasInventedNodes?: boolean;
+  /** The values that we invented for the unset variables of both sides. */
+  readonly exampleValues?: readonly string[];
 }

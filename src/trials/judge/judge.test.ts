@@ -184,6 +184,15 @@ describe('a mistake in the files', () => {
   });
 });
 
+it('a new error explains a refusal only if no old one of another kind can', () => {
+  const refusal = refusalProblem('No.');
+  const added = mistake('traefik-rule');
+  const behind = (...old: Problem[]) =>
+    judge([refusal, added, ...old], { plan, earlier: side('base', [added]) })[0]?.mistakes;
+
+  expect([behind(), behind(mistake('refused-service'))]).toEqual([[added], undefined]);
+});
+
 it('no value accepts a refusal', () => {
   expect(outcomes([refusalProblem('No.')], { gate: gateAt('failure', 'refused') })).toEqual(['stops']);
 });

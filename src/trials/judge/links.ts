@@ -29,9 +29,9 @@ export function findMistakesBehind<One extends Weighed>({ problem, excuse }: Wei
 
 /** Docker refuses a stack for the errors in the form of its files, or for its only kind of error. */
 function findRefusedMistakes<One extends Weighed>(mistakes: readonly One[]): One[] {
-  const errors = mistakes.filter(({ problem, isListed }) => isListed && problem.severity === 'error');
+  const errors = mistakes.filter(({ problem, excuse }) => excuse !== 'silenced' && problem.severity === 'error');
   const hasOneCause = new Set(errors.map(({ problem }) => problem.code)).size === 1;
-  return errors.filter(({ problem }) => hasOneCause || causeOf(problem)?.isAboutFile);
+  return errors.filter(({ problem, isListed }) => isListed && (hasOneCause || causeOf(problem)?.isAboutFile));
 }
 
 export function explains(mistake: Problem, problem: Problem): boolean {
