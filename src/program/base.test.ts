@@ -323,3 +323,12 @@ it('an edit of a file that can’t be parsed on either side isn’t taken for no
 
   expect([status === 0, out.includes('nothing changes')], out).toEqual([false, false]);
 });
+
+it('a mistake isn’t fixed while Docker refuses the stack for it', async () => {
+  const site = (rule: string) =>
+    one(web(`hostname: "{{.Task.Slot}"\n    deploy: {labels: ["traefik.http.routers.a.rule=${rule}(\`a.test\`)"]}`));
+  const { out } = await makeChange(site('Host'), site('Hots')).plan();
+
+  expect(out).toContain('would refuse');
+  expect(out).not.toContain('Fixed');
+});

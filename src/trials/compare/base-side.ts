@@ -1,5 +1,6 @@
 // Pairs the problems of a change with those of its base, and counts the older and the repaired ones.
 
+import { english } from '../../formats/message';
 import type { Judgement } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import { firstService } from '../../problems/problem';
@@ -55,7 +56,12 @@ export function countEarlier({ kept, gone }: EarlierSide, ofBase: readonly Judge
     !isFileProblem(problem) && (levelOf(problem) ?? 'doubt') !== 'doubt' && !isExplained(problem);
   const counted = [...mistakes, ...[...kept, ...gone].filter(isCounted)];
 
-  const repaired = counted.filter((problem) => gone.includes(problem) && showsRepair(after, problem));
+  // A rule may stay silent about a service that has another error, while Docker refuses it as before.
+  const refusal = ofBase.find(({ problem }) => problem.kind === 'refusal');
+  const stillRefused = refusal && english(refusal.problem.message) === after.plan?.refusal ? refusal.mistakes : [];
+  const repaired = counted.filter(
+    (problem) => gone.includes(problem) && !stillRefused?.includes(problem) && showsRepair(after, problem),
+  );
   return { repaired, olderCount: counted.length - repaired.length };
 }
 
