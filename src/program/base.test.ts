@@ -116,7 +116,7 @@ describe('plan --base', () => {
       'an update of a database that could always move',
       one(shop),
       one(edited('UTC', 'CET')),
-      /would work.*1 piece of advice.*shop_db: variable TZ/s,
+      /would work.*shop_db: variable TZ[^\n]*\n$/s,
     ],
     ['an old crash', one(crashing('a')), one(`# Moved\n${crashing('b')}`), /would work.*1 older problem remains/s],
     ['a repaired crash', one(crashing('a')), one(web()), /1 problem is fixed\..*Fixed:\n.*shop_web/s],
@@ -153,7 +153,7 @@ describe('plan --base', () => {
       'a new external secret',
       one(web()),
       one(`${web('secrets: [key]')}secrets: {key: {external: true}}`),
-      /commands:\n {2}docker secret create key FILE\n$/,
+      /commands:\n {2}docker secret create key FILE\n\nWhat changes/,
     ],
     [
       'a harmless mounted file',
@@ -292,4 +292,43 @@ it.each([
   change.write(stack('/var/lib/postgresql'));
   const { status, out } = await change.run(plan, ['--base', 'HEAD', '--fail-on', 'harm']);
   expect(status, out).toBe(wanted);
+});
+
+it('a report shows the paths of the checkout from the repository, unless a file spells them out', async () => {
+  const change = makeChange(one(web()), one(web('volumes: ["./site:/srv:ro"]')));
+  const { out } = await change.plan();
+  expect(out).toContain('volumes ./site:/srv:ro');
+  expect(out).not.toContain(change.root);
+
+  change.write(one(web(`volumes: ["${change.root}/site:/srv:ro"]`)));
+  expect((await change.plan()).out).toContain(`mkdir -p ${change.root}/site`);
+});
+
+it.each([
+  ['an example value', '$TYPE', 0],
+  ['a stated value', 'ssd', 1],
+])('a constraint that gets %s decides whether data moves', async (_, value, status) => {
+  const db = (type: string) =>
+    one(`services:
+  db: {image: "redis:7", volumes: ["rows:/data"], deploy: {placement: {constraints: ["node.labels.disk == ${type}"]}}}
+volumes: {rows: {}}
+`);
+  const result = await makeChange(db('hdd'), db(value)).plan();
+  expect([result.status, result.out.includes('data-left-behind')], result.out).toEqual([status, true]);
+});
+
+it('an edit of a file that can’t be parsed on either side isn’t taken for no change', async () => {
+  const broken = (size: string) => one(`services:\n  web: {image: nginx, deploy: {resources: *${size}}, x: *a}\n`);
+  const { status, out } = await makeChange(broken('small'), broken('large')).plan();
+
+  expect([status === 0, out.includes('nothing changes')], out).toEqual([false, false]);
+});
+
+it('a mistake isn’t fixed while Docker refuses the stack for it', async () => {
+  const site = (rule: string) =>
+    one(web(`hostname: "{{.Task.Slot}"\n    deploy: {labels: ["traefik.http.routers.a.rule=${rule}(\`a.test\`)"]}`));
+  const { out } = await makeChange(site('Host'), site('Hots')).plan();
+
+  expect(out).toContain('would refuse');
+  expect(out).not.toContain('Fixed');
 });

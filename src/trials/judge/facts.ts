@@ -23,6 +23,8 @@ export interface Facts {
 /** A commit or a running stack, with its problems paired against the present ones. */
 export interface EarlierSide extends Matched<Problem> {
   readonly kind: 'base' | 'swarm';
+  /** The added mistakes that no running spec could show, such as a key that Docker ignores. */
+  readonly unseen?: readonly Problem[];
   /** True if a commit lacks the stack. */
   readonly lacksStack?: boolean;
   /** The comments that a commit has too. They have accepted an earlier change. */
@@ -33,4 +35,6 @@ export interface EarlierSide extends Matched<Problem> {
   readonly isRefusedByGuess?: boolean;
   /** True if both sides ran on nodes that we invented. */
   readonly hasInventedNodes?: boolean;
+  /** The values that we invented for the unset variables of both sides. */
+  readonly exampleValues?: readonly string[];
 }

@@ -83,7 +83,13 @@ describe('an exception', () => {
     ['a comment', error, { silenced: new Set([error]), isUnsure: true }, 'silenced', undefined],
     ['the base', error, { earlier: side('base', []) }, 'in-base', undefined],
     ['the swarm', error, { plan, earlier: side('swarm', []) }, 'in-swarm', undefined],
-    ['a key that no spec has', text, { plan, earlier: side('swarm', [text]) }, 'unknown-age', 'doubt'],
+    [
+      'a key that no spec has',
+      text,
+      { plan, earlier: side('swarm', [text], { unseen: [text] }) },
+      'unknown-age',
+      'doubt',
+    ],
     ['that key in a commit', text, { plan, earlier: side('base', [text]) }, 'only-in-files', 'harm'],
     [
       'invented nodes',
@@ -176,6 +182,15 @@ describe('a mistake in the files', () => {
     const [shown] = presentPlan(plan, judge([mistake('unknown-name')], { plan })).judgements;
     expect(`${shown?.problem.severity}: ${english(shown!.problem.message)}`).toMatch(/^warning: .*may be no problem/);
   });
+});
+
+it('a new error explains a refusal only if no old one of another kind can', () => {
+  const refusal = refusalProblem('No.');
+  const added = mistake('traefik-rule');
+  const behind = (...old: Problem[]) =>
+    judge([refusal, added, ...old], { plan, earlier: side('base', [added]) })[0]?.mistakes;
+
+  expect([behind(), behind(mistake('refused-service'))]).toEqual([[added], undefined]);
 });
 
 it('no value accepts a refusal', () => {

@@ -63,9 +63,9 @@ function otherFile(value: string, ...texts: string[]): string {
   return JSON.stringify({ services: { ...Object.fromEntries(labelled), bystander } });
 }
 
-/** A limit or a mere effect comes with the edit, and is no problem. */
+/** Notes come with the edit, and so does the doubt about the settings of each task that starts. */
 const isOfFaults = ({ problem }: Judgement) =>
-  problem.severity !== 'note' && !problem.services?.includes('shop_bystander');
+  problem.severity !== 'note' && problem.code !== 'program-settings' && !problem.services?.includes('shop_bystander');
 
 const describeAll = (judgements: readonly Judgement[]) =>
   judgements
@@ -129,6 +129,9 @@ describe('with two faults', () => {
 
       const ofCommit = judgementsIn(await planChange(before, after));
       const ofSwarm = judgementsIn(await planAlone(after, { cluster }));
+      // A swarm that got example values doesn't run the commit.
+      if (ofSwarm.some(({ problem }) => problem.code === 'emptied-value')) return;
+
       // A commit's nodes are invented, and its failing tasks may run on the real ones.
       const isKnown = ({ problem, age, excuse }: Judgement) =>
         problem.severity !== 'note' &&
@@ -189,11 +192,11 @@ it.each(someOfEach)('a swarm that runs with $code takes no mistake of its files 
 });
 
 it.each([
-  ['the same value', '[PASSWORD=pa$word, LEVEL=info]', '[PASSWORD=pa$word, LEVEL=debug]', 'unknown'],
-  ['another value', '[PASSWORD=pass, LEVEL=info]', '[PASSWORD=pa$word, LEVEL=info]', 'new'],
+  ['the same value', '[PASSWORD="secret", LEVEL=info]', '[PASSWORD="secret", LEVEL=debug]', 'unknown'],
+  ['another value', '[PASSWORD=secret, LEVEL=info]', '[PASSWORD="secret", LEVEL=info]', 'new'],
 ])('a swarm that runs with %s says whether a mistake in its spelling is new', async (_, before, after, age) => {
   const stack = (variables: string) => [web(`image: nginx, environment: ${variables}`)];
   const judgements = judgementsIn(await planAlone(stack(after), { cluster: await swarmWith(stack(before)) }));
 
-  expect(judgements.find(({ problem }) => problem.code === 'lost-dollar')?.age).toBe(age);
+  expect(judgements.find(({ problem }) => problem.code === 'kept-quotes')?.age).toBe(age);
 });
