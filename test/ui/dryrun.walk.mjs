@@ -91,6 +91,7 @@ export default async function walk(workbench, step) {
       await workbench.row('Services', /^web/);
       await workbench.openFile('shop-stack.yml');
       await workbench.runCommand('Swarmscope: What Differs from the File');
+      await workbench.answer('Name of the stack', 'shop');
       await workbench.page.locator('.monaco-diff-editor .line-delete').first().waitFor();
       await workbench.shot('differences');
     });

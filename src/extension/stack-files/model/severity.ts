@@ -1,6 +1,7 @@
 import type { Judgement } from '../../../problems/judgement';
 import { causeOf } from '../../../rules/codes';
 import type { FileProblem } from '../../../stack/checks';
+import { isBrokenConnection } from '../../../trials/plan/connection-problem';
 
 export type UnderlineSeverity = 'error' | 'warning' | 'information' | 'hint';
 
@@ -18,5 +19,8 @@ export function severityOf({ isAboutCluster, severity, code }: FileProblem, isSi
 export function severityOfJudgement({ problem, level }: Judgement, hasFix: boolean): UnderlineSeverity {
   if (problem.kind === 'doubt') return hasFix ? 'warning' : 'hint';
   if (problem.severity === 'note') return 'hint';
-  return level === 'doubt' ? 'information' : problem.severity;
+  if (level === 'doubt') return 'information';
+
+  // The map draws it in red.
+  return isBrokenConnection(problem) ? 'error' : problem.severity;
 }
