@@ -186,7 +186,7 @@ async function connectServices(workbench, step, look) {
     assert.equal(await addressIn(panel), virtualIP);
 
     await lookUp(typed('tasks.api'), /^tasks\.api.*3 tasks/);
-    assert.deepEqual(await panel.locator('#history .said').allInnerTexts(), ['3 tasks', 'virtual IP']);
+    assert.deepEqual(await panel.locator('#history .said').allInnerTexts(), ['3 tasks', 'virtual IP · 3 tasks']);
     await look('scaled', panel);
   });
 

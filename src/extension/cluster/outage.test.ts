@@ -250,9 +250,9 @@ it('a simulated swarm without a quorum has its data marked as old, or as "no dat
   await start();
   await power('off');
   await pass(60);
-  expect([statusText(model), greenRows()]).toEqual([expect.stringMatching(/No quorum · \d+ s old/), []]);
+  expect([statusText(model), greenRows()]).toEqual([expect.stringMatching(/swarm · data \d+ s old/), []]);
   await model.start();
-  expect([model.state, statusText(model)]).toEqual(['running', expect.stringContaining('No quorum · no data yet')]);
+  expect([model.state, statusText(model)]).toEqual(['running', expect.stringContaining('swarm · no data yet')]);
   await power('on');
   await pass(60);
   expect([model.connection.kind, labels()]).toEqual(['current', expect.arrayContaining(['web'])]);

@@ -13,6 +13,7 @@ const ask = vi.hoisted(() => vi.fn());
 vi.mock('vscode', () => ({
   l10n: {},
   version: '1.108.0',
+  workspace: { getConfiguration: () => ({ get() {}, inspect() {} }) },
   window: {
     showWarningMessage: (text: string, ...rest: unknown[]) =>
       text.startsWith('Send your login') ? ask() : rest.at(-1),

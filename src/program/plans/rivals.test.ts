@@ -44,7 +44,7 @@ it('points to the line that Docker refuses', async () => {
   write('three-stack.yml', site.replace('ports', 'prots'));
   const { out } = await run(connections);
 
-  expect(out).toContain('two-stack.yml:3');
+  expect(out).toContain('two-stack.yml:5');
   expect(out).toMatch(/three-stack\.yml:[35]/);
 });
 

@@ -18,10 +18,13 @@ const onRow = async (row: { service?: string; container?: string }) => {
 
 it('opening the DNS panel on a service looks it up from a task on a shared network', async () => {
   await panel.ask('web', { from: 'lonely' });
-  expect(await onRow({ service: 'web' })).toMatchObject({ asker: expect.stringMatching(/^client/), result: '3 tasks' });
+  expect(await onRow({ service: 'web' })).toMatchObject({
+    asker: expect.stringMatching(/^client/),
+    result: 'virtual IP · 3 tasks',
+  });
   expect(await onRow({ service: 'shop_db' })).toMatchObject({
     asker: expect.stringMatching(/^shop_db/),
-    result: '1 task',
+    result: 'virtual IP · 1 task',
   });
 });
 
@@ -40,7 +43,7 @@ it('the DNS panel says "no task" if no task shares the service\'s network, and a
     finding: { causes: [{ fixes: [{ label: 'Scale late…' }] }] },
   });
   await scale('late', 1);
-  await poll(panel.front).toMatchObject({ result: '1 task' });
+  await poll(panel.front).toMatchObject({ result: 'virtual IP · 1 task' });
 });
 
 it("the DNS panel's fix creates a network for a service without one, and the name then resolves", async () => {
@@ -48,7 +51,10 @@ it("the DNS panel's fix creates a network for a service without one, and the nam
   expect(result).toBe('not found');
   expect(finding?.causes).toMatchObject([{ fixes: [{ label: 'Create a Network and Connect lonely' }] }]);
   await panel.send({ kind: 'fix', label: 'Create a Network and Connect lonely' });
-  await poll(panel.front).toMatchObject({ result: '1 task', finding: { targets: [{ network: 'lonely-net' }] } });
+  await poll(panel.front).toMatchObject({
+    result: 'virtual IP · 1 task',
+    finding: { targets: [{ network: 'lonely-net' }] },
+  });
 });
 
 it("the DNS panel's fix connects two services without networks to one new network", async () => {
@@ -60,7 +66,7 @@ it("the DNS panel's fix connects two services without networks to one new networ
     steps: [{ network: 'right-net' }, { network: 'right-net' }],
   });
   await panel.send({ kind: 'fix', label: fix!.label });
-  await poll(panel.front).toMatchObject({ result: '1 task' });
+  await poll(panel.front).toMatchObject({ result: 'virtual IP · 1 task' });
 });
 
 it('the DNS panel updates the selected answer as the swarm changes, and keeps its first result', async () => {
@@ -72,9 +78,9 @@ it('the DNS panel updates the selected answer as the swarm changes, and keeps it
     text: expect.stringContaining('ANSWER: 5'),
     first: { result: '3 tasks' },
   });
-  expect((await panel.front(1)).result).toBe('3 tasks');
+  expect((await panel.front(1)).result).toBe('virtual IP · 3 tasks');
   expect((await panel.send({ kind: 'front', index: 1 })).history).toHaveLength(history.length);
-  await poll(() => panel.front(1)).toMatchObject({ result: '5 tasks' });
+  await poll(() => panel.front(1)).toMatchObject({ result: 'virtual IP · 5 tasks' });
 });
 
 it('the DNS panel repeats an HTTP request only when the DNS answer changes', async () => {
@@ -84,7 +90,7 @@ it('the DNS panel repeats an HTTP request only when the DNS answer changes', asy
   lookUp.mockClear();
   await poll(async () => lookUp.mock.calls.length).toBeGreaterThan(0);
   await scale('web', 4);
-  await poll(panel.front).toMatchObject({ result: '4 tasks' });
+  await poll(panel.front).toMatchObject({ result: 'virtual IP · 4 tasks' });
   expect(http).toHaveBeenCalledTimes(2);
 });
 

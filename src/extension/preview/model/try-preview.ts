@@ -3,7 +3,6 @@
 import type { ProfileName } from '../../../api';
 import { defaultProfile, profiles } from '../../../api';
 import { messageOf } from '../../../api/errors';
-import { beforeDeploy } from '../../../stack/deploy/read';
 import { analyse } from '../../../trials/analysis/analyse';
 import type { Analysis } from '../../../trials/analysis/analysis';
 import type { StackConnections } from '../../../trials/analysis/connections';
@@ -75,7 +74,7 @@ export async function tryPreview({ git, ...inputs }: PreviewInputs): Promise<Pre
   return { ...preview, ...listProblems(analysis, compared, preview.connections), uncompared };
 }
 
-/** Throws if the previewed stack can't be read, as in the middle of an edit. */
+/** Throws if Docker refuses the previewed stack for a mistake in its files, as in the middle of an edit. */
 export async function runPreview({ own, memory = threadMemory, ...inputs }: PreviewInputs): Promise<PreviewTrial> {
   const mounted = new Set<string>();
   // If two stacks clash, as over a port, Docker refuses the later one. The user can mend that in the previewed file.
@@ -89,8 +88,7 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
 
   const unread = analysis.unread.map(({ stack, error }) => ({ stack, error }));
   const refused = [...unread, ...found.refused].find(({ stack }) => stack === own);
-  const files = stacks.find(({ stack }) => stack === own)?.loaded;
-  if (refused && (!files || beforeDeploy(files).refusal !== undefined)) throw new Error(refused.error);
+  if (refused && !isRefusedBySwarm(analysis, own)) throw new Error(refused.error);
 
   const { services = [], networks = [] } = trial?.copy ?? {};
   const swarm = new SwarmSpecs(
@@ -122,4 +120,10 @@ export async function runPreview({ own, memory = threadMemory, ...inputs }: Prev
     apart: analysis.stacks.flatMap(({ stack, swarm, isUnsure }) => (isUnsure || swarm !== undefined ? stack : [])),
   };
   return { preview, analysis, stacks, swarm };
+}
+
+/** Returns true if Docker refuses a stack although its own files have no mistake that explains it. */
+function isRefusedBySwarm({ stacks }: Analysis, own: string | undefined): boolean {
+  const { judgements = [] } = stacks.find(({ stack }) => stack === own) ?? {};
+  return judgements.some(({ problem, mistakes }) => problem.kind === 'refusal' && !mistakes);
 }

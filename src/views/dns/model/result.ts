@@ -17,7 +17,9 @@ export function resultText({ finding, outcome, stale, real, question }: Answer):
   if (ends.some(({ kind }) => kind === 'old-vip')) return t('old virtual IP');
   if (finding && !finding.isGood) return ends.length === 0 ? t('no task') : t('has a problem');
   if (ends.length === 0 || question.type === 'PTR') return t('found');
-  if (finding?.targets.every(({ kind }) => kind === 'vip')) return t('virtual IP');
-  if (ends.every(({ kind }) => kind === 'task')) return ends.length === 1 ? t('1 task') : t('{0} tasks', ends.length);
+
+  const tasks = ends.length === 1 ? t('1 task') : t('{0} tasks', ends.length);
+  if (finding?.targets.every(({ kind }) => kind === 'vip')) return `${t('virtual IP')} · ${tasks}`;
+  if (ends.every(({ kind }) => kind === 'task')) return tasks;
   return ends.length === 1 ? t('1 address') : t('{0} addresses', ends.length);
 }
