@@ -72,8 +72,8 @@ async function newUserJourneys(workbench, step) {
       await workbench.startOver();
       assert.match(await workbench.welcome('Services'), /No services yet/);
       await opensPanel(() => workbench.viewAction('Services', 'Ask DNS'));
-      await (await workbench.webview('#name')).locator('#age', { hasText: 'web.1 no longer exists' }).waitFor();
-      await workbench.shot('gone');
+      await (await workbench.webview('#name')).locator('#history li').first().waitFor({ state: 'detached' });
+      await workbench.shot('cleared');
       await workbench.runCommand('View: Toggle Panel Visibility');
       await workbench.clearNotifications();
     },

@@ -1,4 +1,5 @@
 // Tests all node states, the time controls and Start Over, in the light theme.
+import assert from 'node:assert/strict';
 import { makeWeb } from './web-service.mjs';
 export const options = { theme: 'light', viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 10 } };
 export const follows = 'scenarios';
@@ -73,6 +74,25 @@ export default async function walk(workbench, step) {
     await workbench.welcome('Services');
     await workbench.runCommand('Swarmscope: Undo');
     await rowLike(workbench, 'Services', /^web 3\/3/);
+  });
+
+  await step('a lost quorum is named once, beside the node that is off, and Undo brings it back', async () => {
+    await workbench.rowMenu('Nodes', 'swarm-2', 'Promote Node to Manager');
+    await rowLike(workbench, 'Nodes', /^swarm-2 \d+ tasks? · manager/);
+    await workbench.rowMenu('Nodes', 'swarm-1', 'Power Node Off');
+    await rowLike(workbench, 'Nodes', /^No (quorum|leader)/);
+    await rowLike(workbench, 'Nodes', /^swarm-1 Off · \d+ tasks? · manager/);
+    const shown = await workbench.page.locator('.monaco-workbench').innerText();
+    assert.equal(shown.match(/No (quorum|leader)/g).length, 1);
+    await workbench.shot('no-quorum-light');
+    await workbench.themeOfShots('dark');
+    await workbench.shot('no-quorum-dark');
+    await workbench.themeOfShots('light');
+
+    await workbench.runCommand('Swarmscope: Undo');
+    await rowLike(workbench, 'Nodes', /^swarm-1 \d+ tasks? · leader/);
+    await workbench.runCommand('Swarmscope: Undo');
+    await rowLike(workbench, 'Nodes', /^swarm-2 \d+ tasks? · worker/);
   });
 
   await step('Create Network takes flags', async () => {
