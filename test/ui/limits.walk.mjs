@@ -83,6 +83,8 @@ export default async function walk(workbench, step) {
         return (await workbench.page.locator('.settings-editor:visible').count()) === 0;
       }, 'the settings to close');
       await workbench.welcomeButton('Nodes', 'Open Again');
+      // A node's row appears under the pointer, and its hover would cover the services.
+      await workbench.page.mouse.move(1, 1);
       await workbench.row('Services', /^web/);
       await workbench.shot('again');
       // If the simulation ended before it responded, the input box is still open.
