@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { symptoms } from '../src/program/explain/symptoms';
+import { symptoms } from '../src/rules/codes';
 import { causes } from '../src/rules/list';
 
 /** The links that a release prints or opens, relative to `docs`. Users have them in their logs, so never remove one. */
@@ -64,7 +64,7 @@ it('the links of released messages still arrive', () => {
 });
 
 it('the links of every cause and symptom arrive', () => {
-  const links = [...causes.flatMap(({ page }) => page.manual ?? []), ...symptoms.map(({ page }) => page)];
+  const links = [...causes.flatMap(({ page }) => page.manual ?? []), ...symptoms.map(({ manual: page }) => page)];
   expect(links.length).toBeGreaterThan(50);
   expect(deadInManual(links)).toEqual([]);
 });

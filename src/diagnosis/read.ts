@@ -4,13 +4,14 @@ import { isBrokenAnswer, refusalOf } from '../client/transport';
 import { credentialContextOf, shownOutput } from '../formats/credentials';
 import { say } from '../formats/message';
 import { quoteIfNeeded } from '../formats/words';
-import { errorLine } from '../observation/failures';
 import { verbatim } from '../observation/finding';
 import { withMemory } from '../observation/history/memory';
 import { taskCredentialContext } from '../observation/known';
+import { LogReader, textsOf } from '../observation/logs';
 import type { Observation, Unread } from '../observation/observation';
 import { byID, isDown, tasksByService } from '../observation/observation';
-import { forEachConcurrently, logOf, maxConcurrency, NoAnswer, withTimeout } from '../observation/requests';
+import { forEachConcurrently, maxConcurrency, NoAnswer, withTimeout } from '../observation/requests';
+import { errorLine } from '../rules/tasks/failures';
 import { sameSpec } from '../simulation/swarm/orchestrator/spec-equality';
 import { StartingChecks } from './starting-checks';
 import { diagnoseService } from './state';
@@ -40,7 +41,7 @@ export async function readObservation(
   const unread: Unread[] = [];
   let firstError: Error | undefined;
   let date: string | undefined;
-  let hung = 0;
+  const hung = new Set<NoAnswer>();
 
   async function attempt<T>(
     command: string,
@@ -53,7 +54,8 @@ export async function readObservation(
       signal?.throwIfAborted();
       if (isBrokenAnswer(error) && limit === listTimeout) throw error;
       firstError ??= error as Error;
-      if (error instanceof NoAnswer) hung++;
+      // The reader throws a silent node's first time-out again, without a request.
+      if (error instanceof NoAnswer) hung.add(error);
       unread.push({
         command,
         isTimeout: error instanceof NoAnswer,
@@ -65,7 +67,7 @@ export async function readObservation(
   }
   /** Reads a log or network, unless too many requests have hung already. */
   async function detail<T>(command: string, request: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
-    if (hung <= maxConcurrency) return attempt(command, request, listTimeout / 3);
+    if (hung.size <= maxConcurrency) return attempt(command, request, listTimeout / 3);
     unread.push({ command, why: say("the request wasn't sent, because too many other requests timed out") });
     return undefined;
   }
@@ -127,6 +129,7 @@ export async function readObservation(
     services,
     tasks,
     networks,
+    localNetworks: listed?.filter(({ Scope }) => Scope === 'local'),
     logs,
     failedChecks,
     unread,
@@ -144,11 +147,10 @@ export async function readObservation(
     .flatMap((service) => diagnoseService(service, tasksByService(swarm).get(service.ID) ?? [], swarm))
     .flatMap(({ task }) => (task && byID(tasks, task)) || [])
     .filter((task) => !isDown(byID(nodes, task.NodeID)));
+  const reader = new LogReader(client, signal);
   const log = (task: Task) =>
-    detail(`docker service logs ${task.ID}`, (signal) =>
-      logOf(client, task, 50, signal, taskCredentialContext(task, swarm)),
-    );
-  hung = 0;
+    detail(`docker service logs ${task.ID}`, () => readEndOfLog(reader, task, swarm, listTimeout / 4));
+  hung.clear();
   await forEachConcurrently(crashed, async (task) => {
     // A node that has just stopped responding still counts as ready, so fall back to the log of a task that failed the
     // same way on another node.
@@ -170,8 +172,12 @@ export async function readObservation(
     );
     if (output !== undefined) failedChecks.set(task.ID, output);
   });
-  return swarm;
+  return { ...swarm, silentNodes: reader.silentNodes };
 }
+
+/** Returns the lines that may tell why a task has ended. The timeout is in milliseconds. */
+export const readEndOfLog = async (reader: LogReader, task: Task, swarm: Observation, timeout: number) =>
+  textsOf(await reader.readCleanLines(task, { lines: 50, timeout }, taskCredentialContext(task, swarm)));
 
 /** Returns the output of the health check that failed last in a task's container, or in a like one on the manager. */
 async function failedCheckOf(client: EngineClient, task: Task, swarm: Observation): Promise<string | undefined> {

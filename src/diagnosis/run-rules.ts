@@ -7,7 +7,7 @@ import type { ProbedNetwork } from '../observation/probed';
 import type { ServiceView } from '../observation/slots';
 import type { Cause } from '../rules/cause';
 import { codeIn } from '../rules/cause';
-import { causeOf } from '../rules/codes';
+import { causeOf, pointToCauses } from '../rules/codes';
 import type { ExaminedSwarm, ReportScope, Sign, SwarmScope, Symptom } from '../rules/in-swarm';
 import { layers } from '../rules/in-swarm';
 import { causes } from '../rules/list';
@@ -53,6 +53,8 @@ export function runTaskRules(view: ServiceView): ServiceProblem[] {
 
     found.sort((a, b) => Number(a.symptom.isVague ?? false) - Number(b.symptom.isVague ?? false));
     for (const { cause, symptom } of found) {
+      if (symptom.isFallback && found.length > 1) continue;
+
       const place = symptom.replaces ? problems.indexOf(symptom.replaces) : problems.length;
       problems[place] = toServiceProblem(cause, symptom, view);
     }
@@ -63,10 +65,11 @@ export function runTaskRules(view: ServiceView): ServiceProblem[] {
 
 export const toServiceProblem = (
   cause: Cause,
-  { replaces, isVague, ...symptom }: Symptom,
+  { replaces, isVague, isFallback, error, ...symptom }: Symptom,
   { service }: ServiceView,
 ): ServiceProblem => ({
   ...symptom,
+  evidence: [...symptom.evidence, ...(error ? pointToCauses(error, (other) => other === cause) : [])],
   code: codeIn('doctor', cause),
   subject: aboutService(service),
   serviceIDs: [service.ID],

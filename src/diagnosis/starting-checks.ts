@@ -1,4 +1,5 @@
 // Finds the starting tasks whose health check can't run at all. The API shows that only for the manager's containers.
+
 import type { Task } from '../api';
 import type { EngineClient } from '../client/engine-client';
 import { commandLineOf } from '../observation/data/servers';
@@ -6,15 +7,11 @@ import type { Observation } from '../observation/observation';
 import { timeInState } from '../observation/observation';
 import { forEachConcurrently, maxConcurrency, withTimeout } from '../observation/requests';
 import { isLive } from '../observation/slots';
+import { missingProgram } from '../rules/tasks/unhealthy';
 
 /** In milliseconds: the pause between two looks at a container, and the timeout of one. */
 const times = { pause: 5_000, answer: 2_000 };
 
-/** Capture the program that a shell or the engine doesn't find. */
-const missingProgram = [
-  /^\S*sh: (?:(?:line )?\d+: )?([\w./+-]+): (?:command )?not found$/m,
-  /exec: "([\w./+-]+)": executable file not found/,
-];
 /** Matches a check that may pass without its first program. */
 const hasFallback = /\|\|(?!\s*(?:exit|false)\b)|;|\n./;
 const installsPrograms = /\b(?:apk add|(?:apt|apt-get|yum|dnf|microdnf|pip3?|npm)\b.*\binstall)\b/;

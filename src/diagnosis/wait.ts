@@ -46,6 +46,8 @@ export interface WaitOptions {
   readonly followsRollback?: boolean;
   /** If true, a paused update doesn't fail at once, but only after its tasks have shown whether it could be resumed. */
   readonly followsPause?: boolean;
+  /** Says whether visitors get no answer. A paused update then fails at once, so that the user can roll back. */
+  readonly isSiteDown?: (entry: WatchedService) => boolean;
   /** If true, a one-shot service counts as successful only when it has completed. */
   readonly awaitsOneShots?: boolean;
   readonly judge?: typeof stateOf;
@@ -151,8 +153,9 @@ export class DeploymentWatch {
 
   #failureOf(entry: WatchedService, now: number, mayDepend: boolean): Failure | undefined {
     const { service, state, pause } = entry;
-    const { followsPause, followsRollback } = this.options;
-    if (pause && (!followsPause || state.kind === 'well' || isRolledBack(service))) return { ...entry, finding: pause };
+    const { followsPause, followsRollback, isSiteDown } = this.options;
+    if (pause && (!followsPause || state.kind === 'well' || isRolledBack(service) || isSiteDown?.(entry)))
+      return { ...entry, finding: pause };
     const rollback = state.findings.find(({ code }) => code === rolledBack.code);
     if (rollback && !followsRollback && this.#counts(service)) return { ...entry, finding: rollback };
     const [cause] = state.findings;

@@ -10,8 +10,17 @@ export interface Subject {
   readonly name: string;
 }
 
+/** A route or an asked address whose visitors get no good answers. */
+export interface FailingSite {
+  readonly name: string;
+  /** True if that holds for all of them. */
+  readonly isDown: boolean;
+}
+
 export interface SwarmProblem extends Problem {
   readonly subject: Subject;
+  /** The sites that fail for this cause. The report's first line names them. */
+  readonly sites?: readonly FailingSite[] | undefined;
   readonly evidence: readonly Message[];
   /** The part of the evidence that only the full report has: the broken connections and the mistakes of a failing service. */
   readonly hints?: readonly Message[];

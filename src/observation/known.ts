@@ -1,8 +1,10 @@
-import type { Task } from '../api';
+import type { Service, Task } from '../api';
 import type { CredentialContext } from '../formats/credentials';
 import { credentialContextOf, namesIn } from '../formats/credentials';
+import { stripPrefixLength } from '../simulation/network/address';
+import { memoizeByObject } from '../simulation/runtime/once';
 import type { Observation } from './observation';
-import { byID } from './observation';
+import { addressesOf, byID } from './observation';
 
 /** Successive observations share the lists that haven't changed. */
 const namesByList = new WeakMap<object, readonly string[]>();
@@ -27,3 +29,19 @@ export function taskCredentialContext(task: Task, swarm: Observation): Credentia
     },
   );
 }
+
+export const addressesOfTask = ({ NetworksAttachments = [] }: Task): string[] =>
+  NetworksAttachments.flatMap(({ Addresses = [] }) => Addresses).map(stripPrefixLength);
+
+export const virtualAddressesOf = ({ Endpoint }: Service): string[] =>
+  Endpoint?.VirtualIPs?.map(({ Addr = '' }) => stripPrefixLength(Addr)) ?? [];
+
+/** Returns the addresses of a swarm's nodes, services and tasks. No visitor has one of them. */
+export const ownAddressesOf = memoizeByObject(
+  ({ nodes = [], services = [], tasks = [] }: Observation): ReadonlySet<string> =>
+    new Set([
+      ...nodes.flatMap(addressesOf),
+      ...services.flatMap(virtualAddressesOf),
+      ...tasks.flatMap(addressesOfTask),
+    ]),
+);

@@ -1,13 +1,15 @@
 // An error that a running task keeps logging.
+
 import type { Service, Task } from '../api';
+import type { Message } from '../formats/message';
 
 export interface RepeatedError {
   readonly service: Service;
   readonly task: Task;
   /** Its latest line, without credentials and visitors' addresses. */
   readonly quote: string;
-  /** The codes of the causes whose error texts match it. */
-  readonly knownCodes: readonly string[];
+  /** Point to the pages of the causes that have its text. */
+  readonly pointers: readonly Message[];
   readonly count: number;
   /** The time of its first line among those that were read, in milliseconds since 1970. */
   readonly since: number;

@@ -20,8 +20,12 @@ export interface Observation {
   readonly tasks?: readonly Task[] | undefined;
   /** The swarm's networks. A network has `Peers` only if its `Services` were read too. */
   readonly networks?: readonly NetworkResource[] | undefined;
+  /** The queried engine's own networks, such as its bridges. */
+  readonly localNetworks?: readonly NetworkResource[] | undefined;
   /** The last log lines of some of the tasks, by task ID. */
   readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
+  /** The IDs of the nodes that have left a request for a log unanswered. */
+  readonly silentNodes?: readonly string[] | undefined;
   /** The output of the last failed health check, by task ID. The API shows it only for the manager's containers. */
   readonly failedChecks?: ReadonlyMap<string, string> | undefined;
   /** The program that the health check of a starting task lacks, by task ID. */

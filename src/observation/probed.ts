@@ -10,15 +10,17 @@ export const probeLabel = 'swarmscope.probe';
 export const probeLifetime = 180;
 
 /**
- * The reasons why a path between two nodes fails: a failed probe step, or, if only encrypted packets are lost, a
- * firewall (`esp`) or incompatible engine versions.
+ * The reasons why a path between two nodes fails: a failed probe step, wrong checksums if a ping gets through, or, if
+ * only encrypted packets are lost, a firewall (`esp`) or incompatible engine versions.
  */
-export const pathFailures = ['name', 'small', 'esp', 'engines', 'large'] as const;
+export const pathFailures = ['name', 'small', 'checksum', 'esp', 'engines', 'large'] as const;
 
 /** Paths that fail alike, and the node that they have in common. */
 export interface BrokenPaths {
   readonly failure: (typeof pathFailures)[number];
   readonly node: Node;
+  /** True if a ping has tried these paths too. */
+  readonly isPinged: boolean;
   /** A phrase such as "between A and B". */
   readonly where: readonly Message[];
   /** The node, or the swarm if all paths fail. */

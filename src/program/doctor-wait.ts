@@ -8,7 +8,7 @@ import { escapeCiCommands, oneLine } from '../formats/one-line';
 import { shortList } from '../observation/finding';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
-import type { Report } from '../trials/doctor/report';
+import type { Examination } from '../trials/doctor/report';
 import type { StackWaitOptions, WaitLimits } from '../trials/doctor/wait';
 import { progressOf, waitForStack } from '../trials/doctor/wait';
 import { watchSites } from './doctor-sites';
@@ -22,7 +22,7 @@ export function waitWithProgress(
   stack: string,
   limits: WaitLimits & Pick<StackWaitOptions, 'excuses'>,
   urls: readonly URL[],
-): Promise<Report> {
+): Promise<Examination> {
   const began = performance.now();
   const seconds = () => `${Math.round((performance.now() - began) / 1_000)}s`;
   const progress = process.stderr.isTTY ? statusLine(seconds) : changeLog(seconds);

@@ -10,6 +10,7 @@ import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { formatJson, oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
+import { LogReader } from '../observation/logs';
 import type { Gate } from '../problems/gate';
 import { isAccepted } from '../problems/gate';
 import { dataLeftBehind } from '../rules/data/data-left-behind';
@@ -17,10 +18,9 @@ import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
-import { logReader } from '../trials/connections/logs/read';
 import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
 import type { Excuse } from '../trials/doctor/known-faults';
-import type { Report } from '../trials/doctor/report';
+import type { Examination } from '../trials/doctor/report';
 import {
   applyGate,
   dropSilenced,
@@ -51,9 +51,9 @@ import { isUsageError, printError, UsageError } from './usage';
 type Values = OptionValues<'doctor'>;
 
 const printers = {
-  text: (report: Report) => swarmText(reportOfSwarm(report), paletteOf()),
-  markdown: (report: Report) => swarmMarkdown(reportOfSwarm(report)),
-  json: (report: Report) => formatJson(swarmData(report)),
+  text: (report: Examination) => swarmText(reportOfSwarm(report), paletteOf()),
+  markdown: (report: Examination) => swarmMarkdown(reportOfSwarm(report)),
+  json: (report: Examination) => formatJson(swarmData(report)),
 };
 
 export async function doctor(args: readonly string[]): Promise<number> {
@@ -100,7 +100,7 @@ export async function doctor(args: readonly string[]): Promise<number> {
     for (const text of idle) printError(`--accept ${text} matches no problem`);
 
     if (report.findings.some(({ severity }) => severity === 'error')) return 1;
-    if (gate.failOn !== 'failure' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;
+    if (gate.failOn !== 'failure' && report.lacksConnections) return 2;
     return report.examined || values.wait ? 0 : 2;
   } catch (error) {
     if (isUsageError(error)) throw error;
@@ -116,7 +116,7 @@ async function wait(
   gate: Gate,
   limits: WaitLimits,
   urls: readonly URL[],
-): Promise<Report> {
+): Promise<Examination> {
   const isSilenced = await readProjectSilences(stack);
   const excuses: Excuse = async (finding, wasFailing) =>
     isAccepted({ ...finding, severity: 'error', stack }, gate) || (wasFailing && isSilenced(finding));
@@ -131,7 +131,7 @@ async function wait(
 /** Builds the doctor's report. Returns undefined if a signal interrupted the probe. */
 const whileTrying = <Result>(work: () => Promise<Result>) => new Progress(1).during(work, 'Trying the connections…');
 
-async function examine(values: Values, stack: string | undefined): Promise<Report | undefined> {
+async function examine(values: Values, stack: string | undefined): Promise<Examination | undefined> {
   useShellLibrary();
   if (values.cluster !== undefined) {
     const cluster = (await clusterOf(values))!;
@@ -149,7 +149,7 @@ async function examine(values: Values, stack: string | undefined): Promise<Repor
     return {
       swarm: read,
       diagnosis: await whileTrying(() =>
-        fullReport({ swarm: read, stack, host: nodeTimers, readLogs: logReader(client) }),
+        fullReport({ swarm: read, stack, host: nodeTimers, readLogs: new LogReader(client).readAll }),
       ),
     };
   });
@@ -159,7 +159,11 @@ async function examine(values: Values, stack: string | undefined): Promise<Repor
   return values.probe ? addProbe(report, swarm, values) : report;
 }
 
-async function addWhatIf(report: Report, load: () => Promise<ClusterView>, stack: string | undefined): Promise<Report> {
+async function addWhatIf(
+  report: Examination,
+  load: () => Promise<ClusterView>,
+  stack: string | undefined,
+): Promise<Examination> {
   try {
     const cluster = await load();
     const profile = cluster.engine ? profileFor(cluster.engine) : undefined;
@@ -171,7 +175,7 @@ async function addWhatIf(report: Report, load: () => Promise<ClusterView>, stack
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-async function addProbe(report: Report, swarm: Observation, values: Values): Promise<Report | undefined> {
+async function addProbe(report: Examination, swarm: Observation, values: Values): Promise<Examination | undefined> {
   const controller = new AbortController();
   const { signal } = controller;
   const stop = () => controller.abort();

@@ -35,14 +35,28 @@ export interface Description {
   readonly fix: Message;
 }
 
+/** What people see when something is wrong, although it proves no cause. */
+export interface UsualSymptom {
+  readonly title: string;
+  /** Matches it in an error or in a line of a log. */
+  readonly text: RegExp;
+  /** Matches the words with which a user asks about it, which mean nothing in a log. */
+  readonly question?: RegExp;
+  readonly otherCauses: readonly Cause[];
+  /** The page of the manual that helps. */
+  readonly manual: string;
+}
+
 export interface Cause extends FileRules, CopyRules, SwarmRules {
   /** A code never changes its meaning, because users filter by it. */
   readonly code: string;
   /** The other codes that commands were released with. Outputs keep them, and inputs take all. */
   readonly codeIn?: { readonly check?: string; readonly doctor?: string };
   readonly page: Page;
-  /** What Docker, a proxy or a client library says about it. */
+  /** What Docker, a proxy or a client library says about it. Each text proves this cause. */
   readonly errorTexts?: readonly RegExp[];
+  /** The symptoms of which this is the most usual cause. */
+  readonly symptoms?: readonly UsualSymptom[];
 
   /** The level of a problem that is new and sure. Without one, an error is a failure, and a warning at most a doubt. */
   readonly level?: Level;
@@ -90,6 +104,9 @@ export interface Cause extends FileRules, CopyRules, SwarmRules {
   /** Words the trouble of a simulated network whose kind is this cause's code. */
   readonly onTrace?: { readonly explain: (trouble: never) => Message; readonly fix: (trouble: never) => Message };
 }
+
+export const isProvenBy = ({ errorTexts = [] }: Pick<Cause, 'errorTexts'>, text: string): boolean =>
+  errorTexts.some((pattern) => pattern.test(text));
 
 /** Returns the code under which a command reports a cause. */
 export const codeIn = (command: 'check' | 'doctor', cause: Cause): string => cause.codeIn?.[command] ?? cause.code;

@@ -1,11 +1,13 @@
 // Finds the causes behind a code.
+
 import type { Trouble } from '../api';
 import { groupBy } from '../formats/collections';
 import type { Message } from '../formats/message';
+import { say } from '../formats/message';
 import { closestSpelling } from '../formats/spelling';
 import type { Level, Problem } from '../problems/problem';
 import type { Cause } from './cause';
-import { releasedCodes } from './cause';
+import { isProvenBy, releasedCodes } from './cause';
 import { causes } from './list';
 
 const byCode = new Map([
@@ -63,8 +65,32 @@ export function faultOfCode(word: string): string | undefined {
 /** In characters. The start of a longer text decides. */
 const maxErrorLength = 2_000;
 
-/** Returns the causes whose error texts a message or a line of a log has. */
+const normalizeError = (text: string): string => text.slice(0, maxErrorLength).replace(/\s+/g, ' ');
+
+/** Returns the causes that a message or a line of a log proves. */
 export function causesOfError(text: string): Cause[] {
-  const start = text.slice(0, maxErrorLength).replace(/\s+/g, ' ');
-  return causes.filter(({ errorTexts }) => errorTexts?.some((pattern) => pattern.test(start)));
+  const start = normalizeError(text);
+  return causes.filter((cause) => isProvenBy(cause, start));
+}
+
+/** Each symptom with all its causes, the most usual one first. */
+export const symptoms = causes.flatMap((cause) =>
+  (cause.symptoms ?? []).map((symptom) => ({ ...symptom, causes: [cause, ...symptom.otherCauses] })),
+);
+
+/** Returns the symptom that an error shows, or that a user's words ask about. */
+export function symptomOfError(error: string) {
+  const start = normalizeError(error);
+  return symptoms.find(({ text }) => text.test(start)) ?? symptoms.find(({ question }) => question?.test(start));
+}
+
+/** Points to the pages of the causes that an error proves, or else to that of its symptom's most usual cause. */
+export function pointToCauses(error: string, isKnown: (cause: Cause) => boolean = () => false): Message[] {
+  const proven = causesOfError(error);
+  const start = normalizeError(error);
+  const usual = () => symptoms.find(({ text }) => text.test(start))?.causes.slice(0, 1) ?? [];
+
+  return (proven.length > 0 ? proven : usual())
+    .filter((cause) => !isKnown(cause))
+    .map(({ code }) => say('For a usual cause of this error, run "swarmscope explain {0}".', code));
 }

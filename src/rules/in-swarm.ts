@@ -38,7 +38,13 @@ export interface SwarmScope {
 
 export interface ReportScope extends SwarmScope {
   /** The connections that a copy has tried. */
-  readonly tried: readonly { readonly code?: string | undefined; readonly host: string }[];
+  readonly tried: readonly {
+    readonly kind: string;
+    readonly code?: string | undefined;
+    readonly service: string;
+    readonly host: string;
+    readonly leadsTo?: readonly string[] | undefined;
+  }[];
   /** The worst repeated error of each service, unless it belongs to a connection. */
   readonly errors?: readonly RepeatedError[] | undefined;
   /** The proxies through which requests from outside arrive. */
@@ -59,6 +65,10 @@ export interface Symptom extends Omit<ServiceProblem, 'code' | 'subject' | 'serv
   readonly replaces?: ServiceProblem | undefined;
   /** True if it doesn't tell why tasks end, so that the other symptoms of its layer come first. */
   readonly isVague?: true;
+  /** True if it counts only as long as no other cause of its layer explains the failure. */
+  readonly isFallback?: true;
+  /** The words of the engine or of the program, in which the runner looks for the error texts of all causes. */
+  readonly error?: string | undefined;
 }
 
 export type SwarmRule<Scope = SwarmScope> = (swarm: ExaminedSwarm, scope: Scope) => Sign[];

@@ -1,6 +1,6 @@
 import { isTerminal } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
-import { rawLogOf, withTimeout } from '../../observation/requests';
+import { LogReader, logRequestOf, textsOf } from '../../observation/logs';
 import type { RunOptions } from './temporary';
 import { newRunName, TemporaryRun } from './temporary';
 
@@ -50,8 +50,10 @@ export async function queryDnsFromJob(
       await run.pause(500);
       const [job] = await client.tasks.list({ service: [service] });
       if (job?.Status.Err) throw new Error(`the job can't run: ${job.Status.Err}`);
-      if (job && isTerminal(job.Status.State))
-        return answerIn(await withTimeout(10_000, (signal) => rawLogOf(client, job, 500, signal), options.signal));
+      if (job && isTerminal(job.Status.State)) {
+        const log = await new LogReader(client, options.signal).read(logRequestOf(job, { lines: 500 }), 10_000);
+        return answerIn(textsOf(log.lines));
+      }
     }
     throw new Error("the job didn't end within a minute");
   } finally {

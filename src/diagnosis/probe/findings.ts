@@ -1,4 +1,5 @@
 // Works out which nodes a probe's failures have in common, and runs the rules on that.
+
 import { groupBy } from '../../formats/collections';
 import { say } from '../../formats/message';
 import type { SwarmProblem } from '../../observation/finding';
@@ -7,6 +8,7 @@ import type { BrokenPaths } from '../../observation/probed';
 import { pathFailures } from '../../observation/probed';
 import { agreeOnEncryption } from '../../rules/nodes/engine-fault';
 import { runProbeRules } from '../run-rules';
+import type { Pings } from './ping';
 import type { Matrix, ProbePlan } from './probe';
 import type { BalancerOutcome, Step } from './script';
 
@@ -19,9 +21,10 @@ export function judgeProbe(
   matrix: Matrix,
   worksPlain: (row: number, column: number) => boolean,
   passingMtu?: number,
+  pings: Pings = () => undefined,
 ): SwarmProblem[] {
   const { network, port, needsEveryManager } = plan;
-  const paths = findBrokenPaths(plan, matrix.cells, worksPlain);
+  const paths = findBrokenPaths(plan, matrix.cells, worksPlain, pings);
   return runProbeRules({ network, port, needsEveryManager, paths, passingMtu, ...findBrokenBalancers(plan, matrix) });
 }
 
@@ -30,6 +33,7 @@ function findBrokenPaths(
   plan: ProbePlan,
   cells: Matrix['cells'],
   worksPlain: (row: number, column: number) => boolean,
+  pings: Pings,
 ): BrokenPaths[] {
   const ways = plan.nodes.flatMap((from, row) =>
     plan.nodes.flatMap((to, column) => {
@@ -37,8 +41,16 @@ function findBrokenPaths(
       const cell = cells[column]![row] === 'name' ? 'name' : cells[row]![column]!;
       if (from === to || cell === 'unknown') return [];
       const ofEncryption = agreeOnEncryption(from, to) ? 'esp' : 'engines';
-      const failure = cell === 'small' && worksPlain(row, column) ? ofEncryption : cell;
-      return [{ ends: [from, to], failure, isSeen: cell === cells[row]![column] }];
+      const ping = cell === 'small' ? pings(from, to) : undefined;
+      const ofLoss = worksPlain(row, column) ? ofEncryption : ping ? 'checksum' : 'small';
+      return [
+        {
+          ends: [from, to],
+          failure: cell === 'small' ? ofLoss : cell,
+          isPinged: ping !== undefined,
+          isSeen: cell === cells[row]![column],
+        },
+      ];
     }),
   );
   return pathFailures.flatMap((step) => {
@@ -64,6 +76,7 @@ function findBrokenPaths(
       groups.push({
         failure: step,
         node,
+        isPinged: own.some(({ isPinged }) => isPinged),
         where: [where],
         subject: isEverywhere ? theSwarm : aboutNode(node),
         evidence: [say('The network probe failed between these nodes: {0}', shortList(seen, 6))],

@@ -7,15 +7,18 @@ import { english, orInEditor, say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
 import type { Diagnosis } from '../../observation/finding';
 import { hostnameOf, shortList, verbatim } from '../../observation/finding';
+import { LogReader, logRequestOf, textsOf } from '../../observation/logs';
 import { restartLosesQuorum } from '../../observation/nodes';
 import type { Observation } from '../../observation/observation';
 import { isEncrypted, isRunning, takesTasks } from '../../observation/observation';
 import { probeLifetime } from '../../observation/probed';
-import { forEachConcurrently, rawLogOf, withTimeout } from '../../observation/requests';
+import { forEachConcurrently } from '../../observation/requests';
 import { subnetUses } from '../../observation/subnets';
 import { stripPrefixLength } from '../../simulation/network/address';
 import type { Cell } from './findings';
 import { judgeProbe } from './findings';
+import type { Pings } from './ping';
+import { pingTargets } from './ping';
 import type { Balancer, BalancerOutcome, Round } from './script';
 import { lastRound, probeScript, serverPort } from './script';
 import type { RunOptions } from './temporary';
@@ -121,6 +124,7 @@ export const announcementOf = ({ name, image, nodes, network, published }: Probe
     image,
     shortList(nodes.map(hostnameOf)),
   ),
+  say('If requests get lost, a second service pings its tasks. It runs as root, with the one capability NET_RAW.'),
   say(
     'The network probe removes the service and networks that it created. If the probe is killed, its tasks exit by themselves after {0} minutes.',
     probeLifetime / 60,
@@ -155,7 +159,14 @@ export async function probe(client: EngineClient, plan: ProbePlan, options: Prob
     for (const member of members)
       if (!running.has(member.task?.ID ?? ''))
         member.trouble ??= say('the test task exited before the network test ended');
-    return resultOf(plan, members);
+
+    const peers = members.filter(({ trouble }) => !trouble);
+    const losesPackets = peers.some(({ round }) => peers.some(({ address }) => round?.failedStep(address) === 'small'));
+    if (!losesPackets) return resultOf(plan, members);
+
+    options.progress?.(say('Sending pings between the nodes'));
+    const place = { name: `${plan.name}-ping`, network: plan.network?.Id ?? plan.name };
+    return resultOf(plan, members, await pingTargets(client, place, peers, { ...options, image: plan.image }));
   } finally {
     options.progress?.(say("Removing the network probe's service and networks"));
     await run.remove();
@@ -185,6 +196,10 @@ const addressOn = (task: Task | undefined, network: string): string =>
     task?.NetworksAttachments?.find(({ Network }) => Network.Spec.Name === network)?.Addresses?.[0] ?? '',
   );
 
+/** Each look gets a new reader, because the probe tries a silent node again. */
+const readLastLines = async (client: EngineClient, task: Task, lines: number, stop?: AbortSignal): Promise<string[]> =>
+  textsOf((await new LogReader(client, stop).read(logRequestOf(task, { lines }), 5_000)).lines);
+
 /** Waits up to a minute until each node's task runs or has failed. */
 async function awaitTasks(
   client: EngineClient,
@@ -210,10 +225,7 @@ async function awaitTasks(
   await forEachConcurrently(members, async (member) => {
     const { task } = member;
     if (task && isRunning(task)) return;
-    const log =
-      task?.Status.State === 'failed'
-        ? await withTimeout(5_000, (signal) => rawLogOf(client, task, 1, signal)).catch(() => [])
-        : [];
+    const log = task?.Status.State === 'failed' ? await readLastLines(client, task, 1).catch(() => []) : [];
     const said = log[0] ?? task?.Status.Err;
     member.trouble = said ? verbatim(said) : say("the task that tests the network didn't start within a minute");
   });
@@ -241,7 +253,7 @@ async function collectRounds(
     await run.pause(1_000);
     await forEachConcurrently([...waiting], async ([member, seen]) => {
       try {
-        const log = await withTimeout(5_000, (signal) => rawLogOf(client, member.task!, 3, signal), stop);
+        const log = await readLastLines(client, member.task!, 3, stop);
         const round = lastRound(log);
         if (!round && log.length > 0) throw new Error(log.at(-1));
         if (!round) return;
@@ -264,7 +276,7 @@ async function collectRounds(
   }
 }
 
-function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
+function resultOf(plan: ProbePlan, members: readonly Member[], pings?: Pings): ProbeResult {
   const silent = [
     ...groupBy(
       members.filter(({ trouble }) => trouble),
@@ -351,6 +363,6 @@ function resultOf(plan: ProbePlan, members: readonly Member[]): ProbeResult {
   const measured = members.flatMap(({ round }, from) =>
     members.flatMap(({ address }, to) => (cells[from]?.[to] === 'large' && round?.largestMtu(address)) || []),
   );
-  const findings = judgeProbe(plan, matrix, worksPlain, measured.length > 0 ? Math.min(...measured) : undefined);
+  const findings = judgeProbe(plan, matrix, worksPlain, measured.length > 0 ? Math.min(...measured) : undefined, pings);
   return { matrix, findings, unchecked };
 }

@@ -16,7 +16,7 @@ const packetHeaders = 50 + 20 + 32;
  * It also sends a request for each task to the virtual IP, and to `$PORT` of its own node, which is its gateway. Only the
  * outcomes of the present round count there: `vip-ok mesh-refused`.
  *
- * One DNS answer has room for a dozen addresses, so it asks several times. `ping` would need root. The large file fills a few
+ * One DNS answer has room for a dozen addresses, so it asks several times. The large file fills a few
  * packets; a longer one would take a slow path for a broken one. From the first task whose large file doesn't arrive, it
  * fetches one file for each smaller MTU: `mtu1400-10.0.1.3`. HTTP's headers may share that packet, so the result errs low.
  */

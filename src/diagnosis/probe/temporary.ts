@@ -28,7 +28,7 @@ export class TemporaryRun {
   constructor(
     private readonly client: EngineClient,
     private readonly name: string,
-    private readonly options: RunOptions,
+    private readonly options: RunOptions & { readonly pings?: boolean },
   ) {}
 
   async createNetwork(): Promise<string> {
@@ -42,7 +42,7 @@ export class TemporaryRun {
     return (await this.#create('network', () => this.client.networks.create(request))).Id;
   }
 
-  /** Creates a service whose tasks run a script once, without root, capabilities or mounts. */
+  /** Creates a service whose tasks run a script once, without mounts. Only a run that pings has root and a capability. */
   async createService(
     Mode: ServiceSpec['Mode'],
     script: string,
@@ -61,7 +61,7 @@ export class TemporaryRun {
           ...container,
           Image: this.options.image ?? probeImage,
           Command: ['sh', '-c', script],
-          User: '65534:65534',
+          ...(this.options.pings ? { User: '0:0', CapabilityAdd: ['CAP_NET_RAW'] } : { User: '65534:65534' }),
           CapabilityDrop: ['ALL'],
           ReadOnly: true,
           Healthcheck: { Test: ['NONE'] },

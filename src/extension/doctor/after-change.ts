@@ -1,8 +1,8 @@
 // Examines the data and the logs of changed services, once their tasks are steady.
 
+import { LogReader } from '../../observation/logs';
 import { movedFromData } from '../../rules/data/data-left-behind';
 import { withLogEvidence } from '../../trials/connections/logs/evidence';
-import { logReader } from '../../trials/connections/logs/read';
 import { servicesOn } from '../../views/connections/broken';
 import { editorText } from '../../views/model/editor-text';
 import { observationOf } from '../../views/model/health';
@@ -28,7 +28,7 @@ export async function harmAfterChange(app: App, ids: readonly string[], signal: 
   });
 
   // A log may name any service as its server.
-  const readLogs = logReader(client, signal);
+  const readLogs = new LogReader(client, signal).readAll;
   const evidence = await withLogEvidence(tried, { ...swarm, services: all }, readLogs, { searched: changed });
   const logged = evidence.tried.filter(({ result }, index) => result === 'fails' && tried[index]?.result !== 'fails');
   connections.showLogged(logged);

@@ -4,7 +4,7 @@ import { oneLine } from '../../formats/one-line';
 import { placeText } from '../../formats/place';
 import { aboutService } from '../../observation/finding';
 import { byID } from '../../observation/observation';
-import type { Report } from '../../trials/doctor/report';
+import type { Examination } from '../../trials/doctor/report';
 import { headlineOf, tablesOf } from '../../trials/doctor/sections';
 import { editorText } from '../../views/model/editor-text';
 import { t } from '../../views/model/l10n';
@@ -27,7 +27,7 @@ export const messageLine = (message: Message): string => oneLine(editorText(mess
  */
 export function toPageReport(
   app: App,
-  report: Report,
+  report: Examination,
   swarm: Observation,
 ): { page: PageReport; links: ReadonlyMap<string, Link> } {
   const links = new Map<string, Link>();

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { ClusterView } from '../../stack/checks';
-import type { Report } from '../../trials/doctor/report';
+import type { Examination } from '../../trials/doctor/report';
 import type { LiveTrial } from '../../views/connections/live-trial';
 import { setting } from '../cluster/settings';
 import { openInWorkspace, projectDiskOf } from '../stack-files/projects';
@@ -19,7 +19,11 @@ async function openWorkspace(signal: AbortSignal) {
 }
 
 /** Leaves out the findings that the workspace's projects silence. */
-export async function silenceInWorkspace(report: Report, cluster: ClusterView, signal: AbortSignal): Promise<Report> {
+export async function silenceInWorkspace(
+  report: Examination,
+  cluster: ClusterView,
+  signal: AbortSignal,
+): Promise<Examination> {
   const workspace = await openWorkspace(signal);
   if (!workspace) return report;
 

@@ -5,10 +5,10 @@ import type { ProbeResult } from '../../diagnosis/probe/probe';
 import { announcementOf, planProbe, probe, probeableNetworks } from '../../diagnosis/probe/probe';
 import { LeftBehind } from '../../diagnosis/probe/temporary';
 import type { Message } from '../../formats/message';
+import { LogReader } from '../../observation/logs';
 import { readCluster } from '../../stack/snapshot/read-swarm';
-import { logReader } from '../../trials/connections/logs/read';
 import { readForReport } from '../../trials/doctor/read-for-report';
-import type { Report } from '../../trials/doctor/report';
+import type { Examination } from '../../trials/doctor/report';
 import { withProbe, withWhatIf } from '../../trials/doctor/report';
 import type { WhatIf } from '../../trials/doctor/what-if';
 import { reportOfSwarm } from '../../trials/report/of-swarm';
@@ -32,7 +32,7 @@ import { silenceInWorkspace } from './silences';
 
 interface Results {
   readonly swarm: Observation;
-  readonly diagnosis: Report;
+  readonly diagnosis: Examination;
   readonly time: Date;
   readonly watch: ReportWatch;
   readonly whatIf?: WhatIf;
@@ -97,7 +97,7 @@ export class DoctorTab implements Tab {
     this.panel.dispose();
   }
 
-  async diagnose(): Promise<Report | undefined> {
+  async diagnose(): Promise<Examination | undefined> {
     await this.#runExclusive(async (signal) => {
       this.#setResults(undefined);
       this.#hasSeenOutage = this.#outage !== undefined;
@@ -109,10 +109,10 @@ export class DoctorTab implements Tab {
       // one.
       const isSmall = real === undefined && swarm.tasks !== undefined && swarm.tasks.length <= maxExactTasks;
       const state = isSmall ? await client.lab.state() : undefined;
-      const readLogs = logReader(client, signal);
+      const readLogs = new LogReader(client, signal).readAll;
       const whole = await trials.run('fullReport', { swarm, state, host: timers, signal, readLogs });
       const diagnosis = await silenceInWorkspace(whole, swarm, signal);
-      if (!signal.aborted) this.app.connections.showLogged(diagnosis.connections?.logged ?? []);
+      if (!signal.aborted) this.app.connections.showLogged(diagnosis.logged ?? []);
       return { swarm, diagnosis, time, watch: new ReportWatch(model, swarm, whole.findings) };
     });
     return this.#report;
@@ -234,7 +234,7 @@ export class DoctorTab implements Tab {
     return change ? t('Outdated: {0} This report was made before that change. Diagnose again.', change) : '';
   }
 
-  get #report(): Report | undefined {
+  get #report(): Examination | undefined {
     if (!this.#results) return undefined;
     const { diagnosis, whatIf, probe } = this.#results;
     const report = whatIf ? withWhatIf(diagnosis, whatIf) : diagnosis;

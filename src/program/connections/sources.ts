@@ -3,14 +3,14 @@
 import { defaultProfile } from '../../api';
 import { english } from '../../formats/message';
 import { shortList } from '../../observation/finding';
+import type { ReadLogs } from '../../observation/logs';
+import { LogReader } from '../../observation/logs';
 import { stackOf } from '../../observation/observation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import type { ClusterView } from '../../stack/checks';
 import type { StackConnections } from '../../trials/analysis/connections';
 import { joinConnections } from '../../trials/analysis/connections';
 import { withdrawSilenced } from '../../trials/analysis/project-silences';
-import type { ReadLogs } from '../../trials/connections/logs/read';
-import { logReader } from '../../trials/connections/logs/read';
 import { connectionsIn, readForReport } from '../../trials/doctor/examine';
 import type { ConnectionsReportOptions } from '../../trials/report/of-connections';
 import type { SkippedFiles } from '../../trials/report/of-folder';
@@ -102,7 +102,7 @@ export async function connectionsOfSwarm(
     throw new Error(`the swarm has no stack ${stack}. It has ${shortList(running, 20) || 'no stacks'}`);
   }
 
-  const readLogs: ReadLogs = (requests) => withSwarm(values, (client) => logReader(client)(requests));
+  const readLogs: ReadLogs = (requests) => withSwarm(values, (client) => new LogReader(client).readAll(requests));
   const options = { cluster, stack, host: nodeTimers, profile: engineOf(values), readLogs };
   const { tried, failure } = await new Progress(1).during(() => connectionsIn(options), 'Trying the connections…');
   if (failure) throw new Error(`not checked: ${english(failure)}`);

@@ -37,9 +37,9 @@ export async function explain(args: readonly string[]): Promise<number> {
     return 0;
   }
 
-  const page = all.get(code) ?? explainSymptom(asked) ?? explainError(asked);
+  const page = all.get(code) ?? explainError(asked) ?? explainSymptom(asked);
   if (!page && code.includes(' '))
-    throw new UsageError('give one code at most, or an error whose cause Swarmscope knows');
+    throw new UsageError("Swarmscope doesn't know the cause of this error. If you meant a code, give one code at most");
   if (!page)
     throw new UsageError(
       `'${code}' isn't a code${didYouMean(code, [...all.keys()])}\nRun 'swarmscope explain' for a list of codes`,

@@ -24,7 +24,7 @@ export const notAManager: Cause = {
 export const nameTaken: Cause = {
   code: 'name-taken',
   errorTexts: [
-    /name conflicts with an existing object|(?:network with name|secret|config) \S+ already exists|ingress network \(\w+\) is already present/i,
+    /name conflicts with an existing object|(?:network with name|secret|config) (?!file )\S+ already exists|ingress network \(\w+\) is already present/i,
   ],
   page: {
     title: 'An object with that name exists',
@@ -36,7 +36,8 @@ export const nameTaken: Cause = {
 export const unknownObject: Cause = {
   code: 'unknown-object',
   errorTexts: [
-    /no such (?:task or )?service|\b(?:service|network|node|secret|config|plugin) \S+ not found|nothing found in stack/i,
+    /no such (?:task or )?service|nothing found in stack/i,
+    /(?:^|daemon: |desc = |Error: |: )(?:service|network|node|secret|config|plugin) (?!file |module )\S+ not found/i,
     /configuration network \S+ does not exist|error during lookup of plugin|could not find generic-resource/i,
     /\b(?:service|network|node|task|secret|config) \S+ is ambiguous|multiple services found with provided prefix/i,
   ],

@@ -8,7 +8,7 @@ import { unreplicatedDataOf } from '../../stack/data/stored-data';
 import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
-import type { ExaminedSwarm, Sign, SwarmScope } from '../in-swarm';
+import type { ExaminedSwarm, ReportScope, Sign, SwarmScope } from '../in-swarm';
 import { listLookups } from '../names/lookups';
 import { listServiceData } from './service-data';
 
@@ -31,7 +31,11 @@ export const splitData: Cause = {
     fix: 'Run one replica. If you need several database servers, create a service for each one, and set up replication between them.',
     manual: 'doctor.md#problems',
   },
-  inReport: findSplitDatabases,
+  inReport: (swarm, scope) => {
+    const databases = findSplitDatabases(swarm, scope);
+    const isKnown = ({ subject }: Sign) => databases.some((sign) => sign.subject.id === subject.id);
+    return [...databases, ...findSplitQueues(swarm, scope).filter((sign) => !isKnown(sign))];
+  },
 };
 
 function checkSplitServers(facts: FileFacts, report: Report): void {
@@ -114,6 +118,42 @@ function findSplitDatabases(swarm: ExaminedSwarm, { services }: SwarmScope): Sig
         severity: 'warning',
         subject: aboutService(service),
         evidence,
+        serviceIDs: [service.ID],
+      },
+    ];
+  });
+}
+
+function findSplitQueues(swarm: ExaminedSwarm, { services, tried }: ReportScope): Sign[] {
+  return services.flatMap((service): Sign[] => {
+    const { Name, TaskTemplate } = service.Spec;
+    const running = tasksByService(swarm).get(service.ID)?.filter(isRunning) ?? [];
+    const slots = new Set(running.map((task) => task.Slot));
+    if (
+      slots.size < 2 ||
+      !runsStandaloneQueue(TaskTemplate.ContainerSpec ?? {}, withImageRecords(undefined, swarm.images))
+    )
+      return [];
+
+    const uses = tried.filter(
+      ({ kind, host, leadsTo }) =>
+        kind === 'reference' && leadsTo?.includes(Name) && !host.toLowerCase().startsWith('tasks.'),
+    );
+    const clients = new Set(uses.map((use) => use.service).filter((client) => client !== Name));
+    if (clients.size < 2) return [];
+
+    return [
+      {
+        message: say(
+          'The services {0} share {1}, but each of its {2} tasks has its own data. A job or a message that one of them stores may never reach another.',
+          shortList(clients),
+          Name,
+          slots.size,
+        ),
+        fix: say('Let the clients empty the queues of all tasks. Then run one replica.'),
+        severity: 'warning',
+        subject: aboutService(service),
+        evidence: [],
         serviceIDs: [service.ID],
       },
     ];

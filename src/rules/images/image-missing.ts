@@ -9,18 +9,26 @@ import { changeFix, joinSentences } from '../../observation/fixes';
 import { hadContainer } from '../../observation/history/tasks';
 import type { Observation } from '../../observation/observation';
 import { isRunning } from '../../observation/observation';
-import { pullAdvice } from '../../observation/pull-advice';
-import { pullErrorIn } from '../../observation/pull-errors';
-import { listNodesOf, rejectionOf } from '../../observation/rejections';
 import type { ServiceView } from '../../observation/slots';
 import { memoizeByObject } from '../../simulation/runtime/once';
 import type { Cause } from '../cause';
+import { isProvenBy } from '../cause';
 import type { Symptom } from '../in-swarm';
+import { diskFull } from '../tasks/disk-full';
 import { withRestart } from '../tasks/given-up';
+import { listNodesOf, rejectionOf } from '../tasks/rejections';
+import { otherPlatform } from '../tasks/start-failed';
+import { pullAdvice } from './pull-advice';
 
 export const imageMissing: Cause = {
   code: 'image-missing',
-  errorTexts: [/No such image|manifest unknown|no matching manifest for/i],
+  // The forms of the classic image store, and then those of containerd's.
+  errorTexts: [
+    /No such image|pull access denied|manifest (?:for .* not found|unknown)|^repository \S+ not found/i,
+    /^(?:unauthorized|denied|toomanyrequests): |(?:Get|Head) "https?:\/\/[^"/]+\/v2\/|error pulling image configuration/i,
+    /error from registry: |failed to resolve reference|failed to copy: httpRead/i,
+    /^(?:authentication required|requested access to the resource is denied) - /i,
+  ],
   page: {
     title: 'A node can’t pull an image',
     what: 'A node rejects tasks because it can’t get their image. Since Docker 29.7, the task has the registry’s own error. Earlier engines report "No such image" for a wrong name, for a missing login and for an unreachable registry alike.',
@@ -32,12 +40,35 @@ export const imageMissing: Cause = {
   inTasks: findFailedPull,
 };
 
+/** `image` stands for a wrong name, and for the errors that don't tell a wrong name from other causes. */
+export type PullError = 'login' | 'limit' | 'unreachable' | 'image';
+
+const quoted = /"[^"]*"|https?:\/\/\S+/g;
+
+/** The first match decides. Docker Hub denies a wrong name just as it denies a missing login. */
+const pullErrors: readonly (readonly [RegExp, PullError])[] = [
+  [/No such image|repository does not exist|not found|manifest unknown/i, 'image'],
+  [/too ?many ?requests|rate limit/i, 'limit'],
+  [/dial tcp|timeout|deadline exceeded|x509|HTTP response to HTTPS|connection reset/i, 'unreachable'],
+  [/unauthorized|denied|forbidden|authentication required|authorization failed|no basic auth/i, 'login'],
+];
+
+/** Returns why a task's image wasn't pulled, or undefined if the error is about something else. */
+export function pullErrorIn(error: string): PullError | undefined {
+  if (!isProvenBy(imageMissing, error)) return undefined;
+
+  // The image's own name may have any of the words.
+  const words = error.replace(quoted, '');
+  return pullErrors.find(([sign]) => sign.test(words))?.[1] ?? 'image';
+}
+
 function findFailedPull(view: ServiceView): Symptom[] {
   const found = rejectionOf(view);
-  if (found?.kind !== 'pull') return [];
+  const pull = found && pullErrorIn(found.error);
+  // A pull also fails for an image that exists, but doesn't suit the node or its disk.
+  if (!found || !pull || otherPlatform.test(found.error) || isProvenBy(diskFull, found.error)) return [];
 
   const { last, error, nodes, severity, evidence } = found;
-  const pull = pullErrorIn(error) ?? 'image';
   const [tagged = ''] = last.Spec.ContainerSpec?.Image?.split('@') ?? [];
   const words =
     pull === 'image'

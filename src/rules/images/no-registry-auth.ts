@@ -3,7 +3,7 @@ import type { Cause, TroubleOf } from '../cause';
 
 export const noRegistryAuth: Cause = {
   code: 'no-registry-auth',
-  errorTexts: [/no basic auth credentials|pull access denied/i],
+  errorTexts: [/no basic auth credentials/i],
   page: {
     title: 'The nodes have no login for a registry',
     what: 'Docker doesn’t pass your registry login to the nodes by default. The nodes therefore can’t pull a private image, and reject its tasks with "No such image".',

@@ -2,17 +2,44 @@ import { say } from '../../stack/checks/diagnostic';
 import { joinFixes, proxyJoinFixes } from '../../stack/checks/join-network';
 import type { ComposeService } from '../../stack/compose/types';
 import { hasUnknownPart } from '../../stack/compose/unknown';
-import type { Cause } from '../cause';
+import type { Cause, UsualSymptom } from '../cause';
 import type { Report } from '../check/report';
+import { noTask } from '../connections/no-task';
 import type { FileFacts } from '../in-files';
+import { gossipPortClosed } from '../networks/gossip-port-closed';
 import { listProxiedServices } from '../routes/proxied-services';
 import { wrongNetwork } from '../routes/wrong-network';
 import { reportAtHost, severityAtHost } from './host-findings';
+import { ignoredName } from './ignored-name';
 import type { Lookup } from './lookups';
 import { listLookups } from './lookups';
+import { unknownName } from './unknown-name';
+
+export const unresolvedName: UsualSymptom = {
+  title: 'A name doesn’t resolve',
+  text: /ENOTFOUND|EAI_AGAIN|NXDOMAIN|getaddrinfo|no such host|server misbehaving|bad address|UnknownHost|unknown (?:\w+ )?(?:server )?host|host not found|could not (?:be resolved|resolve|translate host name)|(?:failed|unable) to resolve|name or service not known|name does not resolve|failure in name resolution/i,
+  otherCauses: [unknownName, ignoredName, noTask, gossipPortClosed],
+  manual: 'network-troubles.md#follow-a-request',
+};
+
+/** Capture the name that didn't resolve, in the words of the usual languages and tools. */
+const nameInError = [
+  /(?:ENOTFOUND|EAI_AGAIN|UnknownHostException:|resolve host:|getaddrinfo for|\blookup) ([\w.-]+)/,
+  /(?:translate host name|bad address|server host|to resolve) ["'\\]+([\w.-]+)/i,
+  /connecting to ([\w.-]+):\d+\. (?:Name or service|Name does not|Temporary failure)/,
+  /(?<![\w.-])([\w.-]+) could not be resolved/,
+];
+
+export const findUnresolvedName = (line: string): string | undefined =>
+  nameInError
+    .map((pattern) => pattern.exec(line)?.[1])
+    .find(Boolean)
+    ?.toLowerCase()
+    .replace(/\.$/, '');
 
 export const noSharedNetwork: Cause = {
   code: 'no-shared-network',
+  symptoms: [unresolvedName],
   connectionResult: 'fails',
   leadsTo: wrongNetwork,
   mayExplainFailure: true,

@@ -1,4 +1,3 @@
-import { unresolvedText } from '../../observation/error-texts';
 import { shortList } from '../../observation/finding';
 import { say } from '../../stack/checks/diagnostic';
 import { bareName } from '../../stack/checks/discovery/names';
@@ -13,7 +12,6 @@ import { listLookups } from './lookups';
 
 export const unknownName: Cause = {
   code: 'unknown-name',
-  errorTexts: [unresolvedText],
   connectionResult: 'fails',
   differsByValue: true,
   mayExplainFailure: true,

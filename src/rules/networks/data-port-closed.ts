@@ -1,14 +1,27 @@
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { joinSentences } from '../../observation/fixes';
 import { isEncrypted } from '../../observation/observation';
 import type { ProbedNetwork } from '../../observation/probed';
-import type { Cause, TroubleOf } from '../cause';
+import type { Cause, TroubleOf, UsualSymptom } from '../cause';
+import { idleTimeout } from '../connections/idle-timeout';
 import type { Sign } from '../in-swarm';
+import { checksumOffload } from './checksum-offload';
+import { largePackets } from './large-packets';
 import { describePaths } from './probe-signs';
+
+export const connectionTimesOut: UsualSymptom = {
+  title: 'A connection hangs or times out',
+  text: /\bE(?:HOSTUNREACH|NETUNREACH|TIMEDOUT)\b|no route to host|(?:network|host) is unreachable|connect(?:ion)? time(?:d )?out|dial tcp \S+ i\/o timeout/i,
+  question: /^(?:(?:connections?|requests?) )?(?:time-?outs?|time[sd]? out|hangs?)$/i,
+  otherCauses: [largePackets, checksumOffload, idleTimeout],
+  manual: 'network-troubles.md#between-nodes',
+};
 
 export const dataPortClosed: Cause = {
   code: 'data-port-closed',
   codeIn: { doctor: 'vxlan-blocked' },
+  symptoms: [connectionTimesOut],
   page: {
     title: 'The port for overlay traffic is closed',
     what: 'Overlay networks carry the traffic between nodes in VXLAN packets, by default on port 4789/udp. A firewall drops these packets, so a task reaches only the tasks on its own node. `doctor` finds this only with `--probe`.',
@@ -37,13 +50,20 @@ function fixDataPortClosed({ port }: { port: number }): Message {
 
 function findLostPackets(probed: ProbedNetwork): Sign[] {
   const { network, port } = probed;
-  return describePaths(probed, 'small', ({ where }) => ({
+  return describePaths(probed, 'small', ({ where, isPinged }) => ({
     message: say('Names resolve, but no answer arrives {0}: VXLAN packets get lost.', where),
-    fix: isEncrypted(network)
-      ? say('Open {0}/udp {1}. The network is encrypted, so also allow IP protocol 50 (ESP).', port, where)
-      : say('{0}. If the port is already open, capture the traffic to see where the packets stop.', [
-          fixDataPortClosed({ port }),
-        ]),
+    fix: joinSentences(
+      isEncrypted(network)
+        ? say('Open {0}/udp {1}. The network is encrypted, so also allow IP protocol 50 (ESP).', port, where)
+        : say('{0}. If the port is already open, capture the traffic to see where the packets stop.', [
+            fixDataPortClosed({ port }),
+          ]),
+      !isPinged &&
+        say(
+          'No ping could be sent, so wrong checksums may be the cause too. Run "swarmscope explain {0}" for their fix.',
+          checksumOffload.code,
+        ),
+    ),
     command: `sudo tcpdump -ni any udp port ${Number(port)} or esp`,
   }));
 }

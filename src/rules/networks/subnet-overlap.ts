@@ -1,4 +1,8 @@
+import type { NetworkResource, Task } from '../../api';
 import { say } from '../../formats/message';
+import { shortList } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
+import { subnetsOf } from '../../observation/subnets';
 import { cidrsOverlap, parsePrefix } from '../../simulation/network/ipam';
 import type { ClusterView } from '../../stack/checks/cluster/cluster-view';
 import type { StackView } from '../../stack/checks/stack-view';
@@ -6,6 +10,7 @@ import type { Path } from '../../stack/yaml/values';
 import type { Cause, TroubleOf } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import type { Symptom } from '../in-swarm';
 import type { Subnet } from './declared-networks';
 import { listCreatedNetworks, listRunningSubnets, listSwarmNetworks } from './declared-networks';
 
@@ -40,6 +45,38 @@ export const subnetOverlap: Cause = {
       say('Recreate the network {0} or {1} with a different subnet.', network, bridge),
   },
 };
+
+/** Explains a node's rejection. The API lists only the local networks of the manager that was asked. */
+export function explainOverlap(task: Task, nodes: string, swarm: Observation): Pick<Symptom, 'reason' | 'fix'> {
+  const own = (task.NetworksAttachments ?? []).flatMap(
+    ({ Network }) => swarm.networks?.find(({ Id }) => Id === Network.ID) ?? [],
+  );
+  const overlap = (a: NetworkResource, b: NetworkResource) =>
+    subnetsOf(a).some((subnet) => subnetsOf(b).some((other) => cidrsOverlap(subnet, other)));
+  const [pair] = own.flatMap((network) =>
+    (swarm.localNetworks ?? []).filter((local) => overlap(network, local)).map((local) => ({ network, local })),
+  );
+
+  const reason = say('overlapping subnets');
+  if (pair)
+    return {
+      reason,
+      fix: say(
+        'The subnet of {0} overlaps that of the manager’s local network {1}. Create one of the two again with another subnet.',
+        pair.network.Name,
+        pair.local.Name,
+      ),
+    };
+
+  return {
+    reason,
+    fix: say(
+      'A local network on {0} overlaps one of these: {1}. Find it with "docker network ls" on that node, and create one of the two again with another subnet.',
+      nodes,
+      shortList(own.map((network) => `${network.Name} (${subnetsOf(network).join(', ')})`)),
+    ),
+  };
+}
 
 /** The default subnet of the ingress network (ALLOC-11). */
 const ingress: Subnet = { network: 'ingress', text: '10.0.0.0/24', prefix: parsePrefix('10.0.0.0/24')! };

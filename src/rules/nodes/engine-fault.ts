@@ -16,8 +16,8 @@ import {
   tasksByService,
 } from '../../observation/observation';
 import type { ProbedNetwork } from '../../observation/probed';
-import { pullErrorIn } from '../../observation/pull-errors';
 import type { Cause } from '../cause';
+import { pullErrorIn } from '../images/image-missing';
 import type { Sign } from '../in-swarm';
 import { describePaths } from '../networks/probe-signs';
 

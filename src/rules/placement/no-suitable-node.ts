@@ -21,15 +21,26 @@ import type { NodeView } from '../../simulation/swarm/scheduler/node-info';
 import { describedGeneric, freeCPUs, freeGeneric, freeMemory } from '../../simulation/swarm/scheduler/node-info';
 import type { Requirements } from '../../simulation/swarm/scheduler/requirements';
 import type { NodeCapacity } from '../../stack/checks/cluster/capacity';
-import type { Cause } from '../cause';
+import type { Cause, UsualSymptom } from '../cause';
 import type { Report } from '../check/report';
+import { noRegistryAuth } from '../images/no-registry-auth';
 import type { FileFacts } from '../in-files';
 import type { Symptom } from '../in-swarm';
+import { subnetFull } from '../networks/subnet-full';
 import { findShortages } from './room';
+
+const notStarting: UsualSymptom = {
+  title: 'A task doesn’t start',
+  text: /\breplicas:? 0\/\d|\b0\/\d+ replicas/i,
+  question: /^(?:(?:task|service) )?(?:(?:is|stays|stuck in) )?(?:pending|0\/\d+)$/i,
+  otherCauses: [noRegistryAuth, subnetFull],
+  manual: 'doctor.md',
+};
 
 export const noSuitableNode: Cause = {
   code: 'no-suitable-node',
   errorTexts: [/no suitable node/i],
+  symptoms: [notStarting],
   stopsTasks: {},
   differsByValue: true,
   whileRunning: 'settled',

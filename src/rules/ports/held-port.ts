@@ -7,7 +7,9 @@ import { effectOf } from '../on-copy';
 
 export const heldPort: Cause = {
   code: 'held-port',
-  errorTexts: [/port is already allocated|bind: address already in use/i],
+  errorTexts: [
+    /port is already allocated|(?:on endpoint|userland proxy|bind host port|bind port) .*address already in use/i,
+  ],
   isRemark: true,
   page: {
     title: 'A container holds a port that a service publishes',

@@ -1,4 +1,3 @@
-import { refusedText } from '../../observation/error-texts';
 import { changePartTo } from '../../stack/checks/change-to';
 import { say } from '../../stack/checks/diagnostic';
 import { isServed, usualPorts } from '../../stack/checks/discovery/served-ports';
@@ -6,18 +5,38 @@ import type { StackView } from '../../stack/checks/stack-view';
 import { hasUnknownPart } from '../../stack/compose/unknown';
 import { losesTls } from '../../stack/fixes/ports';
 import { valueOffsetOf } from '../../stack/proxies/pairs';
-import type { Cause } from '../cause';
+import type { Cause, UsualSymptom } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
 import type { Lookup } from '../names/lookups';
 import { listLookups } from '../names/lookups';
+import { ownLocalhost } from '../names/own-localhost';
+import { noIpvs } from '../networks/no-ipvs';
+import { cachedAddress } from '../routes/cached-address';
+import { outdatedTaskList } from '../routes/outdated-task-list';
 import type { ProxiedService } from '../routes/proxied-services';
 import { listProxiedServices } from '../routes/proxied-services';
+import { loopbackOnly } from './loopback-only';
 import { publishedPorts } from './published-ports';
+
+export const connectionRefused: UsualSymptom = {
+  title: 'A connection is refused',
+  text: /ECONNREFUSED|connection refused|ConnectionRefused|connect to \w+ server on .*\(111\)/i,
+  otherCauses: [loopbackOnly, ownLocalhost, noIpvs],
+  manual: 'network-troubles.md#follow-a-request',
+};
+
+const badGateway: UsualSymptom = {
+  title: 'A proxy answers 502 Bad Gateway',
+  text: /bad gateway/i,
+  question: /^(?:(?:http|status|error|code) )*502(?: error)?$/i,
+  otherCauses: [loopbackOnly, outdatedTaskList, cachedAddress],
+  manual: 'network-troubles.md#proxies',
+};
 
 export const portNotServed: Cause = {
   code: 'port-not-served',
-  errorTexts: [refusedText],
+  symptoms: [connectionRefused, badGateway],
   connectionResult: 'fails',
   mayExplainFailure: true,
   inFiles: checkPorts,

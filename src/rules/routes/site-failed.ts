@@ -34,17 +34,33 @@ export interface Site {
 /** So many good answers in a row show that a site works. A broken replica lets fewer through. */
 export const provingAnswers = 12;
 
-export const isFailedAnswer = (answer: SiteAnswer): boolean =>
-  typeof answer === 'string' || answer === 404 || answer >= 500;
+/** A demand for a login and a rate limit may come from the proxy, and show nothing about the site. */
+const openStatuses = [401, 403, 407, 429];
 
-/** One lost request is no outage, and two answers in a row end one. */
-function isDown({ answers }: Site): boolean {
-  const last = answers.slice(-4);
-  return last.slice(-2).some(isFailedAnswer) && last.filter(isFailedAnswer).length >= Math.min(2, last.length);
+/** Returns a site's answers, and whether each is a failure. A 403 is one only after the address has worked. */
+export function listVisits({ answers }: Site): { readonly status: SiteAnswer; readonly isFailure: boolean }[] {
+  const opened = answers.findIndex((status) => typeof status === 'number' && status < 300);
+  const wasOpen = opened >= 0 && !answers.slice(0, opened).includes(403);
+
+  return answers.map((status, at) => {
+    const isLockout = status === 403 && wasOpen && at > opened;
+    return {
+      status,
+      isFailure: typeof status === 'string' || isLockout || (status >= 400 && !openStatuses.includes(status)),
+    };
+  });
 }
 
-function keepsFailing({ answers, steadyFrom = 0 }: Site): boolean {
-  const { failures, runs } = findLastSpell(answers.slice(steadyFrom), isFailedAnswer, provingAnswers);
+export const isFailedVisit = ({ isFailure }: { readonly isFailure: boolean }): boolean => isFailure;
+
+/** One lost request is no outage, and two answers in a row end one. */
+export function isDown(site: Site): boolean {
+  const last = listVisits(site).slice(-4);
+  return last.slice(-2).some(isFailedVisit) && last.filter(isFailedVisit).length >= Math.min(2, last.length);
+}
+
+function keepsFailing(site: Site): boolean {
+  const { failures, runs } = findLastSpell(listVisits(site).slice(site.steadyFrom), isFailedVisit, provingAnswers);
   return failures.length >= 3 && runs >= 2;
 }
 
@@ -52,15 +68,20 @@ export const isFailingSite = (site: Site): boolean => isDown(site) || keepsFaili
 
 export const findFailingSites = (sites: readonly Site[]): SwarmProblem[] =>
   sites.filter(isFailingSite).map((site) => {
-    const steady = site.answers.slice(site.steadyFrom);
-    const failed = steady.filter(isFailedAnswer).length;
+    const steady = listVisits(site).slice(site.steadyFrom);
+    const failed = steady.filter(isFailedVisit).length;
     const isPartial = keepsFailing(site);
 
     return {
       code: siteFailed.code,
       severity: 'error',
       subject: { ...theSwarm, name: site.name },
-      message: say('Requests to {0} still fail, with {1}.', site.name, String(site.answers.findLast(isFailedAnswer))),
+      message: say(
+        'Requests to {0} still fail, with {1}.',
+        site.name,
+        String(listVisits(site).findLast(isFailedVisit)?.status),
+      ),
+      sites: [{ name: site.name, isDown: !isPartial }],
       evidence: isPartial
         ? [say('{0} of {1} requests have failed since the tasks became steady.', failed, steady.length)]
         : [],
@@ -68,6 +89,8 @@ export const findFailingSites = (sites: readonly Site[]): SwarmProblem[] =>
         ? say(
             "Some requests work, so one replica or the way to its node may be broken. Read each task's log, and test the traffic between the nodes with --probe.",
           )
-        : say("Read the logs of the site and its proxy. After a 404, check the route's host name and path."),
+        : say(
+            "Read the logs of the site and its proxy. After a 404, check the route's host name and path. After a 400 or 403, check the allowed hosts and addresses.",
+          ),
     };
   });

@@ -8,13 +8,24 @@ import { hasUnknownPart } from '../../stack/compose/unknown';
 import { isHiddenFromTraefik } from '../../stack/proxies/pairs';
 import type { TraefikSetup } from '../../stack/proxies/traefik-setup';
 import { hasContainerProvider, settingOf } from '../../stack/proxies/traefik-setup';
-import type { Cause, TroubleOf } from '../cause';
+import type { Cause, TroubleOf, UsualSymptom } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
+import { dataPortClosed } from '../networks/data-port-closed';
+import { cachedAddress } from './cached-address';
+
+const gatewayTimeout: UsualSymptom = {
+  title: 'A proxy answers 504 Gateway Timeout',
+  text: /gateway time-?out/i,
+  question: /^(?:(?:http|status|error|code) )*504(?: error)?$/i,
+  otherCauses: [dataPortClosed, cachedAddress],
+  manual: 'network-troubles.md#proxies',
+};
 
 export const wrongNetwork: Cause = {
   code: 'wrong-network',
   codeIn: { check: 'proxy-network' },
+  symptoms: [gatewayTimeout],
   inFiles: checkProxyNetworks,
   page: {
     title: 'Traefik may pick a network that it isn’t on',

@@ -18,7 +18,7 @@ export const refusedService: Cause = {
   code: 'refused-service',
   errorTexts: [
     /(?:TaskSpec|ContainerSpec): (?!image|.* is not a valid repository)|invalid (?:cpu|memory) value/i,
-    /must (?:not be negative|be non-negative)|Jobs may not have an update config|have a conflicting target|malformed (?:file )?\w+ reference/i,
+    /desc = .*must (?:not be negative|be non-negative)|Jobs may not have an update config|have a conflicting target|malformed (?:file )?\w+ reference/i,
     /cannot be explicitly attached to the ingress network|CredentialSpec references config/i,
     /duplicate (?:mount|secret|config) target|rollback configuration is not supported for jobs|cannot ask for negative resource/i,
   ],

@@ -7,15 +7,17 @@ import type { Advice } from '../../observation/fixes';
 import { hasNeverStarted, joinSentences, localSources, writtenSources } from '../../observation/fixes';
 import { hadContainer } from '../../observation/history/tasks';
 import { isGlobal, millisecondsSince, takesTasks } from '../../observation/observation';
-import { listNodesOf, missingPathIn, rejectionOf } from '../../observation/rejections';
 import type { ServiceView } from '../../observation/slots';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
 import { withRestart } from './given-up';
+import { listNodesOf, rejectionOf } from './rejections';
+
+const missingPath = /bind source path does not exist:? ?(.*)/i;
 
 export const bindPathMissing: Cause = {
   code: 'bind-path-missing',
-  errorTexts: [/bind source path does not exist/i],
+  errorTexts: [missingPath],
   page: {
     title: 'A node lacks the path of a bind mount',
     what: 'A service mounts a file or folder of its node, but the node doesn’t have that path. A swarm neither creates nor copies it.',
@@ -32,10 +34,10 @@ export const bindPathMissing: Cause = {
 
 function findMissingPath(view: ServiceView): Symptom[] {
   const found = rejectionOf(view);
-  if (found?.kind !== 'path') return [];
+  const path = found && missingPath.exec(found.error)?.[1];
+  if (!found || path === undefined) return [];
 
   const { last, error, nodes, severity, evidence } = found;
-  const path = missingPathIn(error) ?? '';
   return [
     withRestart(view, {
       message: say("The service {0} has a bind mount of {1}, which doesn't exist on {2}.", view.name, path, nodes),

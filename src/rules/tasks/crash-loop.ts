@@ -1,9 +1,9 @@
 import { say } from '../../formats/message';
-import { exitStatusOf, exitsWith, failuresByEnd } from '../../observation/failures';
 import type { ServiceView } from '../../observation/slots';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
 import { explainCrash, explainPrunedEnds } from './crash';
+import { exitStatusOf, exitsWith, failuresByEnd } from './failures';
 
 export const crashLoop: Cause = {
   code: 'crash-loop',

@@ -1,12 +1,11 @@
 // What a single crash and a crash loop share.
+
 import type { Node, Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { formatSize } from '../../formats/size';
 import { quoteIfNeeded } from '../../formats/words';
 import { hasHealthCheck } from '../../observation/ends';
-import type { Failures } from '../../observation/failures';
-import { exceededLimitOf, exitStatusOf, showsError } from '../../observation/failures';
 import { shortList } from '../../observation/finding';
 import type { Advice } from '../../observation/fixes';
 import { changeFix, restartFix, writtenSources } from '../../observation/fixes';
@@ -15,7 +14,10 @@ import { buildTargets, imagePlatforms, nodePlatform } from '../../observation/pl
 import type { ServiceView } from '../../observation/slots';
 import { hasSpec } from '../../observation/slots';
 import type { Symptom } from '../in-swarm';
+import type { Failures } from './failures';
+import { exceededLimitOf, exitStatusOf, findErrorLine, showsError } from './failures';
 import { returnedPeers, withRestart } from './given-up';
+import { otherPlatform } from './start-failed';
 
 /** Completes a cause's words about tasks that exit with an error. Returns nothing if the service has recovered. */
 export function explainCrash(
@@ -34,6 +36,7 @@ export function explainCrash(
     severity,
     evidence: [...evidence, ...overlapOf(last, view)],
     task: last.ID,
+    error: findErrorLine(view.swarm.logs?.get(last.ID) ?? []),
     ...(limit
       ? changeFix(
           view,
@@ -81,7 +84,7 @@ function adviceFor({ last, count }: Failures, status: number, view: ServiceView)
   const command = `docker service logs --tail 20 ${quoteIfNeeded(name)}`;
   const hasError = log !== undefined && showsError(log);
   const host = byID(swarm.nodes, last.NodeID);
-  if (host && log?.some((line) => line.includes('exec format error'))) return { fix: platformFix(last, host) };
+  if (host && log?.some((line) => otherPlatform.test(line))) return { fix: platformFix(last, host) };
   if (status === 255 && count === 1) {
     const fix = say(
       'Exit code 255 means that the process failed, or that the node {0} rebooted. If the service has the restart condition "none", you have to restart it yourself after a reboot.',

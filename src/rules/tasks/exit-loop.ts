@@ -1,5 +1,4 @@
 import { say } from '../../formats/message';
-import { ranBeforeEvidence } from '../../observation/end-evidence';
 import {
   isLabelledOneShot,
   minute,
@@ -8,12 +7,13 @@ import {
   restartDelayOf,
   taskLifetime,
 } from '../../observation/ends';
-import { exitsWith, failuresByEnd, taskEvidence } from '../../observation/failures';
 import { suggestsRepeats } from '../../observation/history/outcome';
 import type { ServiceView } from '../../observation/slots';
 import { unclearEndsOf } from '../../observation/slots';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
+import { ranBeforeEvidence } from './end-evidence';
+import { exitsWith, failuresByEnd, taskEvidence } from './failures';
 
 export const exitLoop: Cause = {
   code: 'exit-loop',

@@ -1,7 +1,6 @@
 import type { Service } from '../../api';
 import { say } from '../../formats/message';
 import { healthCheckTimes, minute } from '../../observation/ends';
-import { errorLine } from '../../observation/failures';
 import type { SwarmProblem } from '../../observation/finding';
 import { aboutService, shortList } from '../../observation/finding';
 import { editFix } from '../../observation/fixes';
@@ -15,7 +14,9 @@ import type { Cause } from '../cause';
 import type { Report } from '../check/report';
 import type { FileFacts } from '../in-files';
 import type { ReportScope, Sign } from '../in-swarm';
+import { unresolvedName } from '../names/no-shared-network';
 import { crashLoop } from './crash-loop';
+import { errorLine } from './failures';
 import { taskFailed } from './task-failed';
 
 export const mutualWait: Cause = {
@@ -97,8 +98,9 @@ function cycleFrom(name: string, needs: ReadonlyMap<string, readonly Dependency[
 }
 
 /** Matches a log line about a host that a program can't reach. */
-const unreachable =
-  /bad address|resolv|host not found|(no such|unknown) ?host|not known|ENOTFOUND|EAI_AGAIN|NXDOMAIN|lookup|connect|reach|wait/i;
+/** True if a line tells of a server that a program fails to find or to reach, or waits for. */
+const namesMissingServer = (line: string): boolean =>
+  unresolvedName.text.test(line) || /resolv|lookup|connect|reach|wait/i.test(line);
 
 /** Finds each cycle of waiting services. It explains the failures of its members. */
 function findMutualWaits(swarm: Observation, scope: ReportScope): Sign[] {
@@ -144,7 +146,7 @@ function findWaits(swarm: Observation, { services, failures, awaitedBy }: Report
   return unready.map((service) => {
     const failure = failures.get(service.ID);
     const line = errorLine(swarm.logs?.get(failure?.task ?? '') ?? []) ?? '';
-    const logged = unreachable.test(line) ? peersNamedIn(line, service, swarm) : [];
+    const logged = namesMissingServer(line) ? peersNamedIn(line, service, swarm) : [];
     // A program that crashes with an unrelated error never gets to run its health check.
     const hasCrashed = line !== '' && (failure?.code === crashLoop.code || failure?.code === taskFailed.code);
     return [service, [...logged, ...(hasCrashed ? [] : awaitedBy(service))]];

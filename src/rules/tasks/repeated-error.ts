@@ -1,10 +1,14 @@
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
-import { killedText, missingDatabaseText } from '../../observation/error-texts';
 import { aboutService } from '../../observation/finding';
 import type { RepeatedError } from '../../observation/logged-errors';
 import type { Cause } from '../cause';
 import type { ReportScope, Sign } from '../in-swarm';
+import { changedJustBefore, offerRollback } from '../updates/rollback-advice';
+
+export const killedText =
+  /out of memory|OutOfMemory|\bOOM ?kill|\bSIGKILL\b|(?:terminated|exited|killed) (?:by|on) signal 9\b|^Killed$|\d Killed\b/i;
+export const missingDatabaseText = /database \S+ does not exist|unknown database/i;
 
 export const repeatedError: Cause = {
   code: 'repeated-error',
@@ -43,18 +47,27 @@ export const newError: Cause = {
   inReport: (_, scope) =>
     listErrors(scope)
       .filter(({ isNew }) => isNew)
-      .map((error) => ({
-        ...describeError(error),
-        severity: 'warning',
-        message: say('{0} has kept logging an error since the deployment: {1}', error.service.Spec.Name, error.quote),
-      })),
+      .map(describeNewError),
 };
+
+function describeNewError(error: RepeatedError): Sign {
+  const { service, quote, since } = error;
+  const { Name } = service.Spec;
+  const sign = describeError(error);
+
+  return {
+    ...sign,
+    ...offerRollback(sign, changedJustBefore(service, { first: since }) ? [Name] : []),
+    severity: 'warning',
+    message: say('{0} has kept logging an error since the deployment: {1}', Name, quote),
+  };
+}
 
 /** The problem of a service whose tasks fail quotes its log already. */
 const listErrors = ({ errors = [], failures }: ReportScope): RepeatedError[] =>
   errors.filter(({ service }) => !failures.has(service.ID));
 
-function describeError({ service, task, quote, count, since, isSerious, knownCodes }: RepeatedError): Sign {
+function describeError({ service, task, quote, count, since, isSerious, pointers }: RepeatedError): Sign {
   const { Name } = service.Spec;
   const time = new Date(since).toISOString().replace(/\.\d+Z$/, 'Z');
 
@@ -64,9 +77,7 @@ function describeError({ service, task, quote, count, since, isSerious, knownCod
     message: say('{0} keeps logging an error: {1}', Name, quote),
     evidence: [
       say('Task {0} has logged it at least {1} times since {2}.', task.ID.slice(0, 12), count, time),
-      ...knownCodes
-        .filter((code) => code !== repeatedError.code)
-        .map((code) => say('For a usual cause of this error, run "swarmscope explain {0}".', code)),
+      ...pointers,
     ],
     fix: say('Correct the error that the log shows.'),
     command: `docker service logs --tail 20 ${quoteIfNeeded(Name)}`,

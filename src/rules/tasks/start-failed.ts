@@ -5,18 +5,28 @@ import type { Advice } from '../../observation/fixes';
 import type { Observation } from '../../observation/observation';
 import { byID } from '../../observation/observation';
 import { buildTargets, nodePlatform } from '../../observation/platforms';
-import type { Rejection } from '../../observation/rejections';
-import { rejectionOf } from '../../observation/rejections';
 import type { ServiceView } from '../../observation/slots';
 import { fullNetworkOf, subnetsOf } from '../../observation/subnets';
 import { vxlanIDList } from '../../simulation/swarm/allocator/networks';
 import type { Cause } from '../cause';
+import { isProvenBy } from '../cause';
 import type { Symptom } from '../in-swarm';
+import { explainOverlap, subnetOverlap } from '../networks/subnet-overlap';
+import { heldPort } from '../ports/held-port';
 import { withRestart } from './given-up';
+import type { Rejection } from './rejections';
+import { rejectionOf } from './rejections';
+
+export const missingCommand = /executable file not found|exec: .*(?:not found|no such file)/i;
+export const otherPlatform =
+  /no matching manifest|no match for platform|not match the specified platform|exec format error/i;
+export const failedMount =
+  /invalid mount config(?!.*bind source)|error while mounting volume|failed to mount local volume/i;
+const leftoverInterface = /error creating vxlan interface: file exists/i;
 
 export const startFailed: Cause = {
   code: 'start-failed',
-  errorTexts: [/executable file not found in \$PATH|exec format error/i],
+  errorTexts: [missingCommand, otherPlatform, failedMount, leftoverInterface],
   isTaskFailure: true,
   page: {
     title: 'A container can’t start',
@@ -31,29 +41,30 @@ export const startFailed: Cause = {
 
 function findFailedStart(view: ServiceView): Symptom[] {
   const found = rejectionOf(view);
-  if (found?.kind !== 'platform' && found?.kind !== 'vxlan' && found?.kind !== 'other') return [];
+  if (!found) return [];
 
-  const { nodes, severity, evidence } = found;
+  const { nodes, severity, evidence, error } = found;
   const message = say("The containers of {0} can't start on {1}.", view.name, nodes);
-  return [withRestart(view, { message, severity, evidence, ...explainError(found, view) })];
+  return [withRestart(view, { message, severity, evidence, error, ...explainError(found, view), isFallback: true })];
 }
 
 function explainError(
-  { kind, last, error, nodes }: Rejection,
+  { last, error, nodes }: Rejection,
   { service, name, swarm }: ServiceView,
 ): Omit<Symptom, 'message' | 'severity' | 'evidence'> {
   const node = byID(swarm.nodes, last.NodeID);
-  if (kind === 'platform' && node)
+  if (otherPlatform.test(error) && node)
     return {
       cause: error,
       reason: say("its image isn't built for {0}", nodePlatform(node)),
       fix: say("The image isn't built for {0}. Build it for {1}.", nodePlatform(node), buildTargets(last, [node])),
     };
-  if (kind === 'vxlan')
+  if (leftoverInterface.test(error))
     return { cause: `${error} ${nodes}`, reason: say('leftover VXLAN interface'), ...vxlanFix(last, nodes, swarm) };
+  if (isProvenBy(subnetOverlap, error)) return { cause: `${error} ${nodes}`, ...explainOverlap(last, nodes, swarm) };
 
-  const isPort = /port is already allocated|address already in use/.test(error);
-  const isCommand = /exec: .*(not found|no such file)/.test(error);
+  const isPort = isProvenBy(heldPort, error);
+  const isCommand = missingCommand.test(error);
   return {
     // Attribute "missing network attachments" to a full subnet, if there is one: a node needs its own address on each
     // network.

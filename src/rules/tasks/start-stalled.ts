@@ -1,14 +1,14 @@
 import type { Task } from '../../api';
 import { compareTaskStates } from '../../api';
 import { say } from '../../formats/message';
-import { healthCheckEvidence, healthCommandOf } from '../../observation/end-evidence';
 import { healthCheckTimes, minute, restartDelayOf } from '../../observation/ends';
-import { taskEvidence } from '../../observation/failures';
 import { nodeNameOf, timeInState } from '../../observation/observation';
 import type { ServiceView } from '../../observation/slots';
 import { isLive } from '../../observation/slots';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
+import { healthCheckEvidence, healthCommandOf } from './end-evidence';
+import { taskEvidence } from './failures';
 
 export const startStalled: Cause = {
   code: 'start-stalled',

@@ -1,9 +1,9 @@
 import { say } from '../../formats/message';
-import { exitStatusOf, failuresByEnd } from '../../observation/failures';
 import type { ServiceView } from '../../observation/slots';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
 import { explainCrash, explainPrunedEnds } from './crash';
+import { exitStatusOf, failuresByEnd } from './failures';
 
 export const taskFailed: Cause = {
   code: 'task-failed',

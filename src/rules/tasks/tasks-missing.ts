@@ -1,9 +1,7 @@
 import type { Task } from '../../api';
 import { isTerminal } from '../../api';
 import { say } from '../../formats/message';
-import { ranBeforeEvidence } from '../../observation/end-evidence';
 import { isServer, minute, publishesPorts, restartsAfterSuccess } from '../../observation/ends';
-import { taskEvidence } from '../../observation/failures';
 import { changeFix, restartFix } from '../../observation/fixes';
 import type { Slot } from '../../observation/history';
 import { lastingTime } from '../../observation/history/tasks';
@@ -22,6 +20,8 @@ import { isLive } from '../../observation/slots';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
 import { describeStalledUpdate } from '../updates/update-stuck';
+import { ranBeforeEvidence } from './end-evidence';
+import { taskEvidence } from './failures';
 
 export const tasksMissing: Cause = {
   code: 'tasks-missing',

@@ -1,9 +1,7 @@
 import type { Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { healthCheckEvidence, healthCommandOf } from '../../observation/end-evidence';
 import { isLabelledOneShot, isServer, oneShotLabel, restartsAfterSuccess } from '../../observation/ends';
-import { failuresByEnd, taskEvidence } from '../../observation/failures';
 import { outlivedHealthCheck } from '../../observation/history/outcome';
 import { localhostAdvice } from '../../observation/localhost';
 import { isJob } from '../../observation/observation';
@@ -11,7 +9,15 @@ import type { ServiceView } from '../../observation/slots';
 import { unclearEndsOf } from '../../observation/slots';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
+import { healthCheckEvidence, healthCommandOf } from './end-evidence';
+import { failuresByEnd, taskEvidence } from './failures';
 import { withRestart } from './given-up';
+
+/** Capture the program that a shell or the engine doesn't find, in the output of a check. */
+export const missingProgram = [
+  /^\S*sh: (?:(?:line )?\d+: )?([\w./+-]+): (?:command )?not found$/m,
+  /exec: "([\w./+-]+)": executable file not found/,
+];
 
 export const failingHealthCheck: Cause = {
   code: 'unhealthy',

@@ -1,12 +1,14 @@
 // Decides whether a rollback helps an update that is paused or stuck.
-import type { Task } from '../../api';
+
+import type { Service, Task } from '../../api';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
 import { isDeclaredOneShot, minute } from '../../observation/ends';
+import type { Advice } from '../../observation/fixes';
 import { joinSentences } from '../../observation/fixes';
 import type { TrackRecord } from '../../observation/history';
-import { runsNow } from '../../observation/observation';
+import { isRolledBack, runsNow } from '../../observation/observation';
 import type { ServiceView, Slot } from '../../observation/slots';
 import { hasSpec } from '../../observation/slots';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
@@ -23,7 +25,7 @@ function previousRecord({ service, history }: ServiceView): TrackRecord {
   return history.recordOf(history.tasks.filter((task) => previous && hasSpec(task, previous) && isEarlier(task)));
 }
 
-const rollbackFix = ({ name }: ServiceView, fix: Message): UpdateAdvice => ({
+const rollbackFix = ({ name }: Pick<ServiceView, 'name'>, fix: Message): UpdateAdvice => ({
   fix,
   command: `docker service rollback ${quoteIfNeeded(name)}`,
   repair: { title: fix, steps: [{ kind: 'rollback', service: name }] },
@@ -87,4 +89,37 @@ export function rollBack(view: ServiceView, fix: Message): UpdateAdvice {
       "Correct the cause of the failure, and update again. The task history doesn't show whether the previous version worked, so roll back only if you know that it did.",
     ),
   };
+}
+
+/** A failure may begin so many milliseconds after a change has ended, and the nodes' clocks may differ by so many. */
+const delays = { failure: 2 * minute, clocks: 5_000 };
+
+/**
+ * True if a service has a previous version, which it left just before a failure. The failure began after `lastGood`,
+ * and showed at `first`. Both are in milliseconds since 1970.
+ */
+export function changedJustBefore(
+  service: Service | undefined,
+  { first, lastGood = first }: { readonly first: number; readonly lastGood?: number | undefined },
+): boolean {
+  if (!service?.PreviousSpec || isRolledBack(service)) return false;
+
+  const { Spec, PreviousSpec, UpdateStatus, UpdatedAt } = service;
+  // `docker stack deploy` also updates the services that stay the same.
+  if (sameSpec(PreviousSpec.TaskTemplate, Spec.TaskTemplate) && sameSpec(PreviousSpec.Labels, Spec.Labels))
+    return false;
+
+  const start = Date.parse(UpdateStatus?.StartedAt ?? UpdatedAt);
+  const end = Date.parse(UpdateStatus?.CompletedAt ?? UpdatedAt);
+  return start <= first + delays.clocks && end >= lastGood - delays.failure;
+}
+
+/** Adds the rollback of the services that changed just before a failure. Only one service gets a command. */
+export function offerRollback(advice: Advice, changed: readonly string[]): Advice {
+  const [name] = changed;
+  if (name === undefined) return advice;
+
+  const offer = say('Or roll back what changed just before the failure: {0}.', changed.join(', '));
+  const fix = joinSentences(advice.fix, offer);
+  return changed.length === 1 ? { ...rollbackFix({ name }, fix), fix } : { ...advice, fix };
 }

@@ -1,5 +1,4 @@
 import { say } from '../../formats/message';
-import { whyEnded } from '../../observation/end-evidence';
 import { verbatim } from '../../observation/finding';
 import { hasFailed } from '../../observation/history';
 import { isRolledBack } from '../../observation/observation';
@@ -7,6 +6,7 @@ import type { ServiceView } from '../../observation/slots';
 import { hasSpec } from '../../observation/slots';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
+import { whyEnded } from '../tasks/end-evidence';
 import { healthCheckFix } from '../tasks/unhealthy';
 
 export const rolledBack: Cause = {

@@ -1,6 +1,5 @@
 import type { Task } from '../../api';
 import { say } from '../../formats/message';
-import { limitEvidence, whyEnded } from '../../observation/end-evidence';
 import type { ServiceProblem } from '../../observation/finding';
 import { verbatim } from '../../observation/finding';
 import { changeFix, resendFix, stopFirst } from '../../observation/fixes';
@@ -10,6 +9,7 @@ import type { ServiceView, Slot } from '../../observation/slots';
 import { hasSpec, isLive } from '../../observation/slots';
 import type { Cause } from '../cause';
 import type { Symptom } from '../in-swarm';
+import { limitEvidence, whyEnded } from '../tasks/end-evidence';
 import type { UpdateAdvice } from './rollback-advice';
 import { rollBack } from './rollback-advice';
 

@@ -7,8 +7,14 @@ import { minute } from '../../observation/ends';
 import { hasFailed, historyOf } from '../../observation/history';
 import type { Observation } from '../../observation/observation';
 import { isJob, isRolledBack, stateSince, timeInState } from '../../observation/observation';
-import { pullErrorForm } from '../../observation/pull-errors';
 import { isUnclear } from '../../observation/slots';
+import type { Cause } from '../../rules/cause';
+import { isProvenBy } from '../../rules/cause';
+import { imageMissing } from '../../rules/images/image-missing';
+import { subnetOverlap } from '../../rules/networks/subnet-overlap';
+import { heldPort } from '../../rules/ports/held-port';
+import { bindPathMissing } from '../../rules/tasks/bind-path-missing';
+import { failedMount, missingCommand, otherPlatform } from '../../rules/tasks/start-failed';
 import { sameSpec } from '../../simulation/swarm/orchestrator/spec-equality';
 import type { Outcome, Precedent, Trait } from '../../simulation/swarm/precedent';
 import { precedentFor, precedentOf } from '../../simulation/swarm/precedent';
@@ -22,13 +28,14 @@ export type ObservedTask = Task & { readonly Endpoint: Endpoint };
 const exitTraits: readonly Trait[] = ['ContainerSpec', 'Limits', 'Networks', 'LogDriver'];
 
 /** Errors with a known cause, each with the only parts of a spec that can fix the error. */
-const causes: readonly (readonly [RegExp, readonly Trait[]])[] = [
-  [pullErrorForm, ['Image']],
-  [/manifest/, ['Image']],
-  [/invalid mount config|mount(ing| local) volume/, ['Mounts']],
-  [/port is already allocated|bind.*address already in use/, ['Ports']],
-  [/executable file not found/, ['Image', 'Command', 'Args']],
-  [/Pool overlaps/, ['Networks']],
+const causes: readonly (readonly [Pick<Cause, 'errorTexts'>, readonly Trait[]])[] = [
+  [imageMissing, ['Image']],
+  [{ errorTexts: [otherPlatform] }, ['Image']],
+  [bindPathMissing, ['Mounts']],
+  [{ errorTexts: [failedMount] }, ['Mounts']],
+  [heldPort, ['Ports']],
+  [{ errorTexts: [missingCommand] }, ['Image', 'Command', 'Args']],
+  [subnetOverlap, ['Networks']],
 ];
 
 /** This error comes from a node's state, and not from the spec. */
@@ -53,7 +60,7 @@ export function precedentsOf(service: Service, tasks: readonly ObservedTask[], s
 
   for (const task of failed) {
     if (precedentFor(task, found) ?? precedentFor(task, judged)) continue;
-    const cause = causes.find(([text]) => text.test(task.Status.Err ?? ''))?.[1];
+    const cause = causes.find(([known]) => isProvenBy(known, task.Status.Err ?? ''))?.[1];
     const anywhere = precedentOf(task, cause ?? exitTraits, outcomeOf(task));
     const here = { ...anywhere, When: { ...anywhere.When, NodeID: task.NodeID } };
     judged.push(here);

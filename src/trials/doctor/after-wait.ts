@@ -7,83 +7,101 @@ import { findRecentDeployment } from '../../diagnosis/wait-scope';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import { LogReader } from '../../observation/logs';
 import { causeOf, isHarm } from '../../rules/codes';
+import { brokenConnection } from '../../rules/connections/broken-connection';
 import type { Site } from '../../rules/routes/site-failed';
-import { findFailingSites } from '../../rules/routes/site-failed';
+import { findFailingSites, isFailingSite } from '../../rules/routes/site-failed';
 import { repeatedError } from '../../rules/tasks/repeated-error';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
-import { countAnswers } from '../connections/logs/answers';
-import { logReader } from '../connections/logs/read';
+import type { Deployment } from '../connections/logs/repeats';
 import { inStack } from '../connections/try-all';
-import { fullReport, readForReport } from './examine';
-import type { Report } from './report';
+import { connectionsIn, readForReport } from './examine';
+import type { Examination } from './report';
+import { listOpenQuestions, reportOf } from './report';
 import { describeProxyAnswers, describeSite } from './sites';
+import { withTriedRepairs } from './try-repairs';
 
-export interface Examination {
-  /** The errors and warnings. */
-  readonly faults: readonly SwarmProblem[];
-  readonly unchecked: readonly Message[];
-  /** What the proxies' access logs show. */
-  readonly requests: readonly Message[];
-  /** False if the swarm couldn't be read or copied. */
-  readonly isComplete: boolean;
-  readonly isSettling: boolean;
+/** What a wait learns beside the state of the tasks. */
+export interface Look extends Examination {
+  /** True if a server may still be starting, so that a later look may decide otherwise. */
+  readonly isSettling?: boolean | undefined;
 }
 
-export async function examineStack(client: EngineClient, stack: string, host: HostTimers): Promise<Examination> {
+/** `firstSeen` is the wait's memory of the errors in the logs. */
+export async function examineStack(
+  client: EngineClient,
+  stack: string,
+  host: HostTimers,
+  { sites, firstSeen }: Pick<Deployment, 'firstSeen'> & { readonly sites: readonly Site[] },
+): Promise<Look> {
   try {
-    const swarm = await readForReport(client, { stack });
-    const deployedAt = findRecentDeployment(swarm.services?.filter(inStack(stack)) ?? [], swarm.now);
-    const readLogs = logReader(client);
-    const { findings, examined, connections } = await fullReport({ swarm, stack, host, readLogs, deployedAt });
-    if (!examined) return notExamined(swarm.unread?.slice(0, 1).map(({ why }) => why) ?? []);
+    const cluster = await readForReport(client, { stack });
+    const startedAt = findRecentDeployment(cluster.services?.filter(inStack(stack)) ?? [], cluster.now);
+    const sitesAnswer =
+      sites.length > 0 && sites.every((site) => !isFailingSite(site) && describeSite(site).length > 0);
+    const readLogs = new LogReader(client).readAll;
+    const connections = await connectionsIn({
+      cluster,
+      stack,
+      host,
+      readLogs,
+      deployment: { startedAt, firstSeen, sitesAnswer },
+    });
 
-    const { failure, unchecked = [], isSettling = false, statuses = [] } = connections ?? {};
-    const requests = statuses.map((log) =>
-      say('Answers in the access log of {0} since the last change: {1}.', log.proxy, countAnswers(log.statuses)),
-    );
-    const faults = findings.filter(({ severity }) => severity !== 'note');
-    return { faults, unchecked, requests, isComplete: !failure, isSettling };
+    const { findings, examined, lacksConnections, requests } = reportOf(cluster, stack, connections);
+    if (!examined) return notExamined(cluster.unread?.slice(0, 1).map(({ why }) => why) ?? []);
+
+    const faults = findings.filter(({ severity, code }) => severity !== 'note' || code === repeatedError.code);
+    return {
+      findings: await withTriedRepairs({ findings: faults, cluster, host }),
+      unchecked: listOpenQuestions(cluster, stack, connections, sites),
+      requests,
+      lacksConnections,
+      isSettling: connections.isSettling,
+    };
   } catch (error) {
     return notExamined(shownText((error as Error).message));
   }
 }
 
-function notExamined(why: string | readonly Message[]): Examination {
+function notExamined(why: string | readonly Message[]): Look {
   const line = say("The stack's connections, data and logs weren't examined: {0}", why);
-  return { faults: [], unchecked: [line], requests: [], isComplete: false, isSettling: false };
+  return { findings: [], unchecked: [line], lacksConnections: true };
 }
 
 const noRequest = say("No request was seen. To judge what visitors get, add --url or turn on the proxy's access log.");
 
-/** Adds the sites' answers and the examination to a wait's report. The examination's findings are warnings. */
-export function completeWaitReport(report: Report, sites: readonly Site[], examination?: Examination): Report {
-  const { faults = [], unchecked = [], isComplete = true } = examination ?? {};
-  const failingSites = findFailingSites(sites);
-  const requests = [...sites.map(describeSite), ...(examination?.requests ?? [])];
-  const lacksRequests = examination && report.steady && isComplete && requests.length === 0 && !faults.some(isHarm);
-  const findings = report.steady ? addHarms(report.findings, faults) : addFaults(report.findings, faults);
+/** Adds the sites' answers and the last look to what a wait has seen of the tasks. */
+export function completeWait(waited: Examination, sites: readonly Site[], look?: Look): Examination {
+  const { findings: faults = [], unchecked = [], lacksConnections = false } = look ?? {};
+  const isSteady = waited.wait?.outcome === 'steady';
+  const requests = [...sites.flatMap(describeSite), ...(look?.requests ?? [])];
+  const lacksRequests =
+    look && isSteady && !lacksConnections && sites.length + requests.length === 0 && !faults.some(isHarm);
+  const findings = isSteady ? addHarms(waited.findings, faults) : addFaults(waited.findings, faults);
 
   return {
-    ...report,
-    steady: report.steady && { ...report.steady, isUnexamined: !isComplete },
-    findings: mergeByCause([...findings, ...failingSites]),
+    ...waited,
+    lacksConnections: isSteady && lacksConnections,
+    findings: mergeByCause([...findings, ...findFailingSites(sites)]),
     requests: lacksRequests ? [noRequest] : requests,
-    unchecked: [
-      ...sites.flatMap(describeProxyAnswers),
-      ...unchecked,
-      ...report.unchecked.filter((line) => failingSites.length === 0 || line !== report.steady?.basis),
-    ],
+    unchecked: [...sites.flatMap(describeProxyAnswers), ...unchecked, ...waited.unchecked],
   };
 }
 
-const asWarning = (finding: SwarmProblem): SwarmProblem => ({ ...finding, severity: 'warning' });
+/** The tasks decide a wait, and so does a site that its visitors have found down. The look's other errors are warnings. */
+function soften(finding: SwarmProblem): SwarmProblem {
+  const isOutage = finding.code === brokenConnection.code && finding.sites?.some(({ isDown }) => isDown);
+  return finding.severity === 'error' && !isOutage ? { ...finding, severity: 'warning' } : finding;
+}
+
 const isSame = (a: SwarmProblem, b: SwarmProblem): boolean => a.code === b.code && a.subject.id === b.subject.id;
 
 /** An old error in a log is no harm of this deployment, but "well" must not hide it. */
 function addHarms(own: readonly SwarmProblem[], faults: readonly SwarmProblem[]): SwarmProblem[] {
   const harms = faults.filter((fault) => isHarm(fault) || fault.code === repeatedError.code);
-  return [...harms.map(asWarning), ...own.filter((finding) => !harms.some((harm) => isSame(harm, finding)))];
+  return [...harms.map(soften), ...own.filter((finding) => !harms.some((harm) => isSame(harm, finding)))];
 }
 
 /** Adds what else is wrong with a stack that has failed. The wait has seen more of the tasks, so its words stay. */
@@ -94,9 +112,10 @@ function addFaults(own: readonly SwarmProblem[], faults: readonly SwarmProblem[]
 
   const completed = own.map((finding) => {
     const hints = faults.find((fault) => repeats(fault, finding))?.hints ?? [];
-    return { ...finding, evidence: [...finding.evidence, ...hints] };
+    const sites = faults.flatMap((fault) => (repeats(fault, finding) && fault.sites) || []);
+    return { ...finding, evidence: [...finding.evidence, ...hints], sites };
   });
   const concernsStack = ({ severity, serviceIDs }: SwarmProblem) => severity === 'error' || serviceIDs !== undefined;
   const others = faults.filter((fault) => concernsStack(fault) && !own.some((finding) => repeats(fault, finding)));
-  return [...completed, ...others.map(asWarning)];
+  return [...completed, ...others.map(soften)];
 }

@@ -1,4 +1,5 @@
 // Turns the results of connection tests into the doctor's findings.
+
 import type { Service } from '../../api';
 import type { Observation, SwarmProblem } from '../../diagnosis';
 import { groupBy } from '../../formats/collections';
@@ -18,6 +19,7 @@ import type { CauseGroup } from '../connections/causes';
 import { groupByCause } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
+import { nameSite } from '../connections/logs/visits';
 import { foldPortRanges } from '../connections/port-ranges';
 import {
   connectionCodes,
@@ -26,12 +28,13 @@ import {
   distinctBrokenConnections,
   reasonLines,
 } from '../connections/words';
+import { joinOutages } from './outages';
 import type { Connections, ReportedFinding } from './report';
 
 /** Adds a warning for each cause of broken connections. The connection of a failing client goes into that client's finding. */
 export function withBrokenConnections(
   findings: readonly SwarmProblem[],
-  { tried: connections, quotes }: Connections,
+  { tried: connections, quotes, outages }: Connections,
   { services = [] }: Observation,
 ): SwarmProblem[] {
   const byName = new Map(services.map((service) => [service.Spec.Name, service]));
@@ -51,8 +54,25 @@ export function withBrokenConnections(
   const failureOf = ({ kind, service }: TriedConnection) =>
     kind === 'reference' || kind === 'upstream' ? failures.get(byName.get(service)?.ID ?? '') : undefined;
   const quoteOf = (connection: TriedConnection) => quotes?.get(connectionKey(connection));
-  const broken = connections.filter((connection) => connection.result === 'fails' && !isReported(connection));
-  const byClient = groupBy(broken, failureOf);
+  const outageOf = (connection: TriedConnection) => outages?.get(connectionKey(connection));
+  const broken = connections.filter(
+    (connection) => connection.result === 'fails' && (outageOf(connection) || !isReported(connection)),
+  );
+  const byClient = groupBy(broken, (connection) => (outageOf(connection) ? undefined : failureOf(connection)));
+  const lostSites = groupBy(
+    connections.filter((connection) => connection.code === noTask.code && isSite(connection)),
+    ({ fault }) =>
+      findings.find(
+        ({ severity, serviceIDs }) =>
+          severity === 'error' && serviceIDs?.includes(byName.get(fault?.service ?? '')?.ID ?? ''),
+      ),
+  );
+  const withSites = (finding: SwarmProblem): SwarmProblem => {
+    const sites = lostSites
+      .get(finding)
+      ?.map((route) => ({ name: nameSite(route, byName.get(route.service)), isDown: true }));
+    return sites ? { ...finding, sites } : finding;
+  };
   const unserved = groupBy(
     connections.filter((connection) => connection.code === noTask.code && isReported(connection)),
     failureOf,
@@ -60,7 +80,7 @@ export function withBrokenConnections(
   const explained = findings.map((finding): SwarmProblem => {
     const own = distinctBrokenConnections(byClient.get(finding) ?? []);
     const down = finding.code === mutualWait.code ? [] : (unserved.get(finding) ?? []);
-    if (own.length + down.length === 0) return finding;
+    if (own.length + down.length === 0) return withSites(finding);
     const hints = [
       ...own.map((connection) =>
         quoteOf(connection)
@@ -70,16 +90,20 @@ export function withBrokenConnections(
       ...down.map((connection) => say('A server that the service needs is down: {0}', [connectionTitle(connection)])),
     ];
     return {
-      ...finding,
+      ...withSites(finding),
       evidence: [...finding.evidence, ...hints],
       hints,
       fix: joinSentences(finding.fix, own[0]?.fix),
       question: own[0]?.question,
     };
   });
-  const groups = groupByCause(byClient.get(undefined) ?? []);
-  return [...explained, ...groups.map((group) => findingOf(group, byName, quoteOf))];
+  const alone = groupByCause(byClient.get(undefined) ?? []).map((group) => findingOf(group, byName, quoteOf));
+  return [...explained, ...joinOutages(alone, outageOf)];
 }
+
+/** True for a route that visitors ask for, and false for a server that a proxy only lists. */
+export const isSite = ({ kind, url }: TriedConnection): boolean =>
+  kind === 'route' || (kind === 'upstream' && url !== undefined);
 
 /** The most connections that a finding's evidence names. JSON has all of them. */
 const maxListed = 10;
@@ -114,6 +138,9 @@ function findingOf(
       ...(isShared ? [affectedLine(affects.map(({ title }) => title))] : []),
       connections.map(quoteOf).find(Boolean) ?? copyNote,
     ],
+    sites: connections
+      .filter(isSite)
+      .map((route) => ({ name: nameSite(route, byName.get(route.service)), isDown: false })),
     affects,
     services: affects.map((affected) => affected.service),
     connections,

@@ -4,18 +4,19 @@ import type { Service } from '../../api';
 import type { Observation } from '../../diagnosis';
 import { shownText } from '../../formats/credentials';
 import { say } from '../../formats/message';
+import type { ReadLogs } from '../../observation/logs';
 import { probeLabel } from '../../observation/probed';
 import type { ExaminedSwarm } from '../../rules/in-swarm';
 import type { TriedConnection } from '../connections/connection';
 import { withLogEvidence } from '../connections/logs/evidence';
-import type { ReadLogs } from '../connections/logs/read';
+import type { Deployment } from '../connections/logs/repeats';
 import { isStandIn, withoutLocalConnections, withStandIns } from '../connections/manager/stand-ins';
 import { hasRouteLabels, isFileProxy, readsRouteLabels } from '../connections/roles';
 import { inStack } from '../connections/try-all';
 import type { CopyTrialOptions } from '../connections/try-on-copy';
 import { tryOnCopy } from '../connections/try-on-copy';
 import { judgeCutOffNodes } from './cut-off';
-import type { Connections, Report } from './report';
+import type { Connections, Examination } from './report';
 import { reportOf } from './report';
 import { findRivals } from './rivals';
 import { withTakenNames } from './taken-names';
@@ -27,12 +28,11 @@ export interface ExamineOptions extends CopyTrialOptions {
   readonly cluster: CopyTrialOptions['cluster'] & Partial<Pick<Observation, 'now'>>;
   /** Without this function, or without the swarm's `now`, no log is read. */
   readonly readLogs?: ReadLogs | undefined;
-  /** The start of the deployment that a wait follows, in milliseconds since 1970. */
-  readonly deployedAt?: number | undefined;
+  readonly deployment?: Deployment | undefined;
 }
 
 /** Tries a swarm's connections on a copy. If copying fails, returns the reason instead of throwing. */
-export async function connectionsIn({ readLogs, deployedAt, ...options }: ExamineOptions): Promise<Connections> {
+export async function connectionsIn({ readLogs, deployment, ...options }: ExamineOptions): Promise<Connections> {
   // An exact copy has the files itself, and has no place for further services.
   const cluster = options.state ? options.cluster : withStandIns(options.cluster);
   const { nodes, tasks, networks, services = [], now } = cluster;
@@ -50,7 +50,7 @@ export async function connectionsIn({ readLogs, deployedAt, ...options }: Examin
     const searched = services.filter(
       (service) => inStack(options.stack)(service) && !isStandIn(service) && !service.Spec.Labels?.[probeLabel],
     );
-    return await withLogEvidence(all, swarm, readLogs, { isContainer: isStandIn, concerns, searched, deployedAt });
+    return await withLogEvidence(all, swarm, readLogs, { isContainer: isStandIn, concerns, searched, deployment });
   } catch (error) {
     options.signal?.throwIfAborted();
     const why = shownText((error as Error).message);
@@ -83,7 +83,7 @@ function scopeOf(services: readonly Service[], stack: string | undefined) {
 export async function fullReport({
   swarm,
   ...options
-}: Omit<ExamineOptions, 'cluster'> & { readonly swarm: ExaminedSwarm }): Promise<Report> {
+}: Omit<ExamineOptions, 'cluster'> & { readonly swarm: ExaminedSwarm }): Promise<Examination> {
   const report = reportOf(swarm, options.stack, await connectionsIn({ ...options, cluster: swarm }));
   return { ...report, findings: await withTriedRepairs({ ...options, cluster: swarm, findings: report.findings }) };
 }

@@ -9,10 +9,10 @@ import { connectionKey } from '../connections/connection';
 import { managerWith, serviceOf } from '../connections/manager/testing/facts';
 import { doctorText } from '../report/testing/drawn';
 import { broken, gate } from '../report/testing/plans';
-import { completeWaitReport } from './after-wait';
+import { completeWait } from './after-wait';
 import { withBrokenConnections } from './broken';
 import { withRivals } from './repair-scope';
-import type { Report } from './report';
+import type { Examination } from './report';
 import { applyGate, reportOf } from './report';
 
 const finding = (
@@ -85,14 +85,14 @@ describe('broken connections', () => {
 
 describe('the report of a wait with steady tasks', () => {
   const basis = say('The status rests on the tasks.');
-  const steady: Report = {
+  const steady: Examination = {
     headline: say('It is well.'),
     steady: { stack: 'shop', took: '30s', basis },
     findings: [],
     unchecked: [basis],
   };
   const examined = (faults: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
-    completeWaitReport({ ...steady, findings }, [], {
+    completeWait({ ...steady, findings }, [], {
       faults,
       requests: [],
       unchecked: [],

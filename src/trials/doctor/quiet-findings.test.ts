@@ -4,11 +4,11 @@ import { openSimulation } from '../../client/simulation';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
 import { stackLabel } from '../../stack';
 import { readForReport } from './read-for-report';
-import type { Report } from './report';
+import type { Examination } from './report';
 import { reportOf, withFailure, withoutIgnored } from './report';
 
 /** Examines a swarm on which two stacks have the name `app` on one network. */
-async function reportWith(Env: string[]): Promise<Report> {
+async function reportWith(Env: string[]): Promise<Examination> {
   const simulation = await openSimulation({ host: nodeTimers, paused: true });
   onTestFinished(() => simulation.close());
   const client = new EngineClient(simulation.transportFor('swarm-1'));
@@ -22,7 +22,8 @@ async function reportWith(Env: string[]): Promise<Report> {
   return reportOf(await readForReport(client));
 }
 
-const severityOf = ({ findings }: Report, code: string) => findings.find((finding) => finding.code === code)?.severity;
+const severityOf = ({ findings }: Examination, code: string) =>
+  findings.find((finding) => finding.code === code)?.severity;
 
 it('an ambiguous name is a note until a service uses it', async () => {
   expect(severityOf(await reportWith(['API=http://shop_app']), 'ambiguous-name')).toBe('note');

@@ -7,6 +7,7 @@ import { runReportRules } from '../../diagnosis/run-rules';
 import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { orInEditor, say } from '../../formats/message';
+import type { Unchecked } from '../../observation/finding';
 import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../observation/finding';
 import { attachmentsOf, byID, stackOf } from '../../observation/observation';
 import { probeLabel } from '../../observation/probed';
@@ -15,6 +16,7 @@ import { idleAcceptances, isBlocking } from '../../problems/gate';
 import type { Problem } from '../../problems/problem';
 import { codesMeantBy, withLevel } from '../../rules/codes';
 import type { ExaminedSwarm, ReportScope } from '../../rules/in-swarm';
+import type { Site } from '../../rules/routes/site-failed';
 import { tasksMissing } from '../../rules/tasks/tasks-missing';
 import { describeProbeFailed } from '../../rules/unchecked/probe-failed';
 import { describeWhatIfFailed } from '../../rules/unchecked/what-if-failed';
@@ -27,8 +29,10 @@ import { checkRunningSpecs, runningStacks } from '../analysis/running';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
-import { uncheckedConnections, withBrokenConnections } from './broken';
+import { inStack } from '../connections/try-all';
+import { isSite, uncheckedConnections, withBrokenConnections } from './broken';
 import { findEdgeProxies, readDeclaredWaits } from './report-scope';
+import { describeCertificates } from './sites';
 import type { PowerLoss, WhatIf } from './what-if';
 
 /** A finding with its parts, each of which a comment in a stack file can silence. */
@@ -36,25 +40,31 @@ export interface ReportedFinding extends SwarmProblem {
   readonly connections?: readonly TriedConnection[];
 }
 
-export interface Report extends Diagnosis {
+/** What the doctor has found out about a swarm. `findings` is its one list of problems, and `trials/report` draws it. */
+export interface Examination extends Diagnosis {
   readonly findings: readonly ReportedFinding[];
   /** The numbers of objects that were examined; absent when one of the lists couldn't be read. */
   readonly examined?: { readonly nodes: number; readonly services: number; readonly networks: number } | undefined;
-  /** A first line that replaces the counts of findings. */
-  readonly headline?: Message;
-  /** Set if a wait has ended with steady tasks. `basis` is the line of `unchecked` that explains its status 0. */
-  readonly steady?:
-    | { readonly stack: string; readonly took: string; readonly basis: Message; readonly isUnexamined?: boolean }
-    | undefined;
-  /** What the connections' trial left open, and the connections that the logs show to fail. */
-  readonly connections?: Pick<Connections, 'failure' | 'isSettling' | 'statuses'> & {
-    readonly unchecked: readonly Message[];
-    readonly logged: readonly TriedConnection[];
-  };
-  /** What a wait has seen of real requests. */
-  readonly requests?: readonly Message[];
+  /** True if the connections and the logs couldn't be examined. */
+  readonly lacksConnections?: boolean;
+  /** The connections that the logs show to fail. */
+  readonly logged?: readonly TriedConnection[];
+  /** The share of good answers, for each route and each asked address. */
+  readonly requests?: readonly Message[] | undefined;
+  readonly wait?: WaitEnd;
   readonly whatIf?: readonly PowerLoss[];
   readonly probe?: Matrix;
+}
+
+/** What the tasks have done until a wait ended. */
+export interface WaitEnd {
+  readonly stack: string;
+  readonly took: string;
+  readonly outcome: 'steady' | 'failed' | 'open';
+  /** The names of the services that the wait left out. */
+  readonly excused: string;
+  /** The evidence for steady tasks. A report prints it if it passes. */
+  readonly basis?: Message | undefined;
 }
 
 /** The results of a swarm's connections on a copy, or the reason why there are none. */
@@ -78,8 +88,8 @@ const powerLoss = orInEditor(
 );
 
 /** Builds the doctor's report. Throws if the swarm has no such stack. */
-export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Connections = { tried: [] }): Report {
-  const { tried, failure, quotes, isSettling, statuses, unread = [] } = connections;
+export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Connections = { tried: [] }): Examination {
+  const { tried, failure, quotes, visits = [] } = connections;
   const { nodes, networks, tasks } = swarm;
   const services = swarm.services?.filter(stackServiceFilter(stack) ?? (({ Spec }) => !Spec.Labels?.[probeLabel]));
   if (stack !== undefined && services?.length === 0) {
@@ -87,12 +97,7 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     throw new Error(`the swarm has no stack ${stack}${stacks && `. It has ${stacks}`}`);
   }
   const diagnosis = diagnose(swarm, stackServiceFilter(stack));
-  const open = [
-    ...(failure ? [failure] : uncheckedConnections(tried)),
-    ...unreadOnManager(swarm, services ?? []),
-    ...unread,
-  ];
-  const unchecked = [...diagnosis.unchecked, ...open];
+  const unchecked = [...diagnosis.unchecked, ...listOpenQuestions(swarm, stack, connections)];
   let mistakes: Problem[] = [];
   let awaitedBy: ReportScope['awaitedBy'];
   try {
@@ -143,14 +148,25 @@ export function reportOf(swarm: ExaminedSwarm, stack?: string, connections: Conn
     ).sort(bySeverity),
     unchecked,
     examined,
-    connections: {
-      failure,
-      isSettling,
-      statuses,
-      unchecked: open,
-      logged: tried.filter((one) => quotes?.has(connectionKey(one))),
-    },
+    lacksConnections: failure !== undefined,
+    logged: tried.filter((one) => quotes?.has(connectionKey(one))),
+    requests: visits.length > 0 ? visits : undefined,
   };
+}
+
+/** Lists what the connections and the logs leave open. `asked` are the sites that have got real requests. */
+export function listOpenQuestions(
+  swarm: ExaminedSwarm,
+  stack: string | undefined,
+  { tried, failure, unread = [] }: Connections,
+  asked: readonly Site[] = [],
+): Unchecked[] {
+  return [
+    ...(failure ? [failure] : uncheckedConnections(tried)),
+    ...unreadOnManager(swarm, swarm.services?.filter(inStack(stack)) ?? []),
+    ...unread,
+    ...describeCertificates(tried.filter(isSite), asked),
+  ];
 }
 
 /** Returns what couldn't be read on the manager, without the proxies that share no network with these services. */
@@ -164,7 +180,11 @@ function unreadOnManager({ onManager, services: all }: ExaminedSwarm, services: 
 }
 
 /** Leaves out the findings with these codes, in any tool's spelling, and says how many they were. */
-export function withoutIgnored(report: Report, spellings: readonly string[], { keepsErrors = false } = {}): Report {
+export function withoutIgnored(
+  report: Examination,
+  spellings: readonly string[],
+  { keepsErrors = false } = {},
+): Examination {
   const codes = new Set(spellings.flatMap(codesMeantBy));
   const isIgnored = ({ code, otherCodes = [], severity }: SwarmProblem) =>
     [code, ...otherCodes].some((own) => codes.has(own)) && !(keepsErrors && severity === 'error');
@@ -173,9 +193,9 @@ export function withoutIgnored(report: Report, spellings: readonly string[], { k
 }
 
 export async function dropSilenced(
-  report: Report,
+  report: Examination,
   isSilenced: (finding: ReportedFinding) => Promise<boolean>,
-): Promise<Report> {
+): Promise<Examination> {
   const silenced = await Promise.all(report.findings.map(isSilenced));
   return hideFindings(
     report,
@@ -185,31 +205,32 @@ export async function dropSilenced(
 }
 
 /** Takes both steps in one call, for a caller in another thread. */
-export const silenceReport = async (report: Report, opened: OpenedProject, request: AnalysisRequest): Promise<Report> =>
-  dropSilenced(report, await readSilences(opened, request));
+export const silenceReport = async (
+  report: Examination,
+  opened: OpenedProject,
+  request: AnalysisRequest,
+): Promise<Examination> => dropSilenced(report, await readSilences(opened, request));
 
 export function hideFindings(
-  report: Report,
+  report: Examination,
   isHidden: (finding: SwarmProblem, index: number) => boolean,
   describe: (count: number) => Message,
-): Report {
+): Examination {
   const findings = report.findings.filter((finding, index) => !isHidden(finding, index));
   const count = report.findings.length - findings.length;
   return count === 0 ? report : { ...report, findings, unchecked: [...report.unchecked, describe(count)] };
 }
 
 /** Returns the report in which just the findings that the gate stops are errors, and the acceptances that match nothing. */
-export function applyGate(report: Report, gate: Gate, stack: string | undefined) {
+export function applyGate(report: Examination, gate: Gate, stack: string | undefined) {
   const judged = report.findings.map((finding) => ({ ...withLevel(finding), stack }));
   const findings = judged.map(
     (finding): SwarmProblem =>
       finding.severity === 'note' ? finding : { ...finding, severity: isBlocking(finding, gate) ? 'error' : 'warning' },
   );
 
-  const passes = findings.every(({ severity }) => severity !== 'error');
-  const unchecked = report.unchecked.filter((line) => passes || line !== report.steady?.basis);
   return {
-    report: { ...report, findings: findings.sort(bySeverity), unchecked },
+    report: { ...report, findings: findings.sort(bySeverity) },
     idle: idleAcceptances(judged, gate),
   };
 }
@@ -219,7 +240,7 @@ export function reportOfSnapshot(
   { nodes, services, networks, tasks, volumes, configs, images, time, lacksHistory }: ClusterView,
   stack?: string,
   connections?: Connections,
-): Report {
+): Examination {
   if (!tasks || !nodes)
     throw new Error('the file has no tasks to examine. Save one with "swarmscope snapshot -o FILE"');
   const now = Date.parse(time ?? '') || latestChange([...nodes, ...tasks]);
@@ -234,6 +255,7 @@ export function reportOfSnapshot(
       volumes,
       configs,
       images,
+      localNetworks: networks?.filter(({ Scope }) => Scope === 'local'),
       networks: networks?.filter(({ Scope }) => Scope === 'swarm'),
     },
     stack,
@@ -264,16 +286,16 @@ export function reportOfSnapshot(
   };
 }
 
-const replaced = ({ unchecked }: Report, old: Message, by: readonly Message[]) =>
+const replaced = ({ unchecked }: Examination, old: Message, by: readonly Message[]) =>
   unchecked.flatMap((item) => (item.text === old.text ? by : [item]));
 
-export const withWhatIf = (report: Report, { losses, unchecked }: WhatIf): Report => ({
+export const withWhatIf = (report: Examination, { losses, unchecked }: WhatIf): Examination => ({
   ...report,
   whatIf: losses,
   unchecked: replaced(report, powerLoss, unchecked),
 });
 
-export const withProbe = (report: Report, { matrix, findings, unchecked }: ProbeResult): Report => ({
+export const withProbe = (report: Examination, { matrix, findings, unchecked }: ProbeResult): Examination => ({
   ...report,
   probe: matrix,
   findings: mergeByCause([...report.findings, ...findings]),
@@ -281,7 +303,7 @@ export const withProbe = (report: Report, { matrix, findings, unchecked }: Probe
 });
 
 /** Adds an error for a requested test that didn't run, so that scripts don't mistake it for a pass. */
-export function withFailure(report: Report, test: 'probe' | 'what-if', error: unknown): Report {
+export function withFailure(report: Examination, test: 'probe' | 'what-if', error: unknown): Examination {
   const failure = {
     ...(test === 'probe' ? describeProbeFailed() : describeWhatIfFailed()),
     severity: 'error',

@@ -5,7 +5,7 @@ import { deploy, swarmWithShell, take } from '../../diagnosis/testing/fixes';
 import type { TestSwarm } from '../../diagnosis/testing/swarm';
 import { testSwarm, troubles } from '../../diagnosis/testing/swarm';
 import { colourPalette } from '../../formats/palette';
-import { errorLine } from '../../observation/failures';
+import { errorLine } from '../../rules/tasks/failures';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import { doctorText } from '../report/testing/drawn';
 import { fullReport, readForReport } from './examine';

@@ -5,11 +5,12 @@ import type { Matrix } from '../../diagnosis/probe/probe';
 import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import { verbatim } from '../../observation/finding';
+import type { Unchecked } from '../../observation/finding';
+import { shortList, verbatim } from '../../observation/finding';
+import { joinSentences } from '../../observation/fixes';
 import { isHarm } from '../../rules/codes';
 import { unlessShared } from '../../rules/data/separation';
-import { siteFailed } from '../../rules/routes/site-failed';
-import type { Report } from './report';
+import type { Examination, WaitEnd } from './report';
 import type { PowerLoss } from './what-if';
 import type { Downtime } from './what-if-clients';
 
@@ -25,16 +26,39 @@ export interface Table {
   readonly legend: Message;
 }
 
-export function headlineOf({ findings, examined, headline, steady }: Report): Message {
-  if (steady && findings.some((finding) => isHarm(finding) || finding.code === siteFailed.code))
-    return say(
-      "The tasks of {0} are steady after {1}, but the stack doesn't work as it should.",
-      steady.stack,
-      steady.took,
-    );
-  if (steady?.isUnexamined)
-    return say("The tasks of {0} are steady after {1}, but the rest couldn't be examined.", steady.stack, steady.took);
-  if (headline) return headline;
+/** Names the sites that fail, and then sums up the rest. */
+export function headlineOf(examination: Examination): Message {
+  const sites = examination.findings.flatMap((finding) => finding.sites ?? []);
+  const down = new Set(sites.flatMap(({ name, isDown }) => (isDown ? name : [])));
+  const failing = shortList(sites.map(({ name }) => name).filter((name) => !down.has(name)));
+
+  const sentences = [
+    ...(down.size > 0
+      ? [down.size === 1 ? say('{0} is down.', shortList(down)) : say('These sites are down: {0}.', shortList(down))]
+      : []),
+    ...(failing ? [say('Requests to {0} fail.', failing)] : []),
+  ];
+  const summary = examination.wait ? summarizeWait(examination.wait, examination) : countProblems(examination);
+  return sentences.reduceRight((rest, sentence) => joinSentences(sentence, rest), summary);
+}
+
+function summarizeWait(
+  { stack, took, outcome, excused }: WaitEnd,
+  { findings, lacksConnections }: Examination,
+): Message {
+  if (outcome === 'failed') return say('The deployment of {0} has failed after {1}.', stack, took);
+  if (outcome === 'open') return say("The stack {0} isn't well after {1}, and the time is up.", stack, took);
+
+  if (findings.some((finding) => isHarm(finding) || finding.severity === 'error'))
+    return say("The tasks of {0} are steady after {1}, but the stack doesn't work as it should.", stack, took);
+  if (lacksConnections)
+    return say("The tasks of {0} are steady after {1}, but the rest couldn't be examined.", stack, took);
+  return excused
+    ? say('The stack {0} is well after {1}, apart from {2}.', stack, took, excused)
+    : say('The stack {0} is well after {1}.', stack, took);
+}
+
+function countProblems({ findings, examined }: Examination): Message {
   const [errors = 0, warnings = 0] = ['error', 'warning'].map(
     (wanted) => findings.filter(({ severity }) => severity === wanted).length,
   );
@@ -49,7 +73,13 @@ export function headlineOf({ findings, examined, headline, steady }: Report): Me
   );
 }
 
-export const tablesOf = ({ whatIf, probe }: Report): Table[] => [
+/** Lists what wasn't checked. A wait that passes adds what that rests on. */
+export function listUnchecked({ findings, unchecked, wait }: Examination): readonly Unchecked[] {
+  const passes = findings.every(({ severity }) => severity !== 'error');
+  return passes && wait?.basis ? [...unchecked, wait.basis] : unchecked;
+}
+
+export const tablesOf = ({ whatIf, probe }: Examination): Table[] => [
   ...(whatIf ? [lossTable(whatIf)] : []),
   ...(probe ? [matrixTable(probe), balancerTable(probe)] : []),
 ];

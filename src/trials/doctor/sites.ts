@@ -1,11 +1,17 @@
 // Decides how long `doctor --wait --url` asks its sites, and sums up their answers.
+
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
+import type { Unchecked } from '../../observation/finding';
+import { shortList, standingLimit } from '../../observation/finding';
+import { findLastSpell } from '../../observation/spells';
 import type { Site } from '../../rules/routes/site-failed';
-import { isFailedAnswer, isFailingSite, provingAnswers } from '../../rules/routes/site-failed';
+import { isFailedVisit, isFailingSite, listVisits, provingAnswers } from '../../rules/routes/site-failed';
+import type { TriedConnection } from '../connections/connection';
 import { mayBeProxyStatus } from '../connections/logs/access-log';
-import { countAnswers } from '../connections/logs/answers';
 import { startTime } from '../connections/logs/logged-swarm';
+import { minFailures } from '../connections/logs/shares';
+import { countAnswers, describeVisits, nameSite } from '../connections/logs/visits';
 
 export interface SiteWatch {
   readonly sites: readonly Site[];
@@ -24,23 +30,31 @@ const times = {
 
 /** True if asking on wouldn't change the result. The times since the last change and since steady tasks are in milliseconds. */
 export function areSitesSettled(sites: readonly Site[], sinceChange: number, sinceSteady: number): boolean {
-  const works = ({ answers }: Site) =>
-    answers.length >= provingAnswers && !answers.slice(-provingAnswers).some(isFailedAnswer);
+  const works = (site: Site) =>
+    site.answers.length >= provingAnswers && !listVisits(site).slice(-provingAnswers).some(isFailedVisit);
   // After a good answer, the failures may have ended.
-  const failsNow = (site: Site) => isFailingSite(site) && site.answers.slice(-1).some(isFailedAnswer);
+  const failsNow = (site: Site) => isFailingSite(site) && listVisits(site).slice(-1).some(isFailedVisit);
 
   const age = Math.max(sinceChange, sinceSteady);
   if (sites.every(works)) return age >= times.refresh;
   return sites.some(failsNow) && age >= startTime && sinceSteady >= times.retry;
 }
 
+/** True if none of a site's last requests has got a good answer. */
+export function hasStopped(site: Site): boolean {
+  const last = listVisits(site).slice(-minFailures);
+  return last.length === minFailures && last.every(isFailedVisit);
+}
+
 /** Traefik's own health page. */
 const pingPath = /\/ping\/?$/;
 
 /** Says that a site wasn't checked, if its proxy may have given all its answers without asking a server. */
-export function describeProxyAnswers({ name, answers }: Site): Message[] {
-  const good = answers.filter((answer) => !isFailedAnswer(answer));
-  if (good.length === 0 || !(pingPath.test(name) || good.every(mayBeProxyStatus))) return [];
+export function describeProxyAnswers(site: Site): Message[] {
+  const { name } = site;
+  const good = listVisits(site).filter(({ isFailure }) => !isFailure);
+  const mayBeOwn = good.every(({ status }) => mayBeProxyStatus(status) || status === 429);
+  if (good.length === 0 || !(pingPath.test(name) || mayBeOwn)) return [];
 
   return [
     say(
@@ -51,9 +65,27 @@ export function describeProxyAnswers({ name, answers }: Site): Message[] {
   ];
 }
 
-export function describeSite({ name, answers }: Site): Message {
-  const failed = answers.filter(isFailedAnswer).length;
-  return failed === 0
-    ? say('No request to {0} failed: {1}.', name, countAnswers(answers))
-    : say('Requests to {0} failed for {1}s of {2}s: {3}.', name, failed, answers.length, countAnswers(answers));
+/** Returns the share of good answers since a site began to fail or to work, and that before. */
+export function describeSite(site: Site): Message[] {
+  const visits = listVisits(site);
+  if (visits.length === 0 || (describeProxyAnswers(site).length > 0 && !isFailingSite(site))) return [];
+
+  const recovered = visits.findLastIndex(isFailedVisit) + 1;
+  const failing = visits.length - findLastSpell(visits, isFailedVisit, provingAnswers).results.length;
+  const start = isFailingSite(site) || recovered === visits.length ? failing : recovered;
+  return [describeVisits(site.name, visits.slice(start), visits.slice(0, start))];
+}
+
+/** Says that certificates weren't checked, unless a request has tried that of each route. */
+export function describeCertificates(routes: readonly TriedConnection[], asked: readonly Site[]): Unchecked[] {
+  const tried = asked.filter(({ name }) => name.startsWith('https:')).map(({ name }) => new URL(name).hostname);
+  const sites = routes.map((route) => nameSite(route, undefined).split('/')[0] ?? '');
+  const names = shortList(sites.filter((site) => !tried.includes(site)));
+  if (!names) return [];
+
+  const line = say(
+    "The certificates of these sites weren't checked, because an expired one leaves no line in an access log: {0}. A request over HTTPS tries them, as with --wait and --url.",
+    names,
+  );
+  return [standingLimit(say('certificates (--wait with --url)'), line)];
 }

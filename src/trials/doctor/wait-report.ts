@@ -15,7 +15,7 @@ import { peersUsedBy } from '../../observation/peers';
 import { rolledBack } from '../../rules/updates/rolled-back';
 import { describeWaitTimeout } from '../../rules/updates/wait-timeout';
 import type { KnownFaults } from './known-faults';
-import type { Report } from './report';
+import type { Examination } from './report';
 
 export interface WaitResult {
   readonly stack: string;
@@ -40,7 +40,16 @@ const namesOf = (services: readonly WatchedService[]): string =>
     20,
   );
 
-export function reportOfWait({ stack, verdict, swarm, took, problem, explained, faults, guess }: WaitResult): Report {
+export function reportOfWait({
+  stack,
+  verdict,
+  swarm,
+  took,
+  problem,
+  explained,
+  faults,
+  guess,
+}: WaitResult): Examination {
   const { services, outcome } = verdict;
   const failures = new Map(verdict.failures.map((failure) => [failure.service, failure]));
   const used = new Set(verdict.failures.flatMap(({ service, finding }) => peersUsedBy(service, finding.task, swarm)));
@@ -66,17 +75,15 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
     (entry) => entry.state.kind !== 'well' && !failures.has(entry.service) && !isDeadDependency(entry),
   );
   const excused = shortList(faults.findings.map(({ subject }) => subject.name));
-  const headlines = {
-    well: excused
-      ? say('The stack {0} is well after {1}, apart from {2}.', stack, durationOf(took), excused)
-      : say('The stack {0} is well after {1}.', stack, durationOf(took)),
-    failed: say('The deployment of {0} has failed after {1}.', stack, durationOf(took)),
-    open: say("The stack {0} isn't well after {1}, and the time is up.", stack, durationOf(took)),
-  };
-  const steady = outcome === 'well' ? { stack, took: durationOf(took), basis: basisOf(services, swarm) } : undefined;
+  const basis = outcome === 'well' ? basisOf(services, swarm) : undefined;
   return {
-    headline: headlines[outcome ?? 'open'],
-    steady,
+    wait: {
+      stack,
+      took: durationOf(took),
+      outcome: outcome === 'well' ? 'steady' : (outcome ?? 'open'),
+      excused,
+      basis,
+    },
     findings: [...mergeByCause(dependenciesFirst(findings, swarm)), ...faults.findings].map(faults.explain),
     unchecked: [
       ...(problem === undefined
@@ -86,7 +93,6 @@ export function reportOfWait({ stack, verdict, swarm, took, problem, explained, 
         ? [say('The outcome of {0} was still unknown when Swarmscope stopped waiting.', namesOf(open))]
         : []),
       ...(guess && outcome !== 'failed' ? [guess] : []),
-      ...(steady ? [steady.basis] : []),
     ],
   };
 }

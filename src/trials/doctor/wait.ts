@@ -4,7 +4,7 @@ import type { Service } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import type { Observation, SwarmProblem } from '../../diagnosis';
 import { readObservation, stateOf } from '../../diagnosis';
-import { latestChange } from '../../diagnosis/read';
+import { latestChange, readEndOfLog } from '../../diagnosis/read';
 import { StartingChecks } from '../../diagnosis/starting-checks';
 import type { Verdict, WatchedService } from '../../diagnosis/wait';
 import { atTimeout, DeploymentWatch, isCrash } from '../../diagnosis/wait';
@@ -12,20 +12,22 @@ import { shownText } from '../../formats/credentials';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
 import { compareNatural } from '../../formats/natural';
-import { errorLine } from '../../observation/failures';
+import { publishesPorts } from '../../observation/ends';
 import { withMemory } from '../../observation/history/memory';
-import { taskCredentialContext } from '../../observation/known';
+import { LogReader } from '../../observation/logs';
 import { byID, tasksByService } from '../../observation/observation';
-import { forEachConcurrently, logOf, withTimeout } from '../../observation/requests';
+import { forEachConcurrently, withTimeout } from '../../observation/requests';
+import { quoteErrorLine } from '../../rules/tasks/failures';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import { stackLabel } from '../../stack/convert/namespace';
-import type { Examination } from './after-wait';
-import { completeWaitReport, examineStack } from './after-wait';
+import { hasRouteLabels } from '../connections/roles';
+import type { Look } from './after-wait';
+import { completeWait, examineStack } from './after-wait';
 import type { Excuse } from './known-faults';
 import { KnownFaults } from './known-faults';
-import type { Report } from './report';
+import type { Examination } from './report';
 import type { SiteWatch } from './sites';
-import { areSitesSettled } from './sites';
+import { areSitesSettled, hasStopped } from './sites';
 import { withTriedRepairs } from './try-repairs';
 import type { WaitResult } from './wait-report';
 import { oneShotHint, reportOfWait } from './wait-report';
@@ -87,16 +89,19 @@ export async function waitForStack(
     excuses,
     siteWatch,
   }: StackWaitOptions,
-): Promise<Report> {
+): Promise<Examination> {
   const began = clock.now();
   const elapsed = () => clock.now() - began;
-  const watch = new DeploymentWatch({ awaitsOneShots: true, followsPause: true, minUptime, gracePeriod });
+  const isSiteDown = ({ service, state }: WatchedService) =>
+    siteWatch?.sites.some(hasStopped) || (isVisited(service) && state.running <= state.looping);
+  const watch = new DeploymentWatch({ awaitsOneShots: true, followsPause: true, minUptime, gracePeriod, isSiteDown });
+  const firstSeen = new Map<string, number>();
   const faults = new KnownFaults(excuses);
   let guess: Message | undefined;
   let swarm: Observation = { now: 0 };
   let verdict: Verdict | undefined;
   let problem: string | undefined;
-  let examination: Examination | undefined;
+  let look: Look | undefined;
   let unsteadyAt = 0;
   let unsteadyAnswers: readonly number[] = [];
   const listSites = () =>
@@ -138,15 +143,15 @@ export async function waitForStack(
       if (crash) await reportCrashes(client, verdict, swarm, crashed, crash);
     }
 
-    examination = undefined;
+    look = undefined;
     if (host && verdict?.outcome === 'well' && problem === undefined) {
       // The examination keeps this thread busy, so an open request would run out of time although its site answers.
       await siteWatch?.stop();
       progress?.(say('Examining the connections, the data and the logs'));
-      examination = await examineStack(client, stack, host);
+      look = await examineStack(client, stack, host, { sites: listSites(), firstSeen });
       siteWatch?.resume();
 
-      if (examination.isSettling && elapsed() + delays.settling < timeout) {
+      if (look.isSettling && elapsed() + delays.settling < timeout) {
         verdict = { ...verdict, outcome: undefined };
         await clock.sleep(delays.settling);
       }
@@ -171,12 +176,14 @@ export async function waitForStack(
     guess: hint ? undefined : guess,
   });
   const sites = listSites();
-  if (!host) return completeWaitReport(report, sites);
+  if (!host) return completeWait(report, sites);
 
   const findings = await withTriedRepairs({ findings: report.findings, cluster: whole ?? {}, host });
-  if (problem === undefined) examination ??= await examineStack(client, stack, host);
-  return completeWaitReport({ ...report, findings }, sites, examination);
+  if (problem === undefined) look ??= await examineStack(client, stack, host, { sites: listSites(), firstSeen });
+  return completeWait({ ...report, findings }, sites, look);
 }
+
+const isVisited = (service: Service): boolean => hasRouteLabels(service) || publishesPorts(service);
 
 /** Passes on the crashes of the services that aren't in `seen` yet, and adds those services to it. */
 async function reportCrashes(
@@ -195,11 +202,11 @@ async function reportCrashes(
   });
   for (const { subject } of crashes) seen.add(subject.id);
 
+  const reader = new LogReader(client);
   await forEachConcurrently(crashes.slice(0, maxExplained), async (finding) => {
     const task = byID(swarm.tasks, finding.task);
-    const read = (signal: AbortSignal) =>
-      task ? logOf(client, task, 50, signal, taskCredentialContext(task, swarm)) : Promise.resolve([]);
-    const line = errorLine(await withTimeout(delays.log, read).catch(() => []));
+    const line =
+      task && quoteErrorLine(await readEndOfLog(reader, task, swarm, delays.log).catch(() => []), task, swarm);
     report({ ...finding, evidence: line ? [say('Log: {0}', line)] : finding.evidence });
   });
 }

@@ -6,9 +6,9 @@ import { english } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
 import type { SwarmProblem } from '../../observation/finding';
 import { shortList } from '../../observation/finding';
-import type { Report as Examination } from '../doctor/report';
+import type { Examination } from '../doctor/report';
 import type { Table } from '../doctor/sections';
-import { headlineOf, tablesOf } from '../doctor/sections';
+import { headlineOf, listUnchecked, tablesOf } from '../doctor/sections';
 import type { Entry, Report, ReportedProblem, ReportTable } from './report';
 import { entriesOf, entryOf, withEntries } from './report';
 
@@ -16,10 +16,10 @@ const line = (message: Message): string => oneLine(english(message)).replaceAll(
 
 /** The gate has already made errors of the findings that it stops. */
 export function reportOfSwarm(examination: Examination): Report {
-  const { findings, requests = [], unchecked } = examination;
+  const { findings, requests = [] } = examination;
   const sections = [
     { title: 'Notes', entries: noteEntries(findings.filter(({ severity }) => severity === 'note')) },
-    { title: 'Not checked', entries: entriesOf(listUnchecked(unchecked)) },
+    { title: 'Not checked', entries: entriesOf(foldLimits(listUnchecked(examination))) },
   ];
 
   return {
@@ -46,9 +46,9 @@ function problemEntry(finding: SwarmProblem): ReportedProblem {
   };
 }
 
-/** Returns one entry for each kind of note. */
+/** Returns one entry for each kind of note. A note about a task quotes its log, so it stands alone. */
 function noteEntries(notes: readonly SwarmProblem[]): Entry[] {
-  return [...groupBy(notes, ({ code }) => code).values()].flatMap(([first, ...others]) => {
+  return [...groupBy(notes, (note) => (note.task ? note : note.code)).values()].flatMap(([first, ...others]) => {
     if (!first) return [];
 
     const names = shortList(
@@ -60,7 +60,7 @@ function noteEntries(notes: readonly SwarmProblem[]): Entry[] {
 }
 
 /** Returns a line for each open question, and one for all standing limits. */
-function listUnchecked(unchecked: Examination['unchecked']): string[] {
+function foldLimits(unchecked: Examination['unchecked']): string[] {
   const questions = unchecked.filter(({ topic }) => !topic).map(line);
   const topics = unchecked.flatMap(({ topic }) => (topic ? line(topic) : [])).join('; ');
   return topics ? [...questions, `${topics.charAt(0).toUpperCase()}${topics.slice(1)}.`] : questions;

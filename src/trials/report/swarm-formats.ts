@@ -7,7 +7,8 @@ import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
 import { alignTabs } from '../../formats/tabs';
 import { causeOf } from '../../rules/codes';
-import type { Report as Examination } from '../doctor/report';
+import type { Examination } from '../doctor/report';
+import { listUnchecked } from '../doctor/sections';
 import type { Report, ReportTable } from './report';
 import { paragraphs } from './text';
 
@@ -76,7 +77,8 @@ function tableMarkdown({ title, header, rows, legend }: ReportTable): string[] {
 }
 
 /** Returns the report as JSON data. The second line of a `fix` is its command. */
-export function swarmData({ findings, unchecked, examined, requests, whatIf, probe }: Examination) {
+export function swarmData(examination: Examination) {
+  const { findings, examined, requests, whatIf, probe } = examination;
   return {
     findings: findings.map(({ code, severity, subject, message, evidence, fix, command, affects }) => ({
       code,
@@ -88,7 +90,7 @@ export function swarmData({ findings, unchecked, examined, requests, whatIf, pro
       page: causeOf({ code })?.page.manual,
       affects: affects?.map(({ title }) => english(title)),
     })),
-    unchecked: unchecked.map(english),
+    unchecked: listUnchecked(examination).map(english),
     requests: requests?.map(english),
     examined: examined ?? null,
     whatIf: whatIf?.map((loss) => ({

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { LogReader } from '../../observation/logs';
 import { nodeTimers } from '../../simulation/engine/listeners/host-timers';
-import { logReader } from '../../trials/connections/logs/read';
 import { connectionMap } from '../../trials/connections/map/connection-map';
 import { whoami } from '../../trials/connections/testing/stacks';
 import { fullReport, readForReport } from '../../trials/doctor/examine';
@@ -14,8 +14,8 @@ it('a host that only a log names is shown in the row, on the page and on the map
   expect(await deploy({ front, stock: whoami({ networks: ['back'] }) })).toEqual({});
 
   const swarm = await readForReport(direct);
-  const report = await fullReport({ swarm, host: nodeTimers, readLogs: logReader(direct) });
-  connections.showLogged(report.connections?.logged ?? []);
+  const report = await fullReport({ swarm, host: nodeTimers, readLogs: new LogReader(direct).readAll });
+  connections.showLogged(report.logged ?? []);
 
   expect(row('s_front').description).toBe("can't reach stock");
 

@@ -2,8 +2,8 @@ import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
 import type { SwarmProblem } from '../../diagnosis';
 import type { Message } from '../../formats/message';
-import { errorLine, showsError } from '../../observation/failures';
-import { logOf, withTimeout } from '../../observation/requests';
+import { LogReader, textsOf } from '../../observation/logs';
+import { errorLine, showsError } from '../../rules/tasks/failures';
 import type { ClusterModel } from './cluster-model';
 import { editorText } from './editor-text';
 import { t } from './l10n';
@@ -30,8 +30,8 @@ export async function sicknessText(
   const task = model.connection.outage ? undefined : model.objects.tasks.get(finding.task ?? '');
   const log =
     task &&
-    (await withTimeout(limits.wait, (signal) => logOf(client, task, limits.read, signal)).then(
-      logBlock,
+    (await new LogReader(client).readCleanLines(task, { lines: limits.read, timeout: limits.wait }).then(
+      (lines) => logBlock(textsOf(lines)),
       (error: unknown) => escapeMarkdown(t('The log can’t be read: {0}', messageOf(error))),
     ));
   const { message, evidence, fix } = finding;
@@ -45,11 +45,7 @@ export async function sicknessText(
 
 function logBlock(lines: readonly string[]): string {
   if (lines.length === 0) return t('The log is empty.');
-  const plain = (line: string) =>
-    line
-      .replace(/\p{Cc}\[[\d;]*m/gu, '')
-      .replace(/\p{Cc}/gu, ' ')
-      .slice(0, limits.width);
+  const plain = (line: string) => line.replace(/\p{Cc}/gu, ' ').slice(0, limits.width);
   const block = (title: string, some: readonly string[]) =>
     [`**${title}**`, ...some.map((line) => markdownCode(plain(line)))].join('  \n');
   const written = lines.filter((line) => line.trim());

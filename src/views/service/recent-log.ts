@@ -1,11 +1,10 @@
 import type { Task } from '../../api';
 import { messageOf } from '../../api/errors';
 import type { EngineClient } from '../../client/engine-client';
-import { credentialContextOf, shownOutput } from '../../formats/credentials';
-import { withTimeout } from '../../observation/requests';
+import { LogReader } from '../../observation/logs';
 import type { ClusterModel } from '../model/cluster-model';
 import { t } from '../model/l10n';
-import { formatLogLine, logLines, splitLine, whyNoLog } from '../model/logs';
+import { formatLogLine, whyNoLog } from '../model/logs';
 
 export interface RecentLog {
   readonly lines: readonly string[];
@@ -29,9 +28,8 @@ export async function readRecentLog(model: ClusterModel, client: EngineClient, s
     .sort((a, b) => (a.CreatedAt < b.CreatedAt ? 1 : -1))
     .slice(0, limits.tasks);
 
-  const logs = await Promise.allSettled(
-    newest.map((task) => withTimeout(limits.wait, (signal) => readTaskLog(client, task, signal))),
-  );
+  const reader = new LogReader(client);
+  const logs = await Promise.allSettled(newest.map((task) => readTaskLog(reader, task)));
   const lines = logs
     .flatMap((log) => (log.status === 'fulfilled' ? log.value : []))
     .sort((a, b) => (a.time ?? '').localeCompare(b.time ?? ''))
@@ -46,14 +44,11 @@ export async function readRecentLog(model: ClusterModel, client: EngineClient, s
   };
 }
 
-async function readTaskLog(client: EngineClient, { ID, Spec }: Task, signal: AbortSignal) {
-  const known = credentialContextOf(Spec);
-  const stream = client.tasks.logs(ID, { tail: String(limits.lines), timestamps: true, signal });
-
-  const lines: ReturnType<typeof splitLine>[] = [];
-  for await (const line of logLines(stream, Spec.ContainerSpec?.TTY)) {
-    const { time, text } = splitLine(line.text);
-    lines.push({ time, taskID: ID, text: shownOutput(text, known).slice(0, limits.width) });
-  }
-  return lines;
+async function readTaskLog(reader: LogReader, task: Task) {
+  const lines = await reader.readCleanLines(task, { lines: limits.lines, timeout: limits.wait });
+  return lines.map(({ time, text }) => ({
+    time: time === undefined ? undefined : new Date(time).toISOString(),
+    taskID: task.ID,
+    text: text.slice(0, limits.width),
+  }));
 }

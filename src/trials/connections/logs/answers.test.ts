@@ -97,7 +97,7 @@ it('forgets the failures from before the restart of a server behind the site', a
   const swarm = { front: proxy(five(500)), web: { age: 0 } };
   expect(await judge([route, connection('db', 'web')], swarm)).toMatchObject({
     results: ['works', 'works'],
-    statuses: [],
+    visits: [],
   });
 });
 
@@ -107,7 +107,7 @@ it("lets a request that arrived outweigh the server's own words", async () => {
   expect((await judge([route], { db, front: proxy(five(502)) })).tried).toMatchObject([{ code: 'loopback-only' }]);
   expect(await judge([route], { db, front: proxy([200]) })).toMatchObject({
     results: ['works'],
-    statuses: [{ proxy: 'front', statuses: [200] }],
+    visits: { length: 1 },
   });
 });
 
@@ -127,10 +127,10 @@ it.each([
       ],
     ],
   };
-  const { tried, quotes } = await judge([route], { db, front: proxy([502, ...five(500)]) });
+  const { tried, outages } = await judge([route], { db, front: proxy([502, ...five(500)]) });
 
   expect(tried[0]?.cause?.values).toEqual(['front', 6, '1 × 502, 5 × 500']);
-  expect([...quotes.values()].map(english)).toEqual([`Log of db: ${quote}`]);
+  expect([...outages.values()].flatMap(({ evidence }) => evidence.map(english))).toEqual([`Log of db: ${quote}`]);
 });
 
 describe('a route with two tasks', () => {
@@ -166,7 +166,7 @@ it("doesn't take the proxy's own answer for one of the site", async () => {
 
   expect((await judge([route], { front: proxy([...five(502), 301], own) })).results).toEqual(['fails']);
   expect((await judge([route], { front: proxy([...five(502), 301]) })).results).toEqual(['works']);
-  expect((await judge([route], { front: proxy(five(301), own) })).statuses).toEqual([]);
+  expect((await judge([route], { front: proxy(five(301), own) })).visits).toEqual([]);
 });
 
 describe('a route that only a request can decide', () => {

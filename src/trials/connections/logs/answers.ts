@@ -3,34 +3,53 @@
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
-import { findErrorLine } from '../../../observation/failures';
 import { joinSentences } from '../../../observation/fixes';
 import { nodeNameOf } from '../../../observation/observation';
 import { noTask } from '../../../rules/connections/no-task';
 import { errorResponses } from '../../../rules/routes/error-responses';
 import type { TriedConnection } from '../connection';
 import { fails, notChecked, works } from '../outcomes';
-import { isProxyAnswer, parseAccessLine } from './access-log';
+import { abandoned, isProxyAnswer } from './access-log';
 import type { LoggedSwarm, LogVerdict } from './logged-swarm';
 import { startTime } from './logged-swarm';
 import type { TimedRequest } from './route-requests';
 import { createRouteFinder, findProxy, listRequests } from './route-requests';
-import { describeCrossing, findFailingShare, isUnreached, listLastFailures, minFailures } from './shares';
-import { isError, stripNumbers } from './signs';
+import {
+  areEnough,
+  describeCrossing,
+  findFailingShare,
+  hasFailed,
+  isUnreached,
+  listLastFailures,
+  listLastRefusals,
+  listOutage,
+  markLockout,
+  minFailures,
+} from './shares';
+import { countAnswers, describeVisits, nameSite } from './visits';
 
-/** The requests that a route got after its last change, the oldest first. */
+/** What the access log shows of a route. Each list has the oldest request first. */
 export interface RouteAnswers {
   readonly proxy: string;
+  readonly site: string;
+  /** The route's servers, and the services that they call. A service comes after its client. */
+  readonly behind: readonly string[];
+  /** The time of the last change of the route, or of a service behind it. */
   readonly since: number;
+  /** The requests since that change. */
   readonly requests: readonly TimedRequest[];
+  readonly all: readonly TimedRequest[];
+  /** True if it refuses everyone, and may always have done so. */
+  readonly isClosed: boolean;
+}
+
+export interface RouteVerdict extends LogVerdict {
+  /** The requests since the route began to fail, also those from before its last change. */
+  readonly failing?: readonly TimedRequest[];
 }
 
 /** For so many milliseconds after a change, a proxy may still ask the old tasks, or new ones that don't listen yet. */
 const rolloutTime = 30_000;
-
-/** Counts the answers of each kind: "7 × 500, 1 × 502". */
-export const countAnswers = (answers: readonly (number | string)[]): string =>
-  [...groupBy(answers, (answer) => answer)].map(([answer, same]) => `${same.length} × ${answer}`).join(', ');
 
 /** Reads the proxies' access logs. `unassigned` tells of failures that fit no single route. */
 export function collectAnswers(tried: readonly TriedConnection[], logged: LoggedSwarm) {
@@ -42,27 +61,42 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
     if (!proxy) continue;
 
     const findRoutes = createRouteFinder(routes, logged);
-    const all = listRequests(proxy, logged).filter((request) => !isProxyAnswer(request));
-    const taken = all.flatMap((request) => findRoutes(request).map((route) => ({ route, request })));
+    const logs = logged.logsOf(proxy).map((log) => ({ ...log, lines: [...logged.earlierLinesOf(log), ...log.lines] }));
+    const ofProxy = listRequests(logs, logged.swarm.now);
+    const taken = ofProxy.flatMap((request) => findRoutes(request).map((route) => ({ route, request })));
 
     for (const [route, own] of groupBy(taken, (entry) => entry.route)) {
       // A restart of the database explains a site's errors as well as its own restart does.
       const behind = new Set(route.leadsTo);
       for (const name of behind)
-        for (const server of byClient.get(name)?.flatMap(({ leadsTo = [] }) => leadsTo) ?? []) behind.add(server);
+        for (const { kind, leadsTo = [] } of byClient.get(name) ?? [])
+          if (kind !== 'route') for (const server of leadsTo) behind.add(server);
 
-      const since = Math.max(logged.lastStartOf([proxy, ...behind]), logged.lastUpdateOf(route.service));
-      const requests = own.map(({ request }) => request).filter(({ time }) => time > since);
-      byRoute.set(route, { proxy, since, requests });
+      // A crash loop is no change after which the route needs time.
+      const steady = [proxy, ...behind].filter((name) => !logged.keepsCrashing(name));
+      const since = Math.max(logged.lastStartOf(steady), logged.lastUpdateOf(route.service));
+      const marked = markLockout(own.map(({ request }) => request));
+      const all = marked.filter((request) => request.isFailure || !isProxyAnswer(request));
+      byRoute.set(route, {
+        proxy,
+        site: nameSite(route, logged.service(route.service)),
+        behind: [...behind],
+        since,
+        requests: all.filter(({ time }) => time > since),
+        all,
+        isClosed: listLastRefusals(marked).some(({ isFailure }) => !isFailure) && all.every(isNoSuccess),
+      });
     }
 
-    const lost = listLastFailures(all).filter((request) => !request.traefik && findRoutes(request).length === 0);
-    if (lost.length >= minFailures)
+    const lost = listLastFailures(ofProxy.filter((request) => !isProxyAnswer(request))).filter(
+      (request) => !request.traefik && findRoutes(request).length === 0,
+    );
+    if (areEnough(lost))
       unassigned.push(
         say(
           "The last requests to {0} failed ({1}), but its access log doesn't show their route.",
           proxy,
-          countAnswers(lost.map(({ status }) => status)),
+          countAnswers(lost),
         ),
       );
   }
@@ -70,9 +104,21 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
   return { byRoute, unassigned };
 }
 
+const isNoSuccess = ({ status }: TimedRequest): boolean => status >= 300;
+
+/** A request that its visitor gave up shows nothing about the way to the server. */
+const findLastAnswer = ({ requests }: RouteAnswers) => requests.findLast(({ status }) => status !== abandoned);
+
+/** Returns the share of good answers since the route began to fail, or else since its last change, and that before. */
+export function describeRoute({ site, requests, all, isClosed }: RouteAnswers, failing = requests): Message[] {
+  if (isClosed || failing.length === 0) return [];
+
+  return [describeVisits(site, failing, all.slice(0, all.length - failing.length))];
+}
+
 /** True if a route's last request reached a server. */
-export function reachesServer({ requests }: RouteAnswers): boolean {
-  const last = requests.at(-1);
+export function reachesServer(answers: RouteAnswers): boolean {
+  const last = findLastAnswer(answers);
   if (!last || isUnreached(last)) return false;
 
   return last.status < 300 || last.traefik?.server !== undefined;
@@ -81,10 +127,10 @@ export function reachesServer({ requests }: RouteAnswers): boolean {
 /** Completes a partial result if Traefik has logged that the route's own server answered its last request. */
 export function confirmRoute(
   route: TriedConnection,
-  { requests }: RouteAnswers,
+  answers: RouteAnswers,
   logged: LoggedSwarm,
 ): LogVerdict | undefined {
-  const { status = 0, traefik } = requests.at(-1) ?? {};
+  const { status = 0, traefik } = findLastAnswer(answers) ?? {};
   if (route.nextStep !== 'log-request' || traefik?.server === undefined || status >= 400) return undefined;
 
   const { leadsTo = [], hops = [] } = route;
@@ -97,26 +143,21 @@ export function judgeAnswers(
   route: TriedConnection,
   answers: RouteAnswers,
   logged: LoggedSwarm,
-): LogVerdict | undefined {
+): RouteVerdict | undefined {
   // A server without tasks has its own finding.
   if (route.code === noTask.code) return undefined;
 
-  const { proxy, since, requests } = answers;
+  const { proxy, since, requests, all } = answers;
   const servers = route.leadsTo ?? [route.service];
   const age = logged.swarm.now - since;
-  const failures = listLastFailures(requests);
+  const outage = listOutage(requests);
+  const failures = outage.filter(hasFailed);
   const last = failures.at(-1);
   const isEarly = last && (isUnreached(last) ? last.time - since : age) < rolloutTime;
-  const count = (some: readonly TimedRequest[]) => countAnswers(some.map(({ status }) => status));
 
-  if (!isEarly && failures.length >= minFailures) {
-    const cause = say(
-      'The access log of {0} shows that its last {1} requests failed: {2}.',
-      proxy,
-      failures.length,
-      count(failures),
-    );
-    return describeFailure(cause, failures, servers, answers, logged);
+  if (!isEarly && areEnough(failures)) {
+    const cause = describeShare(proxy, outage);
+    return { ...describeFailure(cause, failures, servers, answers, logged), failing: listOutage(all) };
   }
 
   const share = findFailingShare(
@@ -133,66 +174,78 @@ export function judgeAnswers(
           failed.length,
           backend.ID.slice(0, 12),
           nodeNameOf(logged.swarm, backend),
-          count(failed),
+          countAnswers(failed),
         )
-      : say(
-          'The access log of {0} shows that {1} of its last {2} requests failed: {3}.',
-          proxy,
-          failed.length,
-          judged.length,
-          count(judged),
-        );
-    return describeFailure(cause, failed, servers, answers, logged);
+      : describeShare(proxy, judged);
+    return { ...describeFailure(cause, failed, servers, answers, logged), failing: listSince(failed, answers) };
   }
 
   // While one of several tasks fails, the very last request may well have worked.
   const doubtful = last ? failures : requests.slice(-minFailures).filter(isUnreached);
-  if (doubtful.length === 0 || (age >= startTime && failures.length < minFailures)) return undefined;
+  if (doubtful.length === 0 || (age >= startTime && !areEnough(failures))) return undefined;
 
-  const reason = say('The access log of {0} ends with errors from just after a change: {1}.', proxy, count(doubtful));
+  const reason = say(
+    'The access log of {0} ends with errors from just after a change: {1}.',
+    proxy,
+    countAnswers(doubtful),
+  );
   return { outcome: notChecked(reason), isSettling: age < startTime };
+}
+
+/** Returns the requests since the first of these failures. If that followed the rollout, they may have begun in it. */
+function listSince([first]: readonly TimedRequest[], { all, requests, since }: RouteAnswers): TimedRequest[] {
+  const start = first && first.time < since + 2 * rolloutTime ? requests.find(hasFailed) : first;
+  return start ? all.slice(all.indexOf(start)) : [];
+}
+
+function describeShare(proxy: string, requests: readonly TimedRequest[]): Message {
+  const failed = requests.filter(hasFailed).length;
+  const answers = countAnswers(requests);
+
+  return failed === requests.length
+    ? say('The access log of {0} shows that its last {1} requests failed: {2}.', proxy, failed, answers)
+    : say(
+        'The access log of {0} shows that {1} of its last {2} requests failed: {3}.',
+        proxy,
+        failed,
+        requests.length,
+        answers,
+      );
 }
 
 function describeFailure(
   cause: Message,
   failures: readonly TimedRequest[],
   servers: readonly string[],
-  { since, requests }: RouteAnswers,
+  answers: RouteAnswers,
   logged: LoggedSwarm,
 ): LogVerdict {
-  const reachedNone = failures.slice(-1).some(isUnreached);
-  const lastTime = failures.at(-1)?.time ?? since;
-  const fix = reachedNone
-    ? say("Check that {0} answers on the route's port, and that it listens on 0.0.0.0.", servers.join(', '))
-    : say('Correct the error that the log of {0} shows, or roll the service back.', servers.join(', '));
+  const { since, requests } = answers;
+  const last = failures.at(-1);
+  const fix = joinSentences(adviseOn(last, servers, answers), describeCrossing(failures, requests, servers, logged));
 
   return {
-    outcome: fails(
-      errorResponses.code,
-      cause,
-      joinSentences(fix, describeCrossing(failures, requests, servers, logged)),
-    ),
+    outcome: fails(errorResponses.code, cause, fix),
     quote: cause,
-    detail: servers.map((server) => quoteError(server, since, lastTime, logged)).find(Boolean),
-    isSettling: reachedNone && logged.swarm.now - since < startTime,
+    isSettling: last !== undefined && isUnreached(last) && logged.swarm.now - since < startTime,
   };
 }
 
-/** Quotes the error that a service keeps logging, or else the one that it logged with the last failed request. */
-function quoteError(service: string, since: number, lastFailure: number, logged: LoggedSwarm): Message | undefined {
-  for (const { task, lines } of logged.logsOf(service)) {
-    const recent = lines.filter(({ text, time = lastFailure }) => time > since && !parseAccessLine(text));
-    const alike = groupBy(recent, ({ text }) => stripNumbers(text));
-    const repeated = recent.filter(({ text }) => alike.get(stripNumbers(text))?.length !== 1);
-    const simultaneous = recent.filter(({ time = 0 }) => Math.abs(time - lastFailure) < 1_000);
+/** Returns the next step that the kind of failure suggests. An error in a log may show a better one. */
+function adviseOn(last: TimedRequest | undefined, servers: readonly string[], answers: RouteAnswers): Message {
+  const names = servers.join(', ');
+  if (last && isUnreached(last))
+    return say("Check that {0} answers on the route's port, and that it listens on 0.0.0.0.", names);
 
-    for (const candidates of [repeated, simultaneous]) {
-      // An indented line belongs to a stack trace.
-      const errors = candidates.map(({ text }) => text).filter((text) => text === text.trimStart() && isError(text));
-      const line = findErrorLine(errors);
-      if (line) return say('Log of {0}: {1}', service, logged.quote(line, task));
-    }
-  }
-
-  return undefined;
+  if (last?.status === abandoned)
+    return say(
+      'The visitors leave before an answer comes. Find out what these services wait for, such as a lock in a database, a full pool or a slow host: {0}.',
+      answers.behind.join(', '),
+    );
+  if (last && last.status < abandoned)
+    return say(
+      'These pages were open before. Check the allowed hosts and addresses, and the rights of the files, in {0}.',
+      isProxyAnswer(last) && last.traefik ? answers.proxy : names,
+    );
+  return say('Look for the error in the log of {0}.', names);
 }

@@ -1,8 +1,15 @@
 // Judges a client's connections by the errors that it keeps logging about their servers.
+
 import type { Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
+import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
+import { closestSpelling } from '../../../formats/spelling';
 import { minute } from '../../../observation/ends';
+import { joinSentences } from '../../../observation/fixes';
+import type { LoggedLine } from '../../../observation/logs';
+import { attachmentsOf } from '../../../observation/observation';
+import { nameOwners } from '../../../observation/peers';
 import { loggedError } from '../../../rules/connections/logged-error';
 import { ambiguousName } from '../../../rules/names/ambiguous-name';
 import { unknownName } from '../../../rules/names/unknown-name';
@@ -14,7 +21,6 @@ import { fails, notChecked } from '../outcomes';
 import { parseAccessLine } from './access-log';
 import type { LoggedSwarm, LogVerdict } from './logged-swarm';
 import { startTime } from './logged-swarm';
-import type { LoggedLine } from './read';
 import { isServerError } from './route-requests';
 import type { Complaint } from './signs';
 import { complaintIn, isError, reportsSuccess, stripNumbers } from './signs';
@@ -128,29 +134,57 @@ function lastRepeated(lines: readonly ComplainingLine[]): ComplainingLine | unde
   return isSpread ? lines.at(-1) : repeated.sort((a, b) => a.index - b.index).at(-1);
 }
 
+/** True if a line has come after its server had time to start. A server without tasks has its own finding. */
+function isProof(
+  connection: TriedConnection,
+  { complaint, time }: Omit<ComplainingLine, 'index'>,
+  logged: LoggedSwarm,
+) {
+  const { leadsTo = [], result } = connection;
+  const started = logged.lastStartOf(leadsTo);
+  if (leadsTo.length > 0 && started === 0) return false;
+
+  const allowance = complaint.kind === 'login' || result === 'fails' ? 0 : startTime;
+  return (time ?? logged.swarm.now) > started + allowance;
+}
+
+/** Judges a connection by the error with which its client has crashed. The crash's own problem quotes any other error. */
+export function judgeCrash(
+  connection: TriedConnection,
+  line: Omit<ComplainingLine, 'index'>,
+  task: Task,
+  logged: LoggedSwarm,
+): LogVerdict | undefined {
+  const isKnown = line.complaint.kind !== 'other' && isProof(connection, line, logged);
+  return isKnown ? describeProof(connection, line, task, logged) : undefined;
+}
+
+function describeProof(
+  connection: TriedConnection,
+  { text, complaint: { kind } }: Omit<ComplainingLine, 'index'>,
+  task: Task,
+  logged: LoggedSwarm,
+): LogVerdict {
+  const line = logged.quote(text, task);
+  const owners = (connection.leadsTo ?? []).flatMap((name) => logged.service(name) ?? []);
+  const isNameAtFault = kind === 'login' && owners.length > 1 && !areOneApplication(owners);
+  const outcome = isNameAtFault ? blameSharedName(connection, line) : failureOf(kind, connection, line, logged);
+  return { outcome, quote: say('Log of {0}: {1}', connection.service, line) };
+}
+
 function judgeComplaints(
   connection: TriedConnection,
   lines: readonly ComplainingLine[],
   task: Task,
   logged: LoggedSwarm,
 ): LogVerdict | undefined {
+  const proof = lastRepeated(lines.filter((line) => isProof(connection, line, logged)));
+  if (proof) return describeProof(connection, proof, task, logged);
+
   const { service, leadsTo = [] } = connection;
   const { now } = logged.swarm;
   const started = logged.lastStartOf(leadsTo);
-  // A server without tasks has its own finding.
-  if (leadsTo.length > 0 && started === 0) return undefined;
-
-  const allowance = ({ complaint }: ComplainingLine) =>
-    complaint.kind === 'login' || connection.result === 'fails' ? 0 : startTime;
-  const proof = lastRepeated(lines.filter((line) => (line.time ?? now) > started + allowance(line)));
-  if (proof) {
-    const line = logged.quote(proof.text, task);
-    const { kind } = proof.complaint;
-    const owners = leadsTo.flatMap((name) => logged.service(name) ?? []);
-    const isNameAtFault = kind === 'login' && owners.length > 1 && !areOneApplication(owners);
-    const outcome = isNameAtFault ? blameSharedName(connection, line) : failureOf(kind, connection, line);
-    return { outcome, quote: say('Log of {0}: {1}', service, line) };
-  }
+  if (started === 0) return undefined;
 
   const early = lastRepeated(lines.filter(({ time = now }) => time > started));
   if (!early || (early.time ?? now) < now - times.retry) return undefined;
@@ -179,7 +213,28 @@ function blameSharedName({ service, host, leadsTo = [] }: TriedConnection, line:
   );
 }
 
-function failureOf(kind: Complaint['kind'], { service, host, leadsTo }: TriedConnection, line: string): Outcome {
+/** Suggests the name on the client's networks that is spelt most like the one that doesn't resolve. */
+function correctName(client: string, host: string, logged: LoggedSwarm): Message {
+  const service = logged.service(client);
+  const networks = new Set(service && attachmentsOf(service).map(({ Target }) => Target));
+  const near = [...nameOwners(logged.swarm).values()]
+    .flat()
+    .filter((owner) => networks.has(owner.network) && owner.service !== service);
+  const meant = closestSpelling(
+    host,
+    near.map(({ name }) => name),
+  );
+
+  const fix = say('Correct the host name, or add it to a service as a network alias.');
+  return meant ? joinSentences(say('Did you mean {0}?', meant), fix) : fix;
+}
+
+function failureOf(
+  kind: Complaint['kind'],
+  { service, host, leadsTo }: TriedConnection,
+  line: string,
+  logged: LoggedSwarm,
+): Outcome {
   const server = leadsTo?.join(', ') || host;
   switch (kind) {
     case 'unresolved':
@@ -192,7 +247,7 @@ function failureOf(kind: Complaint['kind'], { service, host, leadsTo }: TriedCon
               service,
               server,
             )
-          : say('Correct the host name, or add it to a service as a network alias.'),
+          : correctName(service, host, logged),
       );
     case 'refused':
       return fails(
@@ -204,7 +259,7 @@ function failureOf(kind: Complaint['kind'], { service, host, leadsTo }: TriedCon
       return fails(
         loggedError.code,
         say('{0} keeps logging an error about {1}: {2}', service, server, line),
-        say('Correct the error that the log of {0} shows, or roll the service back.', service),
+        say('Correct the error that the log of {0} shows.', service),
       );
     case 'login':
       return fails(

@@ -4,8 +4,8 @@ import { intercepted, testSwarm, troubles } from '../../../diagnosis/testing/swa
 import { english } from '../../../formats/message';
 import { nodeTimers as host } from '../../../simulation/engine/listeners/host-timers';
 import '../../../imitations/guests/install';
+import { LogReader } from '../../../observation/logs';
 import { connectionsIn, fullReport, readForReport } from '../../doctor/examine';
-import { logReader } from './read';
 
 const Labels = { 'com.docker.stack.namespace': 'shop' };
 const cache = { container: { Image: 'redis:7' } };
@@ -28,7 +28,7 @@ async function swarmWith(services: Readonly<Record<string, ServiceOptions>>, sec
 async function troublesOf(services: Readonly<Record<string, ServiceOptions>>, seconds?: number) {
   const { client } = await swarmWith(services, seconds);
   return troubles(
-    (await fullReport({ swarm: await readForReport(client), host, readLogs: logReader(client) })).findings,
+    (await fullReport({ swarm: await readForReport(client), host, readLogs: new LogReader(client).readAll })).findings,
   );
 }
 
@@ -85,7 +85,11 @@ describe("a running client's log", () => {
     const guarded = intercepted(client, ({ path }) => {
       if (path.includes('/logs')) throw new Error('forbidden');
     });
-    const report = await fullReport({ swarm: await readForReport(client), host, readLogs: logReader(guarded) });
+    const report = await fullReport({
+      swarm: await readForReport(client),
+      host,
+      readLogs: new LogReader(guarded).readAll,
+    });
     expect(report.unchecked.map(english).join()).toMatch(/logs of these services weren't read.*: worker, cache\./);
   });
 });

@@ -1,32 +1,38 @@
 // Corrects the results of a copy with what the running tasks have logged.
+
 import type { Service } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
-import { say } from '../../../formats/message';
+import { english, say } from '../../../formats/message';
 import { shortList } from '../../../observation/finding';
 import type { RepeatedError } from '../../../observation/logged-errors';
-import { errorResponses } from '../../../rules/routes/error-responses';
+import type { ReadLogs } from '../../../observation/logs';
+import { logRequestOf } from '../../../observation/logs';
 import type { TriedConnection } from '../connection';
 import { connectionKey } from '../connection';
-import { SwarmNames } from '../names';
-import type { RouteAnswers } from './answers';
-import { collectAnswers, confirmRoute, judgeAnswers, reachesServer } from './answers';
-import { judgeClient, meantBy } from './client-errors';
+import type { RouteAnswers, RouteVerdict } from './answers';
+import { collectAnswers, confirmRoute, describeRoute, judgeAnswers, reachesServer } from './answers';
+import { logWindow, readEarlierRequests } from './before';
+import { judgeClient, judgeCrash, meantBy } from './client-errors';
 import { confirmPort, findUnprovenPort, judgePort } from './listeners';
 import { findLoggedConnection } from './logged-hosts';
 import type { LogVerdict } from './logged-swarm';
 import { LoggedSwarm } from './logged-swarm';
-import type { ReadLogs } from './read';
-import type { Repeat } from './repeats';
-import { findRepeats, judgeRepeats, logWindow } from './repeats';
+import type { Outage, RisenErrors } from './outages';
+import { explainOutage } from './outages';
+import type { Deployment, Repeat } from './repeats';
+import { findRepeats, judgeRepeats } from './repeats';
 import { findProxy } from './route-requests';
+import { complaintIn, patternOf } from './signs';
 
 export interface LogEvidence {
   readonly tried: readonly TriedConnection[];
   /** For each failure that a log shows, by the connection's key: the line, unless the failure's cause quotes it. */
   readonly quotes: ReadonlyMap<string, Message>;
-  /** The statuses that each proxy has logged for these routes since their last change. */
-  readonly statuses: readonly { readonly proxy: string; readonly statuses: readonly number[] }[];
+  /** For each route with logged requests, the share of its good answers. The failing ones come first. */
+  readonly visits: readonly Message[];
+  /** The routes whose access log shows that they fail, by their keys. */
+  readonly outages: ReadonlyMap<string, Outage>;
   /** True if errors concern a server that may still be starting. A later look decides. */
   readonly isSettling: boolean;
   readonly unread: readonly Message[];
@@ -40,8 +46,7 @@ interface EvidenceOptions {
   readonly concerns?: (connection: TriedConnection) => boolean;
   /** The services whose logs are searched for any repeated error. */
   readonly searched?: readonly Service[];
-  /** The start of the awaited deployment, in milliseconds since 1970. */
-  readonly deployedAt?: number | undefined;
+  readonly deployment?: Deployment | undefined;
 }
 
 /** The numbers of logs: for the connections, for each of their services, and in all. */
@@ -59,21 +64,47 @@ export async function withLogEvidence(
   all: readonly TriedConnection[],
   swarm: LoggedSwarm['swarm'],
   readLogs: ReadLogs,
-  { isContainer = () => false, concerns = () => true, searched = [], deployedAt }: EvidenceOptions = {},
+  { isContainer = () => false, concerns = () => true, searched = [], deployment }: EvidenceOptions = {},
 ): Promise<LogEvidence> {
   const declared = all.filter(concerns);
   const logged = new LoggedSwarm(swarm);
   const { names, requests } = chooseLogs(declared, searched, logged, isContainer);
-  if (requests.length > 0) logged.logs = await readLogs(requests);
+  const read = skipSilentNodes(readLogs, swarm);
+  if (requests.length > 0) logged.logs = await read(requests);
+  await readEarlierRequests(
+    requests.filter(({ isProxy }) => isProxy),
+    deployment?.startedAt,
+    logged,
+    read,
+  );
 
   const { byRoute, unassigned } = collectAnswers(all, logged);
-  const calls = groupBy(declared.filter(isByName), ({ service }) => service);
-  const ofClients = new Map([...calls].flatMap(([client, own]) => [...judgeClient(client, own, logged)]));
-  const { found, others } = searchLogs(searched, calls, logged);
-  const tried = [...declared, ...found.keys()];
-  const verdicts = tried.map(
-    (one) => found.get(one) ?? chooseVerdict(one, ofClients.get(one), byRoute.get(one), logged),
+  const routes = judgeRoutes(declared, byRoute, logged);
+  const served = listServed(declared, routes, deployment);
+  // An outside host matters as much as the visitors notice it.
+  const isHandled = ({ service, host, leadsTo = [] }: TriedConnection) =>
+    served.has(service) && leadsTo.length === 0 && host.includes('.') && !logged.isOwnHost(host);
+  const calls = groupBy(
+    declared.filter((one) => isByName(one) && (one.kind === 'upstream' || !isHandled(one))),
+    ({ service }) => service,
   );
+  const ofClients = new Map([...calls].flatMap(([client, own]) => [...judgeClient(client, own, logged)]));
+  const { found, others } = searchLogs(searched, calls, logged, deployment);
+  const tried = [...new Set([...declared, ...found.keys()])];
+  const verdicts = tried.map(
+    (one) => found.get(one) ?? chooseVerdict(one, ofClients.get(one), routes.get(one), logged),
+  );
+
+  const allCalls = groupBy(tried.filter(isByName), ({ service }) => service);
+  const outages = new Map<string, Outage>();
+  const risen: RisenErrors[] = [];
+  for (const [route, { answers, verdict }] of routes) {
+    if (!verdict?.failing) continue;
+
+    const { outage, errors } = await explainOutage(answers, verdict.failing, allCalls, logged, read);
+    outages.set(connectionKey(route), outage);
+    risen.push(...errors);
+  }
 
   const quotes = new Map<string, Message>();
   const corrected = tried.map((connection, index) => {
@@ -96,46 +127,104 @@ export async function withLogEvidence(
     };
   });
 
-  // The finding about a broken route quotes its server, and one about a faulty proxy has said why it complains.
-  const explained = new Set(
-    corrected.flatMap(({ result, code, fault, leadsTo = [] }) => {
-      if (result !== 'fails') return [];
-      return code === errorResponses.code ? leadsTo : fault?.kind === 'networks' ? [] : (fault?.service ?? []);
-    }),
+  // The finding about a faulty proxy has said why it complains, and one about a route has the errors that rose with it.
+  const faulty = new Set(
+    corrected.flatMap(
+      ({ result, fault }) => (result === 'fails' && fault?.kind !== 'networks' && fault?.service) || [],
+    ),
   );
-  const unexplained = others.filter(({ service }) => !explained.has(service.Spec.Name));
-  const { errors, isSettling } = await judgeRepeats(unexplained, logged, readLogs, deployedAt);
+  const isExplained = ({ service: { Spec }, text }: Repeat) =>
+    faulty.has(Spec.Name) ||
+    risen.some(({ service, patterns }) => service === Spec.Name && patterns.has(patternOf(text)));
+  const unexplained = others.filter((repeat) => !isExplained(repeat));
+  const { errors, undecided } = await judgeRepeats(unexplained, served, logged, read, deployment);
 
   return {
     errors,
     tried: corrected,
     quotes,
-    statuses: listStatuses(tried.flatMap((connection) => byRoute.get(connection) ?? [])),
+    outages,
+    visits: describeRoutes([...routes.values()]),
     isSettling:
-      isSettling || verdicts.some((verdict, index) => verdict?.isSettling && tried[index]?.result !== 'fails'),
-    unread: [...describeUnread(names, logged), ...unassigned],
+      undecided.length > 0 ||
+      verdicts.some((verdict, index) => verdict?.isSettling && tried[index]?.result !== 'fails'),
+    unread: [...undecided, ...describeUnread(names, logged), ...unassigned, ...describeClosed([...routes.values()])],
   };
 }
 
-/** Returns the connections that only repeated errors show, and the repeated errors that are about no connection. */
+const skipSilentNodes =
+  (readLogs: ReadLogs, { silentNodes = [] }: LoggedSwarm['swarm']): ReadLogs =>
+  (requests) =>
+    readLogs(requests.filter(({ node = '' }) => !silentNodes.includes(node)));
+
+interface JudgedRoute {
+  readonly answers: RouteAnswers;
+  readonly verdict: RouteVerdict | undefined;
+}
+
+const judgeRoutes = (
+  tried: readonly TriedConnection[],
+  byRoute: ReadonlyMap<TriedConnection, RouteAnswers>,
+  logged: LoggedSwarm,
+): Map<TriedConnection, JudgedRoute> =>
+  new Map(
+    tried.flatMap((route) => {
+      const answers = byRoute.get(route);
+      return answers ? [[route, { answers, verdict: judgeAnswers(route, answers, logged) }] as const] : [];
+    }),
+  );
+
+/** Returns the services whose visitors get good answers, on every route that leads to them. */
+function listServed(
+  tried: readonly TriedConnection[],
+  routes: ReadonlyMap<TriedConnection, JudgedRoute>,
+  deployment: Deployment | undefined,
+): Set<string> {
+  const judged = [...routes.values()];
+  const working = judged.filter(
+    ({ answers, verdict }) => !verdict && answers.requests.some(({ status }) => status < 400),
+  );
+  const asked = deployment?.sitesAnswer ? tried.filter(({ kind }) => kind !== 'reference') : [];
+  const failing = new Set(judged.flatMap(({ answers, verdict }) => (verdict ? answers.behind : [])));
+
+  const names = [...working.flatMap(({ answers }) => answers.behind), ...asked.flatMap(({ leadsTo = [] }) => leadsTo)];
+  return new Set(names.filter((name) => !failing.has(name)));
+}
+
+/** Returns one statement for each route, also if it has several servers. */
+function describeRoutes(routes: readonly JudgedRoute[]): Message[] {
+  const failsNow = ({ verdict }: JudgedRoute) => Number(verdict?.failing !== undefined);
+  const statements = routes
+    .toSorted((a, b) => failsNow(b) - failsNow(a))
+    .flatMap(({ answers, verdict }) => describeRoute(answers, verdict?.failing));
+  return [...new Map(statements.map((statement) => [english(statement), statement])).values()];
+}
+
+function describeClosed(routes: readonly JudgedRoute[]): Message[] {
+  const sites = shortList(routes.flatMap(({ answers }) => (answers.isClosed ? answers.site : [])));
+  return sites
+    ? [say("These sites refuse every request, and the access log doesn't show whether they did before: {0}.", sites)]
+    : [];
+}
+
+/** Returns the verdicts that only repeated errors or a crash show, and the repeated errors that are about no connection. */
 function searchLogs(
   searched: readonly Service[],
   calls: ReadonlyMap<string, readonly TriedConnection[]>,
   logged: LoggedSwarm,
+  deployment: Deployment | undefined,
 ) {
   const found = new Map<TriedConnection, LogVerdict>();
   const others: Repeat[] = [];
-  let names: SwarmNames | undefined;
 
   for (const service of searched) {
     const { Name } = service.Spec;
     const known = [...(calls.get(Name) ?? [])];
 
-    for (const repeat of findRepeats(service, logged)) {
+    for (const repeat of findRepeats(service, logged, deployment?.firstSeen)) {
       if (meantBy(repeat.complaint, known, logged).length > 0) continue;
 
-      names ??= new SwarmNames(logged.swarm.services ?? []);
-      const connection = findLoggedConnection(repeat, names, logged);
+      const connection = findLoggedConnection(repeat, logged);
       const verdict = connection && judgeClient(Name, [connection], logged).get(connection);
       if (!connection || !verdict) others.push(repeat);
       else if (!known.some((one) => connectionKey(one) === connectionKey(connection))) {
@@ -143,6 +232,15 @@ function searchLogs(
         known.push(connection);
       }
     }
+
+    const crash = logged.crashOf(Name);
+    const complaint = crash && complaintIn(crash.text);
+    if (!crash || !complaint) continue;
+
+    const line = { ...crash, service, complaint };
+    const connection = meantBy(complaint, known, logged)[0] ?? findLoggedConnection(line, logged);
+    const verdict = connection && judgeCrash(connection, line, crash.task, logged);
+    if (connection && verdict) found.set(connection, verdict);
   }
   return { found, others };
 }
@@ -190,9 +288,8 @@ function chooseLogs(
     );
 
   const requests = [...forConnections, ...forErrors].slice(0, most.logs).map(({ name, task }) => ({
-    id: task.ID,
+    ...logRequestOf(task),
     isContainer: isContainer(logged.service(name)!),
-    isTty: task.Spec.ContainerSpec?.TTY === true,
     since: servers.has(name) || proxies.has(name) ? undefined : logged.swarm.now - logWindow,
     // A server says once where it listens, and that holds for as long as its task runs.
     needsStart: servers.has(name) && task === logged.tasksOf(name)[0],
@@ -205,22 +302,15 @@ function chooseLogs(
 function chooseVerdict(
   connection: TriedConnection,
   ofClient: LogVerdict | undefined,
-  answers: RouteAnswers | undefined,
+  route: JudgedRoute | undefined,
   logged: LoggedSwarm,
 ): LogVerdict | undefined {
+  const { answers, verdict: ofAnswers } = route ?? {};
   const ofPort = answers && reachesServer(answers) ? confirmPort(connection) : judgePort(connection, logged);
-  const ofAnswers = answers && judgeAnswers(connection, answers, logged);
 
   const cause = [ofPort, ofClient].find((verdict) => verdict?.outcome.result === 'fails');
   if (cause) return { ...cause, detail: ofAnswers?.quote };
   return ofAnswers ?? ofClient ?? ofPort ?? (answers && confirmRoute(connection, answers, logged));
-}
-
-function listStatuses(answers: readonly RouteAnswers[]): LogEvidence['statuses'] {
-  return [...groupBy(answers, ({ proxy }) => proxy)].flatMap(([proxy, own]) => {
-    const requests = new Set(own.flatMap((route) => route.requests));
-    return requests.size > 0 ? { proxy, statuses: [...requests].map(({ status }) => status) } : [];
-  });
 }
 
 function describeUnread(names: readonly string[], logged: LoggedSwarm): Message[] {
@@ -232,7 +322,12 @@ function describeUnread(names: readonly string[], logged: LoggedSwarm): Message[
     return readableDrivers.includes(driver) ? undefined : driver;
   });
 
-  return [...byDriver].flatMap(([driver, own]) => {
+  const unfinished = shortList(names.filter((name) => logged.logsOf(name).some(({ isUnfinished }) => isUnfinished)));
+  const partly = unfinished
+    ? [say('The logs of these services broke off, so their newest errors may be missing: {0}.', unfinished)]
+    : [];
+
+  const unread = [...byDriver].flatMap(([driver, own]) => {
     if (driver)
       return say(
         "The logs of these services weren't read, because their log driver {0} gave no lines: {1}.",
@@ -248,4 +343,5 @@ function describeUnread(names: readonly string[], logged: LoggedSwarm): Message[
       shortList(missed),
     );
   });
+  return [...unread, ...partly];
 }

@@ -1,23 +1,22 @@
-// Makes a connection of a host that a service names only in a repeated error.
+// Makes a connection of a host that a service names only in a repeated error, or when it crashes.
 import type { Service } from '../../../api';
 import { attachmentsOf } from '../../../observation/observation';
+import { findUnresolvedName } from '../../../rules/names/no-shared-network';
+import { isUnreachedServer } from '../../../rules/tasks/quote';
 import { isOwnHost } from '../collect';
 import type { Outcome, TriedConnection } from '../connection';
 import { explainMissingAlias, explainNoSharedNetwork } from '../name-failures';
-import type { SwarmNames } from '../names';
 import { works } from '../outcomes';
 import type { LoggedSwarm } from './logged-swarm';
 import type { Repeat } from './repeats';
 import type { Address } from './signs';
-import { findUnresolvedName, isUnreachedServer } from './signs';
+
+type LoggedError = Pick<Repeat, 'service' | 'text' | 'complaint'>;
 
 /** Returns the connection that an error is about, with the result that the specs alone give it. */
-export function findLoggedConnection(
-  repeat: Repeat,
-  names: SwarmNames,
-  logged: LoggedSwarm,
-): TriedConnection | undefined {
+export function findLoggedConnection(repeat: LoggedError, logged: LoggedSwarm): TriedConnection | undefined {
   const { service: client, complaint } = repeat;
+  const { names } = logged;
   const findOwners = (host: string) => [...names.meant(client, host), ...names.elsewhere(client, host)];
   const address = findServerAddress(repeat, findOwners);
   if (!address) return undefined;
@@ -46,7 +45,7 @@ export function findLoggedConnection(
 
 /** Any word may look like a host, so only another service's name counts, or a short name that surely didn't resolve. */
 function findServerAddress(
-  { service, text, complaint }: Repeat,
+  { service, text, complaint }: LoggedError,
   findOwners: (host: string) => readonly Service[],
 ): Address | undefined {
   const isOther = (host: string) => findOwners(host).some((owner) => owner !== service);

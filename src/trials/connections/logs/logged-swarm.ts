@@ -2,17 +2,21 @@ import type { Service, Task } from '../../../api';
 import type { Observation } from '../../../diagnosis';
 import type { Message } from '../../../formats/message';
 import { minute } from '../../../observation/ends';
-import { taskCredentialContext } from '../../../observation/known';
-import { isRunning, runsNow, stateSince, tasksByService } from '../../../observation/observation';
+import { addressesOfTask, ownAddressesOf, virtualAddressesOf } from '../../../observation/known';
+import type { LoggedLine, TaskLog } from '../../../observation/logs';
+import { isRunning, runsNow, stateSince, tasksByService, timeInState } from '../../../observation/observation';
+import { subnetsOf } from '../../../observation/subnets';
+import { findErrorLine, showsError } from '../../../rules/tasks/failures';
+import { quoteLogLine } from '../../../rules/tasks/quote';
 import type { ImageFacts } from '../../../simulation/daemon/images/facts';
-import { imageFacts } from '../../../simulation/daemon/images/facts';
+import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
 import { withImageRecords } from '../../../simulation/daemon/images/images-text';
 import { findFamilyByPort } from '../../../simulation/daemon/images/software';
-import { stripPrefixLength } from '../../../simulation/network/address';
+import { cidrsOverlap, parsePrefix } from '../../../simulation/network/ipam';
 import type { ClusterView } from '../../../stack/checks';
+import { isOwnHost } from '../collect';
 import type { Outcome, TriedConnection } from '../connection';
-import { quoteLogLine } from './quote';
-import type { TaskLog } from './read';
+import { SwarmNames } from '../names';
 
 /** What the logs say about a connection. */
 export interface LogVerdict {
@@ -28,14 +32,13 @@ export interface LogVerdict {
 /** For so many milliseconds after its start, a server may not accept connections yet. */
 export const startTime = minute;
 
-const addressesOfTask = ({ NetworksAttachments = [] }: Task): string[] =>
-  NetworksAttachments.flatMap(({ Addresses = [] }) => Addresses).map(stripPrefixLength);
-
 /** A swarm's running tasks by the names of their services, with the logs that were read. */
 export class LoggedSwarm {
   logs: ReadonlyMap<string, TaskLog> = new Map();
+  /** Earlier lines of the proxies' logs, for which their ends had no room. */
+  earlierLogs: ReadonlyMap<string, TaskLog> = new Map();
   readonly #services: ReadonlyMap<string, Service>;
-  #addresses: ReadonlySet<string> | undefined;
+  #names: SwarmNames | undefined;
   #tasksByAddress: ReadonlyMap<string, Task> | undefined;
 
   constructor(readonly swarm: Observation & Pick<ClusterView, 'images'>) {
@@ -47,8 +50,7 @@ export class LoggedSwarm {
   }
 
   tasksOf(name: string): Task[] {
-    const tasks = tasksByService(this.swarm).get(this.service(name)?.ID ?? '') ?? [];
-    return tasks.filter((task) => isRunning(task) && runsNow(task, this.swarm));
+    return this.allTasksOf(name).filter((task) => isRunning(task) && runsNow(task, this.swarm));
   }
 
   logsOf(name: string): (TaskLog & { readonly task: Task })[] {
@@ -58,9 +60,45 @@ export class LoggedSwarm {
     });
   }
 
+  earlierLinesOf({ task, lines }: TaskLog & { readonly task: Task }): LoggedLine[] {
+    const start = lines[0]?.time ?? 0;
+    return this.earlierLogs.get(task.ID)?.lines.filter(({ time = start }) => time < start) ?? [];
+  }
+
+  allTasksOf(name: string): readonly Task[] {
+    return tasksByService(this.swarm).get(this.service(name)?.ID ?? '') ?? [];
+  }
+
+  /** Returns the error with which a task has ended, if the diagnosis has read its log. */
+  crashOf(name: string): { readonly task: Task; readonly text: string; readonly time: number } | undefined {
+    const task = this.allTasksOf(name).find(({ ID, Status }) => Status.State === 'failed' && this.swarm.logs?.has(ID));
+    const log = this.swarm.logs?.get(task?.ID ?? '') ?? [];
+    const text = findErrorLine(log);
+    return task && text && showsError(log) ? { task, text, time: Date.parse(stateSince(task)) } : undefined;
+  }
+
+  keepsCrashing(name: string): boolean {
+    const hasJustFailed = (task: Task) => task.Status.State === 'failed' && timeInState(task, this.swarm) < startTime;
+    return this.allTasksOf(name).filter(hasJustFailed).length >= 2;
+  }
+
   addressesOf(name: string): string[] {
-    const virtual = this.service(name)?.Endpoint?.VirtualIPs?.map(({ Addr = '' }) => Addr) ?? [];
-    return [...virtual.map(stripPrefixLength), ...this.tasksOf(name).flatMap(addressesOfTask)];
+    const service = this.service(name);
+    return [...(service ? virtualAddressesOf(service) : []), ...this.tasksOf(name).flatMap(addressesOfTask)];
+  }
+
+  /** True for the client itself, and for a name, an address or a site that the swarm has or could give out. */
+  isOwnHost(host: string): boolean {
+    const isInNetwork = (this.swarm.networks ?? [])
+      .flatMap(subnetsOf)
+      .some((subnet) => parsePrefix(`${host}/32`) && cidrsOverlap(subnet, `${host}/32`));
+    const isNamed = this.names.ownersOf(host).length > 0 || this.names.isRouted(host);
+    return isOwnHost(host) || isNamed || isInNetwork || ownAddressesOf(this.swarm).has(host);
+  }
+
+  get names(): SwarmNames {
+    this.#names ??= new SwarmNames(this.swarm.services ?? []);
+    return this.#names;
   }
 
   /** Returns the running task of these services that has an address. */
@@ -90,12 +128,16 @@ export class LoggedSwarm {
     return imageFacts(image, withImageRecords(undefined, this.swarm.images));
   }
 
+  /** True for a server that logs the mistakes of its clients, among which are scanners and health checks. */
+  isDataServer(name: string): boolean {
+    return ['database', 'cache', 'broker', 'store'].includes(likelySoftware(this.imageOf(name)).role ?? '');
+  }
+
   familyOf({ leadsTo: [server = ''] = [], port = 0 }: TriedConnection): string | undefined {
     return this.imageOf(server).family?.value ?? findFamilyByPort(port);
   }
 
   quote(line: string, task: Task): string {
-    this.#addresses ??= new Set([...this.#services.keys()].flatMap((name) => this.addressesOf(name)));
-    return quoteLogLine(line, taskCredentialContext(task, this.swarm), this.#addresses);
+    return quoteLogLine(line, task, this.swarm);
   }
 }

@@ -66,9 +66,9 @@ describe('a repeated line', () => {
 
   it('names the cause that has its text', async () => {
     expect((await search('ERROR write §: no space left on device')).errors).toMatchObject([
-      { knownCodes: ['disk-full'] },
+      { pointers: [{ values: ['disk-full'] }] },
     ]);
-    expect((await search('ERROR the moon is full')).errors).toMatchObject([{ knownCodes: [] }]);
+    expect((await search('ERROR the moon is full')).errors).toMatchObject([{ pointers: [] }]);
   });
 
   it('is left to the connection that it names', async () => {

@@ -1,35 +1,40 @@
 // Finds the errors that running tasks keep logging, whether or not a rule predicts them.
+
 import type { Service, Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
-import { minute } from '../../../observation/ends';
-import { findErrorLine } from '../../../observation/failures';
-import { hadContainer, newestFirst } from '../../../observation/history/tasks';
+import type { Message } from '../../../formats/message';
+import { say } from '../../../formats/message';
 import type { RepeatedError } from '../../../observation/logged-errors';
-import { byID, isDown, tasksByService } from '../../../observation/observation';
-import { causesOfError } from '../../../rules/codes';
+import type { LoggedLine, ReadLogs } from '../../../observation/logs';
+import { pointToCauses } from '../../../rules/codes';
+import { findErrorLine } from '../../../rules/tasks/failures';
+import { isUnreachedServer } from '../../../rules/tasks/quote';
+import { killedText, missingDatabaseText, repeatedError } from '../../../rules/tasks/repeated-error';
 import { likelySoftware } from '../../../simulation/daemon/images/facts';
 import { parseAccessLine } from './access-log';
+import { readLinesBefore } from './before';
 import { isDueAgain } from './client-errors';
 import type { LoggedSwarm } from './logged-swarm';
 import { startTime } from './logged-swarm';
-import type { LoggedLine, ReadLogs } from './read';
 import type { Complaint } from './signs';
-import {
-  complaintIn,
-  hasLowLevel,
-  isAboutVisitor,
-  isKill,
-  isUnreachedServer,
-  lacksDatabase,
-  patternOf,
-  reportsSuccess,
-} from './signs';
-
-/** The end of a log that is read, in milliseconds. */
-export const logWindow = 10 * minute;
+import { complaintIn, hasLowLevel, isAboutVisitor, patternOf, reportsSuccess } from './signs';
 
 /** An error repeats if it has so many lines, over so many milliseconds. One stack trace doesn't. */
 const least = { lines: 3, span: 2_000 };
+/** So many lines repeat in any case, if the log is too busy to show a longer time. */
+const flood = 20;
+/** Lines that are at most so many milliseconds apart may be parts of one error. */
+const sameMoment = 50;
+
+/** The deployment that a wait follows, with what the wait has seen so far. */
+export interface Deployment {
+  /** In milliseconds since 1970. Absent if the last deployment was long ago. */
+  readonly startedAt: number | undefined;
+  /** The time of each error's first line, by its task and its pattern. Each look adds to it. */
+  readonly firstSeen: Map<string, number>;
+  /** True if the wait asks sites, and all of them answer well. */
+  readonly sitesAnswer?: boolean;
+}
 
 /** The lines of one error in one task's log. */
 export interface Repeat {
@@ -42,22 +47,25 @@ export interface Repeat {
   readonly since: number;
 }
 
-export function findRepeats(service: Service, logged: LoggedSwarm): Repeat[] {
+export function findRepeats(service: Service, logged: LoggedSwarm, firstSeen?: Deployment['firstSeen']): Repeat[] {
   const { now } = logged.swarm;
 
-  return logged.logsOf(service.Spec.Name).flatMap(({ task, lines: all }) => {
+  return logged.logsOf(service.Spec.Name).flatMap(({ task, lines: all, isCut }) => {
     // A line without a time can't show that an error goes on.
     const timed = all.filter(({ time, text }) => time !== undefined && !parseAccessLine(text));
 
-    return [...groupBy(timed, ({ text }) => patternOf(text)).values()].flatMap((lines): Repeat[] => {
-      const [{ time: since = now } = {}] = lines;
+    return [...groupBy(timed, ({ text }) => patternOf(text))].flatMap(([pattern, lines]): Repeat[] => {
+      const key = `${task.ID} ${pattern}`;
+      const since = Math.min(lines[0]?.time ?? now, firstSeen?.get(key) ?? now);
       const last = lines.at(-1);
-      if (!last || lines.length < least.lines || (last.time ?? now) - since < least.span) return [];
+      if (!last || lines.length < least.lines) return [];
+      if ((last.time ?? now) - since < least.span && !(isCut && lines.length >= flood)) return [];
 
       const { text } = last;
       const complaint = readComplaint(text);
       if (!complaint) return [];
 
+      firstSeen?.set(key, since);
       const later = all.slice(all.indexOf(last) + 1);
       const hosts = complaint.addresses.map(({ host }) => host);
       const goesOn = isDueAgain(lines, later, now) && !later.some((line) => reportsSuccess(line.text, hosts));
@@ -69,14 +77,14 @@ export function findRepeats(service: Service, logged: LoggedSwarm): Repeat[] {
 /** Matches a frame of a stack trace, and a line with which PostgreSQL explains an error. */
 const detail = /^\s+(?:at|File) |\b(?:DETAIL|STATEMENT|HINT|CONTEXT): /;
 
-function readComplaint(text: string): Complaint | undefined {
+export function readComplaint(text: string): Complaint | undefined {
   if (detail.test(text) || isAboutVisitor(text)) return undefined;
 
   const complaint = complaintIn(text);
   // A server notes the failed logins of its users at a low level.
   if (complaint?.kind === 'login' && complaint.families.length === 0 && hasLowLevel(text)) return undefined;
 
-  const hasTopic = isKill(text) || lacksDatabase(text);
+  const hasTopic = killedText.test(text) || missingDatabaseText.test(text);
   return complaint ?? (hasTopic ? { kind: 'other', addresses: [], families: [] } : undefined);
 }
 
@@ -84,93 +92,128 @@ export const isProxy = ({ Spec }: Service, logged: LoggedSwarm): boolean =>
   likelySoftware(logged.imageOf(Spec.Name)).role === 'proxy';
 
 function isSerious({ service, text, complaint }: Repeat, logged: LoggedSwarm): boolean {
-  if (isProxy(service, logged) || complaint.kind === 'unresolved' || isUnreachedServer(text) || isKill(text))
+  if (isProxy(service, logged) || complaint.kind === 'unresolved' || isUnreachedServer(text) || killedText.test(text))
     return true;
-  if (logsClientMistakes(service, logged)) return false;
+  if (logged.isDataServer(service.Spec.Name)) return false;
 
   // An application also logs the failed logins of its users, so only a known server's words count.
-  return lacksDatabase(text) || (complaint.kind === 'login' && complaint.families.length > 0);
+  return missingDatabaseText.test(text) || (complaint.kind === 'login' && complaint.families.length > 0);
 }
 
-/** True for a server that logs the mistakes of its clients, among which are scanners and health checks. */
-const logsClientMistakes = (service: Service, logged: LoggedSwarm): boolean =>
-  ['database', 'cache', 'broker', 'store'].includes(likelySoftware(logged.imageOf(service.Spec.Name)).role ?? '');
+const webAddress = /\bhttps?:\/\/(?:[^\s/]*@)?([\w.-]+)/gi;
+const failedRequest = /\b[45]\d\d\b|time(?:d ?)?out|deadline|reset|hang up|certificate/i;
+/** Matches a host with a dot. The file and the line of a stack trace look alike, but don't follow a failed call. */
+const qualifiedHost = /^[\w-]+(?:\.[\w-]+)+$/;
 
-/** Returns the worst error of each service. `isSettling` is true if a new error may still be part of a start. */
+/** True if an error is about a call, and names only hosts outside the swarm. */
+export function isAboutOutside({ text, complaint }: Pick<Repeat, 'text' | 'complaint'>, logged: LoggedSwarm): boolean {
+  const named = complaint.addresses.map(({ host }) => host);
+  const inAddresses = [...text.matchAll(webAddress)].map(([, host = '']) => host.toLowerCase());
+  const isCall = complaint.kind === 'unresolved' || isUnreachedServer(text);
+  const called = isCall ? [...named, ...inAddresses] : failedRequest.test(text) ? inAddresses : [];
+
+  // Go names the resolver beside the name that it didn't find.
+  const isInside = (host: string) => host !== '127.0.0.11' && logged.isOwnHost(host);
+  return called.some((host) => qualifiedHost.test(host) && !logged.isOwnHost(host)) && !named.some(isInside);
+}
+
+/** Returns the errors about hosts outside the swarm, with the other lines that a program logs for each of them. */
+function listOutsideErrors(repeats: readonly Repeat[], logged: LoggedSwarm): Repeat[] {
+  const outside = repeats.filter((repeat) => isAboutOutside(repeat, logged));
+  const comesWith = (repeat: Repeat, other: Repeat) =>
+    repeat.task === other.task &&
+    repeat.lines.length <= other.lines.length + 1 &&
+    repeat.lines
+      .slice(1)
+      .every(({ time = 0 }) => other.lines.some((line) => Math.abs((line.time ?? 0) - time) <= sameMoment));
+
+  const namesOwnHost = ({ complaint }: Repeat) => complaint.addresses.some(({ host }) => logged.isOwnHost(host));
+  return repeats.filter(
+    (repeat) =>
+      outside.includes(repeat) || (!namesOwnHost(repeat) && outside.some((other) => comesWith(repeat, other))),
+  );
+}
+
+export interface JudgedRepeats {
+  /** The worst error of each service. */
+  readonly errors: readonly RepeatedError[];
+  /** The new errors that may still be part of a start. A later look decides. */
+  readonly undecided: readonly Message[];
+}
+
+/** `served` are the services behind the routes that work. */
 export async function judgeRepeats(
   repeats: readonly Repeat[],
+  served: ReadonlySet<string>,
   logged: LoggedSwarm,
   readLogs: ReadLogs,
-  deployedAt: number | undefined,
-): Promise<{ readonly errors: RepeatedError[]; readonly isSettling: boolean }> {
-  const own = repeats.filter((repeat) => !logsClientMistakes(repeat.service, logged) || isSerious(repeat, logged));
-  const fresh = deployedAt === undefined ? [] : await keepNew(own, deployedAt, logged, readLogs);
+  deployment: Deployment | undefined,
+): Promise<JudgedRepeats> {
+  const handled = listOutsideErrors(
+    repeats.filter(({ service }) => served.has(service.Spec.Name) && !isProxy(service, logged)),
+    logged,
+  );
+  const counts = (repeat: Repeat) => !handled.includes(repeat) && isSerious(repeat, logged);
+  const own = repeats.filter((repeat) => !logged.isDataServer(repeat.service.Spec.Name) || counts(repeat));
+
+  const begun = await keepNew(own, deployment?.startedAt, logged, readLogs);
+  const fresh = begun.filter((repeat) => !handled.includes(repeat));
   const isNew = (repeat: Repeat) => fresh.includes(repeat) && logged.swarm.now - repeat.since >= startTime;
-  const weigh = (repeat: Repeat) => 2 * Number(isNew(repeat)) + Number(isSerious(repeat, logged));
+  const weigh = (repeat: Repeat) =>
+    4 * Number(isNew(repeat)) + 2 * Number(counts(repeat)) + Number(begun.includes(repeat));
 
-  const errors = [...groupBy(repeats, ({ service }) => service).values()].flatMap((all): RepeatedError[] => {
-    const worst = Math.max(...all.map(weigh));
-    const candidates = all.filter((repeat) => weigh(repeat) === worst);
-    const clearest = findErrorLine(candidates.map(({ text }) => text));
-    const repeat = candidates.find(({ text }) => text === clearest);
-    if (!repeat) return [];
-
+  // A wait leaves out the harmless errors that are older than its deployment.
+  const shown = repeats.filter((repeat) => !deployment || counts(repeat) || handled.includes(repeat) || isNew(repeat));
+  const errors = pickWorst(shown, weigh, logged).map((repeat): RepeatedError => {
     const { service, task, text, lines, since } = repeat;
-    const quote = logged.quote(text, task);
-    return [
-      {
-        service,
-        task,
-        quote,
-        knownCodes: causesOfError(text).map(({ code }) => code),
-        count: lines.length,
-        since,
-        isSerious: isSerious(repeat, logged),
-        isNew: isNew(repeat),
-      },
-    ];
+    return {
+      service,
+      task,
+      quote: logged.quote(text, task),
+      pointers: handled.includes(repeat) ? [] : pointToCauses(text, (cause) => cause === repeatedError),
+      count: lines.length,
+      since,
+      isSerious: counts(repeat),
+      isNew: isNew(repeat),
+    };
   });
-  return { errors, isSettling: !fresh.every(isNew) };
+
+  const young = fresh.filter((repeat) => !isNew(repeat));
+  const undecided = pickWorst(young, weigh, logged).map(({ service, task, text }) =>
+    say(
+      '{0} has logged a new error for less than a minute, so it may still be starting: {1}',
+      service.Spec.Name,
+      logged.quote(text, task),
+    ),
+  );
+  return { errors, undecided };
 }
 
-/** Keeps the errors that began with a deployment. It reads the log of a task from before, if the present one is younger. */
+/** Returns the clearest of each service's worst errors. One that names its host tells more than its companions. */
+function pickWorst(repeats: readonly Repeat[], weigh: (repeat: Repeat) => number, logged: LoggedSwarm): Repeat[] {
+  return [...groupBy(repeats, ({ service }) => service).values()].flatMap((all) => {
+    const worst = Math.max(...all.map(weigh));
+    const candidates = all.filter((repeat) => weigh(repeat) === worst);
+    const [outside] =
+      listOutsideErrors(candidates, logged).length === candidates.length
+        ? candidates.filter((repeat) => isAboutOutside(repeat, logged))
+        : [];
+    const clearest = findErrorLine(candidates.map(({ text }) => text));
+    return outside ?? candidates.find(({ text }) => text === clearest) ?? [];
+  });
+}
+
+/** Keeps the errors that began with a deployment. One whose past can't be read counts as old. */
 async function keepNew(
   repeats: readonly Repeat[],
-  deployedAt: number,
+  deployedAt: number | undefined,
   logged: LoggedSwarm,
   readLogs: ReadLogs,
 ): Promise<Repeat[]> {
-  const { swarm } = logged;
-  const isOld = ({ CreatedAt }: Task | Service) => Date.parse(CreatedAt) < deployedAt;
-  const findEarlierTask = ({ service }: Repeat) =>
-    (tasksByService(swarm).get(service.ID) ?? [])
-      .filter((task) => isOld(task) && hadContainer(task) && !isDown(byID(swarm.nodes, task.NodeID)))
-      .sort(newestFirst)[0];
+  if (deployedAt === undefined) return [];
 
   const begun = repeats.filter(({ since }) => since >= deployedAt);
-  const earlier = new Set(begun.flatMap((repeat) => (isOld(repeat.task) ? [] : (findEarlierTask(repeat) ?? []))));
-  const requests = [...earlier].map(({ ID, Spec }) => ({
-    id: ID,
-    isContainer: false,
-    isTty: Spec.ContainerSpec?.TTY === true,
-    since: undefined,
-  }));
-  const logs = requests.length > 0 ? await readLogs(requests) : undefined;
-
-  return begun.filter((repeat) => {
-    if (!isOld(repeat.service)) return true;
-    if (isOld(repeat.task)) return coversTimeBefore(repeat.task, deployedAt, logged);
-
-    const pattern = patternOf(repeat.text);
-    return (
-      logs?.get(findEarlierTask(repeat)?.ID ?? '')?.lines.every(({ text }) => patternOf(text) !== pattern) ?? false
-    );
-  });
-}
-
-/** True if the lines that were read include the minute before a time. */
-function coversTimeBefore({ ID }: Task, time: number, { logs, swarm }: LoggedSwarm): boolean {
-  const log = logs.get(ID);
-  const start = log?.isCut ? (log.lines[0]?.time ?? swarm.now) : swarm.now - logWindow;
-  return start <= time - minute;
+  const tasks = begun.map(({ task }) => task);
+  const before = await readLinesBefore(tasks, deployedAt, logged, readLogs);
+  return begun.filter(({ task, text }) => before.get(task)?.every((line) => patternOf(line.text) !== patternOf(text)));
 }

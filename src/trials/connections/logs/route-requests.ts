@@ -1,19 +1,23 @@
 // Says which route each request of a proxy's access log took.
+
 import type { Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
+import type { LoggedLine } from '../../../observation/logs';
 import type { TriedConnection } from '../connection';
 import type { LoggedRequest } from './access-log';
-import { findLimitedPath, normalizeRouter, parseAccessLine } from './access-log';
+import { abandoned, findLimitedPath, normalizeRouter, parseAccessLine } from './access-log';
 import type { LoggedSwarm } from './logged-swarm';
 
 export type TimedRequest = LoggedRequest & {
   readonly time: number;
   /** The proxy's task that has logged it. */
   readonly task: Task;
+  /** True if the visitor got no good answer. */
+  readonly isFailure: boolean;
 };
 
-/** Traefik and nginx log this status if the visitor left before the answer. */
-const abandoned = 499;
+/** A visitor who leaves within so many milliseconds hasn't waited for the site. */
+const patience = 1_000;
 
 export const isServerError = ({ status }: LoggedRequest): boolean => status >= 500;
 
@@ -21,20 +25,26 @@ export const isServerError = ({ status }: LoggedRequest): boolean => status >= 5
 export const findProxy = ({ kind, service, proxy }: TriedConnection): string | undefined =>
   kind === 'upstream' ? service : proxy;
 
-/** Returns the answered requests of all of a proxy's tasks, the oldest first. */
-export function listRequests(proxy: string, logged: LoggedSwarm): TimedRequest[] {
-  const requests = logged.logsOf(proxy).flatMap(({ lines, task }) => {
+/** Returns the requests in the logs of a proxy's tasks, the oldest first. */
+export function listRequests(
+  logs: readonly { readonly lines: readonly LoggedLine[]; readonly task: Task }[],
+  now: number,
+): TimedRequest[] {
+  const requests = logs.flatMap(({ lines, task }) => {
     const limitedPaths = new Set(lines.flatMap(({ text }) => findLimitedPath(text) ?? []));
     const isLimited = ({ status, path }: LoggedRequest) => status === 503 && limitedPaths.has(path);
 
-    const own = lines.flatMap(({ text, time = logged.swarm.now }) => {
+    const own = lines.flatMap(({ text, time = now }) => {
       const request = parseAccessLine(text);
-      return request && !isLimited(request) ? { ...request, time, task } : [];
+      if (!request || isLimited(request)) return [];
+
+      return { ...request, time, task, isFailure: isServerError(request) || request.status === abandoned };
     });
     return hidesSuccesses(own) ? [] : own;
   });
 
-  return requests.filter(({ status }) => status !== abandoned).sort((a, b) => a.time - b.time);
+  const isImpatient = ({ status, duration = patience }: LoggedRequest) => status === abandoned && duration < patience;
+  return requests.filter((request) => !isImpatient(request)).sort((a, b) => a.time - b.time);
 }
 
 /** True if Traefik has counted more requests than it has logged, and has logged no success: it has a filter. */

@@ -1,4 +1,4 @@
-// Finds the routes that fail for a part of their requests, and the tasks or nodes that those requests have in common.
+// Finds the requests with which a route fails, wholly or in part, and the tasks or nodes that they have in common.
 import type { Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
@@ -7,16 +7,27 @@ import { minute } from '../../../observation/ends';
 import { shortList } from '../../../observation/finding';
 import { nodeNameOf } from '../../../observation/observation';
 import { findLastSpell } from '../../../observation/spells';
+import { abandoned, redirectStatuses } from './access-log';
 import type { LoggedSwarm } from './logged-swarm';
 import type { TimedRequest } from './route-requests';
-import { isServerError } from './route-requests';
 
 /** So many failed requests break a route. */
 export const minFailures = 5;
+/** So many good answers in a row end an outage. */
+const recovery = 3;
 /** So many good answers in a row end a spell of failures. */
 const calm = 20;
-/** In milliseconds: the requests that count, and the time after which a failure is over. */
-const times = { window: 10 * minute, over: 2 * minute };
+/** In milliseconds. */
+const times = {
+  /** The requests that count. */
+  window: 10 * minute,
+  /** After this time, a failure of some requests is over. */
+  over: 2 * minute,
+  /** One visitor who closes a page, or lacks a right, causes several such answers, but not for so long. */
+  lasting: 10_000,
+};
+/** In an outage, so many requests fail for each one that works. */
+const failuresPerSuccess = 9;
 /** The shares that break a route. Odd requests alone can make a sound application answer with 500 now and then. */
 const minShares = { unreached: 0.1, any: 0.4 };
 
@@ -39,7 +50,7 @@ export function findFailingShare(
   const { now } = logged.swarm;
   const recent = all.filter(({ time }) => time > now - times.window);
   const goesOn = (failures: readonly TimedRequest[]) =>
-    failures.length >= minFailures && (failures.at(-1)?.time ?? 0) > now - times.over;
+    areEnough(failures) && (failures.at(-1)?.time ?? 0) > now - times.over;
 
   for (const [backend, own] of groupBy(recent, (request) => findBackend(request, servers, logged))) {
     const failures = listLastFailures(own);
@@ -47,7 +58,7 @@ export function findFailingShare(
   }
 
   for (const [isFailure, minShare] of [
-    [isServerError, minShares.any],
+    [hasFailed, minShares.any],
     [isUnreached, minShares.unreached],
   ] as const) {
     const { results, failures, runs } = findLastSpell(recent, isFailure, calm);
@@ -57,8 +68,74 @@ export function findFailingShare(
   return undefined;
 }
 
+export const hasFailed = ({ isFailure }: TimedRequest): boolean => isFailure;
+
 export const listLastFailures = (requests: readonly TimedRequest[]): TimedRequest[] =>
-  requests.slice(requests.findLastIndex((request) => !isServerError(request)) + 1);
+  requests.slice(requests.findLastIndex(({ isFailure }) => !isFailure) + 1);
+
+/** True if these failures can't be the doing of one visitor. */
+export function areEnough(failures: readonly TimedRequest[]): boolean {
+  const span = (failures.at(-1)?.time ?? 0) - (failures[0]?.time ?? 0);
+  const errors = failures.filter(({ status }) => status > abandoned);
+  return errors.length >= minFailures || (failures.length >= minFailures && span >= times.lasting);
+}
+
+/** Returns the last requests, for as far back as nearly all of them have failed. */
+export function listOutage(requests: readonly TimedRequest[]): TimedRequest[] {
+  if (!requests.slice(-recovery).some(hasFailed)) return [];
+
+  let start = requests.length;
+  let best = 0;
+  let balance = 0;
+  for (let at = requests.length - 1; at >= 0; at--) {
+    balance += requests[at]?.isFailure ? 1 : -failuresPerSuccess;
+    if (balance <= best) continue;
+
+    best = balance;
+    start = at;
+  }
+  return requests.slice(start);
+}
+
+/** True if the outage at the end of a route's requests hits every visitor, and isn't history. */
+export function isWhollyDown(all: readonly TimedRequest[], now: number): boolean {
+  const outage = listOutage(all);
+  const failures = outage.filter(hasFailed);
+  const before = all.slice(0, all.length - outage.length);
+  if (!areEnough(failures) || (failures.at(-1)?.time ?? 0) < now - times.window) return false;
+
+  // A broken replica fails several requests in a row, again and again.
+  const mayBeTurn = failures.length < 2 * minFailures && before.slice(-calm).filter(hasFailed).length >= minFailures;
+  const paths = new Set(failures.map(({ path }) => path));
+  const good = before.filter(({ isFailure }) => !isFailure);
+  const isOnePage = paths.size === 1 && !paths.has('/') && good.length > 0 && !good.some(({ path }) => paths.has(path));
+  return !mayBeTurn && !isOnePage;
+}
+
+const isRefusal = ({ status }: TimedRequest): boolean => status === 400 || status === 403;
+
+/** Returns the last requests, if the route has refused them all for a while. A redirect only leads to the next refusal. */
+export function listLastRefusals(requests: readonly TimedRequest[]): TimedRequest[] {
+  const start = requests.findLastIndex((one) => !isRefusal(one) && !redirectStatuses.includes(one.status)) + 1;
+  const refusals = requests.slice(start).filter(isRefusal);
+  return areEnough(refusals) ? refusals : [];
+}
+
+/** Counts the last refusals as failures if they hit a page that had only good answers before. A scanner's never do. */
+export function markLockout(requests: readonly TimedRequest[]): readonly TimedRequest[] {
+  const refusals = new Set(listLastRefusals(requests));
+  if (refusals.size === 0) return requests;
+
+  const before = groupBy(
+    requests.filter((request) => !refusals.has(request)),
+    ({ path }) => path,
+  );
+  const wasOpen = ({ path }: TimedRequest) =>
+    before.get(path)?.some(({ status }) => status < 300) && !before.get(path)?.some(isRefusal);
+  if (![...refusals].some(wasOpen)) return requests;
+
+  return requests.map((request) => (refusals.has(request) ? { ...request, isFailure: true } : request));
+}
 
 /** Only Traefik logs the address that it has asked. */
 function findBackend({ traefik }: TimedRequest, servers: readonly string[], logged: LoggedSwarm): Task | undefined {

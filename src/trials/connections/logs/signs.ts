@@ -1,7 +1,8 @@
 // Recognizes what a line of a log says about a connection or a port.
 
-import { killedText, missingDatabaseText, refusedText, unresolvedText } from '../../../observation/error-texts';
-import { findRefusedLogin } from '../../../observation/refused-login';
+import { unresolvedName } from '../../../rules/names/no-shared-network';
+import { connectionRefused } from '../../../rules/ports/port-not-served';
+import { findRefusedLogin } from '../../../rules/secrets/login-refused';
 import { parseAccessLine } from './access-log';
 
 export interface Address {
@@ -48,28 +49,6 @@ const byVisitor = [
 
 export const isAboutVisitor = (line: string): boolean => byVisitor.some((pattern) => pattern.test(line));
 
-const unreached =
-  /\bE(?:[A-Z]+UNREACH|TIMEDOUT)\b|no route to host|(?:network|host) is unreachable|dial tcp|connect(?:ion)? time(?:d )?out|(?:cannot|can't|could not|couldn't|unable to|failed to) connect/i;
-
-export const isKill = (line: string): boolean => killedText.test(line);
-export const lacksDatabase = (line: string): boolean => missingDatabaseText.test(line);
-export const isUnreachedServer = (line: string): boolean => refusedText.test(line) || unreached.test(line);
-
-/** Capture the name that didn't resolve, in the words of the usual languages and tools. */
-const unresolvedName = [
-  /(?:ENOTFOUND|EAI_AGAIN|UnknownHostException:|resolve host:|getaddrinfo for|\blookup) ([\w.-]+)/,
-  /(?:translate host name|bad address|server host|to resolve) ["'\\]+([\w.-]+)/i,
-  /connecting to ([\w.-]+):\d+\. (?:Name or service|Name does not|Temporary failure)/,
-  /(?<![\w.-])([\w.-]+) could not be resolved/,
-];
-
-export const findUnresolvedName = (line: string): string | undefined =>
-  unresolvedName
-    .map((pattern) => pattern.exec(line)?.[1])
-    .find(Boolean)
-    ?.toLowerCase()
-    .replace(/\.$/, '');
-
 const hostInUrl = /:\/\/(?:[^\s/]*@)?([\w.-]+)(?![\w.@-]|:\S)/g;
 const hostAndPort = /(?<![\w.-])([\w.-]+)(?:\/[\d.]+)?:(\d{2,5})\b/g;
 /** A name counts only after such a word, because `api` or `db` may also be the name of a logger. */
@@ -94,8 +73,8 @@ export function complaintIn(line: string): Complaint | undefined {
   // A visitor chooses the words in a request.
   if (parseAccessLine(line)) return undefined;
 
-  if (unresolvedText.test(line)) return { kind: 'unresolved', addresses: addressesIn(line), families: [] };
-  if (refusedText.test(line)) return { kind: 'refused', addresses: addressesIn(line), families: [] };
+  if (unresolvedName.text.test(line)) return { kind: 'unresolved', addresses: addressesIn(line), families: [] };
+  if (connectionRefused.text.test(line)) return { kind: 'refused', addresses: addressesIn(line), families: [] };
 
   const families = findRefusedLogin(line)?.families;
   if (families) return { kind: 'login', addresses: addressesIn(line), families };

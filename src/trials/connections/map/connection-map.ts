@@ -129,7 +129,11 @@ const tasksPrefix = /^tasks\./;
 const hostAndPath = /^\w+:\/\/([^/:]*)(?::\d+)?(\/[^?]*)?/;
 
 /** Returns the host and path of a route's request. A route that got no request has only its name. */
-function routeLabel({ url = '', service, router = service }: MapConnection): string {
+export function routeLabel({
+  url = '',
+  service,
+  router = service,
+}: Pick<MapConnection, 'url' | 'service' | 'router'>): string {
   const [, asked, path = '/'] = hostAndPath.exec(url) ?? [];
   if (!asked) return router;
 

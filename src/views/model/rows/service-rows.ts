@@ -1,9 +1,9 @@
 import type { Service } from '../../../api';
 import type { ServiceState } from '../../../diagnosis';
 import { formatMessage } from '../../../formats/message';
-import { withoutExitCount } from '../../../observation/failures';
 import { shortList } from '../../../observation/finding';
 import { isUpdating } from '../../../observation/observation';
+import { withoutExitCount } from '../../../rules/tasks/failures';
 import { brokenHover, brokenRowText } from '../../connections/broken';
 import { assumedImageAdvice } from '../assumed-images';
 import type { ClusterModel } from '../cluster-model';

@@ -1,8 +1,8 @@
 import type { ContainerSpec } from '../../../../api';
 import type { Observation } from '../../../../diagnosis';
+import type { LogRequest } from '../../../../observation/logs';
 import type { TriedConnection } from '../../connection';
 import { withLogEvidence } from '../evidence';
-import type { LogRequest } from '../read';
 
 const now = Date.UTC(2027, 0, 1);
 

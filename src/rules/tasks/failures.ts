@@ -1,19 +1,18 @@
-import type { Task } from '../api';
-import { shownOutput } from '../formats/credentials';
-import type { Message } from '../formats/message';
-import { say } from '../formats/message';
-import { hidePersonalData } from '../formats/personal-data';
-import type { Severity } from '../problems/problem';
-import { memoizeByObject } from '../simulation/runtime/once';
-import { minute, restartDelayOf } from './ends';
-import { shortList } from './finding';
-import type { FailedOutcome } from './history';
-import { isFirstTask } from './history/tasks';
-import { taskCredentialContext } from './known';
-import type { Observation } from './observation';
-import { byID, isDown, isJob, nodeNameOf, timeInState } from './observation';
-import { findRefusedLogin } from './refused-login';
-import type { ServiceView, Slot } from './slots';
+import type { Task } from '../../api';
+import { shownOutput } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { minute, restartDelayOf } from '../../observation/ends';
+import { shortList } from '../../observation/finding';
+import type { FailedOutcome } from '../../observation/history';
+import { isFirstTask } from '../../observation/history/tasks';
+import { taskCredentialContext } from '../../observation/known';
+import type { Observation } from '../../observation/observation';
+import { byID, isDown, isJob, nodeNameOf, timeInState } from '../../observation/observation';
+import type { ServiceView, Slot } from '../../observation/slots';
+import type { Severity } from '../../problems/problem';
+import { memoizeByObject } from '../../simulation/runtime/once';
+import { quoteLogLine, shortLogLine } from './quote';
 
 export interface Failures {
   /** The latest failed task, preferably on a node that can still serve its log. */
@@ -97,7 +96,7 @@ const fixedError =
 /** Returns the error line of a task's log, and the task's error or state. */
 export function taskEvidence(task: Task, swarm: Observation): Message[] {
   const log = swarm.logs?.get(task.ID);
-  const line = log && errorLine(log);
+  const line = log && quoteErrorLine(log, task, swarm);
   const { State, Err } = task.Status;
   const isFixed = !Err || fixedError.test(Err);
   const end = say(
@@ -126,6 +125,13 @@ const indented = /^\s/;
 /** Matches a property of a printed error object, such as `  severity: 'FATAL',`. */
 const property = /^\s+(?:[a-z_$][\w$]*|'[^']*'|"[^"]*"|\[[\w()]+\]): /;
 
+/** Returns the error of a task's log, as a report may show it. */
+export function quoteErrorLine(log: readonly string[], task: Task, swarm: Observation): string | undefined {
+  const line = findErrorLine(log);
+  return line && quoteLogLine(line, task, swarm);
+}
+
+/** Returns the error among lines that are no log of a server, or that only the user's own screen shows. */
 export function errorLine(log: readonly string[]): string | undefined {
   const line = findErrorLine(log);
   return line && shortLogLine(line);
@@ -144,9 +150,3 @@ export function findErrorLine(log: readonly string[]): string | undefined {
 
 const clearestError = (lines: readonly string[]): string | undefined =>
   signs.map((sign) => lines.findLast((line) => sign.test(line))).find(Boolean);
-
-/** Shortens a line for a quote. Personal data is hidden, and of a refused login only its phrase remains. */
-export function shortLogLine(line: string): string {
-  const text = findRefusedLogin(line)?.phrase ?? hidePersonalData(line.trim());
-  return text.length > 300 ? `${text.slice(0, 300)}…` : text;
-}

@@ -1,6 +1,6 @@
-import type { Message } from '../formats/message';
-import { say } from '../formats/message';
-import type { PullError } from './pull-errors';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import type { PullError } from './image-missing';
 
 /** Returns the short reason and the fix for a pull whose cause the registry has told. */
 export function pullAdvice(error: Exclude<PullError, 'image'>, nodes: string): { reason: Message; fix: Message } {

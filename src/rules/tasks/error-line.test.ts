@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Task } from '../api';
+import type { Task } from '../../api';
 import { errorLine, exceededLimitOf } from './failures';
 
 describe('the line with a log’s error', () => {

@@ -1,7 +1,7 @@
-import { expect, it } from 'vitest';
-import type { EngineClient } from '../../../client/engine-client';
-import type { LogRequest } from './read';
-import { logReader } from './read';
+import { describe, expect, it } from 'vitest';
+import type { EngineClient } from '../client/engine-client';
+import type { LogRequest } from './logs';
+import { LogReader } from './logs';
 
 const stamp = '2027-01-02T03:04:05.000000000Z';
 
@@ -20,7 +20,9 @@ async function read(chunks: readonly string[], more: Partial<LogRequest> = {}) {
   });
 
   const client = { tasks: source('tasks'), containers: source('containers') } as unknown as EngineClient;
-  const logs = await logReader(client)([{ id: 'a', isContainer: false, isTty: true, since: undefined, ...more }]);
+  const logs = await new LogReader(client).readAll([
+    { id: 'a', isContainer: false, isTty: true, since: undefined, ...more },
+  ]);
   return { log: logs.get('a'), asked, sent };
 }
 
@@ -55,10 +57,51 @@ it('keeps the last 200 lines, and says that it cut the log', async () => {
   expect(log).toMatchObject({ isCut: true, lines: { length: 200, 0: { text: 'line 50' } } });
 });
 
-it('stops reading after 256 kB', async () => {
-  const { log, sent } = await read(Array(10).fill(`${'x '.repeat(50_000)}\n`));
-  expect(sent).toBe(3);
-  expect(log?.isCut).toBe(true);
+it('keeps the newest lines of a wide log', async () => {
+  const { log } = await read([...Array(199).fill(`${'x '.repeat(5_000)}\n`), 'the newest\n']);
+  expect(log?.lines.at(-1)?.text).toBe('the newest');
+});
+
+it('hangs up on a start that never ends its line', async () => {
+  const { log, sent } = await read(Array(50).fill('x '.repeat(50_000)), { part: 'start' });
+  expect({ log, sent }).toEqual({ log: { lines: [], isCut: true }, sent: 4 });
+});
+
+describe('an engine whose answers hang', () => {
+  const request = (id: string, node: string) => ({ id, node, isTty: true });
+
+  /** Only the task `talks` sends a line, and only `ends` ends its answer. */
+  function open() {
+    const asked: string[] = [];
+    async function* logs(id: string) {
+      asked.push(id);
+      if (id === 'talks') yield new TextEncoder().encode('first\nhalf of a passw');
+      if (id !== 'ends') await new Promise(() => {});
+    }
+    return { asked, reader: new LogReader({ tasks: { logs } } as unknown as EngineClient) };
+  }
+
+  it('gives the whole lines that have arrived', async () => {
+    expect(await open().reader.read(request('talks', 'a'), 50)).toMatchObject({
+      lines: [{ text: 'first' }],
+      isUnfinished: true,
+    });
+  });
+
+  it("isn't asked again for a node that has never answered", async () => {
+    const { asked, reader } = open();
+    await reader.read(request('ends', 'busy'));
+    for (const [id, node] of [
+      ['1', 'silent'],
+      ['2', 'silent'],
+      ['3', 'busy'],
+      ['4', 'busy'],
+    ] as const)
+      await expect(reader.read(request(id, node), 1)).rejects.toThrow('no answer');
+
+    expect(asked).toEqual(['ends', '1', '3', '4']);
+    expect(reader.silentNodes).toEqual(['silent']);
+  });
 });
 
 it('reads the start of a cut log on request, and hangs up after it', async () => {

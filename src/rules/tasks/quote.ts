@@ -1,11 +1,15 @@
-// Takes out of a running task's log line what a report must not show.
+// Takes out of a task's log line what a report must not show.
 
-import { isRecord } from '../../../formats/collections';
-import type { CredentialContext } from '../../../formats/credentials';
-import { hiddenValue, shownOutput } from '../../../formats/credentials';
-import { shortLogLine } from '../../../observation/failures';
-import { parseJsonLine } from './access-log';
-import { isUnreachedServer } from './signs';
+import type { Task } from '../../api';
+import { isRecord } from '../../formats/collections';
+import { hiddenValue, shownOutput } from '../../formats/credentials';
+import { parseJsonLine } from '../../formats/json-line';
+import { hidePersonalData } from '../../formats/personal-data';
+import { ownAddressesOf, taskCredentialContext } from '../../observation/known';
+import type { Observation } from '../../observation/observation';
+import { connectionTimesOut } from '../networks/data-port-closed';
+import { connectionRefused } from '../ports/port-not-served';
+import { findRefusedLogin } from '../secrets/login-refused';
 
 const query = /(?<=\S)\?[^\s"]+/g;
 const ipv4 = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}\b/g;
@@ -19,6 +23,10 @@ function extractMessages(line: string): string {
   return [...new Set(parts.filter((part) => part && typeof part === 'string'))].join(': ') || line;
 }
 
+export const isUnreachedServer = (line: string): boolean =>
+  connectionRefused.text.test(line) || connectionTimesOut.text.test(line) || failedCall.test(line);
+
+const failedCall = /dial tcp|(?:cannot|can't|could not|couldn't|unable to|failed to) connect/i;
 const noAnswer = /refused|time(?:d ?)?out|deadline exceeded/i;
 
 /** These match the text before the address of a server. A visitor's address follows other words. */
@@ -43,11 +51,18 @@ function listUnreachedServers(line: string): string[] {
 }
 
 /** Hides credentials, queries, personal data, and each address that may be a visitor's. */
-export function quoteLogLine(line: string, known: CredentialContext, ownAddresses: ReadonlySet<string>): string {
-  const text = shownOutput(extractMessages(line), known).replace(query, '');
+export function quoteLogLine(line: string, task: Task, swarm: Observation): string {
+  const text = shownOutput(extractMessages(line), taskCredentialContext(task, swarm)).replace(query, '');
   const servers = listUnreachedServers(text);
-  const hideVisitor = (address: string) =>
-    ownAddresses.has(address) || localAddress.test(address) || servers.includes(address) ? address : hiddenValue;
+  const isServer = (address: string) =>
+    localAddress.test(address) || servers.includes(address) || ownAddressesOf(swarm).has(address);
+  const hideVisitor = (address: string) => (isServer(address) ? address : hiddenValue);
 
   return shortLogLine(text.replace(ipv4, hideVisitor).replace(ipv6, hideVisitor));
+}
+
+/** Shortens a line for a quote. Personal data is hidden, and of a refused login only its phrase remains. */
+export function shortLogLine(line: string): string {
+  const text = findRefusedLogin(line)?.phrase ?? hidePersonalData(line.trim());
+  return text.length > 300 ? `${text.slice(0, 300)}…` : text;
 }

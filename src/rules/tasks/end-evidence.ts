@@ -1,13 +1,13 @@
 // Says why a task has ended, for the rules about health checks, exits and updates.
-import type { Task } from '../api';
-import { withoutCredentials } from '../formats/credentials';
-import type { Message } from '../formats/message';
-import { say } from '../formats/message';
-import { formatSize } from '../formats/size';
-import { healthCheckTimes, isLabelledOneShot, isServer, oneShotLabel } from './ends';
+import type { Task } from '../../api';
+import { withoutCredentials } from '../../formats/credentials';
+import type { Message } from '../../formats/message';
+import { say } from '../../formats/message';
+import { formatSize } from '../../formats/size';
+import { healthCheckTimes, isLabelledOneShot, isServer, oneShotLabel } from '../../observation/ends';
+import type { Observation } from '../../observation/observation';
+import type { ServiceView } from '../../observation/slots';
 import { exceededLimitOf, showsError, taskEvidence } from './failures';
-import type { Observation } from './observation';
-import type { ServiceView } from './slots';
 
 export const healthCommandOf = ({ Status }: Task): string =>
   `docker inspect --format '{{json .State.Health}}' ${Status.ContainerStatus?.ContainerID?.slice(0, 12) || 'CONTAINER'}`;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pullErrorIn } from './pull-errors';
+import { pullErrorIn } from './image-missing';
 
 const manifest = 'https://localhost:5000/v2/app/manifests/1';
 const resolving = 'failed to resolve reference "localhost:5000/denied-timeout:1"';

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
-import { credentialContextOf } from '../../../formats/credentials';
-import { errorLine } from '../../../observation/failures';
+import type { Task } from '../../api';
+import { quoteErrorLine } from './failures';
 import { quoteLogLine } from './quote';
 
-const quote = (line: string) => quoteLogLine(line, credentialContextOf({}), new Set());
+const task = { Spec: {}, Status: {}, NetworksAttachments: [{ Addresses: ['10.0.1.7/24'] }] } as unknown as Task;
+const swarm = { now: 0, tasks: [task] };
+const quote = (line: string) => quoteLogLine(line, task, swarm);
 
 it.each([
   'Error: connect ECONNREFUSED 192.0.2.9:5432',
@@ -37,5 +39,10 @@ it.each([
 it('personal data is hidden in the log of a running task and of a crashed one, also where the quote ends', () => {
   const line = `error: ${'word '.repeat(57)}anna.lee@example.org paid with 4111 1111 1111 1111`;
 
-  for (const quoted of [quote(line), errorLine([line])]) expect(quoted).toMatch(/word \(hidden\)…$/);
+  for (const quoted of [quote(line), quoteErrorLine([line], task, swarm)]) expect(quoted).toMatch(/word \(hidden\)…$/);
+});
+
+it("a crashed task's log hides visitors and queries too, but not the swarm's own addresses", () => {
+  const log = ['starting', 'FATAL: /pay?name=anna from 203.0.113.7 to 10.0.1.7', 'bye'];
+  expect(quoteErrorLine(log, task, swarm)).toBe('FATAL: /pay from (hidden) to 10.0.1.7');
 });
