@@ -27,7 +27,8 @@ const objectsOf = async ({ services, networks }: EngineClient) =>
 describe('the network probe', () => {
   it.each<[string, LabFaultRequest, RegExp]>([
     ['name', { kind: 'cut', node: 'swarm-3', plane: 'gossip' }, /^error gossip-blocked swarm-3.*7946/],
-    ['small', { kind: 'cut', node: 'swarm-3', plane: 'data' }, /^error vxlan-blocked swarm-3.*4789/],
+    ['small', { kind: 'cut', node: 'swarm-3', plane: 'data' }, /^error vxlan-blocked swarm-3(?!.*checksum).*4789/],
+    ['small', { kind: 'checksum offload', node: 'swarm-3' }, /^error checksum-offload swarm-3.*ethtool/],
     [
       'large',
       { kind: 'large packets', node: 'swarm-3', largest: 1280 },
@@ -40,6 +41,17 @@ describe('the network probe', () => {
     const { matrix, findings } = await probed(swarm);
     expect(matrix.cells.map(String)).toEqual([`ok,ok,${step}`, `ok,ok,${step}`, `${step},${step},ok`]);
     expect(troubles(findings)).toEqual([expect.stringMatching(pattern)]);
+    expect(await objectsOf(swarm.client)).toEqual(['ingress']);
+  });
+
+  it('names both causes of lost requests if the swarm refuses the service that pings', async () => {
+    const swarm = await testSwarm();
+    await swarm.client.lab.addFault({ kind: 'checksum offload', node: 'swarm-3' });
+    const client = intercepted(swarm.client, ({ body }) => {
+      if (JSON.stringify(body ?? '').includes('NET_RAW')) throw new Error('forbidden');
+    });
+
+    expect(troubles((await probed(swarm, {}, client)).findings)).toEqual([expect.stringMatching(/4789.*checksums/)]);
     expect(await objectsOf(swarm.client)).toEqual(['ingress']);
   });
 

@@ -197,8 +197,8 @@ const addressOn = (task: Task | undefined, network: string): string =>
   );
 
 /** Each look gets a new reader, because the probe tries a silent node again. */
-const readLastLines = async (client: EngineClient, task: Task, lines: number, stop?: AbortSignal): Promise<string[]> =>
-  textsOf((await new LogReader(client, stop).read(logRequestOf(task, { lines }), 5_000)).lines);
+const readLastLines = async (client: EngineClient, task: Task, lines: number, stop?: AbortSignal) =>
+  (await new LogReader(client, stop).read(logRequestOf(task, { lines }), 5_000)).lines;
 
 /** Waits up to a minute until each node's task runs or has failed. */
 async function awaitTasks(
@@ -226,7 +226,7 @@ async function awaitTasks(
     const { task } = member;
     if (task && isRunning(task)) return;
     const log = task?.Status.State === 'failed' ? await readLastLines(client, task, 1).catch(() => []) : [];
-    const said = log[0] ?? task?.Status.Err;
+    const said = log[0]?.text ?? task?.Status.Err;
     member.trouble = said ? verbatim(said) : say("the task that tests the network didn't start within a minute");
   });
   return members;
@@ -248,18 +248,23 @@ async function collectRounds(
   const passes = (round: Round) =>
     peers.every(({ address }) => !round.failedStep(address)) &&
     balancers.every((balancer) => round.through(balancer) === 'ok');
-  const waiting = new Map(peers.map((member) => [member, { firstRound: Number.POSITIVE_INFINITY, errors: 0 }]));
+  const waiting = new Map(
+    peers.map((member) => [member, { firstRound: Number.POSITIVE_INFINITY, firstTime: 0, errors: 0 }]),
+  );
   for (let second = 1; second <= 40 && waiting.size > 0; second++) {
     await run.pause(1_000);
     await forEachConcurrently([...waiting], async ([member, seen]) => {
       try {
         const log = await readLastLines(client, member.task!, 3, stop);
-        const round = lastRound(log);
-        if (!round && log.length > 0) throw new Error(log.at(-1));
+        const round = lastRound(textsOf(log));
+        if (!round && log.length > 0) throw new Error(log.at(-1)?.text);
         if (!round) return;
         member.round = round;
         seen.firstRound = Math.min(seen.firstRound, round.number);
-        const hasTried = second >= 10 && round.number > seen.firstRound + 2;
+        // The clock of a simulated swarm may run faster, and its tasks end by that clock.
+        const time = log.at(-1)?.time ?? 0;
+        seen.firstTime ||= time;
+        const hasTried = (second >= 10 || time - seen.firstTime >= 15_000) && round.number > seen.firstRound + 2;
         if (hasTried || passes(round)) waiting.delete(member);
       } catch (error) {
         stop?.throwIfAborted();

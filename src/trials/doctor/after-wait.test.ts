@@ -137,11 +137,11 @@ describe('a wait that meets a crash', () => {
 
 describe('a wait that asks a site', () => {
   it.each<[string, (second: number) => number, RegExp]>([
-    ['passes a login page', () => 401, /is well after 2\ds.*No request to .* failed: \d+ × 401.*wasn't checked/s],
+    ['passes a login page', () => 401, /is well after 2\ds\.\n\n.*wasn't checked.*\d+ × 401/s],
     [
       'outlasts a slow start',
       (second) => (second <= 40 ? 502 : 200),
-      /is well after 52s.*failed for 40s of 52s(?!.*wasn't checked)/s,
+      /is well after 52s.*12 of 12 .* now, and 0 of 40 .* before(?!.*wasn't checked)/s,
     ],
     [
       'sees a route that the proxy drops late',
@@ -152,6 +152,12 @@ describe('a wait that asks a site', () => {
       'fails if failures come in turns',
       (second) => (second % 10 < 5 ? 502 : 200),
       /site-failed.*\d+ of \d+ requests have failed/s,
+    ],
+    ['fails a lasting 400', () => 400, /^http:\/\/shop.test\/ is down.*0 of \d+ .*error: .*with 400/s],
+    [
+      'fails a 403 that nobody got before',
+      (second) => (second < 8 ? 200 : 403),
+      /is down.* now, and 7 of 7 .*with 403/s,
     ],
     ['fails if one of two replicas does', (second) => (second % 2 ? 500 : 200), /after 1m.*site-failed(?!.*status 0)/s],
   ])('%s', async (_, site, text) => {
@@ -190,12 +196,62 @@ describe('a wait that meets an error in a log', () => {
     );
   });
 
+  it.each([0.2, 0.005])('counts it also if it comes every %d seconds, and offers the rollback', async (pause) => {
+    const { text } = await updated('sleep 1d', `while :; do echo ERROR no column; echo at x; sleep ${pause}; done`);
+    expect(text).toMatch(/no column \[new-error\].*docker service rollback app/s);
+  });
+
+  it('prints it if the time is up before it has outlasted a start', async () => {
+    const { text } = await wait({ app: { script: noColumn } }, { timeout: 40_000 });
+    expect(text).toMatch(/is well.*Not checked.*app has logged a new error .*: ERROR no column total/s);
+  });
+
   it.each([
     ['the task before logged it too', noColumn, noColumn],
     ['it ends with the start', 'sleep 1d', 'for i in $(seq 9); do echo ERROR no table; sleep 5; done; sleep 1d'],
   ])('passes if %s', async (_, before, after) => {
     expect((await updated(before, after)).text).toMatch(/^The stack shop is well/);
   });
+});
+
+it.each([
+  ['at once if its site is down', { 'traefik.http.routers.app.rule': 'Host(`shop.test`)' }, true],
+  ['after the grace period if it has no visitors', {}, false],
+])('a paused update ends the wait %s', async (_, labels, isQuick) => {
+  const app = { network: 'net', Labels: { ...Labels, ...labels } };
+  const prepare = async (swarm: TestSwarm) => {
+    await swarm.pass(60);
+    await swarm.update('app', { ...app, script: 'exit 1' });
+    await swarm.update('cache', { network: 'net', Labels, script: 'sleep 2d' });
+  };
+  const { text, took } = await wait({ app: { ...app, script: 'sleep 1d' }, cache }, { prepare });
+
+  expect(text).toContain('[update-paused]');
+  expect(took < 30_000).toBe(isQuick);
+});
+
+it.each([
+  ['net', /^The stack shop is well/],
+  ['inner', /doesn't work.*sender → cache:6379.*share no network/s],
+])("a wait sees another stack's client of a server on the network %s", async (network, text) => {
+  const prepare = async (swarm: TestSwarm) => {
+    await swarm.network('inner');
+    await swarm.create('sender', {
+      ...worker('sleep 1d'),
+      network: 'net',
+      Labels: { 'com.docker.stack.namespace': 'mail' },
+    });
+    await swarm.update('cache', { ...cache, network, Labels });
+  };
+  expect((await wait({ cache }, { prepare })).text).toMatch(text);
+});
+
+it.each([
+  [1, /^The stack shop is well/],
+  [2, /doesn't work.*share cache.*\[split-data\]/s],
+])('a wait judges a queue with %i replicas that two services share', async (replicas, text) => {
+  const services = { cache: { ...cache, replicas }, one: worker('sleep 1d'), other: worker('sleep 1d') };
+  expect((await wait(services)).text).toMatch(text);
 });
 
 describe('a wait for a health check', () => {

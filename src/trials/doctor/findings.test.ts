@@ -14,6 +14,7 @@ import { withBrokenConnections } from './broken';
 import { withRivals } from './repair-scope';
 import type { Examination } from './report';
 import { applyGate, reportOf } from './report';
+import { listUnchecked } from './sections';
 
 const finding = (
   code: SwarmProblem['code'],
@@ -86,23 +87,16 @@ describe('broken connections', () => {
 describe('the report of a wait with steady tasks', () => {
   const basis = say('The status rests on the tasks.');
   const steady: Examination = {
-    headline: say('It is well.'),
-    steady: { stack: 'shop', took: '30s', basis },
+    wait: { stack: 'shop', took: '30s', outcome: 'steady', excused: '', basis },
     findings: [],
-    unchecked: [basis],
+    unchecked: [],
   };
   const examined = (faults: SwarmProblem[], isComplete = true, findings: SwarmProblem[] = []) =>
-    completeWait({ ...steady, findings }, [], {
-      faults,
-      requests: [],
-      unchecked: [],
-      isComplete,
-      isSettling: false,
-    });
+    completeWait({ ...steady, findings }, [], { findings: faults, unchecked: [], lacksConnections: !isComplete });
   const harm = finding('old-task', 'shop_web');
 
   it('says "well" only after a whole examination without harm', () => {
-    expect(doctorText(examined([]))).toMatch(/^It is well/);
+    expect(doctorText(examined([]))).toMatch(/^The stack shop is well/);
     expect(doctorText(examined([harm]))).toMatch(/^The tasks of shop are steady after 30s, but the stack doesn't work/);
     expect(doctorText(examined([], false))).toMatch(/but the rest couldn't be examined/);
   });
@@ -122,9 +116,9 @@ describe('the report of a wait with steady tasks', () => {
     ['warning', gate('harm'), finding('crash-loop', 'shop_web')],
     ['note', gate('harm'), finding('old-task', 'shop_web', 'note')],
   ])('has the severity "%s" after the gate %j', (severity, own, found) => {
-    const { report } = applyGate({ ...steady, findings: [found], unchecked: [basis, say('Other')] }, own, 'shop');
+    const { report } = applyGate({ ...steady, findings: [found], unchecked: [say('Other')] }, own, 'shop');
     expect(report.findings).toMatchObject([{ severity }]);
-    expect(report.unchecked).toEqual(severity === 'error' ? [say('Other')] : [basis, say('Other')]);
+    expect(listUnchecked(report)).toEqual(severity === 'error' ? [say('Other')] : [say('Other'), basis]);
   });
 
   it('prints the command of a fix on a line of its own', () => {

@@ -29,7 +29,6 @@ import { checkRunningSpecs, runningStacks } from '../analysis/running';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
-import { inStack } from '../connections/try-all';
 import { isSite, uncheckedConnections, withBrokenConnections } from './broken';
 import { findEdgeProxies, readDeclaredWaits } from './report-scope';
 import { describeCertificates } from './sites';
@@ -163,7 +162,7 @@ export function listOpenQuestions(
 ): Unchecked[] {
   return [
     ...(failure ? [failure] : uncheckedConnections(tried)),
-    ...unreadOnManager(swarm, swarm.services?.filter(inStack(stack)) ?? []),
+    ...unreadOnManager(swarm, swarm.services?.filter(stackServiceFilter(stack) ?? (() => true)) ?? []),
     ...unread,
     ...describeCertificates(tried.filter(isSite), asked),
   ];

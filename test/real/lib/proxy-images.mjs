@@ -82,9 +82,10 @@ export async function loadProxyImages(swarm) {
 /** Captures a library's name and file in the loader's list. The loader itself has an absolute path as its name. */
 const listedLibrary = /(\S+) => (\/\S+)/g;
 
-function addWithLibraries(top, program) {
-  const [loader, ...args] = outsideCommand(program, packagesRoot);
-  fs.copyFileSync(args.at(-1), path.join(top, 'bin', path.basename(program)));
+/** Copies a program of unpacked packages into an image, as `target`, with the libraries that it needs. */
+export function addWithLibraries(top, program, from = packagesRoot, target = `bin/${path.basename(program)}`) {
+  const [loader, ...args] = outsideCommand(program, from);
+  fs.cpSync(args.at(-1), path.join(top, target));
 
   const list = execFileSync(loader, ['--list', ...args], { encoding: 'utf8' });
   for (const [, name, file] of list.matchAll(listedLibrary))

@@ -10,7 +10,7 @@ type Format = (status: number, count: number) => string;
 const nginx = (status: number) =>
   `203.0.113.7 - - [01/Jan/2027:00:00:00 +0000] "GET /api/a?q=1 HTTP/1.1" ${status} 5 "-" "-"`;
 const traefik = (status: number, count: number, router = 'site', server = '10.0.0.5') =>
-  `${nginx(status)} ${count} "${router}@swarm" "http://${server}:80" 4ms`;
+  `${nginx(status)} ${count} "${router}@swarm" "http://${server}:80" 4000ms`;
 const traefikJson: Format = (DownstreamStatus, RequestCount) =>
   JSON.stringify({ DownstreamStatus, RequestCount, RouterName: 'site@file', ServiceAddr: 'db:80' });
 const caddy = (status: number, _: number, logger = 'http.log.access.log0') =>
@@ -20,6 +20,7 @@ const route = connection('db', 'db', { kind: 'route', router: 'Site', proxy: 'fr
 const upstream = (server: string, url: string, routeID = url) =>
   connection('front', server, { kind: 'upstream', routeID, url });
 const api = upstream('db', 'http://shop.test/api/');
+const many = (count: number, status: number): number[] => Array(count).fill(status);
 const five = (status: number): number[] => Array(5).fill(status);
 
 /** Returns a proxy that has logged one request in each of the last seconds. */
@@ -45,6 +46,15 @@ describe.each<[string, Format, TriedConnection]>([
     ['fails', five(502).flatMap((status) => [status, 200, 200, 200])],
     ['works', [500, 200, 500, 500, 500]],
     ['works', five(404)],
+    ['fails', [200, ...many(40, 499)]],
+    ['fails', [...many(40, 499), 200]],
+    ['works', [...many(40, 499), 200, 200, 200]],
+    ['works', [200, ...five(499)]],
+    ['works', many(9, 499).flatMap((status) => [...many(9, 200), status])],
+    ['fails', [200, ...many(12, 403)]],
+    ['fails', [200, ...many(12, 400)]],
+    ['works', [403, 200, ...many(12, 403)]],
+    ['works', [200, ...five(403)]],
   ])('gives "%s" after %j', async (result, statuses) => {
     expect((await judge([tried], { front: proxy(statuses, format) })).results).toEqual([result]);
   });
@@ -184,4 +194,89 @@ describe('a route that only a request can decide', () => {
       staysOpen ? open : { result: 'works', isPartial: undefined, code: undefined, nextStep: undefined },
     ]);
   });
+});
+
+it('ignores the visitors who leave at once', async () => {
+  const hasty: Format = (status, count) => traefik(status, count).replace('4000ms', '30ms');
+  expect((await judge([route], { front: proxy(many(40, 499), hasty) })).results).toEqual(['works']);
+});
+
+it('says how many answers are good, now and before, or that it cannot tell', async () => {
+  const told = async (statuses: number[]) => {
+    const { visits, unread } = await judge([{ ...route, url: 'http://shop.test/' }], { front: proxy(statuses) });
+    return [...visits, ...unread].map(english).join('\n');
+  };
+
+  expect(await told(five(200))).toBe('Good answers from shop.test: 5 of 5 (5 × 200).');
+  expect(await told([200, ...five(500)])).toBe(
+    'Good answers from shop.test: 0 of 5 (5 × 500) now, and 1 of 1 (1 × 200) before.',
+  );
+  expect(await told(many(12, 403))).toMatch(/^These sites refuse every request.*: shop\.test\.$/);
+});
+
+it.each<[string, boolean, number[], Format?]>([
+  ['every request fails', true, [200, ...five(500)]],
+  ['a replica has its turn', false, [...five(502), ...five(200), ...five(502)]],
+  [
+    'one page fails that never worked',
+    false,
+    [200, ...five(500)],
+    (status, count) => traefik(status, count).replace('/a', `/${status}`),
+  ],
+])('if %s, the site is down: %s', async (_, isDown, statuses, format) => {
+  expect([...(await judge([route], { front: proxy(statuses, format) })).outages.values()]).toMatchObject([{ isDown }]);
+});
+
+describe('the errors under a failing route', () => {
+  const site = connection('web', 'web', { kind: 'route', router: 'site', proxy: 'front' });
+  const every = (from: number, text: string) =>
+    Array.from({ length: from / 5 }, (_, at) => [from - 5 * at, text] as const);
+  const old = every(200, 'FATAL:  role "root" does not exist');
+
+  async function explain(ofDatabase: readonly (readonly [number, string])[]) {
+    const { outages, errors } = await judge(
+      [site, connection('web', 'db')],
+      {
+        front: proxy([...many(150, 200), ...many(30, 500)]),
+        web: {
+          logs: [[...every(200, 'ERROR no avatar'), ...every(30, 'ERROR query failed')].sort(([a], [b]) => b - a)],
+        },
+        db: { spec: { Image: 'postgres:17' }, logs: [[...old, ...ofDatabase].sort(([a], [b]) => b - a)] },
+      },
+      { searches: true },
+    );
+    return {
+      evidence: [...outages.values()].flatMap(({ evidence }) => evidence.map(english)),
+      others: errors.map(({ quote }) => quote),
+    };
+  }
+
+  it('are those that rose with its failures', async () => {
+    expect(await explain([])).toEqual({
+      evidence: ['Log of web: ERROR query failed'],
+      others: ['ERROR no avatar', 'FATAL:  role "root" does not exist'],
+    });
+  });
+
+  it.each([
+    [['ERROR:  could not extend file "base/5/16": No space left on device'], /No space left/],
+    [
+      ['FATAL:  password authentication failed for user "a"', 'DETAIL:  User "a" has an expired password.'],
+      /expired password/,
+    ],
+  ])('begin with the deepest service: %j', async (lines, first) => {
+    const { evidence } = await explain(lines.flatMap((line) => every(30, line)));
+    expect(evidence.slice(0, 2)).toEqual([expect.stringMatching(first), 'Log of web: ERROR query failed']);
+  });
+});
+
+it.each<[string, number, boolean]>([
+  ['connect ECONNREFUSED 198.51.100.9:443', 200, false],
+  ['dial tcp: lookup hooks.example.com on 127.0.0.11:53: no such host', 200, false],
+  ['connect ECONNREFUSED 127.0.0.1:6379', 200, true],
+  ['connect ECONNREFUSED 198.51.100.9:443', 404, true],
+])('"%s" beside answers with %i is serious: %s', async (line, status, isSerious) => {
+  const db: Running = { logs: [[15, 10, 5].map((age) => [age, line] as const)] };
+  const { errors } = await judge([route], { db, front: proxy(five(status)) }, { searches: true });
+  expect(errors).toMatchObject([{ isSerious }]);
 });

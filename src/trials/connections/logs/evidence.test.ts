@@ -80,6 +80,19 @@ describe("a running client's log", () => {
     expect(await troublesOf(services)).toEqual([expect.stringMatching(pattern)]);
   });
 
+  it.each([
+    ['getaddrinfo ENOTFOUND far', 'share no network'],
+    ['curl: (6) Could not resolve host: pdf-maker', 'Did you mean pdf_maker?'],
+    [wrongPassword, 'refuses its login'],
+  ])('gives "%s" the same cause as the log of a crash does', async (line, cause) => {
+    // The quotes keep the command from declaring the host.
+    const hidden = line.replace(/.$/, "''$&");
+    for (const script of [forever(hidden), `echo '${hidden}'; exit 1`]) {
+      const found = await troublesOf({ cache, pdf_maker: {}, far: { network: '' }, worker: worker(script) });
+      expect(found).toEqual([expect.stringContaining(cause)]);
+    }
+  });
+
   it("is listed as not checked if it can't be read", async () => {
     const { client } = await swarmWith({ cache, worker: worker(forever(wrongPassword)) });
     const guarded = intercepted(client, ({ path }) => {

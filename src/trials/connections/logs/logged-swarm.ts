@@ -6,7 +6,7 @@ import { addressesOfTask, ownAddressesOf, virtualAddressesOf } from '../../../ob
 import type { LoggedLine, TaskLog } from '../../../observation/logs';
 import { isRunning, runsNow, stateSince, tasksByService, timeInState } from '../../../observation/observation';
 import { subnetsOf } from '../../../observation/subnets';
-import { findErrorLine, showsError } from '../../../rules/tasks/failures';
+import { findErrorLine } from '../../../rules/tasks/failures';
 import { quoteLogLine } from '../../../rules/tasks/quote';
 import type { ImageFacts } from '../../../simulation/daemon/images/facts';
 import { imageFacts, likelySoftware } from '../../../simulation/daemon/images/facts';
@@ -72,9 +72,8 @@ export class LoggedSwarm {
   /** Returns the error with which a task has ended, if the diagnosis has read its log. */
   crashOf(name: string): { readonly task: Task; readonly text: string; readonly time: number } | undefined {
     const task = this.allTasksOf(name).find(({ ID, Status }) => Status.State === 'failed' && this.swarm.logs?.has(ID));
-    const log = this.swarm.logs?.get(task?.ID ?? '') ?? [];
-    const text = findErrorLine(log);
-    return task && text && showsError(log) ? { task, text, time: Date.parse(stateSince(task)) } : undefined;
+    const text = findErrorLine(this.swarm.logs?.get(task?.ID ?? '') ?? []);
+    return task && text ? { task, text, time: Date.parse(stateSince(task)) } : undefined;
   }
 
   keepsCrashing(name: string): boolean {

@@ -84,7 +84,8 @@ export function readComplaint(text: string): Complaint | undefined {
   // A server notes the failed logins of its users at a low level.
   if (complaint?.kind === 'login' && complaint.families.length === 0 && hasLowLevel(text)) return undefined;
 
-  const hasTopic = killedText.test(text) || missingDatabaseText.test(text);
+  const hasTopic =
+    killedText.test(text) || (!hasLowLevel(text) && pointToCauses(text).length > 0) || missingDatabaseText.test(text);
   return complaint ?? (hasTopic ? { kind: 'other', addresses: [], families: [] } : undefined);
 }
 

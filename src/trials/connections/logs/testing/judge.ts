@@ -26,6 +26,7 @@ export async function judge(
   const running = Object.entries<Running>({ web: {}, db: {}, ...given });
   const services = running.map(([Name, { spec }]) => ({
     ID: Name,
+    CreatedAt: new Date(0).toISOString(),
     Spec: { Name, TaskTemplate: { ContainerSpec: { Image: 'acme/app', ...spec } } },
     Endpoint: { VirtualIPs: Name === 'db' ? [{ Addr: '10.0.0.5/24' }] : [] },
   }));
@@ -34,6 +35,7 @@ export async function judge(
       logs.map((log, index) => ({
         ID: `${name}.${index + 1}`,
         ServiceID: name,
+        CreatedAt: new Date(now - age * 1_000).toISOString(),
         NodeID: node,
         NetworksAttachments: [{ Addresses: name === 'db' ? [`10.0.1.${index + 1}/24`] : [] }],
         DesiredState: 'running',

@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import { diagnose, readObservation } from '../../diagnosis';
+import { testSwarm } from '../../diagnosis/testing/swarm';
+import { english } from '../../formats/message';
+import { causes } from '../../rules/list';
+import { crashLoop } from '../../rules/tasks/crash-loop';
+import { repeatedError } from '../../rules/tasks/repeated-error';
+import { taskFailed } from '../../rules/tasks/task-failed';
+import { sampleTexts } from '../../rules/testing/sample-texts';
+import { judge } from '../../trials/connections/logs/testing/judge';
+import { run } from '../testing/run';
+import { explain } from './command';
+
+const patterns = causes.flatMap((cause) =>
+  [...(cause.errorTexts ?? []), ...(cause.symptoms ?? []).map(({ text }) => text)].map((pattern) => ({
+    cause,
+    pattern,
+  })),
+);
+const samples = patterns.flatMap(({ cause, pattern }) =>
+  sampleTexts(pattern)
+    .filter((text) => pattern.test(text))
+    .map((text) => ({ cause, pattern, text })),
+);
+
+describe('each error text of each cause', () => {
+  it('has a sample', () => {
+    expect(patterns.filter(({ pattern }) => !samples.some((sample) => sample.pattern === pattern))).toEqual([]);
+    expect(samples.length).toBeGreaterThan(2 * patterns.length);
+  });
+
+  it('leads explain to its cause', async () => {
+    for (const { cause, text } of samples)
+      expect.soft((await run(explain, '--', text)).out, text).toContain(cause.page.title);
+  });
+
+  it('leads from a failed task to its cause', async () => {
+    const swarm = await testSwarm({ nodes: 1 });
+    await swarm.create('app', { container: { Command: ['missing'] } });
+    await swarm.pass(30);
+    const observed = await readObservation(swarm.client);
+
+    for (const { cause, text } of samples) {
+      const tasks = observed.tasks?.map((task) =>
+        task.Status.Err ? { ...task, Status: { ...task.Status, State: 'rejected' as const, Err: text } } : task,
+      );
+      const findings = diagnose({ ...observed, tasks }).findings.filter(({ subject }) => subject.name === 'app');
+      const named = findings.flatMap(({ code, evidence }) => [code, ...evidence.flatMap(({ values }) => values)]);
+      // These tasks fail again and again.
+      expect.soft(named, text).toContain((cause === taskFailed ? crashLoop : cause).code);
+    }
+  });
+
+  it('leads from a log to its cause', async () => {
+    for (const { cause, text } of samples) {
+      const log = [15, 10, 5].map((age) => [age, text] as const);
+      const { errors, tried } = await judge([], { web: { logs: [log] } }, { searches: true });
+      const pointers = errors.flatMap((error) => (cause === repeatedError ? cause.code : error.pointers.map(english)));
+      expect.soft([...pointers, ...tried.map(({ code }) => code)].join(), text).toContain(cause.code);
+    }
+  });
+});
+
+it.each([
+  ['Get "https://registry.example.com/v2/": dial tcp: lookup registry.example.com: no such host', /^A node can’t pull/],
+  ["pull access denied for shop/wbe, repository does not exist or may require 'docker login'", /^A node can’t pull/],
+  ['no suitable node (insufficient resources on 3 nodes)', /^No node/],
+  ['write /var/lib/docker/tmp/502: no space left on device', /^A node’s disk is full/],
+  ['dial tcp 10.0.1.4:5432: connect: connection refused', /^A connection is refused.*port-not-served.*own-localhost/s],
+  ['connect ETIMEDOUT 10.0.1.4:6379', /^A connection hangs.*data-port-closed.*checksum-offload/s],
+  ['requests hang', /^A connection hangs/],
+])('explain answers "%s" with the cause that it proves, or with those of its symptom', async (text, page) => {
+  expect((await run(explain, text)).out).toMatch(page);
+});
+
+it.each([
+  'Error response from daemon: Timeout was reached before node joined',
+  'npm ERR! 404 Not Found - GET https://registry.npmjs.org/expres',
+  'listen tcp :8080: bind: address already in use',
+  'config file not found',
+  'ValueError: amount must not be negative',
+  'ERROR: canceling statement due to lock timeout',
+  'error at line 502 of app.py',
+])('explain says that it doesn’t know "%s"', async (text) => {
+  await expect(explain([text])).rejects.toThrow("doesn't know");
+});
