@@ -85,12 +85,12 @@ export default async function test(swarm, step) {
     for (const name of Object.keys(ports)) assert.match(report, new RegExp(`log of s_${name} shows .*6 × 500`));
 
     await visit('ok', 200);
-    assert.match(await wait(0, '--fail-on', 'harm'), /^The stack s is well.*\n {2}Answers in the access log/);
+    assert.match(await wait(0, '--fail-on', 'harm'), /^The stack s is well.*\n {2}Good answers from/);
   });
 
   await step('the wait asks the sites of --url, and fails for the one that gives 404', async () => {
     const sound = ['--url', urlOf(ports.traefik, 'ok')];
-    assert.match(await wait(0, ...sound), /shop\/ok failed.*× 200/);
+    assert.match(await wait(0, ...sound), /Good answers from \S+shop\/ok: (\d+) of \1 /);
 
     const report = await wait(1, ...sound, '--url', urlOf(ports.traefik, 'gone'));
     assert.match(report, /^error: Requests to \S+gone still fail, with 404/m);

@@ -8,7 +8,7 @@ export const siteFailed: Cause = {
   code: 'site-failed',
   page: {
     title: 'A site doesn’t answer after a deployment',
-    what: 'At the end of `doctor --wait`, a site that you passed with `--url` still doesn’t answer, or answers with 404 or a 5xx status.',
+    what: 'At the end of `doctor --wait`, a site that you passed with `--url` still doesn’t answer, or answers with a 4xx or 5xx status. 401, 407 and 429 don’t count, and 403 counts only if the address has worked earlier in the wait.',
     details: [
       'A site fails if at least two of the last four requests failed, including one of the last two. It also fails if requests have failed again and again since the tasks became steady, for example because one replica is broken. After twelve successful requests in a row, the earlier failures no longer count.',
       '`doctor` follows redirects to the same host. A redirect to another host, a login prompt or an answer to `/ping` may come from the proxy instead of your application, so the report lists such a site under "Not checked". A request fails if Node.js doesn’t trust the site’s certificate. If you have your own certificate authority, set `NODE_EXTRA_CA_CERTS` to its certificate file.',

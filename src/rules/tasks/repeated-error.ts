@@ -17,7 +17,7 @@ export const repeatedError: Cause = {
     title: 'A running task keeps logging an error',
     what: 'The log of a running task has the same error at least three times, and the error still returns. Lines that differ only in numbers, times and IDs count as the same.',
     details: [
-      'It is a warning if it comes from a proxy, or is about a name, a connection, a login, a missing database or a killed process. Otherwise it is a note. Swarmscope ignores the errors that visitors and scanners cause, such as a missing page or a broken handshake.',
+      'It is a warning if it comes from a proxy, or is about a name, a connection, a login, a missing database or a killed process. Otherwise it is a note, as is an error about a host outside the swarm while the service’s routes work. Swarmscope ignores the errors that visitors and scanners cause, such as a missing page or a broken handshake.',
       'A killed process has usually reached the service’s memory limit. A database may be missing because the server creates the one that its variables name only at its first start, with an empty volume.',
     ],
     sample: 'shop_worker keeps logging an error: FATAL: database "shop" does not exist',
@@ -38,7 +38,7 @@ export const newError: Cause = {
     title: 'A task has kept logging an error since the deployment',
     what: '`doctor --wait` has found a repeated error that began with the deployment, and has gone on for a minute.',
     details: [
-      'An error is new if the deployment created the service, or if the service didn’t log it before the deployment. If the earlier log is gone, Swarmscope assumes that the error is old.',
+      'An error is new if the deployment created the service, or if the service didn’t log it before the deployment. If the earlier log is gone, Swarmscope assumes that the error is old. An error about a host outside the swarm doesn’t count while the service’s routes work.',
     ],
     sample: 'shop_worker has kept logging an error since the deployment: column "total" does not exist',
     fix: 'Correct the error that the report quotes, or roll the service back.',
