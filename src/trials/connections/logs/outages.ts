@@ -60,11 +60,11 @@ export async function explainOutage(
   const period = { start: first - times.lead, last: failing.at(-1)?.time ?? now, first };
 
   const suspects = listSuspects(behind, logged);
-  const inTrouble = suspects
+  const active = suspects
     .flatMap((name) => logged.logsOf(name))
-    .filter(({ lines }) => lines.some((line) => (line.time ?? now) >= period.start && isEvidence(line.text)));
+    .filter(({ lines }) => (lines.at(-1)?.time ?? 0) >= period.start);
   // Without a good answer, the log doesn't show since when the route fails.
-  const tasks = lastGood === undefined ? [] : inTrouble.map(({ task }) => task);
+  const tasks = lastGood === undefined ? [] : active.map(({ task }) => task);
   const before = await readLinesBefore(tasks, (lastGood ?? first) - times.lead, logged, readLogs);
   const errors = suspects.flatMap((service) => findRisenErrors(service, period, before, logged) ?? []);
 

@@ -1,5 +1,6 @@
 // Finds the errors that running tasks keep logging, whether or not a rule predicts them.
 
+import { isProvenBy } from '../../../rules/cause';
 import type { Service, Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
@@ -84,8 +85,7 @@ export function readComplaint(text: string): Complaint | undefined {
   // A server notes the failed logins of its users at a low level.
   if (complaint?.kind === 'login' && complaint.families.length === 0 && hasLowLevel(text)) return undefined;
 
-  const hasTopic =
-    killedText.test(text) || (!hasLowLevel(text) && pointToCauses(text).length > 0) || missingDatabaseText.test(text);
+  const hasTopic = isProvenBy(repeatedError, text);
   return complaint ?? (hasTopic ? { kind: 'other', addresses: [], families: [] } : undefined);
 }
 
