@@ -40,6 +40,7 @@ export const findUnresolvedName = (line: string): string | undefined =>
 export const noSharedNetwork: Cause = {
   code: 'no-shared-network',
   symptoms: [unresolvedName],
+  level: 'harm',
   connectionResult: 'fails',
   leadsTo: wrongNetwork,
   mayExplainFailure: true,
@@ -103,7 +104,7 @@ function reportUnreachable(
           theirs.join(', '),
           own,
         );
-  reportAtHost(view, report, reference, severity, message, { fixes, related });
+  reportAtHost(view, report, reference, severity, message, { fixes, related, isAdvice: severity !== 'error' });
 }
 
 const fileWriting = /(?<![2&=-])>\s*(?!\/dev\/)["']?[\w./$]|\btee\s|\b(?:sed|yq)\s+-i/;

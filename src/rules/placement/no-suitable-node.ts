@@ -41,7 +41,7 @@ export const noSuitableNode: Cause = {
   code: 'no-suitable-node',
   errorTexts: [/no suitable node/i],
   symptoms: [notStarting],
-  stopsTasks: {},
+  stopsTasks: { symptom: 'no-node' },
   differsByValue: true,
   whileRunning: 'settled',
   inFiles: checkNodes,

@@ -26,6 +26,7 @@ export const wrongNetwork: Cause = {
   code: 'wrong-network',
   codeIn: { check: 'proxy-network' },
   symptoms: [gatewayTimeout],
+  level: 'harm',
   inFiles: checkProxyNetworks,
   page: {
     title: 'Traefik may pick a network that it isn’t on',
@@ -90,7 +91,8 @@ function checkProxyNetworks({ view, traefiks: setups, contents }: FileFacts, rep
     );
     // Only a hint if the Traefik is unknown or configured by a file, because it may have a default network.
     const severity = reader ? 'warning' : 'note';
-    report.add(view, ['services', name, 'networks'], severity, message, { key: true });
+    const isAdvice = reader?.source === 'unread';
+    report.add(view, ['services', name, 'networks'], severity, message, { key: true, isAdvice });
   }
 }
 

@@ -12,7 +12,7 @@ import { firstService } from '../../problems/problem';
 import { causeOf } from '../../rules/codes';
 import { unknownName } from '../../rules/names/unknown-name';
 import type { TriedConnection } from '../connections/connection';
-import { explainsConnection, isAboutHost } from './merge';
+import { explainsConnection, isAboutHost } from '../judge/links';
 
 /** Returns the findings about failing tasks, by the ID of their service. */
 export function failuresByService(findings: readonly SwarmProblem[]): Map<string, SwarmProblem> {
@@ -92,6 +92,7 @@ function joinMistakes(same: readonly Problem[], serviceOf: (mistake: Problem) =>
     {
       code,
       severity,
+      isAdvice: same.every(({ isAdvice }) => isAdvice) || undefined,
       subject: service ? aboutService(service) : theSwarm,
       message: others
         ? say('{0}: {1} The same problem affects {2}.', name, [message], others)

@@ -12,9 +12,9 @@ import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../
 import { attachmentsOf, byID, stackOf } from '../../observation/observation';
 import { probeLabel } from '../../observation/probed';
 import type { Gate } from '../../problems/gate';
-import { idleAcceptances, isBlocking } from '../../problems/gate';
+import { stops } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
-import { codesMeantBy, withLevel } from '../../rules/codes';
+import { codesMeantBy } from '../../rules/codes';
 import type { ExaminedSwarm, ReportScope } from '../../rules/in-swarm';
 import type { Site } from '../../rules/routes/site-failed';
 import { tasksMissing } from '../../rules/tasks/tasks-missing';
@@ -30,6 +30,8 @@ import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
 import { isSite, uncheckedConnections, withBrokenConnections } from './broken';
+import { idleAcceptances } from '../judge/acceptance';
+import { judge } from '../judge/judge';
 import { findEdgeProxies, readDeclaredWaits } from './report-scope';
 import { describeCertificates } from './sites';
 import type { PowerLoss, WhatIf } from './what-if';
@@ -222,15 +224,18 @@ export function hideFindings(
 
 /** Returns the report in which just the findings that the gate stops are errors, and the acceptances that match nothing. */
 export function applyGate(report: Examination, gate: Gate, stack: string | undefined) {
-  const judged = report.findings.map((finding) => ({ ...withLevel(finding), stack }));
-  const findings = judged.map(
-    (finding): SwarmProblem =>
-      finding.severity === 'note' ? finding : { ...finding, severity: isBlocking(finding, gate) ? 'error' : 'warning' },
+  const judged = judge(
+    report.findings.map((finding) => ({ ...finding, stack })),
+    { gate },
   );
+  const findings = judged.map((one): SwarmProblem => {
+    const { problem } = one;
+    return problem.severity === 'note' ? problem : { ...problem, severity: stops(one) ? 'error' : 'warning' };
+  });
 
   return {
     report: { ...report, findings: findings.sort(bySeverity) },
-    idle: idleAcceptances(judged, gate),
+    idle: idleAcceptances(judged, gate.accept),
   };
 }
 
