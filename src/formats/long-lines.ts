@@ -8,7 +8,7 @@ const indentation = /^ */;
 const breakableSpace = /(?<!\[\w{1,10}:) /;
 
 /** People copy such a line, and a break would spoil it. */
-const commandOrComment = /^ +(?:# swarmscope-|docker |mkdir )/;
+const commandOrComment = /^ +(?:# swarmscope-|docker |mkdir |sudo |swarmscope )/;
 
 /** Breaks longer lines between words, and indents their rest. Colours take no room, and a longer word stays whole. */
 export function breakLongLines(text: string, width = maxLineLength): string {

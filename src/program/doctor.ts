@@ -1,4 +1,7 @@
 import { createInterface } from 'node:readline';
+import { breakLongLines } from '../formats/long-lines';
+import type { JudgedSwarm } from '../trials/doctor/judged';
+import { judgeSwarm } from '../trials/doctor/judged';
 import { parseSiteUrl } from './doctor-sites';
 import { Progress } from './plans/progress';
 import '../imitations/guests/install';
@@ -21,7 +24,6 @@ import { connectionsIn, fullReport, readForReport } from '../trials/doctor/exami
 import type { Excuse } from '../trials/doctor/known-faults';
 import type { Examination } from '../trials/doctor/report';
 import {
-  applyGate,
   dropSilenced,
   reportOfSnapshot,
   withFailure,
@@ -32,7 +34,7 @@ import {
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { whatIf } from '../trials/doctor/what-if';
-import { isAccepted } from '../trials/judge/acceptance';
+import { idleAcceptances, isAccepted } from '../trials/judge/acceptance';
 import { reportOfSwarm } from '../trials/report/of-swarm';
 import { swarmData, swarmMarkdown, swarmText } from '../trials/report/swarm-formats';
 import { parseDurationOption } from './arguments';
@@ -44,16 +46,19 @@ import { readGate } from './gate';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
-import { paletteOf } from './palette';
+import { lineWidth, paletteOf } from './palette';
 import { withSwarm, withWritableSwarm } from './real-swarm';
 import { isUsageError, printError, UsageError } from './usage';
 
 type Values = OptionValues<'doctor'>;
 
 const printers = {
-  text: (report: Examination) => swarmText(reportOfSwarm(report), paletteOf()),
-  markdown: (report: Examination) => swarmMarkdown(reportOfSwarm(report)),
-  json: (report: Examination) => formatJson(swarmData(report)),
+  text(judged: JudgedSwarm) {
+    const text = swarmText(reportOfSwarm(judged), paletteOf());
+    return process.stdout.isTTY ? breakLongLines(text, lineWidth()) : text;
+  },
+  markdown: (judged: JudgedSwarm) => swarmMarkdown(reportOfSwarm(judged)),
+  json: (judged: JudgedSwarm) => formatJson(swarmData(judged)),
 };
 
 export async function doctor(args: readonly string[]): Promise<number> {
@@ -95,13 +100,11 @@ export async function doctor(args: readonly string[]): Promise<number> {
     if (!whole) return 130;
 
     // A wait ends at its first error, so without that error nothing shows that the other services are well.
-    const { report, idle } = applyGate(withoutIgnored(whole, ignored, { keepsErrors: values.wait }), gate, stack);
-    process.stdout.write(print(report));
-    for (const text of idle) printError(`--accept ${text} matches no problem`);
-
-    if (report.findings.some(({ severity }) => severity === 'error')) return 1;
-    if (gate.failOn !== 'failure' && report.lacksConnections) return 2;
-    return report.examined || values.wait ? 0 : 2;
+    const judged = judgeSwarm(withoutIgnored(whole, ignored, { keepsErrors: values.wait }), gate, stack);
+    process.stdout.write(print(judged));
+    for (const text of idleAcceptances(judged.judgements, gate.accept))
+      printError(`--accept ${text} matches no problem`);
+    return judged.status;
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError((error as Error).message);

@@ -54,6 +54,15 @@ export default async function test(swarm, step) {
       await keepAnswering('200', 25);
     });
 
+    await step('a site that is scaled to 0 is down while its visitors keep coming', async () => {
+      await swarm.docker('service', 'scale', '--detach', 'shop_site=0');
+      await keepAnswering('404', 35);
+      assert.match(await doctor(1), /^shop\.test is down\..*× 404.*Scale shop_site/s);
+
+      await swarm.docker('service', 'scale', '--detach', 'shop_site=1');
+      await keepAnswering('200', 35);
+    });
+
     await step('a good release that logs a handled error passes the wait, with a note', async () => {
       // The hub that connects the nodes is outside the swarm, and refuses every connection.
       shop.services.site.environment.WEBHOOK = 'http://192.168.99.1:9/hook';

@@ -1,3 +1,4 @@
+import { judgeSwarm } from '../../trials/doctor/judged';
 import { swarmData } from '../../trials/report/swarm-formats';
 import { t } from '../../views/model/l10n';
 import type { App } from '../app';
@@ -15,7 +16,7 @@ export function registerDoctor(app: App): void {
       opens: false,
       async run() {
         const report = await tab.show().diagnose();
-        return report && swarmData(report);
+        return report && swarmData(judgeSwarm(report));
       },
     },
   ]);

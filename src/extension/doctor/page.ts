@@ -4,6 +4,7 @@ import { oneLine } from '../../formats/one-line';
 import { placeText } from '../../formats/place';
 import { aboutService } from '../../observation/finding';
 import { byID } from '../../observation/observation';
+import { judgeSwarm } from '../../trials/doctor/judged';
 import type { Examination } from '../../trials/doctor/report';
 import { headlineOf, tablesOf } from '../../trials/doctor/sections';
 import { editorText } from '../../views/model/editor-text';
@@ -62,8 +63,9 @@ export function toPageReport(
     ];
   };
   const badges = { error: t('Error'), warning: t('Warning'), note: t('Note') };
+  const judged = judgeSwarm(report);
   const page: PageReport = {
-    headline: messageLine(headlineOf(report)),
+    headline: messageLine(headlineOf(judged)),
     cards: report.findings.map((finding) => ({
       severity: finding.severity,
       badge: badges[finding.severity],
@@ -75,7 +77,7 @@ export function toPageReport(
       command: editorCommand(finding.command && oneLine(finding.command)),
       links: linksOf(finding),
     })),
-    tables: tablesOf(report).map(({ title, header, rows, legend }) => ({
+    tables: tablesOf(judged).map(({ title, header, rows, legend }) => ({
       title: messageLine(title),
       header: header.map(messageLine),
       rows: rows.map((row) =>

@@ -7,6 +7,7 @@ import { LeftBehind } from '../../diagnosis/probe/temporary';
 import type { Message } from '../../formats/message';
 import { LogReader } from '../../observation/logs';
 import { readCluster } from '../../stack/snapshot/read-swarm';
+import { judgeSwarm } from '../../trials/doctor/judged';
 import { readForReport } from '../../trials/doctor/read-for-report';
 import type { Examination } from '../../trials/doctor/report';
 import { withProbe, withWhatIf } from '../../trials/doctor/report';
@@ -138,7 +139,9 @@ export class DoctorTab implements Tab {
       case 'copy':
         return (
           results &&
-          vscode.commands.executeCommand(remedyCommand, { copy: swarmMarkdown(reportOfSwarm(this.#report!)) })
+          vscode.commands.executeCommand(remedyCommand, {
+            copy: swarmMarkdown(reportOfSwarm(judgeSwarm(this.#report!))),
+          })
         );
     }
     const link = typeof id === 'string' ? this.#shown?.links.get(id) : undefined;

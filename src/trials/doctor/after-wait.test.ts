@@ -5,9 +5,12 @@ import { intercepted, testSwarm } from '../../diagnosis/testing/swarm';
 import { english } from '../../formats/message';
 import { nodeTimers as host } from '../../simulation/engine/listeners/host-timers';
 import '../../imitations/guests/install';
+import { idleAcceptances } from '../judge/acceptance';
+import { reportOfSwarm } from '../report/of-swarm';
+import { swarmText } from '../report/swarm-formats';
 import { doctorText } from '../report/testing/drawn';
 import { gate } from '../report/testing/plans';
-import { applyGate } from './report';
+import { judgeSwarm } from './judged';
 import { waitForStack } from './wait';
 
 const Labels = { 'com.docker.stack.namespace': 'shop' };
@@ -80,17 +83,19 @@ async function wait(
 describe('a wait whose tasks are steady', () => {
   it('reports harm as a warning, which only the gate turns into an error', async () => {
     const { report, text, examinations } = await wait({ cache, worker: worker(forever('WRONGPASS invalid password')) });
-    const gated = (...accept: string[]) => applyGate(report, gate('harm', ...accept), 'shop');
+    const gated = (...accept: string[]) => judgeSwarm(report, gate('harm', ...accept), 'shop');
 
     expect(examinations).toBe(1);
     expect(text).toMatch(/^The tasks of shop are steady .* doesn't work as it should.*warning: worker.*exit status 0/s);
-    expect(doctorText(gated().report)).toMatch(/^error: worker/m);
-    expect(doctorText(gated().report)).not.toContain('exit status 0');
-    expect(gated('login-refused:worker').report.findings).toMatchObject([{ severity: 'warning' }]);
-    expect(gated('broken-connection:cache')).toMatchObject({
-      report: { findings: [{ severity: 'error' }] },
-      idle: ['broken-connection:cache'],
-    });
+    expect(swarmText(reportOfSwarm(gated()))).toMatch(/^error: worker/m);
+    expect(swarmText(reportOfSwarm(gated()))).not.toContain('exit status 0');
+    expect(gated('login-refused:worker')).toMatchObject({ status: 0, judgements: [{ outcome: 'accepted' }] });
+
+    const { status, judgements } = gated('broken-connection:cache');
+    expect([status, idleAcceptances(judgements, ['broken-connection:cache'])]).toEqual([
+      1,
+      ['broken-connection:cache'],
+    ]);
   });
 
   it.each([

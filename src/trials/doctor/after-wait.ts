@@ -11,7 +11,7 @@ import { LogReader } from '../../observation/logs';
 import { causeOf, isHarm } from '../../rules/codes';
 import { brokenConnection } from '../../rules/connections/broken-connection';
 import type { Site } from '../../rules/routes/site-failed';
-import { findFailingSites, isFailingSite } from '../../rules/routes/site-failed';
+import { findFailingSites, isFailingSite, siteFailed } from '../../rules/routes/site-failed';
 import { repeatedError } from '../../rules/tasks/repeated-error';
 import type { HostTimers } from '../../simulation/engine/lifecycle/pacer';
 import type { Deployment } from '../connections/logs/repeats';
@@ -19,7 +19,7 @@ import { inStack } from '../connections/try-all';
 import { connectionsIn, readForReport } from './examine';
 import type { Examination } from './report';
 import { listOpenQuestions, reportOf } from './report';
-import { describeProxyAnswers, describeSite } from './sites';
+import { describeProxyAnswers, describeSite, explainFailingSites } from './sites';
 import { withTriedRepairs } from './try-repairs';
 
 /** What a wait learns beside the state of the tasks. */
@@ -54,7 +54,11 @@ export async function examineStack(
 
     const faults = findings.filter(({ severity, code }) => severity !== 'note' || code === repeatedError.code);
     return {
-      findings: await withTriedRepairs({ findings: faults, cluster, host }),
+      findings: await withTriedRepairs({
+        findings: [...faults, ...explainFailingSites(sites, connections.tried, cluster)],
+        cluster,
+        host,
+      }),
       unchecked: listOpenQuestions(cluster, stack, connections, sites),
       requests,
       lacksConnections,
@@ -74,7 +78,17 @@ const noRequest = say("No request was seen. To judge what visitors get, add --ur
 
 /** Adds the sites' answers and the last look to what a wait has seen of the tasks. */
 export function completeWait(waited: Examination, sites: readonly Site[], look?: Look): Examination {
-  const { findings: faults = [], unchecked = [], lacksConnections = false } = look ?? {};
+  const { findings: seen = [], unchecked = [], lacksConnections = false } = look ?? {};
+  const faults = seen.filter(({ code }) => code !== siteFailed.code);
+  const failingSites = findFailingSites(sites).map((problem) => {
+    const { fix, command, repair } = seen.find(({ subject }) => subject.name === problem.subject.name) ?? problem;
+    // The headline names a host once.
+    const isNamed = faults.some((fault) =>
+      fault.sites?.some(({ name }) => name === new URL(problem.subject.name).hostname),
+    );
+    return { ...problem, fix, command, repair, sites: isNamed ? [] : problem.sites };
+  });
+
   const isSteady = waited.wait?.outcome === 'steady';
   const requests = [...sites.flatMap(describeSite), ...(look?.requests ?? [])];
   const lacksRequests =
@@ -84,7 +98,7 @@ export function completeWait(waited: Examination, sites: readonly Site[], look?:
   return {
     ...waited,
     lacksConnections: isSteady && lacksConnections,
-    findings: mergeByCause([...findings, ...findFailingSites(sites)]),
+    findings: mergeByCause([...findings, ...failingSites]),
     requests: lacksRequests ? [noRequest] : requests,
     unchecked: [...sites.flatMap(describeProxyAnswers), ...unchecked, ...waited.unchecked],
   };

@@ -19,7 +19,7 @@ import type { CauseGroup } from '../connections/causes';
 import { groupByCause } from '../connections/causes';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
-import { nameSite } from '../connections/logs/visits';
+import { isSite, nameSite } from '../connections/logs/visits';
 import { foldPortRanges } from '../connections/port-ranges';
 import {
   connectionCodes,
@@ -100,10 +100,6 @@ export function withBrokenConnections(
   const alone = groupByCause(byClient.get(undefined) ?? []).map((group) => findingOf(group, byName, quoteOf));
   return [...explained, ...joinOutages(alone, outageOf)];
 }
-
-/** True for a route that visitors ask for, and false for a server that a proxy only lists. */
-export const isSite = ({ kind, url }: TriedConnection): boolean =>
-  kind === 'route' || (kind === 'upstream' && url !== undefined);
 
 /** The most connections that a finding's evidence names. JSON has all of them. */
 const maxListed = 10;

@@ -8,6 +8,7 @@ import { readCluster, readSnapshot } from '../../stack/snapshot/read-swarm';
 import { swarmData } from '../report/swarm-formats';
 import { doctorMarkdown, doctorText } from '../report/testing/drawn';
 import { expectedAnswers } from './expected';
+import { judgeSwarm } from './judged';
 import { probeCopy } from './probe-copy';
 import { reportOf, reportOfSnapshot, withProbe, withWhatIf } from './report';
 import { whatIf } from './what-if';
@@ -80,7 +81,7 @@ describe('the what-if analysis of node failures', () => {
       await whatIf({ host, cluster: await readCluster(swarm.client) }),
     );
     const moved = expect.toSatisfy((seconds: number) => seconds > 10 && seconds < 70);
-    expect(swarmData(report).whatIf).toEqual([
+    expect(swarmData(judgeSwarm(report)).whatIf).toEqual([
       {
         node: 'swarm-1',
         quorumHolds: managers > 1,

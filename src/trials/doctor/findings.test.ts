@@ -11,10 +11,10 @@ import { doctorText } from '../report/testing/drawn';
 import { broken, gate } from '../report/testing/plans';
 import { completeWait } from './after-wait';
 import { withBrokenConnections } from './broken';
+import { judgeSwarm, severityOf } from './judged';
 import { withRivals } from './repair-scope';
 import type { Examination } from './report';
-import { applyGate, reportOf } from './report';
-import { listUnchecked } from './sections';
+import { reportOf } from './report';
 
 const finding = (
   code: SwarmProblem['code'],
@@ -116,9 +116,11 @@ describe('the report of a wait with steady tasks', () => {
     ['warning', gate('harm'), finding('crash-loop', 'shop_web')],
     ['note', gate('harm'), finding('old-task', 'shop_web', 'note')],
   ])('has the severity "%s" after the gate %j', (severity, own, found) => {
-    const { report } = applyGate({ ...steady, findings: [found], unchecked: [say('Other')] }, own, 'shop');
-    expect(report.findings).toMatchObject([{ severity }]);
-    expect(listUnchecked(report)).toEqual(severity === 'error' ? [say('Other')] : [say('Other'), basis]);
+    const { judgements, unchecked, status } = judgeSwarm({ ...steady, findings: [found] }, own, 'shop');
+    expect(judgements.map(severityOf)).toEqual([severity]);
+    expect({ status, unchecked }).toEqual(
+      severity === 'error' ? { status: 1, unchecked: [] } : { status: 0, unchecked: [basis] },
+    );
   });
 
   it('prints the command of a fix on a line of its own', () => {

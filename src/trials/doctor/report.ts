@@ -11,8 +11,6 @@ import type { Unchecked } from '../../observation/finding';
 import { bySeverity, shortList, standingLimit, theSwarm, verbatim } from '../../observation/finding';
 import { attachmentsOf, byID, stackOf } from '../../observation/observation';
 import { probeLabel } from '../../observation/probed';
-import type { Gate } from '../../problems/gate';
-import { stops } from '../../problems/judgement';
 import type { Problem } from '../../problems/problem';
 import { codesMeantBy } from '../../rules/codes';
 import type { ExaminedSwarm, ReportScope } from '../../rules/in-swarm';
@@ -29,9 +27,8 @@ import { checkRunningSpecs, runningStacks } from '../analysis/running';
 import type { TriedConnection } from '../connections/connection';
 import { connectionKey } from '../connections/connection';
 import type { LogEvidence } from '../connections/logs/evidence';
-import { isSite, uncheckedConnections, withBrokenConnections } from './broken';
-import { idleAcceptances } from '../judge/acceptance';
-import { judge } from '../judge/judge';
+import { isSite } from '../connections/logs/visits';
+import { uncheckedConnections, withBrokenConnections } from './broken';
 import { findEdgeProxies, readDeclaredWaits } from './report-scope';
 import { describeCertificates } from './sites';
 import type { PowerLoss, WhatIf } from './what-if';
@@ -220,23 +217,6 @@ export function hideFindings(
   const findings = report.findings.filter((finding, index) => !isHidden(finding, index));
   const count = report.findings.length - findings.length;
   return count === 0 ? report : { ...report, findings, unchecked: [...report.unchecked, describe(count)] };
-}
-
-/** Returns the report in which just the findings that the gate stops are errors, and the acceptances that match nothing. */
-export function applyGate(report: Examination, gate: Gate, stack: string | undefined) {
-  const judged = judge(
-    report.findings.map((finding) => ({ ...finding, stack })),
-    { gate },
-  );
-  const findings = judged.map((one): SwarmProblem => {
-    const { problem } = one;
-    return problem.severity === 'note' ? problem : { ...problem, severity: stops(one) ? 'error' : 'warning' };
-  });
-
-  return {
-    report: { ...report, findings: findings.sort(bySeverity) },
-    idle: idleAcceptances(judged, gate.accept),
-  };
 }
 
 /** Builds the doctor's report for a file from `swarmscope snapshot`. */

@@ -3,6 +3,7 @@ import { deploy, swarmWithShell, take } from '../../diagnosis/testing/fixes';
 import { troubles } from '../../diagnosis/testing/swarm';
 import { swarmData } from '../report/swarm-formats';
 import { doctorMarkdown, doctorText } from '../report/testing/drawn';
+import { judgeSwarm } from './judged';
 import { readForReport } from './read-for-report';
 import { reportOf } from './report';
 
@@ -30,5 +31,5 @@ it('prints the standing limits in one line, and keeps their sentences in JSON', 
 
   expect(doctorText(report).split('Not checked\n  ')[1]).toBe(line);
   expect(doctorMarkdown(report)).toContain(line);
-  expect(swarmData(report).unchecked).toHaveLength(4);
+  expect(swarmData(judgeSwarm(report)).unchecked).toHaveLength(4);
 });

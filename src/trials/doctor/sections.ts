@@ -5,12 +5,13 @@ import type { Matrix } from '../../diagnosis/probe/probe';
 import type { BalancerOutcome } from '../../diagnosis/probe/script';
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Unchecked } from '../../observation/finding';
 import { shortList, verbatim } from '../../observation/finding';
 import { joinSentences } from '../../observation/fixes';
-import { isHarm } from '../../rules/codes';
+import { stops } from '../../problems/judgement';
 import { unlessShared } from '../../rules/data/separation';
-import type { Examination, WaitEnd } from './report';
+import type { JudgedSwarm } from './judged';
+import { severityOf } from './judged';
+import type { WaitEnd } from './report';
 import type { PowerLoss } from './what-if';
 import type { Downtime } from './what-if-clients';
 
@@ -27,8 +28,8 @@ export interface Table {
 }
 
 /** Names the sites that fail, and then sums up the rest. */
-export function headlineOf(examination: Examination): Message {
-  const sites = examination.findings.flatMap((finding) => finding.sites ?? []);
+export function headlineOf(judged: JudgedSwarm): Message {
+  const sites = judged.judgements.flatMap(({ problem }) => problem.sites ?? []);
   const down = new Set(sites.flatMap(({ name, isDown }) => (isDown ? name : [])));
   const failing = shortList(sites.map(({ name }) => name).filter((name) => !down.has(name)));
 
@@ -38,18 +39,18 @@ export function headlineOf(examination: Examination): Message {
       : []),
     ...(failing ? [say('Requests to {0} fail.', failing)] : []),
   ];
-  const summary = examination.wait ? summarizeWait(examination.wait, examination) : countProblems(examination);
+  const summary = judged.wait ? summarizeWait(judged.wait, judged) : countProblems(judged);
   return sentences.reduceRight((rest, sentence) => joinSentences(sentence, rest), summary);
 }
 
 function summarizeWait(
   { stack, took, outcome, excused }: WaitEnd,
-  { findings, lacksConnections }: Examination,
+  { judgements, lacksConnections }: JudgedSwarm,
 ): Message {
   if (outcome === 'failed') return say('The deployment of {0} has failed after {1}.', stack, took);
   if (outcome === 'open') return say("The stack {0} isn't well after {1}, and the time is up.", stack, took);
 
-  if (findings.some((finding) => isHarm(finding) || finding.severity === 'error'))
+  if (judgements.some((one) => stops(one) || (one.level !== undefined && one.level !== 'doubt')))
     return say("The tasks of {0} are steady after {1}, but the stack doesn't work as it should.", stack, took);
   if (lacksConnections)
     return say("The tasks of {0} are steady after {1}, but the rest couldn't be examined.", stack, took);
@@ -58,9 +59,9 @@ function summarizeWait(
     : say('The stack {0} is well after {1}.', stack, took);
 }
 
-function countProblems({ findings, examined }: Examination): Message {
+function countProblems({ judgements, examined }: JudgedSwarm): Message {
   const [errors = 0, warnings = 0] = ['error', 'warning'].map(
-    (wanted) => findings.filter(({ severity }) => severity === wanted).length,
+    (wanted) => judgements.filter((one) => severityOf(one) === wanted).length,
   );
   const counts = say('Errors: {0}, warnings: {1}.', errors, warnings);
   if (!examined) return say("The diagnosis is incomplete: parts of the swarm couldn't be read. {0}", [counts]);
@@ -73,13 +74,7 @@ function countProblems({ findings, examined }: Examination): Message {
   );
 }
 
-/** Lists what wasn't checked. A wait that passes adds what that rests on. */
-export function listUnchecked({ findings, unchecked, wait }: Examination): readonly Unchecked[] {
-  const passes = findings.every(({ severity }) => severity !== 'error');
-  return passes && wait?.basis ? [...unchecked, wait.basis] : unchecked;
-}
-
-export const tablesOf = ({ whatIf, probe }: Examination): Table[] => [
+export const tablesOf = ({ whatIf, probe }: JudgedSwarm): Table[] => [
   ...(whatIf ? [lossTable(whatIf)] : []),
   ...(probe ? [matrixTable(probe), balancerTable(probe)] : []),
 ];

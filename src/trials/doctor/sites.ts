@@ -2,16 +2,24 @@
 
 import type { Message } from '../../formats/message';
 import { say } from '../../formats/message';
-import type { Unchecked } from '../../observation/finding';
+import type { SwarmProblem, Unchecked } from '../../observation/finding';
 import { shortList, standingLimit } from '../../observation/finding';
+import type { Observation } from '../../observation/observation';
 import { findLastSpell } from '../../observation/spells';
 import type { Site } from '../../rules/routes/site-failed';
-import { isFailedVisit, isFailingSite, listVisits, provingAnswers } from '../../rules/routes/site-failed';
+import {
+  findFailingSites,
+  isFailedVisit,
+  isFailingSite,
+  listVisits,
+  provingAnswers,
+} from '../../rules/routes/site-failed';
+import { changedJustBefore, offerRollback } from '../../rules/updates/rollback-advice';
 import type { TriedConnection } from '../connections/connection';
 import { mayBeProxyStatus } from '../connections/logs/access-log';
 import { startTime } from '../connections/logs/logged-swarm';
 import { minFailures } from '../connections/logs/shares';
-import { countAnswers, describeVisits, nameSite } from '../connections/logs/visits';
+import { countAnswers, describeVisits, isSite, nameSite } from '../connections/logs/visits';
 
 export interface SiteWatch {
   readonly sites: readonly Site[];
@@ -88,4 +96,28 @@ export function describeCertificates(routes: readonly TriedConnection[], asked: 
     names,
   );
   return [standingLimit(say('certificates (--wait with --url)'), line)];
+}
+
+/** Returns the problem of each asked site that fails. One whose route has changed just before gets a rollback. */
+export function explainFailingSites(
+  sites: readonly Site[],
+  routes: readonly TriedConnection[],
+  swarm: Observation,
+): SwarmProblem[] {
+  return sites.flatMap((site) => {
+    const { hostname, port } = new URL(site.name);
+    const isAsked = (route: TriedConnection) =>
+      isSite(route)
+        ? nameSite(route, undefined).split('/')[0] === hostname
+        : route.kind === 'port' && route.port === Number(port);
+    const servers = routes.filter(isAsked).flatMap(({ leadsTo = [] }) => leadsTo);
+
+    // A site gets one request each second.
+    const first = swarm.now - 1_000 * findLastSpell(listVisits(site), isFailedVisit, provingAnswers).results.length;
+    const changed = (swarm.services ?? []).filter(
+      (service) => servers.includes(service.Spec.Name) && changedJustBefore(service, { first }),
+    );
+    const names = changed.map(({ Spec }) => Spec.Name);
+    return findFailingSites([site]).map((problem) => ({ ...problem, ...offerRollback(problem, names) }));
+  });
 }

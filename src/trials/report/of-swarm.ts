@@ -6,39 +6,44 @@ import { english } from '../../formats/message';
 import { oneLine } from '../../formats/one-line';
 import type { SwarmProblem } from '../../observation/finding';
 import { shortList } from '../../observation/finding';
-import type { Examination } from '../doctor/report';
+import type { Judgement } from '../../problems/judgement';
+import { stops } from '../../problems/judgement';
+import type { JudgedSwarm } from '../doctor/judged';
+import { severityOf } from '../doctor/judged';
 import type { Table } from '../doctor/sections';
-import { headlineOf, listUnchecked, tablesOf } from '../doctor/sections';
+import { headlineOf, tablesOf } from '../doctor/sections';
 import type { Entry, Report, ReportedProblem, ReportTable } from './report';
 import { entriesOf, entryOf, withEntries } from './report';
 
 const line = (message: Message): string => oneLine(english(message)).replaceAll('\t', ' ');
 
-/** The gate has already made errors of the findings that it stops. */
-export function reportOfSwarm(examination: Examination): Report {
-  const { findings, requests = [] } = examination;
+export function reportOfSwarm(judged: JudgedSwarm): Report {
+  const { judgements, requests = [], unchecked } = judged;
+  const isNote = (judgement: Judgement) => severityOf(judgement) === 'note';
   const sections = [
-    { title: 'Notes', entries: noteEntries(findings.filter(({ severity }) => severity === 'note')) },
-    { title: 'Not checked', entries: entriesOf(foldLimits(listUnchecked(examination))) },
+    { title: 'Notes', entries: noteEntries(judgements.filter(isNote).map(({ problem }) => problem)) },
+    { title: 'Not checked', entries: entriesOf(foldLimits(unchecked)) },
   ];
 
   return {
-    title: line(headlineOf(examination)),
+    title: line(headlineOf(judged)),
     basis: { swarm: requests.map(line), stacks: [] },
-    problems: findings.filter(({ severity }) => severity !== 'note').map(problemEntry),
+    problems: judgements.filter((one) => !isNote(one)).map(problemEntry),
     counts: [],
-    tables: tablesOf(examination).map(wordTable),
+    tables: tablesOf(judged).map(wordTable),
     sections: withEntries(sections),
     advice: [],
   };
 }
 
-function problemEntry(finding: SwarmProblem): ReportedProblem {
-  const { severity, command, services = [] } = finding;
-  const isError = severity === 'error';
+function problemEntry(judgement: Judgement<SwarmProblem>): ReportedProblem {
+  const { problem: finding, level } = judgement;
+  const { command, services = [] } = finding;
+  const isError = stops(judgement);
   return {
     ...entryOf(finding, line),
-    severity,
+    severity: severityOf(judgement),
+    level,
     command: command && oneLine(command),
     services,
     rank: isError ? 'failure' : 'doubt',
@@ -60,7 +65,7 @@ function noteEntries(notes: readonly SwarmProblem[]): Entry[] {
 }
 
 /** Returns a line for each open question, and one for all standing limits. */
-function foldLimits(unchecked: Examination['unchecked']): string[] {
+function foldLimits(unchecked: JudgedSwarm['unchecked']): string[] {
   const questions = unchecked.filter(({ topic }) => !topic).map(line);
   const topics = unchecked.flatMap(({ topic }) => (topic ? line(topic) : [])).join('; ');
   return topics ? [...questions, `${topics.charAt(0).toUpperCase()}${topics.slice(1)}.`] : questions;

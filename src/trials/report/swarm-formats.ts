@@ -7,8 +7,8 @@ import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
 import { alignTabs } from '../../formats/tabs';
 import { causeOf } from '../../rules/codes';
-import type { Examination } from '../doctor/report';
-import { listUnchecked } from '../doctor/sections';
+import type { JudgedSwarm } from '../doctor/judged';
+import { severityOf } from '../doctor/judged';
 import type { Report, ReportTable } from './report';
 import { paragraphs } from './text';
 
@@ -77,8 +77,8 @@ function tableMarkdown({ title, header, rows, legend }: ReportTable): string[] {
 }
 
 /** Returns the report as JSON data. The second line of a `fix` is its command. */
-export function swarmData(examination: Examination) {
-  const { findings, examined, requests, whatIf, probe } = examination;
+export function swarmData({ judgements, unchecked, examined, requests, whatIf, probe }: JudgedSwarm) {
+  const findings = judgements.map((judgement) => ({ ...judgement.problem, severity: severityOf(judgement) }));
   return {
     findings: findings.map(({ code, severity, subject, message, evidence, fix, command, affects }) => ({
       code,
@@ -90,7 +90,7 @@ export function swarmData(examination: Examination) {
       page: causeOf({ code })?.page.manual,
       affects: affects?.map(({ title }) => english(title)),
     })),
-    unchecked: listUnchecked(examination).map(english),
+    unchecked: unchecked.map(english),
     requests: requests?.map(english),
     examined: examined ?? null,
     whatIf: whatIf?.map((loss) => ({

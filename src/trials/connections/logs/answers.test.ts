@@ -55,6 +55,7 @@ describe.each<[string, Format, TriedConnection]>([
     ['fails', [200, ...many(12, 400)]],
     ['works', [403, 200, ...many(12, 403)]],
     ['works', [200, ...five(403)]],
+    ['works', [200, ...many(12, 404)]],
   ])('gives "%s" after %j', async (result, statuses) => {
     expect((await judge([tried], { front: proxy(statuses, format) })).results).toEqual([result]);
   });
@@ -279,4 +280,16 @@ it.each<[string, number, boolean]>([
   const db: Running = { logs: [[15, 10, 5].map((age) => [age, line] as const)] };
   const { errors } = await judge([route], { db, front: proxy(five(status)) }, { searches: true });
   expect(errors).toMatchObject([{ isSerious }]);
+});
+
+it.each([
+  [0, 'fails'],
+  [12, 'not checked'],
+])("a route without replicas, after %i scanners' requests that had no route either, %s", async (scans, result) => {
+  const format: Format = (status, count) =>
+    (status === 404 ? `${nginx(status)} ${count} "-" "-" 0ms` : traefik(status, count)).replace('/api/a', '/');
+  const stopped: TriedConnection = { ...route, result: 'not checked', code: 'no-task' };
+  const front = proxy([...many(scans, 404), 200, ...many(15, 404)], format);
+
+  expect((await judge([stopped], { front, db: { logs: [] } })).results).toEqual([result]);
 });

@@ -5,6 +5,7 @@ import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import { joinSentences } from '../../../observation/fixes';
 import { nodeNameOf } from '../../../observation/observation';
+import { replicasOf } from '../../../observation/slots';
 import { noTask } from '../../../rules/connections/no-task';
 import { errorResponses } from '../../../rules/routes/error-responses';
 import type { TriedConnection } from '../connection';
@@ -13,7 +14,7 @@ import { abandoned, isProxyAnswer } from './access-log';
 import type { LoggedSwarm, LogVerdict } from './logged-swarm';
 import { startTime } from './logged-swarm';
 import type { TimedRequest } from './route-requests';
-import { createRouteFinder, findProxy, listRequests } from './route-requests';
+import { createRouteFinder, findProxy, listLostRequests, listRequests } from './route-requests';
 import {
   areEnough,
   describeCrossing,
@@ -57,7 +58,7 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
   const unassigned: Message[] = [];
   const byClient = groupBy(tried, ({ service }) => service);
 
-  for (const [proxy, routes] of groupBy(tried, findProxy)) {
+  for (const [proxy, routes] of groupBy(tried, (route) => findProxy(route, logged))) {
     if (!proxy) continue;
 
     const findRoutes = createRouteFinder(routes, logged);
@@ -67,7 +68,7 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
 
     for (const [route, own] of groupBy(taken, (entry) => entry.route)) {
       // A restart of the database explains a site's errors as well as its own restart does.
-      const behind = new Set(route.leadsTo);
+      const behind = new Set(route.leadsTo ?? (route.kind === 'route' ? [route.service] : []));
       for (const name of behind)
         for (const { kind, leadsTo = [] } of byClient.get(name) ?? [])
           if (kind !== 'route') for (const server of leadsTo) behind.add(server);
@@ -75,7 +76,11 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
       // A crash loop is no change after which the route needs time.
       const steady = [proxy, ...behind].filter((name) => !logged.keepsCrashing(name));
       const since = Math.max(logged.lastStartOf(steady), logged.lastUpdateOf(route.service));
-      const marked = markLockout(own.map(({ request }) => request));
+      const served = own.map(({ request }) => request);
+      const mayBeDropped = route.code === noTask.code || route.result === 'fails';
+      const marked = markLockout(
+        mayBeDropped ? [...served, ...listLostRequests(served, ofProxy, logged.swarm.now)] : served,
+      );
       const all = marked.filter((request) => request.isFailure || !isProxyAnswer(request));
       byRoute.set(route, {
         proxy,
@@ -110,10 +115,15 @@ const isNoSuccess = ({ status }: TimedRequest): boolean => status >= 300;
 const findLastAnswer = ({ requests }: RouteAnswers) => requests.findLast(({ status }) => status !== abandoned);
 
 /** Returns the share of good answers since the route began to fail, or else since its last change, and that before. */
-export function describeRoute({ site, requests, all, isClosed }: RouteAnswers, failing = requests): Message[] {
-  if (isClosed || failing.length === 0) return [];
+export function describeRoute(
+  { site, requests, all, isClosed }: RouteAnswers,
+  failing?: readonly TimedRequest[],
+): Message[] {
+  const outage = listOutage(all);
+  const latest = failing ?? (areEnough(outage.filter(hasFailed)) && requests.length > 0 ? outage : requests);
+  if (isClosed || latest.length === 0) return [];
 
-  return [describeVisits(site, failing, all.slice(0, all.length - failing.length))];
+  return [describeVisits(site, latest, all.slice(0, all.length - latest.length))];
 }
 
 /** True if a route's last request reached a server. */
@@ -144,8 +154,10 @@ export function judgeAnswers(
   answers: RouteAnswers,
   logged: LoggedSwarm,
 ): RouteVerdict | undefined {
-  // A server without tasks has its own finding.
-  if (route.code === noTask.code) return undefined;
+  // A server that lacks its tasks has its own finding.
+  const owner = logged.service(route.service);
+  const isScaledDown = route.kind === 'route' && owner !== undefined && replicasOf(owner) === 0;
+  if (route.code === noTask.code && !isScaledDown) return undefined;
 
   const { proxy, since, requests, all } = answers;
   const servers = route.leadsTo ?? [route.service];
@@ -157,7 +169,7 @@ export function judgeAnswers(
 
   if (!isEarly && areEnough(failures)) {
     const cause = describeShare(proxy, outage);
-    return { ...describeFailure(cause, failures, servers, answers, logged), failing: listOutage(all) };
+    return { ...describeFailure(cause, failures, route, answers, logged), failing: listOutage(all) };
   }
 
   const share = findFailingShare(
@@ -177,7 +189,7 @@ export function judgeAnswers(
           countAnswers(failed),
         )
       : describeShare(proxy, judged);
-    return { ...describeFailure(cause, failed, servers, answers, logged), failing: listSince(failed, answers) };
+    return { ...describeFailure(cause, failed, route, answers, logged), failing: listSince(failed, answers) };
   }
 
   // While one of several tasks fails, the very last request may well have worked.
@@ -216,13 +228,14 @@ function describeShare(proxy: string, requests: readonly TimedRequest[]): Messag
 function describeFailure(
   cause: Message,
   failures: readonly TimedRequest[],
-  servers: readonly string[],
+  route: TriedConnection,
   answers: RouteAnswers,
   logged: LoggedSwarm,
 ): LogVerdict {
+  const servers = route.leadsTo ?? [route.service];
   const { since, requests } = answers;
   const last = failures.at(-1);
-  const fix = joinSentences(adviseOn(last, servers, answers), describeCrossing(failures, requests, servers, logged));
+  const fix = joinSentences(adviseOn(last, route, answers), describeCrossing(failures, requests, servers, logged));
 
   return {
     outcome: fails(errorResponses.code, cause, fix),
@@ -232,16 +245,21 @@ function describeFailure(
 }
 
 /** Returns the next step that the kind of failure suggests. An error in a log may show a better one. */
-function adviseOn(last: TimedRequest | undefined, servers: readonly string[], answers: RouteAnswers): Message {
-  const names = servers.join(', ');
+function adviseOn(last: TimedRequest | undefined, route: TriedConnection, answers: RouteAnswers): Message {
+  if (route.code === noTask.code && route.fix) return route.fix;
+
+  const names = (route.leadsTo ?? [route.service]).join(', ');
+  const port = route.hops?.at(-1)?.port ?? route.port ?? 80;
   if (last && isUnreached(last))
-    return say("Check that {0} answers on the route's port, and that it listens on 0.0.0.0.", names);
+    return say('Check that {0} answers on port {1}, and that it listens on 0.0.0.0.', names, port);
 
   if (last?.status === abandoned)
     return say(
       'The visitors leave before an answer comes. Find out what these services wait for, such as a lock in a database, a full pool or a slow host: {0}.',
       answers.behind.join(', '),
     );
+  if (last?.status === 404)
+    return say('These pages were there before. Check the paths that {0} serves, and those of its route.', names);
   if (last && last.status < abandoned)
     return say(
       'These pages were open before. Check the allowed hosts and addresses, and the rights of the files, in {0}.',

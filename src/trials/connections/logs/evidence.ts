@@ -258,9 +258,9 @@ function chooseLogs(
     connections.flatMap((connection) => findUnprovenPort(connection, logged)?.server ?? []);
 
   const open = tried.filter(({ result, isPartial }) => result !== 'works' || isPartial);
-  const proxies = new Set(tried.flatMap((connection) => findProxy(connection) ?? []));
+  const proxies = new Set(tried.flatMap((connection) => findProxy(connection, logged) ?? []));
   const servers = new Set(listServers(tried));
-  const routed = tried.filter(findProxy).flatMap(({ leadsTo = [] }) => leadsTo);
+  const routed = tried.filter((connection) => findProxy(connection, logged)).flatMap(({ leadsTo = [] }) => leadsTo);
   const names = [
     ...new Set([...proxies, ...listClients(open), ...listServers(open), ...listClients(tried), ...servers, ...routed]),
   ];

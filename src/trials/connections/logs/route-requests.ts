@@ -1,9 +1,12 @@
 // Says which route each request of a proxy's access log took.
 
-import type { Task } from '../../../api';
+import type { Service, Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import type { LoggedLine } from '../../../observation/logs';
+import { attachmentsOf } from '../../../observation/observation';
+import { noTask } from '../../../rules/connections/no-task';
 import type { TriedConnection } from '../connection';
+import { readsRouteLabels } from '../roles';
 import type { LoggedRequest } from './access-log';
 import { abandoned, findLimitedPath, normalizeRouter, parseAccessLine } from './access-log';
 import type { LoggedSwarm } from './logged-swarm';
@@ -21,9 +24,35 @@ const patience = 1_000;
 
 export const isServerError = ({ status }: LoggedRequest): boolean => status >= 500;
 
-/** Returns the proxy whose access log shows a connection's requests. */
-export const findProxy = ({ kind, service, proxy }: TriedConnection): string | undefined =>
-  kind === 'upstream' ? service : proxy;
+/** Returns the proxy whose access log shows a connection's requests. A route without tasks may have had any Traefik. */
+export function findProxy({ kind, code, service, proxy }: TriedConnection, logged: LoggedSwarm): string | undefined {
+  if (kind === 'upstream') return service;
+  if (proxy || kind !== 'route' || code !== noTask.code) return proxy;
+
+  const owner = logged.service(service);
+  const networks = new Set(owner && attachmentsOf(owner).map(({ Target }) => Target));
+  const isNear = (other: Service) => attachmentsOf(other).some(({ Target }) => networks.has(Target));
+  return logged.swarm.services?.find((other) => isNear(other) && readsRouteLabels(other))?.Spec.Name;
+}
+
+const isUnrouted = ({ status, traefik }: TimedRequest): boolean =>
+  status === 404 && ['', '-'].includes(traefik?.router ?? 'none');
+
+/**
+ * Returns the requests that Traefik has found no route for, since the last one of a route that it has dropped. Its log
+ * names no host, and scanners cause such requests too, so they count only if they have become much more frequent.
+ */
+export function listLostRequests(
+  own: readonly TimedRequest[],
+  ofProxy: readonly TimedRequest[],
+  now: number,
+): TimedRequest[] {
+  const end = own.at(-1)?.time ?? now;
+  const unrouted = ofProxy.filter(isUnrouted);
+  const lost = unrouted.filter(({ time }) => time > end);
+  const usual = unrouted.filter(({ time }) => time <= end && time > end - (now - end));
+  return lost.length >= 3 * usual.length ? lost : [];
+}
 
 /** Returns the requests in the logs of a proxy's tasks, the oldest first. */
 export function listRequests(

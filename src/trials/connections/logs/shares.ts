@@ -112,7 +112,7 @@ export function isWhollyDown(all: readonly TimedRequest[], now: number): boolean
   return !mayBeTurn && !isOnePage;
 }
 
-const isRefusal = ({ status }: TimedRequest): boolean => status === 400 || status === 403;
+const isRefusal = ({ status }: TimedRequest): boolean => [400, 403, 404].includes(status);
 
 /** Returns the last requests, if the route has refused them all for a while. A redirect only leads to the next refusal. */
 export function listLastRefusals(requests: readonly TimedRequest[]): TimedRequest[] {
@@ -132,7 +132,10 @@ export function markLockout(requests: readonly TimedRequest[]): readonly TimedRe
   );
   const wasOpen = ({ path }: TimedRequest) =>
     before.get(path)?.some(({ status }) => status < 300) && !before.get(path)?.some(isRefusal);
-  if (![...refusals].some(wasOpen)) return requests;
+  const closed = [...refusals].filter(wasOpen);
+  // One page may have been deleted on purpose.
+  const isOnePage = closed.every(({ status, path }) => status === 404 && path !== '/' && path === closed[0]?.path);
+  if (isOnePage) return requests;
 
   return requests.map((request) => (refusals.has(request) ? { ...request, isFailure: true } : request));
 }
@@ -155,7 +158,9 @@ export function describeCrossing(
     return `${nodeNameOf(logged.swarm, request.task)} → ${nodeNameOf(logged.swarm, backend)}`;
   };
 
-  const crossings = new Set(failures.map((request) => (isUnreached(request) ? crossingOf(request) : undefined)));
+  // A refusal comes back at once, so it has crossed.
+  const isLost = (request: TimedRequest) => isUnreached(request) && (request.duration ?? 0) >= 1_000;
+  const crossings = new Set(failures.map((request) => (isLost(request) ? crossingOf(request) : undefined)));
   const hasCrossed = (request: TimedRequest) =>
     request.time >= (failures[0]?.time ?? 0) && !isUnreached(request) && crossings.has(crossingOf(request));
   if (crossings.has(undefined) || all.some(hasCrossed)) return undefined;

@@ -32,6 +32,10 @@ export function describeVisits(site: string, now: readonly Visit[], before: read
     : say('Good answers from {0}: {1} now, and {2} before.', site, [share(now)], [share(before)]);
 }
 
+/** True for a route that visitors ask for, and false for a server that a proxy only lists. */
+export const isSite = ({ kind, url }: TriedConnection): boolean =>
+  kind === 'route' || (kind === 'upstream' && url !== undefined);
+
 const hostRule = /\bHost\(\s*[`"]([\w.-]+)/;
 
 /** Returns the name under which visitors know a route: its host and its path. */

@@ -1,4 +1,6 @@
 import type { Palette } from '../../../formats/palette';
+import { judgeSwarm } from '../../doctor/judged';
+import type { Examination } from '../../doctor/report';
 import type { JudgedPlan } from '../../plan/plan';
 import { reportMarkdown } from '../markdown';
 import { reportOfPlan } from '../of-plan';
@@ -10,8 +12,7 @@ export const planMarkdown = (plan: JudgedPlan): string => reportMarkdown(reportO
 
 export const headlineOf = (plan: JudgedPlan): string => reportOfPlan(plan).verdict.headline;
 
-export const doctorText = (found: Parameters<typeof reportOfSwarm>[0], palette?: Palette): string =>
-  swarmText(reportOfSwarm(found), palette);
+export const doctorText = (found: Examination, palette?: Palette): string =>
+  swarmText(reportOfSwarm(judgeSwarm(found)), palette);
 
-export const doctorMarkdown = (found: Parameters<typeof reportOfSwarm>[0]): string =>
-  swarmMarkdown(reportOfSwarm(found));
+export const doctorMarkdown = (found: Examination): string => swarmMarkdown(reportOfSwarm(judgeSwarm(found)));

@@ -24,10 +24,14 @@ export async function judge(
   { searches = false } = {},
 ) {
   const running = Object.entries<Running>({ web: {}, db: {}, ...given });
-  const services = running.map(([Name, { spec }]) => ({
+  const services = running.map(([Name, { spec, logs }]) => ({
     ID: Name,
     CreatedAt: new Date(0).toISOString(),
-    Spec: { Name, TaskTemplate: { ContainerSpec: { Image: 'acme/app', ...spec } } },
+    Spec: {
+      Name,
+      Mode: { Replicated: { Replicas: logs?.length ?? 1 } },
+      TaskTemplate: { ContainerSpec: { Image: 'acme/app', ...spec } },
+    },
     Endpoint: { VirtualIPs: Name === 'db' ? [{ Addr: '10.0.0.5/24' }] : [] },
   }));
   const tasks = running.flatMap(
