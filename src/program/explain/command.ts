@@ -28,8 +28,8 @@ export async function explain(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('explain', args);
   if (values.help) return printHelp('explain');
 
-  const asked = positionals.join(' ').toLowerCase();
-  const code = asked.replace(markStart, '').replace(markEnd, '');
+  const asked = positionals.join(' ');
+  const code = asked.toLowerCase().replace(markStart, '').replace(markEnd, '');
 
   const all = allExplanations();
   if (positionals.length === 0) {
@@ -37,7 +37,7 @@ export async function explain(args: readonly string[]): Promise<number> {
     return 0;
   }
 
-  const page = all.get(code) ?? explainError(asked) ?? explainSymptom(asked);
+  const page = all.get(code) ?? explainError(asked) ?? explainSymptom(asked.toLowerCase());
   if (!page && code.includes(' '))
     throw new UsageError("Swarmscope doesn't know the cause of this error. If you meant a code, give one code at most");
   if (!page)

@@ -54,7 +54,7 @@ describe('each error text of each cause', () => {
   it('leads from a log to its cause', async () => {
     for (const { cause, pattern, text } of samples) {
       // A program says that a line is an error, before or after these words.
-      const line = [`ERROR ${text}`, `${text} (error)`].find((one) => pattern.test(one)) ?? text;
+      const line = [`${text} (error)`, `ERROR ${text}`].find((one) => pattern.test(one)) ?? text;
       const log = [15, 10, 5].map((age) => [age, line] as const);
       const { errors, tried } = await judge([], { web: { logs: [log] } }, { searches: true });
       const pointers = errors.flatMap((error) => (cause === repeatedError ? cause.code : error.pointers.map(english)));

@@ -95,7 +95,7 @@ export function describeCertificates(routes: readonly TriedConnection[], asked: 
     "The certificates of these sites weren't checked, because an expired one leaves no line in an access log: {0}. A request over HTTPS tries them, as with --wait and --url.",
     names,
   );
-  return [standingLimit(say('certificates (--wait with --url)'), line)];
+  return [standingLimit(say('the sites’ certificates (--wait with --url)'), line)];
 }
 
 /** Returns the problem of each asked site that fails. One whose route has changed just before gets a rollback. */
