@@ -13,7 +13,7 @@ export interface RepeatedError {
   readonly count: number;
   /** The time of its first line among those that were read, in milliseconds since 1970. */
   readonly since: number;
-  /** True if it comes from a proxy, or is about a name, a connection, a login, a missing database or a killed process. */
+  /** True if it comes from a proxy, or is about a name, a connection, a login, a missing database, a full disk or a killed process. */
   readonly isSerious: boolean;
   /** True if the logs show that it began with the awaited deployment, and it has outlasted a server's start. */
   readonly isNew: boolean;

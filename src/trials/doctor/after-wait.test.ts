@@ -169,6 +169,17 @@ describe('a wait that asks a site', () => {
     expect((await wait({ cache }, { site })).text).toMatch(text);
   });
 
+  it('offers the rollback of the service behind it, which has just changed', async () => {
+    const app = { Labels, EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 80 }] } };
+    const prepare = async (swarm: TestSwarm) => {
+      await swarm.pass(300);
+      await swarm.update('app', { ...app, container: { Image: 'nginx:1.27' } });
+    };
+
+    expect((await wait({ app }, { site: () => 500, prepare })).text).toContain('docker service rollback app');
+    expect((await wait({ app }, { site: () => 500 })).text).not.toContain('rollback');
+  });
+
   it('judges the answers so far at its timeout', async () => {
     const text = async (site: Limits['site']) => (await wait({ cache }, { site, timeout: 15_000 })).text;
 

@@ -105,11 +105,11 @@ export function explainFailingSites(
   swarm: Observation,
 ): SwarmProblem[] {
   return sites.flatMap((site) => {
-    const { hostname, port } = new URL(site.name);
+    const { hostname, port, protocol } = new URL(site.name);
     const isAsked = (route: TriedConnection) =>
       isSite(route)
         ? nameSite(route, undefined).split('/')[0] === hostname
-        : route.kind === 'port' && route.port === Number(port);
+        : route.kind === 'port' && route.port === (Number(port) || (protocol === 'https:' ? 443 : 80));
     const servers = routes.filter(isAsked).flatMap(({ leadsTo = [] }) => leadsTo);
 
     // A site gets one request each second.

@@ -145,7 +145,9 @@ function findRisenErrors(
   }
 
   const crash = logged.crashOf(service);
-  return crash && crash.time >= start && isEvidence(crash.text) ? { service, ...crash, patterns: new Set() } : undefined;
+  return crash && crash.time >= start && isEvidence(crash.text)
+    ? { service, ...crash, patterns: new Set() }
+    : undefined;
 }
 
 /** Returns the lines in each millisecond, between the first and the last one. */

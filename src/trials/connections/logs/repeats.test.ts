@@ -28,6 +28,7 @@ describe('a repeated line', () => {
     ['warning', 'FATAL: database "shop" does not exist'],
     ['warning', 'Worker (pid:§) was sent SIGKILL! Perhaps out of memory?'],
     ['warning', 'LOG:  server process (PID §) was terminated by signal 9: Killed', 'postgres:17'],
+    ['warning', 'ERROR:  could not extend file "§": No space left on device', 'postgres:17'],
     ['note', 'ERROR job §: column "total" does not exist'],
     ['note', 'login failed for anna'],
     ['nothing', 'job § done'],

@@ -1,13 +1,14 @@
 // Finds the errors that running tasks keep logging, whether or not a rule predicts them.
 
-import { isProvenBy } from '../../../rules/cause';
 import type { Service, Task } from '../../../api';
 import { groupBy } from '../../../formats/collections';
 import type { Message } from '../../../formats/message';
 import { say } from '../../../formats/message';
 import type { RepeatedError } from '../../../observation/logged-errors';
 import type { LoggedLine, ReadLogs } from '../../../observation/logs';
+import { isProvenBy } from '../../../rules/cause';
 import { pointToCauses } from '../../../rules/codes';
+import { diskFull } from '../../../rules/tasks/disk-full';
 import { findErrorLine } from '../../../rules/tasks/failures';
 import { isUnreachedServer } from '../../../rules/tasks/quote';
 import { killedText, missingDatabaseText, repeatedError } from '../../../rules/tasks/repeated-error';
@@ -95,6 +96,7 @@ export const isProxy = ({ Spec }: Service, logged: LoggedSwarm): boolean =>
 function isSerious({ service, text, complaint }: Repeat, logged: LoggedSwarm): boolean {
   if (isProxy(service, logged) || complaint.kind === 'unresolved' || isUnreachedServer(text) || killedText.test(text))
     return true;
+  if (isProvenBy(diskFull, text)) return true;
   if (logged.isDataServer(service.Spec.Name)) return false;
 
   // An application also logs the failed logins of its users, so only a known server's words count.
