@@ -174,7 +174,8 @@ export default async function test(swarm, step) {
 
         assert.match(out, /^The stack site is well/);
         assert.doesNotMatch(out, /^warning|site\/old wasn't checked/m);
-        for (const answer of [200, 301, 401, 403, 404, 500]) assert.match(out, new RegExp(`access log.* × ${answer}`));
+        for (const answer of [200, 301, 401, 403, 404, 500])
+          assert.match(out, new RegExp(`Good answers from edge_traefik/site: .* × ${answer}`));
       },
     );
   });
