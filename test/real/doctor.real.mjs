@@ -110,4 +110,18 @@ export default async function test(swarm, step) {
     assert.equal((await troubles('pair')).length, 1);
     for (const service of ['pair_a', 'pair_b']) await swarm.replicas(service, '0/1');
   });
+
+  await step('the probe tells a closed port from a path that lets only pings through', async () => {
+    const probe = async () => (await swarm.swarmscope('doctor', '--probe', '--yes')).out;
+    const filter = (rule) => swarm.node('swarm-3').shell(`iptables -I INPUT -p udp --dport 4789 ${rule}`);
+
+    await filter('-j DROP');
+    const closed = await probe();
+    assert.match(closed, /between swarm-3 and the other nodes.*\[vxlan-blocked\]/);
+    assert.doesNotMatch(closed, /checksum/);
+
+    // Wrong checksums have this effect. BusyBox's ping makes a VXLAN packet of 134 bytes.
+    await filter('-m length --length 134 -j ACCEPT');
+    assert.match(await probe(), /between swarm-3 and the other nodes.*\[checksum-offload\]/);
+  });
 }

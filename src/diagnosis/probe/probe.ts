@@ -255,7 +255,8 @@ async function collectRounds(
     await run.pause(1_000);
     await forEachConcurrently([...waiting], async ([member, seen]) => {
       try {
-        const log = await readLastLines(client, member.task!, 3, stop);
+        // A real shell reports each request that `timeout` has ended.
+        const log = (await readLastLines(client, member.task!, 200, stop)).filter(({ text }) => text !== 'Terminated');
         const round = lastRound(textsOf(log));
         if (!round && log.length > 0) throw new Error(log.at(-1)?.text);
         if (!round) return;
