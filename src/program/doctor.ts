@@ -1,4 +1,7 @@
 import { createInterface } from 'node:readline';
+import { breakLongLines } from '../formats/long-lines';
+import type { JudgedSwarm } from '../trials/doctor/judged';
+import { judgeSwarm } from '../trials/doctor/judged';
 import { parseSiteUrl } from './doctor-sites';
 import { Progress } from './plans/progress';
 import '../imitations/guests/install';
@@ -10,18 +13,17 @@ import type { Message } from '../formats/message';
 import { english } from '../formats/message';
 import { formatJson, oneLine } from '../formats/one-line';
 import { isImageReference } from '../formats/reference';
+import { LogReader } from '../observation/logs';
 import type { Gate } from '../problems/gate';
 import { dataLeftBehind } from '../rules/data/data-left-behind';
 import { nodeTimers } from '../simulation/engine/listeners/host-timers';
 import { useShellLibrary } from '../simulation/engine/listeners/shell-library';
 import type { ClusterView } from '../stack/checks';
 import { readCluster } from '../stack/snapshot/read-swarm';
-import { logReader } from '../trials/connections/logs/read';
 import { connectionsIn, fullReport, readForReport } from '../trials/doctor/examine';
 import type { Excuse } from '../trials/doctor/known-faults';
-import type { Report } from '../trials/doctor/report';
+import type { Examination } from '../trials/doctor/report';
 import {
-  applyGate,
   dropSilenced,
   reportOfSnapshot,
   withFailure,
@@ -32,7 +34,7 @@ import {
 import { withTriedRepairs } from '../trials/doctor/try-repairs';
 import type { WaitLimits } from '../trials/doctor/wait';
 import { whatIf } from '../trials/doctor/what-if';
-import { isAccepted } from '../trials/judge/acceptance';
+import { idleAcceptances, isAccepted } from '../trials/judge/acceptance';
 import { reportOfSwarm } from '../trials/report/of-swarm';
 import { swarmData, swarmMarkdown, swarmText } from '../trials/report/swarm-formats';
 import { parseDurationOption } from './arguments';
@@ -44,16 +46,19 @@ import { readGate } from './gate';
 import { printHelp } from './options/help';
 import type { OptionValues } from './options/read';
 import { readCommandLine } from './options/read';
-import { paletteOf } from './palette';
+import { lineWidth, paletteOf } from './palette';
 import { withSwarm, withWritableSwarm } from './real-swarm';
 import { isUsageError, printError, UsageError } from './usage';
 
 type Values = OptionValues<'doctor'>;
 
 const printers = {
-  text: (report: Report) => swarmText(reportOfSwarm(report), paletteOf()),
-  markdown: (report: Report) => swarmMarkdown(reportOfSwarm(report)),
-  json: (report: Report) => formatJson(swarmData(report)),
+  text(judged: JudgedSwarm) {
+    const text = swarmText(reportOfSwarm(judged), paletteOf());
+    return process.stdout.isTTY ? breakLongLines(text, lineWidth()) : text;
+  },
+  markdown: (judged: JudgedSwarm) => swarmMarkdown(reportOfSwarm(judged)),
+  json: (judged: JudgedSwarm) => formatJson(swarmData(judged)),
 };
 
 export async function doctor(args: readonly string[]): Promise<number> {
@@ -95,13 +100,11 @@ export async function doctor(args: readonly string[]): Promise<number> {
     if (!whole) return 130;
 
     // A wait ends at its first error, so without that error nothing shows that the other services are well.
-    const { report, idle } = applyGate(withoutIgnored(whole, ignored, { keepsErrors: values.wait }), gate, stack);
-    process.stdout.write(print(report));
-    for (const text of idle) printError(`--accept ${text} matches no problem`);
-
-    if (report.findings.some(({ severity }) => severity === 'error')) return 1;
-    if (gate.failOn !== 'failure' && (report.steady?.isUnexamined || report.connections?.failure)) return 2;
-    return report.examined || values.wait ? 0 : 2;
+    const judged = judgeSwarm(withoutIgnored(whole, ignored, { keepsErrors: values.wait }), gate, stack);
+    process.stdout.write(print(judged));
+    for (const text of idleAcceptances(judged.judgements, gate.accept))
+      printError(`--accept ${text} matches no problem`);
+    return judged.status;
   } catch (error) {
     if (isUsageError(error)) throw error;
     printError((error as Error).message);
@@ -116,7 +119,7 @@ async function wait(
   gate: Gate,
   limits: WaitLimits,
   urls: readonly URL[],
-): Promise<Report> {
+): Promise<Examination> {
   const isSilenced = await readProjectSilences(stack);
   const excuses: Excuse = async (finding, wasFailing) =>
     isAccepted({ ...finding, stack }, gate.accept) || (wasFailing && isSilenced(finding));
@@ -131,7 +134,7 @@ async function wait(
 /** Builds the doctor's report. Returns undefined if a signal interrupted the probe. */
 const whileTrying = <Result>(work: () => Promise<Result>) => new Progress(1).during(work, 'Trying the connections…');
 
-async function examine(values: Values, stack: string | undefined): Promise<Report | undefined> {
+async function examine(values: Values, stack: string | undefined): Promise<Examination | undefined> {
   useShellLibrary();
   if (values.cluster !== undefined) {
     const cluster = (await clusterOf(values))!;
@@ -149,7 +152,7 @@ async function examine(values: Values, stack: string | undefined): Promise<Repor
     return {
       swarm: read,
       diagnosis: await whileTrying(() =>
-        fullReport({ swarm: read, stack, host: nodeTimers, readLogs: logReader(client) }),
+        fullReport({ swarm: read, stack, host: nodeTimers, readLogs: new LogReader(client).readAll }),
       ),
     };
   });
@@ -159,7 +162,11 @@ async function examine(values: Values, stack: string | undefined): Promise<Repor
   return values.probe ? addProbe(report, swarm, values) : report;
 }
 
-async function addWhatIf(report: Report, load: () => Promise<ClusterView>, stack: string | undefined): Promise<Report> {
+async function addWhatIf(
+  report: Examination,
+  load: () => Promise<ClusterView>,
+  stack: string | undefined,
+): Promise<Examination> {
   try {
     const cluster = await load();
     const profile = cluster.engine ? profileFor(cluster.engine) : undefined;
@@ -171,7 +178,7 @@ async function addWhatIf(report: Report, load: () => Promise<ClusterView>, stack
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-async function addProbe(report: Report, swarm: Observation, values: Values): Promise<Report | undefined> {
+async function addProbe(report: Examination, swarm: Observation, values: Values): Promise<Examination | undefined> {
   const controller = new AbortController();
   const { signal } = controller;
   const stop = () => controller.abort();

@@ -28,8 +28,8 @@ export async function explain(args: readonly string[]): Promise<number> {
   const { values, positionals } = readCommandLine('explain', args);
   if (values.help) return printHelp('explain');
 
-  const asked = positionals.join(' ').toLowerCase();
-  const code = asked.replace(markStart, '').replace(markEnd, '');
+  const asked = positionals.join(' ');
+  const code = asked.toLowerCase().replace(markStart, '').replace(markEnd, '');
 
   const all = allExplanations();
   if (positionals.length === 0) {
@@ -37,9 +37,9 @@ export async function explain(args: readonly string[]): Promise<number> {
     return 0;
   }
 
-  const page = all.get(code) ?? explainSymptom(asked) ?? explainError(asked);
+  const page = all.get(code) ?? explainError(asked) ?? explainSymptom(asked.toLowerCase());
   if (!page && code.includes(' '))
-    throw new UsageError('give one code at most, or an error whose cause Swarmscope knows');
+    throw new UsageError("Swarmscope doesn't know the cause of this error. If you meant a code, give one code at most");
   if (!page)
     throw new UsageError(
       `'${code}' isn't a code${didYouMean(code, [...all.keys()])}\nRun 'swarmscope explain' for a list of codes`,

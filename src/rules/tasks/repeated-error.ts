@@ -1,10 +1,14 @@
 import { say } from '../../formats/message';
 import { quoteIfNeeded } from '../../formats/words';
-import { killedText, missingDatabaseText } from '../../observation/error-texts';
 import { aboutService } from '../../observation/finding';
 import type { RepeatedError } from '../../observation/logged-errors';
 import type { Cause } from '../cause';
 import type { ReportScope, Sign } from '../in-swarm';
+import { changedJustBefore, offerRollback } from '../updates/rollback-advice';
+
+export const killedText =
+  /out of memory|OutOfMemory|\bOOM ?kill|\bSIGKILL\b|(?:terminated|exited|killed) (?:by|on) signal 9\b|^Killed$|\d Killed\b/i;
+export const missingDatabaseText = /database \S+ does not exist|unknown database/i;
 
 export const repeatedError: Cause = {
   code: 'repeated-error',
@@ -13,7 +17,7 @@ export const repeatedError: Cause = {
     title: 'A running task keeps logging an error',
     what: 'The log of a running task has the same error at least three times, and the error still returns. Lines that differ only in numbers, times and IDs count as the same.',
     details: [
-      'It is a warning if it comes from a proxy, or is about a name, a connection, a login, a missing database or a killed process. Otherwise it is a note. Swarmscope ignores the errors that visitors and scanners cause, such as a missing page or a broken handshake.',
+      'It is a warning if it comes from a proxy, or is about a name, a connection, a login, a missing database, a full disk or a killed process. Otherwise it is a note, as is an error about a host outside the swarm while the service’s routes work. Swarmscope ignores the errors that visitors and scanners cause, such as a missing page or a broken handshake.',
       'A killed process has usually reached the service’s memory limit. A database may be missing because the server creates the one that its variables name only at its first start, with an empty volume.',
     ],
     sample: 'shop_worker keeps logging an error: FATAL: database "shop" does not exist',
@@ -34,7 +38,7 @@ export const newError: Cause = {
     title: 'A task has kept logging an error since the deployment',
     what: '`doctor --wait` has found a repeated error that began with the deployment, and has gone on for a minute.',
     details: [
-      'An error is new if the deployment created the service, or if the service didn’t log it before the deployment. If the earlier log is gone, Swarmscope assumes that the error is old.',
+      'An error is new if the deployment created the service, or if the service didn’t log it before the deployment. If the earlier log is gone, Swarmscope assumes that the error is old. An error about a host outside the swarm doesn’t count while the service’s routes work.',
     ],
     sample: 'shop_worker has kept logging an error since the deployment: column "total" does not exist',
     fix: 'Correct the error that the report quotes, or roll the service back.',
@@ -43,18 +47,27 @@ export const newError: Cause = {
   inReport: (_, scope) =>
     listErrors(scope)
       .filter(({ isNew }) => isNew)
-      .map((error) => ({
-        ...describeError(error),
-        severity: 'warning',
-        message: say('{0} has kept logging an error since the deployment: {1}', error.service.Spec.Name, error.quote),
-      })),
+      .map(describeNewError),
 };
+
+function describeNewError(error: RepeatedError): Sign {
+  const { service, quote, since } = error;
+  const { Name } = service.Spec;
+  const sign = describeError(error);
+
+  return {
+    ...sign,
+    ...offerRollback(sign, changedJustBefore(service, { first: since }) ? [Name] : []),
+    severity: 'warning',
+    message: say('{0} has kept logging an error since the deployment: {1}', Name, quote),
+  };
+}
 
 /** The problem of a service whose tasks fail quotes its log already. */
 const listErrors = ({ errors = [], failures }: ReportScope): RepeatedError[] =>
   errors.filter(({ service }) => !failures.has(service.ID));
 
-function describeError({ service, task, quote, count, since, isSerious, knownCodes }: RepeatedError): Sign {
+function describeError({ service, task, quote, count, since, isSerious, pointers }: RepeatedError): Sign {
   const { Name } = service.Spec;
   const time = new Date(since).toISOString().replace(/\.\d+Z$/, 'Z');
 
@@ -64,9 +77,7 @@ function describeError({ service, task, quote, count, since, isSerious, knownCod
     message: say('{0} keeps logging an error: {1}', Name, quote),
     evidence: [
       say('Task {0} has logged it at least {1} times since {2}.', task.ID.slice(0, 12), count, time),
-      ...knownCodes
-        .filter((code) => code !== repeatedError.code)
-        .map((code) => say('For a usual cause of this error, run "swarmscope explain {0}".', code)),
+      ...pointers,
     ],
     fix: say('Correct the error that the log shows.'),
     command: `docker service logs --tail 20 ${quoteIfNeeded(Name)}`,

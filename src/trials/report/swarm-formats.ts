@@ -7,7 +7,8 @@ import type { Palette } from '../../formats/palette';
 import { plainPalette } from '../../formats/palette';
 import { alignTabs } from '../../formats/tabs';
 import { causeOf } from '../../rules/codes';
-import type { Report as Examination } from '../doctor/report';
+import type { JudgedSwarm } from '../doctor/judged';
+import { severityOf } from '../doctor/judged';
 import type { Report, ReportTable } from './report';
 import { paragraphs } from './text';
 
@@ -76,7 +77,8 @@ function tableMarkdown({ title, header, rows, legend }: ReportTable): string[] {
 }
 
 /** Returns the report as JSON data. The second line of a `fix` is its command. */
-export function swarmData({ findings, unchecked, examined, requests, whatIf, probe }: Examination) {
+export function swarmData({ judgements, unchecked, examined, requests, whatIf, probe }: JudgedSwarm) {
+  const findings = judgements.map((judgement) => ({ ...judgement.problem, severity: severityOf(judgement) }));
   return {
     findings: findings.map(({ code, severity, subject, message, evidence, fix, command, affects }) => ({
       code,

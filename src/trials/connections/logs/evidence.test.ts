@@ -4,8 +4,8 @@ import { intercepted, testSwarm, troubles } from '../../../diagnosis/testing/swa
 import { english } from '../../../formats/message';
 import { nodeTimers as host } from '../../../simulation/engine/listeners/host-timers';
 import '../../../imitations/guests/install';
+import { LogReader } from '../../../observation/logs';
 import { connectionsIn, fullReport, readForReport } from '../../doctor/examine';
-import { logReader } from './read';
 
 const Labels = { 'com.docker.stack.namespace': 'shop' };
 const cache = { container: { Image: 'redis:7' } };
@@ -28,7 +28,7 @@ async function swarmWith(services: Readonly<Record<string, ServiceOptions>>, sec
 async function troublesOf(services: Readonly<Record<string, ServiceOptions>>, seconds?: number) {
   const { client } = await swarmWith(services, seconds);
   return troubles(
-    (await fullReport({ swarm: await readForReport(client), host, readLogs: logReader(client) })).findings,
+    (await fullReport({ swarm: await readForReport(client), host, readLogs: new LogReader(client).readAll })).findings,
   );
 }
 
@@ -80,12 +80,29 @@ describe("a running client's log", () => {
     expect(await troublesOf(services)).toEqual([expect.stringMatching(pattern)]);
   });
 
+  it.each([
+    ['getaddrinfo ENOTFOUND far', 'share no network'],
+    ['curl: (6) Could not resolve host: pdf-maker', 'Did you mean pdf_maker?'],
+    [wrongPassword, 'refuses its login'],
+  ])('gives "%s" the same cause as the log of a crash does', async (line, cause) => {
+    // The quotes keep the command from declaring the host.
+    const hidden = line.replace(/.$/, "''$&");
+    for (const script of [forever(hidden), `echo '${hidden}'; exit 1`]) {
+      const found = await troublesOf({ cache, pdf_maker: {}, far: { network: '' }, worker: worker(script) });
+      expect(found).toEqual([expect.stringContaining(cause)]);
+    }
+  });
+
   it("is listed as not checked if it can't be read", async () => {
     const { client } = await swarmWith({ cache, worker: worker(forever(wrongPassword)) });
     const guarded = intercepted(client, ({ path }) => {
       if (path.includes('/logs')) throw new Error('forbidden');
     });
-    const report = await fullReport({ swarm: await readForReport(client), host, readLogs: logReader(guarded) });
+    const report = await fullReport({
+      swarm: await readForReport(client),
+      host,
+      readLogs: new LogReader(guarded).readAll,
+    });
     expect(report.unchecked.map(english).join()).toMatch(/logs of these services weren't read.*: worker, cache\./);
   });
 });

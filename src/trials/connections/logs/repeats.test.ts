@@ -28,6 +28,7 @@ describe('a repeated line', () => {
     ['warning', 'FATAL: database "shop" does not exist'],
     ['warning', 'Worker (pid:§) was sent SIGKILL! Perhaps out of memory?'],
     ['warning', 'LOG:  server process (PID §) was terminated by signal 9: Killed', 'postgres:17'],
+    ['warning', 'ERROR:  could not extend file "§": No space left on device', 'postgres:17'],
     ['note', 'ERROR job §: column "total" does not exist'],
     ['note', 'login failed for anna'],
     ['nothing', 'job § done'],
@@ -66,9 +67,9 @@ describe('a repeated line', () => {
 
   it('names the cause that has its text', async () => {
     expect((await search('ERROR write §: no space left on device')).errors).toMatchObject([
-      { knownCodes: ['disk-full'] },
+      { pointers: [{ values: ['disk-full'] }] },
     ]);
-    expect((await search('ERROR the moon is full')).errors).toMatchObject([{ knownCodes: [] }]);
+    expect((await search('ERROR the moon is full')).errors).toMatchObject([{ pointers: [] }]);
   });
 
   it('is left to the connection that it names', async () => {

@@ -1,8 +1,8 @@
 import type { ContainerSpec } from '../../../../api';
 import type { Observation } from '../../../../diagnosis';
+import type { LogRequest } from '../../../../observation/logs';
 import type { TriedConnection } from '../../connection';
 import { withLogEvidence } from '../evidence';
-import type { LogRequest } from '../read';
 
 const now = Date.UTC(2027, 0, 1);
 
@@ -24,9 +24,14 @@ export async function judge(
   { searches = false } = {},
 ) {
   const running = Object.entries<Running>({ web: {}, db: {}, ...given });
-  const services = running.map(([Name, { spec }]) => ({
+  const services = running.map(([Name, { spec, logs }]) => ({
     ID: Name,
-    Spec: { Name, TaskTemplate: { ContainerSpec: { Image: 'acme/app', ...spec } } },
+    CreatedAt: new Date(0).toISOString(),
+    Spec: {
+      Name,
+      Mode: { Replicated: { Replicas: logs?.length ?? 1 } },
+      TaskTemplate: { ContainerSpec: { Image: 'acme/app', ...spec } },
+    },
     Endpoint: { VirtualIPs: Name === 'db' ? [{ Addr: '10.0.0.5/24' }] : [] },
   }));
   const tasks = running.flatMap(
@@ -34,6 +39,7 @@ export async function judge(
       logs.map((log, index) => ({
         ID: `${name}.${index + 1}`,
         ServiceID: name,
+        CreatedAt: new Date(now - age * 1_000).toISOString(),
         NodeID: node,
         NetworksAttachments: [{ Addresses: name === 'db' ? [`10.0.1.${index + 1}/24`] : [] }],
         DesiredState: 'running',
