@@ -78,6 +78,8 @@ export default async function walk(workbench, step) {
 
     await panel.getByRole('button', { name: 'Fix demo_go-demo → go-demo-db…' }).click();
     await workbench.pick('Choose a fix', 'Add demo_go-demo-db to the network demo_go-demo');
+    // This comes when the update has ended, and would take the place of the next step's notification.
+    await workbench.notification('is on the network');
     await panel.locator('#summary.good', { hasText: 'go-demo-db resolves to' }).waitFor();
     await arrow(toDatabase, 'works').waitFor();
     await workbench.shot('dns-repaired');

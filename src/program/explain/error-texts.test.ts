@@ -77,7 +77,7 @@ it.each([
 
 it.each([
   'Error response from daemon: Timeout was reached before node joined',
-  'npm ERR! 404 Not Found - GET https://registry.npmjs.org/expres',
+  'npm ERR! 404 Not Found - GET https://packages.example.com/expres',
   'listen tcp :8080: bind: address already in use',
   'config file not found',
   'ValueError: amount must not be negative',

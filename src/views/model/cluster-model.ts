@@ -1,7 +1,6 @@
 import type { LabClock, NetworkResource, SystemInfo } from '../../api';
 import type { EngineClient } from '../../client/engine-client';
 import { EngineApiError } from '../../client/transport';
-import { parseTimestamp } from '../../simulation/runtime';
 import { AssumedImages } from './assumed-images';
 import type { Change } from './cluster-state';
 import { ClusterState, isEmpty, noChange } from './cluster-state';
@@ -15,6 +14,7 @@ import { refreshDelays as delays } from './refresh-delays';
 import { RefreshTimer } from './refresh-timer';
 import { settlingServices } from './settling';
 import { hasStaleIds, StaleSet } from './stale-set';
+import { SwarmTime } from './swarm-time';
 import { TaskListing } from './task-listing';
 import { WaitReasons } from './wait-reasons';
 
@@ -39,10 +39,7 @@ export class ClusterModel {
   #failure = '';
   #swarm = 'inactive';
   #name = '';
-  #clock: LabClock | undefined;
-  #clockReadAt = 0;
-  /** Milliseconds by which a real engine's clock is ahead of this machine's. */
-  #skew = 0;
+  readonly #time = new SwarmTime();
   #stale = new StaleSet();
   readonly #timer = new RefreshTimer(() => this.#refreshInBackground());
   readonly #watch = new ConnectionWatch({
@@ -122,11 +119,11 @@ export class ClusterModel {
   }
 
   get simulated(): boolean {
-    return this.#clock !== undefined;
+    return this.#time.clock !== undefined;
   }
 
   get clock(): LabClock | undefined {
-    return this.#clock;
+    return this.#time.clock;
   }
 
   get refreshes(): number {
@@ -140,11 +137,7 @@ export class ClusterModel {
 
   /** Returns the cluster's current time, which is virtual for a simulation. */
   now(): string {
-    const clock = this.#clock;
-    if (!clock) return new Date(Date.now() + this.#skew).toISOString();
-    if (clock.paused || clock.speed === 0) return clock.now;
-    const passed = (Date.now() - this.#clockReadAt) * clock.speed;
-    return new Date(parseTimestamp(clock.now) / 1_000 + passed).toISOString();
+    return this.#time.now();
   }
 
   /** Calls the listener after each refresh that changed something. Returns the unsubscribe function. */
@@ -206,7 +199,7 @@ export class ClusterModel {
     this.#hasFailed = false;
     this.#retries = 0;
     this.#state = 'stopped';
-    this.#clock = undefined;
+    this.#time.forgetClock();
     this.#listsOnly = false;
     this.#stale = new StaleSet();
     this.#clear();
@@ -257,7 +250,7 @@ export class ClusterModel {
   touchAll(): void {
     if (!this.#abort) return;
     // Without a leader, the refresh that is under way may hang for a long time.
-    if (this.#refreshing && this.#clock) void this.faults.read();
+    if (this.#refreshing && this.#time.clock) void this.faults.read();
     this.#stale = StaleSet.everything();
     this.#refreshSoon();
   }
@@ -269,7 +262,7 @@ export class ClusterModel {
 
   /** Records that the clock was paused, resumed or given another speed. */
   setClock(clock: LabClock): void {
-    this.#takeClock(clock);
+    this.#time.takeClock(clock);
     this.redraw();
     this.touch();
   }
@@ -302,7 +295,7 @@ export class ClusterModel {
         for await (const message of open()) {
           if (signal.aborted) return;
           // A past moment doesn't change, so only record that an event was missed.
-          if (this.#clock?.present) this.#missed = true;
+          if (this.#time.clock?.present) this.#missed = true;
           else if (take(message)) this.#refreshSoon();
         }
       } catch (error) {
@@ -310,7 +303,7 @@ export class ClusterModel {
         // The stream broke. The full refresh below recovers missed events.
       }
       if (Date.now() - began > retryPause(breaks)) breaks = 0;
-      const later = this.#clock ? delays.reconnect : retryPause(breaks);
+      const later = this.#time.clock ? delays.reconnect : retryPause(breaks);
       const wait = breaks++ === 0 ? delays.again : later;
       do await new Promise((done) => setTimeout(done, wait));
       while (this.#swarm === 'off' && !signal.aborted);
@@ -334,7 +327,7 @@ export class ClusterModel {
   /** Returns the outage that an error indicates, if any. A simulation's only outage is a missing leader. */
   #outageOf(error: unknown): Outage | undefined {
     const outage = outageOf(error);
-    return !this.#clock || outage.cause === 'no-quorum' || outage.cause === 'no-leader' ? outage : undefined;
+    return !this.#time.clock || outage.cause === 'no-quorum' || outage.cause === 'no-leader' ? outage : undefined;
   }
 
   #onRefreshError(error: unknown): void {
@@ -357,8 +350,8 @@ export class ClusterModel {
   #lose(outage: Outage): void {
     const isNews = JSON.stringify(outage) !== JSON.stringify(this.connection.outage);
     this.#watch.lose(outage);
-    this.#retryAfter(this.#clock ? delays.reconnect : retryPause(this.#retries++));
-    if (!this.#clock) {
+    this.#retryAfter(this.#time.clock ? delays.reconnect : retryPause(this.#retries++));
+    if (!this.#time.clock) {
       // Close the streams, because each attempt to reopen one could be another SSH login.
       this.#streams?.abort();
       if (this.connection.kind === 'unread') [this.#state, this.#failure] = ['failed', describeOutage(outage)[1]];
@@ -402,7 +395,7 @@ export class ClusterModel {
     const stale = this.connection.outage ? StaleSet.everything() : this.#stale;
     this.#stale = new StaleSet();
     // Guess the affected services only on a real swarm: a simulation reports the services whose tasks changed.
-    if (!this.#clock) stale.addAffectedServices(this.objects);
+    if (!this.#time.clock) stale.addAffectedServices(this.objects);
     this.#requests++;
     this.#timer.throttle(delays.apart);
     if (this.#lacksBridge) {
@@ -430,7 +423,7 @@ export class ClusterModel {
     }
     const control = this.#swarm === 'active';
     const { services: staleServices, tasks: staleTasks } = stale;
-    const clockRead = full || this.#clock ? this.#client.lab.clock().catch(() => undefined) : undefined;
+    const clockRead = full || this.#time.clock ? this.#client.lab.clock().catch(() => undefined) : undefined;
     if (stale.nodes && !this.#listsOnly)
       void clockRead?.then((clock) => (clock && !abort.signal.aborted ? this.faults.read() : undefined));
     const [nodes, services, networks, containers, clock] = await Promise.all([
@@ -449,7 +442,7 @@ export class ClusterModel {
     ]).catch(async (error: unknown) => {
       // Update the clock even if the listing failed: a simulation's time keeps running without a leader.
       const clock = await clockRead;
-      if (clock && !abort.signal.aborted && this.#takeClock(clock)) this.redraw();
+      if (clock && !abort.signal.aborted && this.#time.takeClock(clock)) this.redraw();
       throw error;
     });
     if (abort.signal.aborted) return;
@@ -463,8 +456,8 @@ export class ClusterModel {
         if (staleTasks !== 'all' && !staleTasks.has(id)) this.#stale.addTasksOf(id);
       }
     }
-    if (clock) change.clock = this.#takeClock(clock) || change.clock;
-    else if (full) this.#clock = undefined;
+    if (clock) change.clock = this.#time.takeClock(clock) || change.clock;
+    else if (full) this.#time.forgetClock();
     const changed = change.services;
     if (control && hasStaleIds(staleTasks)) await this.#tasks.list(staleTasks, change, abort.signal);
     else this.#emitIfChanged(change);
@@ -478,24 +471,12 @@ export class ClusterModel {
 
   #takeInfo({ Name, SystemTime, Swarm: { LocalNodeState, ControlAvailable } }: SystemInfo): void {
     this.#name = Name;
-    this.#skew = Date.parse(String(SystemTime)) - Date.now() || 0;
+    this.#time.takeSystemTime(String(SystemTime));
     // A restarted real manager takes a while to rejoin its swarm. Treat it as active, so that the old data stays and
     // the failing list requests report the cause.
-    const isAway = !this.#clock && this.objects.nodes.size > 0 && /^(pending|error|locked)$/.test(LocalNodeState);
+    const isAway = !this.#time.clock && this.objects.nodes.size > 0 && /^(pending|error|locked)$/.test(LocalNodeState);
     if (ControlAvailable || isAway) this.#swarm = 'active';
     else this.#swarm = LocalNodeState === 'active' ? 'worker' : LocalNodeState;
-  }
-
-  /** Stores a simulation's clock. Returns true if its speed, its pause state or the displayed moment changed. */
-  #takeClock(clock: LabClock): boolean {
-    const known = this.#clock;
-    this.#clock = clock;
-    this.#clockReadAt = Date.now();
-    return (
-      clock.paused !== known?.paused ||
-      clock.speed !== known.speed ||
-      (clock.present && clock.now) !== (known.present && known.now)
-    );
   }
 
   /**
@@ -503,8 +484,8 @@ export class ClusterModel {
    * their tasks come from separate requests.
    */
   #trackChanges(changed: ReadonlySet<string>, looked: ReadonlySet<string> | 'all'): void {
-    if (this.#clock) {
-      if (!this.#clock.present) this.waits.check(changed);
+    if (this.#time.clock) {
+      if (!this.#time.clock.present) this.waits.check(changed);
       void this.assumed.check(changed).catch(() => {});
       return;
     }
@@ -533,8 +514,7 @@ export class ClusterModel {
     if (abort.signal.aborted) return;
     const change = noChange();
     this.#swarm = 'off';
-    this.#clock = clock;
-    this.#clockReadAt = Date.now();
+    this.#time.takeClock(clock);
     this.#forgetSwarm(change);
     storeLists(this.objects, { networks: [], containers: [] }, change);
     this.#confirm(true);
@@ -549,15 +529,15 @@ export class ClusterModel {
 
   /** Schedules the next refresh, if one is needed. */
   #scheduleNext(): void {
-    if (this.#missed && !this.#clock?.present) this.#stale = StaleSet.everything();
+    if (this.#missed && !this.#time.clock?.present) this.#stale = StaleSet.everything();
     if (!this.#stale.isEmpty) {
       this.#timer.scheduleThrottled(delays.debounce);
       return;
     }
-    const bridge = this.#lacksBridge && !this.#clock?.paused;
+    const bridge = this.#lacksBridge && !this.#time.clock?.paused;
     // A simulation reports every other change, so it needs no polling.
-    if (this.#clock && !bridge) return;
-    const settling = this.#clock ? [] : settlingServices(this.objects);
+    if (this.#time.clock && !bridge) return;
+    const settling = this.#time.clock ? [] : settlingServices(this.objects);
     const unsure = [...this.#unsure];
     const restless = settling.length + unsure.length > 0;
     const lively = bridge || Date.now() - this.#changedAt < delays.livelyFor;
@@ -575,7 +555,7 @@ export class ClusterModel {
 
   /** Returns true while docker_gwbridge is missing. Engines create it soon after joining a swarm, with no event. */
   get #lacksBridge(): boolean {
-    if (this.#swarm !== 'active' || this.#clock?.present || this.#bridgePolls > maxBridgePolls) return false;
+    if (this.#swarm !== 'active' || this.#time.clock?.present || this.#bridgePolls > maxBridgePolls) return false;
     return !this.objects.networks.values().some(({ Name }) => Name === 'docker_gwbridge');
   }
 

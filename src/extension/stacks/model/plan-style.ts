@@ -16,10 +16,9 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 .good::before { content: '✓ '; color: var(--vscode-testing-iconPassed); }
 .verdict { font-size: 1.1em; margin: 14px 0; }
 .bad { color: var(--vscode-errorForeground); }
-.verdict.warn::before { content: '⚠ '; }
+.warn::before { content: '⚠ '; color: var(--vscode-editorWarning-foreground); }
 .verdict.bad::before { content: '✗ '; }
-.warn { color: var(--vscode-editorWarning-foreground); }
-.outdated .bad, .outdated details, .outdated section, .outdated section .warn { color: var(--vscode-descriptionForeground); }
+.outdated .bad, .outdated details, .outdated section, .outdated section .warn::before { color: var(--vscode-descriptionForeground); }
 .outdated svg { filter: grayscale(1); }
 .mark { white-space: nowrap; font-size: .9em; padding: 0 6px; border: 1px solid; border-radius: 8px; color: var(--vscode-errorForeground); }
 .mark.doubt, .outdated .mark { color: var(--vscode-descriptionForeground); }
