@@ -514,7 +514,8 @@ export class ClusterModel {
     if (abort.signal.aborted) return;
     const change = noChange();
     this.#swarm = 'off';
-    this.#time.takeClock(clock);
+    if (clock) this.#time.takeClock(clock);
+    else this.#time.forgetClock();
     this.#forgetSwarm(change);
     storeLists(this.objects, { networks: [], containers: [] }, change);
     this.#confirm(true);
