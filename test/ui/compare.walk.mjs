@@ -45,7 +45,9 @@ export default async function walk(workbench, step) {
 
   await step('after a commit, nothing changes', async () => {
     git('commit -qam Second');
-    await (await pageWith('with the last commit')).getByText('Plan Again').click();
+    // The commit marks the page as outdated, which replaces its frame.
+    const planAgain = async () => (await pageWith('with the last commit')).getByText('Plan Again').click();
+    await planAgain().catch(planAgain);
     await pageWith('Nothing would change.');
   });
 
