@@ -21,7 +21,7 @@ export default async function walk(site, step) {
   await step('"Add three tasks" updates the topology, and the DNS answer marks the new tasks', async () => {
     await press('Add three tasks');
     await site.shows('topology', '16 tasks');
-    await site.shows('dns', 'The DNS answer has changed since your query: 5 tasks → 8 tasks');
+    await site.shows('dns', 'The DNS answer has changed since your query: virtual IP · 5 tasks → virtual IP · 8 tasks');
     assert.equal(await page.frameLocator('#dns').locator('.target.new').count(), 3);
     await site.shot('scaled');
   });
