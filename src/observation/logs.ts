@@ -175,7 +175,7 @@ async function receiveLines(
   for await (const { text } of logLines(limited(), isTty)) {
     const [stamp = ''] = timestamp.exec(text) ?? [];
     if (!stamp && engineError.test(text)) throw new Error(text);
-    // What remains after the hang-up is half of a line.
+    // The hang-up leaves half of a line.
     if (room <= 0) break;
 
     const time = Date.parse(stamp.trim()) || undefined;

@@ -1,4 +1,4 @@
-// What the judge has decided about a problem. Exit statuses and headlines rest on nothing else.
+// A judgement holds the judge's decision about a problem. Exit statuses and headlines rest on nothing else.
 import type { FileLine } from '../formats/file-line';
 import type { Message } from '../formats/message';
 import type { Problem } from './problem';

@@ -15,7 +15,7 @@ export function severityOf({ isAboutCluster, severity, code }: FileProblem, isSi
   return isAboutCluster && isSimulated && !causeOf({ code })?.clashesWithSwarm ? 'information' : severity;
 }
 
-/** What a copy can't decide is only a hint, unless an edit settles it. */
+/** A question that a copy can't decide is only a hint, unless an edit settles it. */
 export function severityOfJudgement({ problem, level }: Judgement, hasFix: boolean): UnderlineSeverity {
   if (problem.kind === 'doubt') return hasFix ? 'warning' : 'hint';
   if (problem.severity === 'note') return 'hint';

@@ -73,7 +73,7 @@ export function collectAnswers(tried: readonly TriedConnection[], logged: Logged
         for (const { kind, leadsTo = [] } of byClient.get(name) ?? [])
           if (kind !== 'route') for (const server of leadsTo) behind.add(server);
 
-      // A crash loop is no change after which the route needs time.
+      // The route needs time only after a change, and a crash loop isn't one.
       const steady = [proxy, ...behind].filter((name) => !logged.keepsCrashing(name));
       const since = Math.max(logged.lastStartOf(steady), logged.lastUpdateOf(route.service));
       const served = own.map(({ request }) => request);
