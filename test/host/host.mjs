@@ -25,7 +25,8 @@ export const quietSettings = {
   'chat.disableAIFeatures': true,
   'chat.agentHost.enabled': false,
   'chat.commandCenter.enabled': false,
-  'extensions.autoUpdate': false,
+  // VS Code would rewrite `false` to this value just after its start, and report an error if its extension host dies then.
+  'extensions.autoUpdate': 'off',
   'extensions.autoCheckUpdates': false,
   'extensions.ignoreRecommendations': true,
   'security.workspace.trust.enabled': false,

@@ -8,13 +8,15 @@ export const options = { theme: 'dark' };
 
 export default async function walk(workbench, step) {
   const journal = () => workbench.files(/cluster\.jsonl$/)[0];
+  const userSettings = () => fs.readFileSync(path.join(workbench.dataDir, 'data/User/settings.json'), 'utf8');
+  const firstSettings = userSettings();
   const lines = () => fs.readFileSync(journal(), 'utf8').split('\n').slice(0, -1);
   const networks = async (...names) => {
     await workbench.openContainer('Swarmscope');
     for (const name of names) await workbench.row('Networks', name);
   };
-  /** A slow machine shows the restore's progress, and a restarting VS Code sometimes fails to write its own settings. */
-  const unrelated = /^Network \S+ created|Restoring the swarm|^Unable to write into user settings/;
+  /** The notifications of `createNetwork`, and the progress of a restore that a slow machine shows. */
+  const unrelated = /^Network \S+ created|Restoring the swarm/;
   const told = async () => (await workbench.notifications()).filter((text) => !unrelated.test(text));
   /** Kills the extension host. Waits first, as a kill within two seconds of a replay counts as that replay's crash. */
   const killHost = async (meanwhile) => {
@@ -113,9 +115,7 @@ export default async function walk(workbench, step) {
     await second.screenshot({ path: path.join(workbench.shotsDir, 'second-window.png') });
 
     // The swarm keeps its speed after a takeover. When the owning window closes, the first window gets the swarm back.
-    await workbench.runCommand('Swarmscope: Swarm Time…');
-    await workbench.pick('Simulated time', /Speed…/);
-    await workbench.pick('Speed of simulated time', '10×');
+    await workbench.setSpeed('10×');
     const status = (page, text) =>
       page.locator('.statusbar .statusbar-item', { hasText: /nodes/ }).filter({ hasText: text }).first();
     await status(workbench.page, '10×').waitFor();
@@ -144,4 +144,6 @@ export default async function walk(workbench, step) {
     assert.equal(await workbench.rows('Networks', 'at-once').count(), 0);
     assert.equal(fs.readFileSync(journal(), 'utf8'), later);
   });
+
+  await step("none of this has written the user's settings", () => assert.equal(userSettings(), firstSettings));
 }

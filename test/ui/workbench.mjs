@@ -559,6 +559,13 @@ export class Workbench {
     await this.clearNotifications();
   }
 
+  /** Chooses a speed of simulated time, such as `10×`. */
+  async setSpeed(label) {
+    await this.runCommand('Swarmscope: Swarm Time…');
+    await this.pick('Simulated time', /Speed…/);
+    await this.pick('Speed of simulated time', label);
+  }
+
   /** Returns the titles of the commands that the palette offers for a search text. */
   async commands(text) {
     const titles = await this.#inQuickInput('F1', `>${text}`, async (options) => {
