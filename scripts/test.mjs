@@ -12,7 +12,7 @@ import { counts, files, node, root, run } from './lib.mjs';
 import { condaNode } from './test/conda.mjs';
 import '../test/state-folder.mjs';
 import { provideComparisons, provideEditor } from './test/needs.mjs';
-import { runsInSuite, suiteOfUnitFile, suiteOfWalk, unitFiles, walkNames } from './test/suites.mjs';
+import { runsInSuite, suiteOfUnitFile, suiteOfWalk, unitFiles, walkFiles } from './test/suites.mjs';
 
 const [asked = 'quick', ...filters] = process.argv.slice(2);
 const only = ['quick', 'long', 'all'].includes(asked) ? undefined : asked;
@@ -224,7 +224,7 @@ for (const { name, failures = [] } of results.filter(({ failed }) => failed > 0)
   console.log(`failed: ${name}: ${[...new Set(failures)].join('; ') || 'see above'}`);
 if (asked === 'quick') {
   const longFiles = unitFiles().filter((file) => suiteOfUnitFile(file) === 'long').length;
-  const longWalks = walkNames().filter((name) => suiteOfWalk(name) === 'long').length;
+  const longWalks = walkFiles().filter((file) => suiteOfWalk(file) === 'long').length;
   const longParts = Object.keys(parts).filter((name) => parts[name].suite === 'long' && name !== 'build');
   console.log(
     `npm run test:long has ${longFiles} more test files, ${longWalks} more walks, and ${longParts.join(', ')}.`,

@@ -92,7 +92,7 @@ export const currentSuite = () => process.env.TEST_SUITE || undefined;
 
 export const runsInSuite = (suite) => (currentSuite() ?? suite) === suite;
 
-export const suiteOfWalk = (name) => (mainWalks.includes(name) ? 'quick' : 'long');
+export const suiteOfWalk = (file) => (file.startsWith('test/ui/quick/') ? 'quick' : 'long');
 
 export function suiteOfUnitFile(file) {
   const isIn = (paths) => paths.some((start) => file.startsWith(start));
@@ -108,6 +108,5 @@ export function unitFiles() {
   return [...files('src', isTest), ...files('test', isTest)];
 }
 
-export function walkNames() {
-  return files('test/ui').flatMap((file) => /([^/]+)\.walk\.mjs$/.exec(file)?.[1] ?? []);
-}
+/** Lists the walks. */
+export const walkFiles = () => files('test/ui', (file) => file.endsWith('.walk.mjs'));

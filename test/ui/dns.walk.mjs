@@ -7,7 +7,7 @@ import { connect, serve } from './real-engine.mjs';
 import { createService, makeNetwork, makeWeb } from './web-service.mjs';
 
 export const options = { theme: 'light', viewport: { width: 1280, height: 800 }, settings: { 'swarmscope.speed': 10 } };
-export const follows = 'first-minute';
+export const follows = 'first-minutes';
 
 /** Returns helpers that operate the DNS panel. */
 function panelActions(workbench) {

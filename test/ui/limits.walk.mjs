@@ -9,7 +9,7 @@ export const options = {
   viewport: { width: 1280, height: 800 },
   settings: { 'swarmscope.speed': 100, 'swarmscope.memoryLimit': 64 },
 };
-export const follows = 'first-minute';
+export const follows = 'first-minutes';
 
 export default async function walk(workbench, step) {
   const { keyboard } = workbench.page;

@@ -1,9 +1,9 @@
-// Runs the UI tests, which are called walks: every test/ui/*.walk.mjs.
+// Runs the UI tests, which are called walks: every *.walk.mjs below test/ui.
 //   node test/ui/run.mjs [PART OF A FILE NAME...]
 // A walk exports `options` (see Workbench.open) and a default function that gets the workbench and `step`:
 //   export default async function walk(workbench, step) { await step('opens the trees', async () => {...}); }
 // A walk that doesn't use the workbench exports another driver class as `Place`.
-// scripts/test/suites.mjs lists the walks that `npm test` runs.
+// `npm test` runs the walks in test/ui/quick, and `npm run test:long` the others.
 //
 // Starting a workbench takes longer than many walks do. A walk can therefore name another walk in `follows`, to reuse
 // that walk's window with a new swarm. If the named walk isn't selected, its own predecessor is used. If there is no
@@ -19,7 +19,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { provideFreshPackage } from '../../scripts/test/fresh-package.mjs';
-import { runsInSuite, suiteOfWalk, walkNames } from '../../scripts/test/suites.mjs';
+import { runsInSuite, suiteOfWalk, walkFiles } from '../../scripts/test/suites.mjs';
 import { exitOnSignals, installHost, repo } from '../host/host.mjs';
 import { runWalk } from './run-walk.mjs';
 
@@ -30,13 +30,14 @@ exitOnSignals();
 if (!(await provideFreshPackage())) process.exit(1);
 installHost();
 const found = await Promise.all(
-  walkNames().map(async (name) => {
-    const file = path.join(repo, `test/ui/${name}.walk.mjs`);
-    return { ...(await import(pathToFileURL(file))), name, size: fs.statSync(file).size };
+  walkFiles().map(async (relative) => {
+    const file = path.join(repo, relative);
+    const name = path.basename(file, '.walk.mjs');
+    return { ...(await import(pathToFileURL(file))), name, suite: suiteOfWalk(relative), size: fs.statSync(file).size };
   }),
 );
-const walks = found.filter(({ name }) =>
-  chosen.length > 0 ? chosen.some((part) => `${name}.walk.mjs`.includes(part)) : runsInSuite(suiteOfWalk(name)),
+const walks = found.filter(({ name, suite }) =>
+  chosen.length > 0 ? chosen.some((part) => `${name}.walk.mjs`.includes(part)) : runsInSuite(suite),
 );
 /** Returns the selected walk whose window the given walk reuses. */
 function predecessorOf({ follows }) {

@@ -1,5 +1,5 @@
 // Follows docs/tutorials/discovery.md after `npm start`, and takes its labels, inputs and file from that page. Then it
-// does the same from the palette alone. scripts/pictures.mjs takes the manual's pictures on the first way.
+// goes on with what the tutorial leaves out. scripts/pictures.mjs takes the manual's pictures during the tutorial.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -33,7 +33,7 @@ const valuesOf = (items, key) => items.evaluateAll((all, name) => all.map((item)
 export default async function walk(workbench, step) {
   const look = lookInBothThemes(workbench);
   await followTutorial(workbench, step, look);
-  await usePaletteAlone(workbench, step, look);
+  await goBeyondTutorial(workbench, step, look);
 }
 
 /** Returns a function that checks a page with axe and takes a picture, in the present theme and then in the other. */
@@ -50,7 +50,7 @@ function lookInBothThemes(workbench) {
   };
 }
 
-/** Returns the actions that both ways share. Each one starts in the palette. */
+/** Returns the actions that both parts share. Each one starts in the palette. */
 function paletteActions(workbench) {
   const run = (title, row) => workbench.runCommand(`Swarmscope: ${named(title)}`, row);
   const runs = (service, count) => workbench.row('Services', new RegExp(`^${service}\\s*${count}/${count}`));
@@ -275,18 +275,13 @@ async function previewFile(workbench, step, look) {
   });
 }
 
-async function usePaletteAlone(workbench, step, look) {
-  const actions = paletteActions(workbench);
-  const { run, createNetwork, createService, scale, lookUp, updateImage, verdict, setNetworks } = actions;
+async function goBeyondTutorial(workbench, step, look) {
+  const { run, createNetwork, createService, scale, updateImage, verdict, setNetworks } = paletteActions(workbench);
 
   await step("an empty swarm's map shows the files, and switches to the swarm and back", async () => {
     await workbench.saveAll();
     await workbench.runCommand('View: Close All Editors');
     await workbench.startOver();
-    await run('Ask DNS…');
-    const panel = await workbench.webview('#name');
-    await panel.locator('#history li').first().waitFor({ state: 'detached' });
-    await workbench.runCommand('View: Toggle Panel Visibility');
     await workbench.welcome('Services');
     await run('Show Map');
     await (await workbench.webview(box('notes_web'))).getByRole('button', { name: named('Swarm') }).click();
@@ -309,12 +304,8 @@ async function usePaletteAlone(workbench, step, look) {
     await look('unconnected', map);
   });
 
-  await step('the palette finds the virtual IP, scales, and sends requests that take turns', async () => {
-    await run('Ask DNS…');
-    const virtualIP = await addressIn(await lookUp('site', /^site.*virtual IP/));
+  await step('requests from the palette take turns', async () => {
     await scale('site', '2');
-    assert.equal(await addressIn(await lookUp('site', /virtual IP.*2 tasks/)), virtualIP);
-    await workbench.runCommand('View: Toggle Panel Visibility');
 
     const tasks = [];
     for (const page of ['first', 'second']) {
@@ -327,18 +318,12 @@ async function usePaletteAlone(workbench, step, look) {
     await look('request');
   });
 
-  await step('the palette updates and rolls back, each with its picture', async () => {
+  await step("after an update, the row's menu rolls it back and shows the picture", async () => {
     await updateImage('site', 'nginx:1.28');
     await workbench.runCommand('View: Close All Editors');
-    await workbench.runCommand('Swarmscope: Roll Back Service', 'site');
+    await workbench.rowMenu('Services', /^site/, 'Roll Back Service');
     await workbench.statusItem('Rolling back site to nginx:1.27');
     await assertReplaced(await verdict('Rolled back after'), 2, '1.28', '1.27');
-  });
-
-  await step('the palette cuts a node off, and heals it', async () => {
-    await scale('site', '3');
-    await actions.cutOffGossip('swarm-2');
-    await actions.heal(await actions.showMissingRecords('swarm-2'));
   });
 
   await step('the map shows that two services share no network, and marks only the members', async () => {

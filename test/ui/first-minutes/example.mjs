@@ -1,16 +1,7 @@
-// A new user's first minute: the list Learn starts an example, and a lens offers the next steps.
+// The list Learn starts an example and a lesson, and a lens offers the next steps.
 import assert from 'node:assert/strict';
-import { firstLook } from '../../scripts/build/demo-folder.mjs';
 
-export const options = { viewport: { width: 1366, height: 768 }, env: firstLook };
-
-export default async function walk(workbench, step) {
-  await step('the first start shows the Swarmscope views and the tutorial', async () => {
-    await workbench.row('Nodes', 'swarm-1');
-    await workbench.webview('h1:has-text("Tutorial")');
-    await workbench.shot('first-look');
-  });
-
+export async function tryExample(workbench, step) {
   // Each step brings the topology to the front, so the stack file isn't the active editor.
   const lens = (text) => workbench.page.locator('.codelens-decoration a', { hasText: text }).first().click();
   const tryMore = async (label) => {
@@ -83,11 +74,6 @@ export default async function walk(workbench, step) {
     await panel.locator('#summary.good', { hasText: 'go-demo-db resolves to' }).waitFor();
     await arrow(toDatabase, 'works').waitFor();
     await workbench.shot('dns-repaired');
-
-    // The next walk gets this window.
-    await panel.locator('#clear').click();
-    await panel.locator('#history li').waitFor({ state: 'detached' });
-    await panel.locator('#name').fill('');
     await workbench.runCommand('View: Toggle Panel Visibility');
   });
 

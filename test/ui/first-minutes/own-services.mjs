@@ -1,14 +1,6 @@
-// A newcomer's first steps from the palette: forms, a crashing service's row, the DNS panel and the aliases.
+// Creates services in the forms and the terminal, and asks DNS about them.
 import assert from 'node:assert/strict';
-import { changeSettings, makeNetwork } from './web-service.mjs';
-
-export const options = { viewport: { width: 1366, height: 768 }, settings: { 'swarmscope.speed': 10 } };
-
-export default async function walk(workbench, step) {
-  await findCommands(workbench, step);
-  await createServices(workbench, step);
-  await explainAddresses(workbench, step);
-}
+import { changeSettings, makeNetwork, openMore } from '../web-service.mjs';
 
 async function type(workbench, text) {
   await workbench.runCommand('Swarmscope: Create Service…');
@@ -16,38 +8,7 @@ async function type(workbench, text) {
   await workbench.quickInput.fill(text);
 }
 
-async function findCommands(workbench, step) {
-  await step('the trees and the status bar say that the swarm is simulated', async () => {
-    await workbench.openContainer('Swarmscope');
-    await workbench.row('Nodes', 'swarm-1');
-    await workbench.statusItem('Simulated swarm · 3 nodes');
-    for (const view of ['Nodes', 'Services', 'Networks'])
-      await workbench.page.locator('.pane-header', { hasText: new RegExp(`${view}.*Simulated swarm`) }).waitFor();
-    await workbench.shot('empty');
-  });
-
-  await step('the palette finds commands by the words that a newcomer types', async () => {
-    const wanted = {
-      convert: 'Convert a Compose File',
-      compare: 'Compare Nodes',
-      gossip: 'Show NetworkDB',
-      'round robin': 'Update Service',
-      snippet: 'New Stack File',
-      rebalance: 'Rebalance Tasks',
-      lesson: 'Learn',
-    };
-    for (const [word, title] of Object.entries(wanted))
-      await workbench.until(
-        async () => (await workbench.commands(word)).join().includes(title),
-        `${title} for ${word}`,
-      );
-
-    const maps = (await workbench.commands('Swarmscope map')).filter((title) => /\bMap\b/.test(title));
-    assert.deepEqual(maps, ['Swarmscope: Show Map']);
-  });
-}
-
-async function createServices(workbench, step) {
+export async function createServices(workbench, step) {
   await step('a misspelt image creates nothing until the user chooses one', async () => {
     await makeNetwork(workbench, 'web');
     await type(workbench, 'ngin');
@@ -73,6 +34,37 @@ async function createServices(workbench, step) {
     await workbench.press('Enter');
     await workbench.row('Services', /^postgres\s*1\/1 · postgres:latest$/);
     assert.equal((await workbench.rowTexts('Services')).length, 1);
+  });
+
+  await step('Create Service needs only a name and an image, and offers the other settings under More…', async () => {
+    await type(workbench, 'draft nginx:1.27');
+    await openMore(workbench);
+    await changeSettings(workbench, { Replicas: '2' });
+    await workbench.question('Press Enter to finish');
+    await workbench.shot('create-more');
+    await workbench.quick.locator('[aria-label^="Back"]').click();
+    await workbench.question('Type a service name and choose an image');
+    assert.equal(await workbench.quickInput.inputValue(), 'draft nginx:1.27');
+    await workbench.quickInput.fill('site nginx:1.27');
+    await openMore(workbench);
+    await changeSettings(workbench, { 'Publish ports': '8080:80' });
+    await workbench.quick.getByText('nginx:1.27 · 2 replicas').waitFor();
+    await workbench.shot('create-summary');
+    await workbench.press('Enter');
+    await workbench.row('Services', /^site\s*2\/2/);
+  });
+
+  await step('Create Service refuses a port that another service publishes, and accepts a free one', async () => {
+    await type(workbench, 'other nginx');
+    await workbench.question('--name other ');
+    await openMore(workbench);
+    await changeSettings(workbench, { 'Publish ports': '8080:80' });
+    await workbench.question('site already publishes port 8080');
+    await workbench.shot('port-refused');
+    await workbench.answer(': Publish ports', '8081:80');
+    await workbench.question('Press Enter to finish');
+    await workbench.press('Enter');
+    await workbench.row('Services', /^other\s*1\/1/);
   });
 
   await step('drscale takes SERVICE=NUMBER, and drvip says that a service has no virtual IP', async () => {
@@ -108,7 +100,7 @@ async function createServices(workbench, step) {
   });
 }
 
-async function explainAddresses(workbench, step) {
+export async function explainAddresses(workbench, step) {
   const panel = () => workbench.webview('#name');
   const isInView = (selector) => (frame) =>
     frame.locator(selector).evaluate((found) => found.getBoundingClientRect().bottom <= window.innerHeight);
@@ -140,11 +132,12 @@ async function explainAddresses(workbench, step) {
     await frame.locator('#history li').nth(1).waitFor();
     assert.deepEqual(await frame.locator('button.primary:visible').allInnerTexts(), ['Look Up tasks.web']);
     await workbench.clearNotifications();
-    for (const theme of ['light', 'dark']) {
+    for (const theme of ['dark', 'light']) {
       await workbench.theme(theme);
       await frame.locator(`body.vscode-${theme}`).waitFor();
       assert.deepEqual(await workbench.accessibility('body', frame), []);
       await workbench.shot(`old-vip-${theme}`);
     }
+    await workbench.runCommand('View: Toggle Panel Visibility');
   });
 }

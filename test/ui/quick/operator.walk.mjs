@@ -1,105 +1,14 @@
-// Counts the clicks and text entries of the shortest workflows in the editor, on a small screen.
+// Follows an operator through a large, unhealthy swarm on a small screen, and counts the clicks.
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import { connect } from './real-engine.mjs';
-import { request, serveSickSwarm, sickServices } from './sick-swarm.mjs';
+import { countActions } from '../count-actions.mjs';
+import { connect } from '../real-engine.mjs';
+import { request, serveSickSwarm, sickServices } from '../sick-swarm.mjs';
 
 export const options = { theme: 'dark', viewport: { width: 1366, height: 768 } };
 export const follows = 'doctor';
 
-/** Runs a workflow and returns its number of clicks and entries. An entry is typed text plus Enter. */
-async function countActions({ page }, journey) {
-  const watch = () => {
-    if (globalThis.actions === undefined) {
-      addEventListener('pointerdown', (event) => event.isTrusted && globalThis.actions++, true);
-      addEventListener(
-        'keydown',
-        (event) => event.isTrusted && /^(Enter|F1)$/.test(event.key) && globalThis.actions++,
-        true,
-      );
-    }
-    globalThis.actions = 0;
-  };
-  await page.evaluate(watch);
-  const frames = [page];
-  // A webview has its own events, so the workflow must register each webview that it uses.
-  await journey(async (frame) => {
-    frames.push(frame);
-    await frame.evaluate(watch);
-  });
-  const counts = await Promise.all(frames.map((frame) => frame.evaluate(() => globalThis.actions)));
-  return counts.reduce((sum, count) => sum + count);
-}
-
 export default async function walk(workbench, step) {
-  await newUserJourneys(workbench, step);
-  await operatorJourneys(workbench, step);
-}
-
-async function newUserJourneys(workbench, step) {
-  await step('a new user gets from an empty window to a DNS answer for their own service in five actions', async () => {
-    await workbench.openContainer('Explorer');
-    const actions = await countActions(workbench, async (countIn) => {
-      await workbench.openContainer('Swarmscope');
-      await workbench.welcomeButton('Services', 'Create Service');
-      await workbench.question('Type a service name');
-      await workbench.quickInput.fill('web nginx');
-      await workbench.question(/no network yet.*--name web nginx/);
-      await workbench.press('Enter');
-      await workbench.rowAction('Services', /^web/, 'Ask DNS');
-      const panel = await workbench.webview('#name');
-      await countIn(panel);
-      const fix = panel.getByRole('button', { name: 'Create a Network and Connect web' });
-      await fix.waitFor();
-      await workbench.shot('no-network');
-      await fix.click();
-      await panel.locator('#summary.good', { hasText: 'the virtual IP of web, which forwards to 1 task' }).waitFor();
-    });
-    assert.equal(actions, 5);
-    await workbench.shot('answered');
-  });
-
-  await step(
-    'one click opens the DNS panel from the Services and Networks title bars and from the welcome text',
-    async () => {
-      const opensPanel = async (click) => {
-        await workbench.runCommand('View: Toggle Panel Visibility');
-        await workbench.page.locator('.part.panel').waitFor({ state: 'hidden' });
-        await click();
-        await workbench.webview('#name');
-      };
-      for (const view of ['Services', 'Networks']) await opensPanel(() => workbench.viewAction(view, 'Ask DNS'));
-      await workbench.startOver();
-      assert.match(await workbench.welcome('Services'), /No services yet/);
-      await opensPanel(() => workbench.viewAction('Services', 'Ask DNS'));
-      await (await workbench.webview('#name')).locator('#history li').first().waitFor({ state: 'detached' });
-      await workbench.shot('cleared');
-      await workbench.runCommand('View: Toggle Panel Visibility');
-      await workbench.clearNotifications();
-    },
-  );
-
-  await step('the palette finds commands by keyword, also the grouped ones', async () => {
-    await workbench.openContainer('Swarmscope');
-    await workbench.row('Nodes', 'swarm-1');
-    for (const [word, title] of Object.entries({
-      partition: 'Break Something',
-      pause: 'Swarm Time',
-      rollback: 'Roll Back',
-      'update service': 'Update Service',
-      'Swarmscope map': 'Show Map',
-      'new stack': 'New Stack File',
-    }))
-      await workbench.until(
-        async () => (await workbench.commands(word)).join().includes(title),
-        `${title} for ${word}`,
-      );
-    assert.equal((await workbench.ownStatusItems()).length, 1);
-    await workbench.shot('empty');
-  });
-}
-
-async function operatorJourneys(workbench, step) {
   const sick = Object.keys(sickServices);
   const labels = () => workbench.visibleLabels('Services');
   const shows = (wanted) => workbench.until(async () => `${await labels()}` === `${wanted}`, `the rows ${wanted}`);
@@ -165,11 +74,11 @@ async function operatorJourneys(workbench, step) {
       await workbench.shot('rolled-back-light');
     });
 
-    await step("a doctor's finding has a button that starts its fix", async () => {
+    await step("a doctor's problem has a button that starts its fix", async () => {
       await workbench.viewAction('Services', 'Diagnose This Swarm');
       const page = await workbench.webview('#report');
       await page.getByRole('button', { name: 'Edit Node Labels…' }).waitFor();
-      await workbench.shot('findings-light');
+      await workbench.shot('problems-light');
       await page.getByRole('button', { name: 'Edit Node Labels…' }).click();
       await workbench.question('Choose a node');
       await workbench.press('Escape');

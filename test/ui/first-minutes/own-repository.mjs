@@ -2,11 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
-import { options as projectOptions } from './project.walk.mjs';
-import { makeNetwork } from './web-service.mjs';
-
-export const options = projectOptions;
-export const follows = 'preview';
+import { makeNetwork } from '../web-service.mjs';
 
 const names = 'auth billing chat crm docs forum git mail photos search status tickets wiki'.split(' ');
 const broken = ['auth', 'wiki'];
@@ -45,9 +41,8 @@ const areOnScreen = (items) =>
     return all.length > 0 && all.every((item) => isInside(item.getBoundingClientRect()));
   });
 
-export default async function walk(workbench, step) {
+export async function openRepository(workbench, step) {
   const at = (name) => path.join(workbench.folder, name);
-  for (const name of fs.readdirSync(workbench.folder)) fs.rmSync(at(name), { recursive: true });
   fs.writeFileSync(at('proxy.stack.yml'), proxyStack);
   for (const name of names) fs.writeFileSync(at(`${name}.stack.yml`), appStack(name));
 
